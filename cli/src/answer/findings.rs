@@ -231,7 +231,7 @@ fn show_findings(answer: &mut Answer, reports: &[Report], examined: &[Option<Exa
     let listed = listed_findings(reports);
     let has_worse = listed.iter().any(|one| one.finding.severity > Severity::Info);
     let mut lines = Vec::new();
-    let mut previous: (&str, Vec<Statement>) = ("", Vec::new());
+    let mut previous = ((LabelV1::Note, ""), Vec::new());
     for ListedFinding { file_location, finding, report, omitted_findings_summary } in listed {
         let label = match finding.severity {
             Severity::Error => LabelV1::Error,
@@ -256,14 +256,14 @@ fn show_findings(answer: &mut Answer, reports: &[Report], examined: &[Option<Exa
             None => fixes,
         };
 
-        // Findings of one rule that have the same fix stand together above it.
-        if previous.0 == finding.code && previous.1 == advice {
+        // Notes of one rule share a fix. Each error and warning keeps its own, and with it the label that scripts look for.
+        if label == LabelV1::Note && previous.0 == (label, finding.code) && previous.1 == advice {
             lines.truncate(lines.len() - advice.len());
         }
         lines.push(say(label, &format!("{} {file_location}: {}", finding.code, finding.message)));
         lines.extend(omitted_findings_summary.map(|more| say(label, &more)));
         lines.extend(advice.iter().cloned());
-        previous = (finding.code, advice);
+        previous = ((label, finding.code), advice);
     }
     answer.add_group(lines);
     answer.tables = Some(Vec::new());

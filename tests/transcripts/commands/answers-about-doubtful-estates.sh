@@ -52,7 +52,7 @@ sed "s/, { name = 'N3' }//" bad.toml > two-nodes.toml
 callboard diff bad.toml two-nodes.toml | labelled Verdict Result Note
 #> PARTLY WORSE  two-nodes.toml is better than bad.toml in 1 of 25 simulated cases, and worse in 6
 #> Result   new in two-nodes.toml: too few votes are left for quorum, and there is no witness
-#> Note     not compared, because only bad.toml has them: 4 faults
+#> Note     not compared, because only bad.toml has them: 4 simulated cases
 
 ## `diff` tells of a registry that differs between nodes, and still compares the role
 reg() {

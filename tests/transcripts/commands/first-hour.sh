@@ -67,6 +67,7 @@ callboard apply plan.json | labelled Outage
 hash=$(callboard plan shipped:tutorial/before.json --change fix -o plan.json | awk '/^Approve/ { print $2 }')
 callboard gate plan.json --approved "$hash" --current shipped:tutorial/after.json | labelled Verdict Next
 #> GO  the export matches the end of the plan: nothing is left to do
+#> Next     nothing to do
 
 ## Only -v shows the ids of sources
 callboard hop shipped:ssis-own-role --show limits | tail -1

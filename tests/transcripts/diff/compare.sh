@@ -71,7 +71,7 @@ conditions
 take scenarios/estates/k2d.toml scenarios/estates/k2d scenarios/estates/k2
 printf "[transfer]\npackage-size = 1025\nlink-speed = '1Gbps'\nround-trips = 10\nround-trip-time = 1\n" >> k2d.toml
 callboard compare shipped:k2 k2d.toml | grep KB
-#> Network traffic per package                none       2 KB
+#> Network traffic per package           none       2 KB
 
 ## Sixteen figures of one run are shown, and further ones are left to the JSON
 take scenarios/estates/k2.toml scenarios/estates/k2
@@ -118,4 +118,4 @@ callboard compare shipped:k2 shipped:k2d estate.toml --show measurements | grep 
 take scenarios/estates/k2.toml scenarios/estates/k2
 sed -i '/^name = "SQL Server"$/a load = { cpu = 4 }' k2.toml
 callboard compare k2.toml shipped:k2d -v | grep -E '^Node overload|no node is overloaded' | uniq
-#> Node overload in normal operation          unknown (assumed)  no load stated
+#> Node overload in normal operation     unknown (assumed)  no load stated

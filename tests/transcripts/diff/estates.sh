@@ -91,6 +91,7 @@ callboard diff old.toml new.toml --show settings | without_basis
 #>
 #> Change   node N2: registry key 130\ssis\serviceconfigfile = S:/SSIS/old.ini.xml -> S:/SSIS/new.ini.xml
 #>
+#> Next     nothing to do
 #>
 #> node N2: registry key 130\ssis\serviceconfigfile = S:/SSIS/old.ini.xml -> S:/SSIS/new.ini.xml
 
@@ -116,4 +117,4 @@ sed "s/svc-sql2/svc-sql1/; s/\"L:\"/'E:\\\\Log'/" a.toml > b.toml
 callboard diff a.toml b.toml | labelled Verdict Result
 #> PARTLY WORSE  b.toml is worse at a failover: Log is mounted at "E:\Log" on Root, but does not depend on it, so its path can be missing while it is online (CLU037)
 #> Result   Sales on N2 has an obstacle only in a.toml: authentication through the role breaks at a failover
-#>          fixed in b.toml: authentication fails at the hop from Anna to Orders after a failover to N2
+#>          this problem is fixed in b.toml: authentication fails at the hop from Anna to Orders after a failover to N2

@@ -48,5 +48,5 @@ callboard compare k2.toml shipped:k2d -v | grep -m1 'before: client'
 ## The move of SSIS is over when SSIS is back, although Agent takes longer
 take scenarios/estates/k2.toml scenarios/estates/k2
 sed -i 's/^"SQL Server Agent" = "5s"/"SQL Server Agent" = "30s"/' k2.toml
-callboard compare k2.toml shipped:k2d | grep '^SSIS is offline'
+callboard compare k2.toml shipped:k2d | grep '^SSIS downtime'
 #>

@@ -67,6 +67,7 @@ callboard plan e.toml --change fix | without_basis
 #> Problem  needs a manual fix: replica N2 of Sales runs SQL Server 2022 and the primary 2019, so a failover to it upgrades the databases for good (CLU049)
 #> Fix      finish the upgrade; for the steps, give "callboard plan" a desired estate with the new version (not simulated)
 #>
+#> Your cluster was not touched. More: -v
 
 ## A recovery resumes a database that SQL Server has suspended only after its cause
 trio '' '' "$suspended" "$one_required"
@@ -87,7 +88,7 @@ callboard report k2.toml | labelled Verdict Problem Cause Fix
 #> Problem  broken now: SSIS runs with the wrong configuration: its configuration file points to a different server or folder
 #> Cause    ServerName "." means the node that runs SSIS; expected SQLV1 (SSIS015)
 #> Fix      set ServerName to SQLV1, then restart the SSIS resource
-#>          with this fix, SQLG recovers automatically in about 50 s (simulated)
+#>          with this fix, the service comes back correctly in about 50 s (simulated)
 #> 1
 #> BROKEN NOW  K2 has 1 active problem
 #> Problem  broken now: SSIS runs with the wrong configuration: it can't read its configuration file and uses defaults

@@ -60,7 +60,7 @@ callboard what-if shipped:contoso patch SQL1
 #> Cause    "Import service" has no registry checkpoint for its configuration path, so each node can load a different file (SSIS010)
 #>          the configuration path on SQL2 is "C:\Program Files\Microsoft SQL Server\150\DTS\Binn\MsDtsSrvr.ini.xml", but on SQL1 it is "S:\SSIS\MsDtsSrvr.ini.xml" (SSIS018)
 #> Fix      give "Import service" a registry checkpoint for `SOFTWARE\Microsoft\Microsoft SQL Server\150\SSIS\ServiceConfigFile`
-#>          with this fix, Finance recovers automatically in about 50 s (simulated)
+#>          with this fix, the service comes back correctly in about 50 s (simulated)
 #> Outage   Finance is offline for about 30 s, SQL1 -> SQL2; 2 roles stay online
 #> Risk     while SQL1 is unavailable, Documents and Finance would stay offline and a forced failover could lose data if SQL2 failed
 #>          automatic failover is off during patching: if the primary fails, Orders stays offline until you act
@@ -79,10 +79,10 @@ callboard report shipped:contoso
 #> Cause    "Import service" has no registry checkpoint for its configuration path, so each node can load a different file (SSIS010)
 #>          the configuration path on SQL2 is "C:\Program Files\Microsoft SQL Server\150\DTS\Binn\MsDtsSrvr.ini.xml", but on SQL1 it is "S:\SSIS\MsDtsSrvr.ini.xml" (SSIS018)
 #> Fix      give "Import service" a registry checkpoint for `SOFTWARE\Microsoft\Microsoft SQL Server\150\SSIS\ServiceConfigFile`
-#>          with this fix, Finance recovers automatically in about 50 s (simulated)
+#>          with this fix, the service comes back correctly in about 50 s (simulated)
 #> Data     if site "Head office" loses power (SQL1 and SQL2 together): a failover to SQL3 can lose about 4 s of data in Orders
-#> Accepted SSIS001 and SSIS027 on "Import service", by [[acknowledge]]
-#> Note     without "SQL1\SHOP", "SQL2\SHOP" or "SQL3\SHOP", the transaction logs on the primary keep growing, but have room for more than a week (estimated)
+#> Accepted SSIS001 and SSIS027 on "Import service", because your estate file lists that under [[acknowledge]]
+#> Note     while a replica is down, the transaction logs on the primary keep growing, but have room for more than a week (estimated)
 #>
 #> FAILURE                                   RECOVERY                                                     DOWNTIME (RTO)  DATA LOSS (RPO)
 #> SQL1 is lost                              Online, but not working                                      until you act   none
@@ -121,7 +121,7 @@ callboard plan shipped:contoso --change patch | sed '/^# /,/^$/d'
 #> Cause    "Import service" has no registry checkpoint for its configuration path, so each node can load a different file (SSIS010)
 #>          the configuration path on SQL2 is "C:\Program Files\Microsoft SQL Server\150\DTS\Binn\MsDtsSrvr.ini.xml", but on SQL1 it is "S:\SSIS\MsDtsSrvr.ini.xml" (SSIS018)
 #> Fix      give "Import service" a registry checkpoint for `SOFTWARE\Microsoft\Microsoft SQL Server\150\SSIS\ServiceConfigFile`
-#>          with this fix, Finance recovers automatically in about 50 s (simulated)
+#>          with this fix, the service comes back correctly in about 50 s (simulated)
 #> Outage   "Import service" is offline twice, for about 60 s in total
 #>          "Finance SQL Server" is offline twice, for about 50 s in total
 #>          "Documents file server" is offline for about 15 s
@@ -200,7 +200,7 @@ callboard hop my.toml
 #> Cause    the computer account WEB1$ is not trusted for delegation (assumed)
 #> Message  Login failed for user 'NT AUTHORITY\ANONYMOUS LOGON'.
 #> Fix      after these steps, Anna connects as CONTOSO\anna (simulated):
-#>          1 check that Shop runs as WEB1$ (if not, set `account` in your file and run hop again), and enter that name for the next commands:
+#>          1 check that Shop runs as WEB1$; if not, set `account` in your file and run hop again:
 #>              $account = Read-Host -Prompt 'Account, without its domain'
 #>          2 in AD, allow WEB1$ to delegate to MSSQLSvc/DB1.contoso.example:1433 (constrained delegation), using the ActiveDirectory module:
 #>              Set-ADComputer -Identity $account -Add @{ 'msDS-AllowedToDelegateTo' = 'MSSQLSvc/DB1.contoso.example:1433' }

@@ -39,6 +39,7 @@ callboard apply plan.json --backend script
 ls
 #> NO STEPS  nothing to do: the plan has no steps
 #>
+#> Next     nothing to do
 #> The plan was simulated again; your cluster was not touched.
 #> plan.json
 
@@ -115,6 +116,7 @@ callboard gate plan.json --approved "$hash" --current new.toml
 #>
 #> Note     the age of the export is unknown: it records no time
 #>
+#> Next     nothing to do
 #> The plan was simulated again; your cluster was not touched.
 callboard gate plan.json --approved 0123abcd --current new.toml
 #> No go. The approved hash does not match this plan. Have the plan reviewed.

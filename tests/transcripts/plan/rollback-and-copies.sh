@@ -10,13 +10,13 @@ with "kind = 'login', differs-on"
 #> To do    Before you start, save what a rollback cannot restore: the old login app on N2, with its SID, password and permissions, and the databases and jobs that it owns. Script the object in Management Studio, or export it with dbatools.
 #> Rollback step 1 can be rolled back only in part
 #> #  STEP                                         HOW     INTERRUPTS  ROLLBACK
-#> 1  Drop login "app" on N2, and copy it from N1  manual  -           only from your script
+#> 1  Drop login "app" on N2, and copy it from N1  manual  -           only from what you saved
 with "kind = 'linked-server', differs-on"
 #> READY  1 step, no outage, no full rollback
 #> To do    Before you start, save what a rollback cannot restore: the old linked server app on N2, with its target and passwords. Script the object in Management Studio, or export it with dbatools.
 #> Rollback step 1 can be rolled back only in part
 #> #  STEP                                                 HOW     INTERRUPTS  ROLLBACK
-#> 1  Drop linked server "app" on N2, and copy it from N1  manual  -           only from your script
+#> 1  Drop linked server "app" on N2, and copy it from N1  manual  -           only from what you saved
 with "kind = 'login', missing-on"
 #> READY  1 step, no outage, can be rolled back
 #> #  STEP                            HOW           INTERRUPTS  ROLLBACK

@@ -11,7 +11,7 @@ callboard diff both.toml second-node.toml | labelled Verdict Caution
 #>          side effect: the storage must be attached to SQL2
 #> Problem  "SQL Server" would not start: the tempdb folder "T:\TempDB" is missing on SQL2 (CLU064)
 #> Fix      create the folder "T:\TempDB" on SQL2, with full control for the SQL Server service:
-#>            Invoke-Command -ComputerName 'SQL2' { New-Item -ItemType Directory -Path 'T:\TempDB' }; Invoke-Command -ComputerName 'SQL2' { icacls.exe 'T:\TempDB' /grant:r 'NT SERVICE\MSSQLSERVER:(OI)(CI)(F)' }
+#>            Invoke-Command -ComputerName 'SQL2' { New-Item -ItemType Directory -Path 'T:\TempDB'; icacls.exe 'T:\TempDB' /grant:r 'NT SERVICE\MSSQLSERVER:(OI)(CI)(F)' }
 #>          this clears the warning; a failover needs the other fixes too (simulated)
 #> BETTER  Ledger on SQL2 has an obstacle only in both.toml: the node is not a possible owner of every resource
 

@@ -113,6 +113,7 @@ callboard sample estate.toml --runs 10 --show statistics --show causes
 #>
 #> Outage   no outage in 10 simulated years; to find rarer ones, raise --runs or use --rare
 #>
+#> Next     nothing to do
 #> Simulated from the failure rates in estate.toml, not measured. Planned work, and faults without a rate, are not included. More: -v
 #>
 #> estate (estate.toml): Web

@@ -32,7 +32,7 @@ promise = [{ group = 'Web', is = 'Online', after = 'any-one-fault' }]
 END
 callboard sweep estate.toml --only directory --show promises | sed -n '/^Problem/,/^[^ ]/{/^Problem/p; /^ /p;}; /^promises/,$p'
 #> Problem  1 of 1 objective is not met
-#>          missed even without a fault (objective: Web is Online eventually after one fault)
+#>          even without a fault, this objective is missed: Web is Online eventually after one fault
 #> promises
 #>   BROKEN Web is Online once at rest after any-one-fault
 #>          60 s  fault: dns-loss [wsfc:W-NN-01]

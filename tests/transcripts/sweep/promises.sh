@@ -11,7 +11,7 @@ END
 # The loss of N1 is tried first, but the cluster is stable only once it has noticed.
 callboard sweep estate.toml --only nodes,resources | labelled Problem
 #> Problem  1 of 1 objective is not met
-#>          missed if Site fails (objective: Web is Online eventually after one fault)
+#>          if Site fails, this objective is missed: Web is Online eventually after one fault
 
 ## A retry that is due exactly at the limit of a promise is in time
 cat > estate.toml <<'END'
@@ -57,7 +57,7 @@ promise = [{ group = 'Web', is = 'Online', after = 'any-two-losses' }]
 END
 callboard sweep estate.toml --only nodes --mode settled | labelled Problem Next
 #> Problem  1 of 1 objective is not met
-#>          missed if N1 loses power (objective: Web is Online eventually after losing two nodes)
+#>          if N1 loses power, this objective is missed: Web is Online eventually after losing two nodes
 #> Next     start with the first missed objective:
 #>            callboard what-if estate.toml node-power-off N1
 

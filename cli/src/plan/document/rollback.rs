@@ -141,7 +141,7 @@ fn of_replica_task(task: &ReplicaTask, change: &SettingChange) -> Rollback {
             Difference::Missing => complete("it stays"),
             Difference::Disabled => complete("disable it"),
             Difference::Differs => {
-                partial("only from your saved copy", vec![of_replaced_object(gap)], SCRIPT_OBJECT)
+                partial("only from what you saved", vec![of_replaced_object(gap)], SCRIPT_OBJECT)
             }
         },
     }
