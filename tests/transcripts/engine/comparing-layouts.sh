@@ -49,4 +49,4 @@ callboard compare k2.toml shipped:k2d -v | grep -m1 'before: client'
 take scenarios/estates/k2.toml scenarios/estates/k2
 sed -i 's/^"SQL Server Agent" = "5s"/"SQL Server Agent" = "30s"/' k2.toml
 callboard compare k2.toml shipped:k2d | grep '^SSIS downtime'
-#>
+#> SSIS downtime when it moves           52 s       22 s

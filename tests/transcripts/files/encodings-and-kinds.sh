@@ -31,7 +31,7 @@ declare UTF8; declare IBM850; declare utf-16
 echo '<DtsServiceConfiguration/>' | as_powershell_saves > undeclared.xml
 callboard validate *.xml | labelled Error
 #> Error    SSIS021 UTF8.xml:1: .NET does not know the encoding `UTF8`
-#>          SSIS021 utf-16.xml:1: the file declares the encoding `utf-16`, but is not saved as UTF-16
+#> Error    SSIS021 utf-16.xml:1: the file declares the encoding `utf-16`, but is not saved as UTF-16
 
 ## A file in ANSI that declares UTF-8, or nothing, is refused at its first accent
 printf '<DtsServiceConfiguration><!-- Caf\351 --></DtsServiceConfiguration>\n' > undeclared.xml

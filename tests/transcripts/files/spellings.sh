@@ -67,7 +67,7 @@ preferred-owners = [
 END
 callboard validate estate.toml | grep 'is named'
 #> Error    SYN006 estate.toml:7: no node is named `10.1.2.7`
-#>          SYN006 estate.toml:8: no node is named `DOCK-1.old (retired)`
+#> Error    SYN006 estate.toml:8: no node is named `DOCK-1.old (retired)`
 
 ## Names are the same whatever the case of their accented letters and the kind of their blanks
 cat > estate.toml <<'END'
@@ -125,7 +125,7 @@ resource = [
 END
 callboard validate estate.toml | labelled Error
 #> Error    CLU001 estate.toml:8: the dependency expression of `B` is invalid: names need square brackets; found `Data, Logs`
-#>          CLU001 estate.toml:9: the dependency expression of `C` is invalid: names need square brackets; found `Tapes, old`
+#> Error    CLU001 estate.toml:9: the dependency expression of `C` is invalid: names need square brackets; found `Tapes, old`
 
 ## Two spellings of a service account are one account, and two names in one domain are two
 accounts() {

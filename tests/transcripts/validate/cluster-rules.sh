@@ -11,7 +11,7 @@ change.group = [
 END
 #> Warning  CLU006 s.toml:4: role `G` has the hour 24 in its failback window, which is not from 0 to 23
 #> Warning  CLU006 s.toml:5: role `H` allows failback, which has no effect because it has no preferred owners
-#>          CLU006 s.toml:6: role `I` allows failback, which has no effect because it has no preferred owners
+#> Warning  CLU006 s.toml:6: role `I` allows failback, which has no effect because it has no preferred owners
 
 ## A failback window with the hour 24 is no window, so the role fails back at once
 scenario shipped:n3 <<'END'
@@ -59,7 +59,8 @@ change.resource = [
 ]
 END
 #> Error    CLU001 s.toml:4: `Disk` depends on itself
-#>          CLU001 s.toml:7: `Front` and `Back` depend on each other, so none of them can come online
+#> Fix      remove one dependency of the cycle
+#> Error    CLU001 s.toml:7: `Front` and `Back` depend on each other, so none of them can come online
 #> Fix      remove one dependency of the cycle
 
 ## A role that overloads the only other node that is up is reported once
@@ -210,10 +211,10 @@ with_checkpoint_of() {
 # The checkpoint of another role does not help.
 with_checkpoint_of Witness
 #> Warning  CLU029 s.toml:3: the registry value `(Default)` differs between `N1` and `N2`, and no checkpoint of `App` covers it
-#>          CLU029 s.toml:3: the registry value `Code` differs between `N1` and `N2`, and no checkpoint of `App` covers it
-#>          CLU029 s.toml:3: the registry value `Key` differs between `N1` and `N2`, and no checkpoint of `App` covers it
-#>          CLU029 s.toml:3: the registry value `Pin` differs between `N1` and `N2`, and no checkpoint of `App` covers it
-#>          CLU029 s.toml:3: the registry value `Port` is 80 on `N1` but 81 on `N2`, and no checkpoint of `App` covers it
+#> Warning  CLU029 s.toml:3: the registry value `Code` differs between `N1` and `N2`, and no checkpoint of `App` covers it
+#> Warning  CLU029 s.toml:3: the registry value `Key` differs between `N1` and `N2`, and no checkpoint of `App` covers it
+#> Warning  CLU029 s.toml:3: the registry value `Pin` differs between `N1` and `N2`, and no checkpoint of `App` covers it
+#> Warning  CLU029 s.toml:3: the registry value `Port` is 80 on `N1` but 81 on `N2`, and no checkpoint of `App` covers it
 with_checkpoint_of App
 #> NO ERRORS
 

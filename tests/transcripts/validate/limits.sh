@@ -103,4 +103,4 @@ group = [{ name = 'Monthly Sales Reports' }, $(seq -f "{ name = '%g' }," 4999)]
 group-set = [{ name = 'S', groups = [$(seq -f "'Monthly Sales Reports%g'," 10 99) $(seq -f "'%gMonthly Sales Reports'," 10 29)] }]
 END
 findings e.toml --only SYN | grep -c 'did you mean'
-#> 1
+#> 100

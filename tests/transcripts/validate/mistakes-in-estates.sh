@@ -34,10 +34,12 @@ change.cluster.lower-quorum-priority-node-id = 3
 change.assumptions = { or-wiat = 'first', retry-mode = 'twice' }
 END
 #> Error    SYN006 s.toml:3: no resource is named `SISS`
-#>          SYN006 s.toml:4: no resource is named `SSIS2`
+#> Fix      did you mean `SSIS`?
+#> Error    SYN006 s.toml:4: no resource is named `SSIS2`
 #> Fix      did you mean `SSIS`?
 #> Error    SYN006 s.toml:4: no role is named `SQLH`
-#>          SYN006 s.toml:5: no role is named `SQL`
+#> Fix      did you mean `SQLG`?
+#> Error    SYN006 s.toml:5: no role is named `SQL`
 #> Fix      did you mean `SQLG`?
 #> Error    SYN006 s.toml:5: no client is named `C2`
 #> Fix      did you mean `C1`?
@@ -221,8 +223,8 @@ change.promise = [
 ]
 END
 #> Error    SYN005 s.toml:4: a promise needs `is` with either `resource` or `group`
-#>          SYN005 s.toml:5: a promise needs `client` and `can` together
-#>          SYN005 s.toml:6: a promise needs a `package` to load-msdb
+#> Error    SYN005 s.toml:5: a promise needs `client` and `can` together
+#> Error    SYN005 s.toml:6: a promise needs a `package` to load-msdb
 #> Error    SYN003 s.toml:7: `any-one-los` is not a valid value for this key
 #> Fix      did you mean `any-one-loss`?
 
@@ -298,7 +300,7 @@ END
 callboard validate estate.toml | labelled Verdict Error Warning
 #> FIX NEEDED  1 problem in estate.toml: the whole cluster can stop if N1 fails
 #> Warning  SYN003 estate.toml:4: this is not a valid timing
-#>          SYN003 estate.toml:5: this is not a valid timing
+#> Warning  SYN003 estate.toml:5: this is not a valid timing
 #> Warning  CLU009 estate.toml:2: `N1` is the only node, so nothing can fail over
 sed -i "2a group = [{ name = 'G' }]\nresource = [{ name = 'R', type = 'network name', group = 'G' }]" estate.toml
 callboard validate estate.toml | without_next | grep SYN003

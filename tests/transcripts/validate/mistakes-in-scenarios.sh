@@ -82,7 +82,8 @@ END
 #> Error    SYN006 s.toml:6: no network is named `Private`
 #> Fix      known: Cluster Network 1
 #> Error    SYN003 s.toml:7: `one-way` does not fit this cut
-#>          SYN003 s.toml:8: `both-ways` does not fit this cut
+#> Fix      with `between`, `one-way` means that only the first side stops hearing the second
+#> Error    SYN003 s.toml:8: `both-ways` does not fit this cut
 #> Fix      with `between`, `one-way` means that only the first side stops hearing the second
 #> Error    SYN003 s.toml:9: `between` names 3 sides
 #> Fix      name two sides: `between = ["N1", ["N2", "N3"]]`
@@ -178,7 +179,7 @@ event = [{ id = 1135 }]
 votes = ['N1', 'N3']
 END
 #> Error    SYN005 s.toml:4: an expectation of `by` needs either `at` or `within`
-#>          SYN005 s.toml:6: an expectation of `client` needs `client`, `verdict`, and `store` or `at`
+#> Error    SYN005 s.toml:6: an expectation of `client` needs `client`, `verdict`, and `store` or `at`
 #> Error    SYN006 s.toml:7: no client is named `C2`
 #> Fix      did you mean `C1`?
 #> Error    SYN003 s.toml:7: `alowed` is not a valid value for this key

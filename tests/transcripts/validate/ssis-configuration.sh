@@ -22,14 +22,15 @@ END
 configuration c.xml 'server=TCP:sqlv1.contoso.example' server=REPORTS server=192.0.2.10 server=N2 'server=(local)' 'server= '
 check SSIS015 shipped:k2 "change.resource = [$OWN_FILE, { name = 'SQL Server', instance-name = 'mssqlserver' }]" | grep -v ^Fix
 #> Error    SSIS015 c.xml:6: `ServerName` `N2` is the node `N2`, which does not move with SQL Server; expected `SQLV1`
-#>          SSIS015 c.xml:7: `ServerName` `(local)` means the node that runs SSIS; expected `SQLV1`
-#>          SSIS015 c.xml:8: `ServerName` is empty; expected `SQLV1`
+#> Error    SSIS015 c.xml:7: `ServerName` `(local)` means the node that runs SSIS; expected `SQLV1`
+#> Error    SSIS015 c.xml:8: `ServerName` is empty; expected `SQLV1`
 #> Warning  SSIS015 c.xml:5: `ServerName` `192.0.2.10` is the IP address of SQL Server, not its name; expected `SQLV1`
 
 ## The address of SQL Server is a warning, any other address of the cluster an error
 configuration c.xml server=192.0.2.10 server=192.0.2.11
 check SSIS015 shipped:k2 "change.resource = [$OWN_FILE, { name = 'Backup IP', type = 'IP Address', group = 'SQLG', address = '192.0.2.11' }]"
 #> Error    SSIS015 c.xml:4: `ServerName` `192.0.2.11` leads to `Backup IP`, where no SQL Server listens; expected `SQLV1`
+#> Fix      set `ServerName` to `SQLV1`, then restart the SSIS resource
 #> Warning  SSIS015 c.xml:3: `ServerName` `192.0.2.10` is the IP address of SQL Server, not its name; expected `SQLV1`
 #> Fix      set `ServerName` to `SQLV1`, then restart the SSIS resource
 
@@ -62,7 +63,8 @@ change.node = [
 change.resource = [{ name = 'DWH', type = 'SQL Server', group = 'SQLG', virtual-server-name = 'SQLV2', instance-name = 'DWH' }]
 END
 #> Error    SSIS015 c.xml:3: SSIS cannot reach msdb: in its configuration file, `ServerName` `.\DWH` points to `N1`, which has no stand-alone instance `MSSQL$DWH`
-#>          SSIS015 c.xml:3: SSIS cannot reach msdb: in its configuration file, `ServerName` `.\DWH` points to `N2`, which has no stand-alone instance `MSSQL$DWH`
+#> Fix      set `ServerName` to `SQLV2\DWH`, then restart the SSIS service
+#> Error    SSIS015 c.xml:3: SSIS cannot reach msdb: in its configuration file, `ServerName` `.\DWH` points to `N2`, which has no stand-alone instance `MSSQL$DWH`
 #> Fix      set `ServerName` to `SQLV2\DWH`, then restart the SSIS service
 #> Error    SSIS015 c.xml:4: SSIS cannot reach msdb: in its configuration file, `ServerName` `.\TEST` points to `N1`, which has no stand-alone instance `MSSQL$TEST`
 #> Fix      list one folder for each instance, with its network name, then restart the SSIS service
@@ -83,14 +85,16 @@ findings s.toml --only SSIS002 --show skipped
 registry n1.reg "$SSIS_KEY" '"Log"="S:\\Logs\\ssis.log"' "$ENTRY" '@=""'
 check SSIS012,SSIS015 shipped:k2-before "change.node = [{ name = 'N1', registry = 'n1.reg' }]" | grep -v ^Fix
 #> Error    SSIS015 shipped:k2/shipped-default.ini.xml: SSIS cannot reach msdb: in its configuration file, `ServerName` `.` points to `N1`, which has no stand-alone instance `MSSQLSERVER`
-#>          SSIS015 shipped:k2/shipped-default.ini.xml: SSIS cannot reach msdb: in its configuration file, `ServerName` `.` points to `N2`, which has no stand-alone instance `MSSQLSERVER`
+#> Error    SSIS015 shipped:k2/shipped-default.ini.xml: SSIS cannot reach msdb: in its configuration file, `ServerName` `.` points to `N2`, which has no stand-alone instance `MSSQLSERVER`
 
 ## A wrong store path beside a right one is only a warning
 configuration c.xml server=SQLV1 'store=S:\Packages' 'store=S:Packages' 'store="S:\Packages"' 'store= ' 'store=\\?\UNC\FS1\ssis' 'store=C:\ClusterStorage'
 check SSIS016 shipped:k2 "change.resource = [$OWN_FILE]"
 #> Warning  SSIS016 c.xml:5: `StorePath` `S:Packages` is relative, because it has no backslash after the drive letter
-#>          SSIS016 c.xml:6: `StorePath` `"S:\Packages"` contains quotation marks
-#>          SSIS016 c.xml:7: `StorePath` is empty
+#> Fix      set `StorePath` to the full path of an existing folder, or remove the entry, then restart the SSIS resource
+#> Warning  SSIS016 c.xml:6: `StorePath` `"S:\Packages"` contains quotation marks
+#> Fix      set `StorePath` to the full path of an existing folder, or remove the entry, then restart the SSIS resource
+#> Warning  SSIS016 c.xml:7: `StorePath` is empty
 #> Fix      set `StorePath` to the full path of an existing folder, or remove the entry, then restart the SSIS resource
 #> Warning  SSIS016 c.xml:8: `StorePath` `\\?\UNC\FS1\ssis` is a network path, which Microsoft's procedure does not cover
 #> Fix      use a folder on a shared disk of the role, or check who can reach it with `callboard hop`
@@ -226,7 +230,8 @@ findings s.toml --only CLU001,SSIS006,SSIS007 --show skipped
 ## What is intended must be on shared storage and name an instance of the estate
 check SYN shipped:k2 "change.ssis.intended = { configuration-file = 'C:\a.xml', store-path = 'C:\Packages', server-name = 'SQLV2' }"
 #> Error    SYN003 s.toml:3: `C:\a.xml` is not on shared storage, so each node has its own
-#>          SYN003 s.toml:3: `C:\Packages` is not on shared storage, so each node has its own
+#> Fix      use a path on a clustered disk or a share
+#> Error    SYN003 s.toml:3: `C:\Packages` is not on shared storage, so each node has its own
 #> Fix      use a path on a clustered disk or a share
 #> Error    SYN006 s.toml:3: no SQL Server failover cluster instance is named `SQLV2`
 #> Fix      did you mean `SQLV1`?

@@ -95,7 +95,7 @@ entry n1.reg 'S:\SSIS.2016'
 cp n1.reg n2.reg
 check SSIS017 shipped:k2 "$OWN_EXPORTS" "change.resource = [{ name = 'Disk S', folder = [{ path = 'S:\SSIS.2016' }] }]" | head -2
 #> Error    SSIS017 n1.reg:3: the ServiceConfigFile entry on `N1` names a folder, not a file: `S:\SSIS.2016`
-#>          SSIS017 n2.reg:3: the ServiceConfigFile entry on `N2` names a folder, not a file: `S:\SSIS.2016`
+#> Fix      set the entry to `S:\SSIS\MsDtsSrvr.ini.xml`
 
 ## A file is called missing only where the estate shows what the volume holds
 entry n1.reg 'D:\SSIS\MsDtsSrvr.ini.xml'
