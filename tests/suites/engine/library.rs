@@ -4,6 +4,7 @@
 //! for a few scenarios in full, and in `text-timeline`, for each reason once.
 
 use std::collections::BTreeMap;
+use std::sync::LazyLock;
 
 use callboard::json::status::StatusV1;
 use callboard_sim::choices::FixedChoices;
@@ -63,12 +64,15 @@ const LISTS: &[(&str, &str, &[&str])] = &[
     ("assumed", "/runs/0/assumptions", &["name", "value"]),
 ];
 
-/// A scenario and its run; `None` where Windows would reject the cluster.
-fn simulate(path: &str) -> Option<(Scenario, Run)> {
-    let scenario = check::scenario(&Overlay::default(), path).1?.scenario;
-    let run = run::run(&scenario, &mut FixedChoices::new(&scenario.choices));
-    Some((scenario, run))
-}
+/// The shipped scenarios with their runs, by path. Those whose cluster Windows would reject are left out.
+static SIMULATED: LazyLock<BTreeMap<String, (Scenario, Run)>> = LazyLock::new(|| {
+    let simulate = |path: String| {
+        let scenario = check::scenario(&Overlay::default(), &path).1?.scenario;
+        let run = run::run(&scenario, &mut FixedChoices::new(&scenario.choices));
+        Some((path, (scenario, run)))
+    };
+    shipped_scenarios().into_iter().filter_map(simulate).collect()
+});
 
 /// A value without the punctuation of JSON.
 fn plain(value: &Value) -> String {
@@ -122,8 +126,8 @@ fn as_data(path: &str) -> Vec<String> {
         items(&json["answer"]["unknown"]).len(),
         fields(&json["answer"], &["by_coin_toss"]),
     )];
-    if let Some((scenario, run)) = simulate(path).filter(|_| result["played"] == true) {
-        let before = StatusV1::of(&scenario.estate, &World::new(&scenario));
+    if let Some((scenario, run)) = SIMULATED.get(path).filter(|_| result["played"] == true) {
+        let before = StatusV1::of(&scenario.estate, &World::new(scenario));
         lines.extend(state_lines("before", &serde_json::to_value(before).unwrap()));
         lines.extend(run.trace.iter().map(|record| traces::line(&scenario.estate, record)));
         lines.extend(state_lines("after", &result["final"]));
@@ -172,7 +176,7 @@ fn every_scenario_has_a_report_and_some_read_as_their_golden() {
 #[test]
 fn the_sentences_of_timelines_read_as_their_golden() {
     let mut examples = BTreeMap::new();
-    for (scenario, run) in shipped_scenarios().iter().filter_map(|path| simulate(path)) {
+    for (scenario, run) in shipped_scenarios().iter().filter_map(|path| SIMULATED.get(path)) {
         for record in &run.trace {
             let reason: String =
                 format!("{:?}", record.reason).chars().take_while(char::is_ascii_alphanumeric).collect();
