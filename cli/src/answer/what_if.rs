@@ -21,7 +21,6 @@ use crate::analysis::checkup::attribution::RunHarms;
 use crate::analysis::findings::victim_of_finding;
 use crate::analysis::recovery::WaysOut;
 use crate::analysis::ssis_after_run::{msdbs_left_behind, taken_over};
-use crate::json::checkup::ProblemsV1;
 use crate::json::parts::{LabelV1, ToneV1};
 use crate::json::plan::{PlanV1, WarningWeight};
 use crate::text::phrases::{capitalize, quote_argument, quoted_name};
@@ -37,7 +36,7 @@ pub(crate) struct Stated<'a> {
     /// The problems before the first step. Without them, the answer names the first error.
     pub(crate) checkup: Option<&'a Checkup>,
     /// Those problems in words, if the caller has them already.
-    pub(crate) problems: Option<&'a ProblemsV1>,
+    pub(crate) problems: Option<&'a checkup::WordedProblems>,
 }
 
 pub(crate) fn what_if_answer(

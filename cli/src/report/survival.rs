@@ -16,7 +16,7 @@ use crate::analysis::fault_recoveries::FaultRecoveries;
 use crate::analysis::findings::roles_with_unsimulated_problems;
 use crate::analysis::recovery::WaysOut;
 use crate::analysis::sweep::SweepResult;
-use crate::answer::checkup::describe_problems;
+use crate::answer::checkup::WordedProblems;
 use crate::answer::what_if::{Stated, what_if_answer};
 
 /// Maximum length of the recovery advice in a report's summary, in bytes. Longer advice contains commands,
@@ -51,7 +51,7 @@ pub(super) fn describe_replays<'a>(
     recoveries: &mut FaultRecoveries<'_>,
 ) -> Vec<Component<'a>> {
     let is_evident = Checkup::is_warranted(&sweep.vocabulary.estate, &report.findings, Verdict::Yes);
-    let problems = describe_problems(checkup);
+    let problems = WordedProblems::of(checkup);
     let mut describe = |(what_if, outcome): (WhatIfSequence, WhatIfSequenceOutcome),
                         assessment: &Assessment| {
         let mut assessment = assessment.clone();

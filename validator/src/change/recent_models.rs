@@ -10,6 +10,8 @@ use crate::source::files::MemoryFiles;
 const MAX_MODELS: usize = 32;
 /// The limit on the text of all kept estates together.
 const MAX_BYTES: usize = 1 << 20;
+/// Findings are asked for again less often than models, so copying those of a large estate does not pay.
+const MAX_BYTES_WITH_RULES: usize = 1 << 14;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Depth {
@@ -44,6 +46,10 @@ fn check_or_reuse(depth: Depth, files: &MemoryFiles, name: &str) -> Report {
             Depth::WithRules => check::estate(files, name),
         };
         let size: usize = files.0.values().map(Vec::len).sum();
+        if depth == Depth::WithRules && size > MAX_BYTES_WITH_RULES {
+            return report;
+        }
+
         RECENT.with_borrow_mut(|all| {
             all.push_front((depth, files.clone(), report.clone()));
             all.truncate(MAX_MODELS.min(MAX_BYTES / size.max(1)));

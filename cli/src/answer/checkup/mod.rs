@@ -31,6 +31,7 @@ pub(crate) use self::doubts::deciding_facts;
 pub(crate) use self::findings::ExaminedFile;
 pub(crate) use self::inquiry::Facts;
 use self::naming::Naming;
+pub(crate) use self::run::WordedProblems;
 pub(super) use self::run::add_to_run;
 pub(crate) use self::selection::describe_selection;
 pub(crate) use self::statements::{Form, add_problems, add_remaining, add_to_plan};

@@ -1,5 +1,8 @@
 //! Adds the problems of an estate to the answer about a run, each according to its part in that run.
 
+use std::cell::RefCell;
+use std::collections::BTreeMap;
+
 use callboard_sim::verdict::diagnosis::Defect;
 
 use super::statements::{self, BROKEN_NOW};
@@ -12,12 +15,55 @@ use crate::json::parts::LabelV1;
 use crate::text::count_with_noun;
 use crate::text::phrases::quote_argument;
 
-/// `described` is the result of [`describe_problems`], if the caller keeps it for several runs.
+/// The problems of one checkup in words. A report keeps them for all its runs, which mostly name the same ones.
+pub(crate) struct WordedProblems {
+    all: ProblemsV1,
+    selections: RefCell<BTreeMap<Selection, Vec<Vec<Statement>>>>,
+}
+
+/// The positions of some problems in their checkup, and how an answer presents them.
+type Selection = (Presentation, Vec<usize>);
+
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Presentation {
+    Cause,
+    Complication,
+    AlreadyBroken,
+}
+
+impl WordedProblems {
+    pub(crate) fn of(checkup: &Checkup) -> WordedProblems {
+        WordedProblems { all: describe_problems(checkup), selections: RefCell::default() }
+    }
+
+    fn state(&self, checkup: &Checkup, how: Presentation, positions: Vec<usize>) -> Vec<Vec<Statement>> {
+        let problems = Vec::from_iter(positions.iter().map(|at| &checkup.problems[*at]));
+        let word = || fold_problems(&checkup.exam, &problems, |problem, words| how.state(problem, &words));
+        self.selections.borrow_mut().entry((how, positions)).or_insert_with(word).clone()
+    }
+}
+
+impl Presentation {
+    fn state(self, problem: &Problem, words: &ProblemV1) -> Vec<Statement> {
+        let warning = |lead: &str| Statement::new(LabelV1::Warning, format!("{lead}{}", words.text));
+        match self {
+            Presentation::Cause => statements::as_cause(words),
+            Presentation::AlreadyBroken => vec![warning(BROKEN_NOW)],
+            Presentation::Complication => {
+                // A target that cannot take over blocks the recovery, so its fix is needed at once.
+                let fix = matches!(problem.lead(), Symptom::UnfitTarget(_)).then(|| statements::fix(words));
+                [warning("in addition: ")].into_iter().chain(fix).collect()
+            }
+        }
+    }
+}
+
+/// `worded` belongs to `checkup`, and is given if the caller keeps it for several runs.
 pub(crate) fn add_to_run(
     answer: &mut Answer,
     path: &str,
     checkup: &Checkup,
-    described: Option<&ProblemsV1>,
+    worded: Option<&WordedProblems>,
     harms: &RunHarms,
 ) {
     if checkup.problems.is_empty() {
@@ -27,7 +73,6 @@ pub(crate) fn add_to_run(
     let mut complications = Vec::new();
     let mut broken = Vec::new();
     let mut unrelated = 0;
-    let warning = |lead: &str, text: &str| Statement::new(LabelV1::Warning, format!("{lead}{text}"));
     let mut is_fix_next = false;
     // A problem of another role can stand for its repetition in the role that was asked about.
     let is_beside = |problem: &Problem| harms.is_beside(&checkup.exam.estate, problem);
@@ -41,7 +86,7 @@ pub(crate) fn add_to_run(
             && problem.lead().role(&checkup.exam.estate).is_some_and(|role| offline_roles.contains(&role))
     };
 
-    for problem in &checkup.problems {
+    for (at, problem) in checkup.problems.iter().enumerate() {
         match harms.involvement(&checkup.exam.estate, problem) {
             Involvement::Complication | Involvement::AlreadyBroken | Involvement::Unrelated
                 if problem.is_repetition => {}
@@ -49,28 +94,25 @@ pub(crate) fn add_to_run(
                 let words = describe_problem(&checkup.exam, problem);
                 withdraw_shallower(answer, problem, &words, &caused);
                 is_fix_next |= words.remedy == RemedyV1::Change;
-                causes.push(problem);
+                causes.push(at);
             }
-            Involvement::Complication => complications.push(problem),
+            Involvement::Complication => complications.push(at),
             Involvement::AlreadyBroken if may_omit && is_beside(problem) => unrelated += 1,
-            Involvement::AlreadyBroken => broken.push(problem),
+            Involvement::AlreadyBroken => broken.push(at),
             Involvement::ReportedByRun => {}
-            Involvement::Unrelated if is_in_offline_role(problem) => complications.push(problem),
+            Involvement::Unrelated if is_in_offline_role(problem) => complications.push(at),
             Involvement::Unrelated => unrelated += 1,
         }
     }
-    let mut warnings =
-        fold_problems(&checkup.exam, &broken, |_, words| vec![warning(BROKEN_NOW, &words.text)]);
-    warnings.extend(fold_problems(&checkup.exam, &complications, |problem, words| {
-        // A target that cannot take over blocks the recovery, so its fix is needed at once.
-        let fix = matches!(problem.lead(), Symptom::UnfitTarget(_)).then(|| statements::fix(&words));
-        Vec::from_iter([warning("in addition: ", &words.text)].into_iter().chain(fix))
-    }));
+
+    let worded = match worded {
+        Some(kept) => kept,
+        None => &WordedProblems::of(checkup),
+    };
+    let mut warnings = worded.state(checkup, Presentation::AlreadyBroken, broken);
+    warnings.extend(worded.state(checkup, Presentation::Complication, complications));
     let has_more = unrelated > 0 || !warnings.is_empty();
-    answer.add_first(
-        MAX_LISTED,
-        fold_problems(&checkup.exam, &causes, |_, words| statements::as_cause(&words)),
-    );
+    answer.add_first(MAX_LISTED, worded.state(checkup, Presentation::Cause, causes));
     answer.add_first(MAX_LISTED, warnings);
     if unrelated > 0 {
         let count = count_with_noun(unrelated, "unrelated problem");
@@ -85,7 +127,7 @@ pub(crate) fn add_to_run(
             format!("report {}", quote_argument(path)),
         );
     }
-    answer.problems = Some(described.cloned().unwrap_or_else(|| describe_problems(checkup)));
+    answer.problems = Some(worded.all.clone());
 }
 
 /// Takes back what the run alone says about these harms, where the problem has a deeper cause or a tried fix.

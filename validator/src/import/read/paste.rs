@@ -46,7 +46,7 @@ pub(super) fn strip_markup(text: &str) -> String {
             .collect()
     };
     for (markup, replacement) in MARKUP_REPLACEMENTS {
-        if text.contains(markup) {
+        if memchr::memmem::find(text.as_bytes(), markup.as_bytes()).is_some() {
             text = text.replace(markup, replacement);
         }
     }
