@@ -1,7 +1,8 @@
 //! Polls that find nothing, elided and played: the same span, the same log.
 //!
 //! Ten groups of six resources, a loss of a node in the first minute, and then nothing. The first argument that is a
-//! number is the count of rounds; the second, days of the longest span.
+//! number is the count of rounds; the second, days of the longest span. Figures per year are scaled from the span;
+//! `polls -- 1 365` simulates a full year.
 
 use callboard_sim::choices::Nominal;
 use callboard_sim::model::scenario::Scenario;

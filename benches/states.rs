@@ -7,6 +7,9 @@
 //! between two steps is a state of its own; `by courses`, our way of playing on is put into its actions, which saves it
 //! most of those states. The first argument that is a number is the count of rounds.
 //!
+//! stateright holds the worlds that it has yet to visit. Ours simulates the path to them again, and reuses the outcome of
+//! the last fault where only irrelevant history differs. Ours also judges and ranks what each fault costs.
+//!
 //! Memory is that of a process of its own each (`--alone`), as far as Linux tells it.
 
 use std::hash::{Hash, Hasher};
