@@ -33,3 +33,8 @@ sed -i 's/"AUTOMATIC"/"MANUAL"/' contoso.toml
 callboard report contoso.toml --since before.json | labelled Table
 #> CLUSTER  RESULT      READ     SINCE  WHY
 #> Contoso  BROKEN NOW  no date  new    replica "SQL2\SHOP" is set to manual failover, and 3 more; still broken: the log of Orders on "SQL2\SHOP" is full and cannot grow, so writes fail (error 9002)
+## A VirtualServerName that is no network name of its role gets a warning; another letter case does not.
+take scenarios/estates/contoso.toml scenarios/estates/contoso
+for name in SQLOLD finance; do sed "/^type = .SQL Server.$/a virtual-server-name = '$name'" contoso.toml > e.toml; callboard validate e.toml | grep -c CLU082; done
+#> 1
+#> 0

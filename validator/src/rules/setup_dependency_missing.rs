@@ -4,6 +4,7 @@ use crate::finding::suggestion::Edit;
 use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::{ResourceType, Survey};
+use crate::words::names::{same_computer, short_computer_name};
 
 pub(super) static RULE: Rule = rule! {
     code: "CLU082",
@@ -15,7 +16,7 @@ pub(super) static RULE: Rule = rule! {
     sources: &["wsfc:W-DEP-09", "ag:AG-80"],
     page: include_str!("setup_dependency_missing.md"),
     harm: HarmDemonstration::None("the result depends on which resource starts first"),
-    checks: &[Check::Estate(check_dependencies)],
+    checks: &[Check::Estate(check_dependencies), Check::Estate(check_virtual_server_names)],
     effect: None,
     needs: [("depends-on", SameRole), ("type", SameRole)],
 };
@@ -59,5 +60,42 @@ fn check_dependencies(survey: &Survey, findings: &mut Findings<'_>) {
                 finding.suggest(Edit::depend(resource, first));
             }
         }
+    }
+}
+
+/// Reports an instance whose `VirtualServerName` is none of the names in its role, as after a half-finished renaming.
+fn check_virtual_server_names(survey: &Survey, findings: &mut Findings<'_>) {
+    let is_name = |one: &usize| {
+        matches!(
+            survey.resources[*one].kind,
+            ResourceType::NetworkName | ResourceType::DistributedNetworkName
+        )
+    };
+    for sql in survey.resources_of_type(ResourceType::SqlServer) {
+        let Some(stated) = survey.document.resource[sql].value.virtual_server_name.located() else {
+            continue;
+        };
+        let facts = &survey.resources[sql];
+        let members = facts.group.into_iter().flat_map(|role| survey.resources_in(role));
+
+        // A name that was not read may be the right one.
+        let names: Option<Vec<&str>> =
+            members.filter(is_name).map(|one| survey.document.resource[one].value.dns_name.text()).collect();
+        let Some(names @ [first, ..]) = names.as_deref() else { continue };
+        if names
+            .iter()
+            .any(|name| same_computer(short_computer_name(name), short_computer_name(stated.value)))
+        {
+            continue;
+        }
+
+        let message = format!(
+            "`{}` has the VirtualServerName `{}`, but its role has no such network name, so it may not come online again",
+            facts.name.value, stated.value
+        );
+        findings
+            .report(&facts.name.value, stated.place, message)
+            .only_for("", "VirtualServerName")
+            .help(format!("set VirtualServerName to the network name of the instance, such as `{first}`"));
     }
 }
