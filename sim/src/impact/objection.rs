@@ -322,7 +322,7 @@ pub enum Scope {
     ItemOfResource,
     /// The subject is a version, which changes with each update.
     ResourceOnNode,
-    /// The subject is an error text.
+    /// The subject is an error text or a wrong value.
     Resource,
 }
 
@@ -402,7 +402,7 @@ pub fn meaning_of_flaw(kind: FlawKind) -> FlawMeaning {
         }
         DataDiskNotRequired => row(warning, Cluster, ItemOfResource),
         AdapterFailed => row(failure, Cluster, ItemOnNode),
-        DnsFailed | KerberosFailed => row(warning, Cluster, Resource),
+        DnsFailed | KerberosFailed | VirtualServerNameStale => row(warning, Cluster, Resource),
         NotTrustworthy | OtherOwner | MasterKeyClosed | ClrDisabled => {
             row(warning, Replica(Settings), ItemOnNode)
         }

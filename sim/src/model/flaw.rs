@@ -265,6 +265,9 @@ flaws! { |subject, node|
     DefaultDcomAccess "default-dcom-access" ClientsConnect Warning "ssis:S-20", "SSIS has only the default DCOM permissions",
         "the DCOM permissions of {subject} were set on its owner node but not on {node}, so remote users may be refused there",
         "in dcomcnfg on {node}, grant the same launch, activation and access permissions for SSIS";
+    VirtualServerNameStale "virtual-server-name-stale" Starts Warning "wsfc:W-DEP-09", "its VirtualServerName matches no network name",
+        "the VirtualServerName {subject} matches no network name in the role, so SQL Server may not come online again",
+        "set VirtualServerName to the DNS name of the instance, with Set-ClusterParameter";
 }
 
 impl FlawKind {

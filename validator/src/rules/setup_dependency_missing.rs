@@ -1,10 +1,12 @@
 //! CLU082: SQL Server, its Agent and its groups should keep the dependencies that they were set up with.
 
+use callboard_sim::model::flaw::FlawKind;
+
 use crate::finding::suggestion::Edit;
 use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
+use crate::rules::wording::report_flaws;
 use crate::survey::{ResourceType, Survey};
-use crate::words::names::{same_computer, short_computer_name};
 
 pub(super) static RULE: Rule = rule! {
     code: "CLU082",
@@ -63,39 +65,8 @@ fn check_dependencies(survey: &Survey, findings: &mut Findings<'_>) {
     }
 }
 
-/// Reports an instance whose `VirtualServerName` is none of the names in its role, as after a half-finished renaming.
 fn check_virtual_server_names(survey: &Survey, findings: &mut Findings<'_>) {
-    let is_name = |one: &usize| {
-        matches!(
-            survey.resources[*one].kind,
-            ResourceType::NetworkName | ResourceType::DistributedNetworkName
-        )
-    };
-    for sql in survey.resources_of_type(ResourceType::SqlServer) {
-        let Some(stated) = survey.document.resource[sql].value.virtual_server_name.located() else {
-            continue;
-        };
-        let facts = &survey.resources[sql];
-        let members = facts.group.into_iter().flat_map(|role| survey.resources_in(role));
-
-        // A name that was not read may be the right one.
-        let names: Option<Vec<&str>> =
-            members.filter(is_name).map(|one| survey.document.resource[one].value.dns_name.text()).collect();
-        let Some(names @ [first, ..]) = names.as_deref() else { continue };
-        if names
-            .iter()
-            .any(|name| same_computer(short_computer_name(name), short_computer_name(stated.value)))
-        {
-            continue;
-        }
-
-        let message = format!(
-            "`{}` has the VirtualServerName `{}`, but its role has no such network name, so it may not come online again",
-            facts.name.value, stated.value
-        );
-        findings
-            .report(&facts.name.value, stated.place, message)
-            .only_for("", "VirtualServerName")
-            .help(format!("set VirtualServerName to the network name of the instance, such as `{first}`"));
-    }
+    report_flaws(survey, findings, "has a wrong parameter", |kind, _| {
+        kind == FlawKind::VirtualServerNameStale
+    });
 }

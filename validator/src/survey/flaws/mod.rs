@@ -68,7 +68,10 @@ impl Survey {
             for (resource, facts) in self.resources.iter().enumerate() {
                 let Some(role) = facts.group else { continue };
                 match facts.kind {
-                    ResourceType::SqlServer => search.check_clustered_instance(resource, role),
+                    ResourceType::SqlServer => {
+                        search.check_clustered_instance(resource, role);
+                        search.check_virtual_server_name(resource, role);
+                    }
                     ResourceType::SqlServerAgent => search.check_agent(resource, role),
                     ResourceType::GenericService => {
                         search.check_generic_service(resource, role);

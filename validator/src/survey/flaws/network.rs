@@ -98,6 +98,41 @@ impl<'a> FlawSearch<'a> {
         }
     }
 
+    /// Finds a `VirtualServerName` that is none of the names in the instance's role, as after a half-finished renaming.
+    pub(super) fn check_virtual_server_name(&mut self, resource: usize, role: usize) {
+        let survey = self.survey;
+        let Some(stated) = survey.document.resource[resource].value.virtual_server_name.located() else {
+            return;
+        };
+        let is_name = |one: &usize| {
+            matches!(
+                survey.resources[*one].kind,
+                ResourceType::NetworkName | ResourceType::DistributedNetworkName
+            )
+        };
+        let names = Vec::from_iter(survey.resources_in(role).filter(is_name));
+
+        // A name that was not read may be the right one.
+        let may_match = |one: &usize| {
+            let name = survey.document.resource[*one].value.dns_name.text().filter(|name| !name.is_empty());
+            name.is_none_or(|name| {
+                same_computer(short_computer_name(name), short_computer_name(stated.value))
+            })
+        };
+        if names.is_empty() || names.iter().any(may_match) {
+            return;
+        }
+
+        for node in survey.failover_target_nodes(role) {
+            self.add(
+                Placement { resource, node },
+                FlawKind::VirtualServerNameStale,
+                stated.value,
+                stated.place,
+            );
+        }
+    }
+
     /// Lists the SPNs of SQL Server for a host, each with its port if it has one.
     fn sql_spns(&self, host: &str) -> Vec<(&'a Located<String>, Option<u32>)> {
         let accounts = self.survey.document.directory.account.iter();
