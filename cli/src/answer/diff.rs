@@ -27,7 +27,8 @@ use crate::text::like_groups::{Groups, MIN_FOLDED_GROUPS};
 use crate::text::line::{GROUP, Line};
 use crate::text::phrases::quote_argument;
 use crate::text::phrases::{
-    display_duration, display_host, join_list, quoted_name, shorten_path, singular_or_plural, truncate_chars,
+    display_duration, display_host, join_list, quoted_name, shorten_pair, shorten_path, singular_or_plural,
+    truncate_chars,
 };
 use crate::text::{count_with_noun, printable};
 
@@ -358,10 +359,10 @@ fn describe_setting_of(object: &str, setting: &SettingDifferenceV1, max_chars: u
         (Some("resource"), Some("state")) => "Online",
         _ => "not set",
     };
-    let value = |value: &Option<String>| shorten_path(value.as_deref().unwrap_or(absent), max_chars);
+    let [old, new] = shorten_pair([a, b].map(|value| value.as_deref().unwrap_or(absent)), max_chars);
     match key {
         Some(key) if a == b => format!("{object}: {} changes", truncate_chars(key, max_chars)),
-        Some(key) => format!("{object}: {} = {} -> {}", truncate_chars(key, max_chars), value(a), value(b)),
+        Some(key) => format!("{object}: {} = {old} -> {new}", truncate_chars(key, max_chars)),
         // Such an entry records a difference, so it is added when a login goes missing.
         None => match object.strip_prefix(SERVER_OBJECT) {
             Some(name) if a.is_some() => format!("{name}: no longer listed as missing or different"),

@@ -37,6 +37,21 @@ pub(crate) fn shorten_path(path: &str, max_chars: usize) -> String {
     )
 }
 
+/// Shortens an old and a new value so that their difference stays visible.
+pub(crate) fn shorten_pair(values: [&str; 2], max_chars: usize) -> [String; 2] {
+    let short = values.map(|value| shorten_path(value, max_chars));
+    if short[0] != short[1] || values[0] == values[1] {
+        return short;
+    }
+
+    let common = values[0].chars().zip(values[1].chars()).take_while(|(a, b)| a == b).count();
+    let skipped = common.saturating_sub(max_chars / 2);
+    let mark = if skipped == 0 { "" } else { "..." };
+    values.map(|value| {
+        truncate_chars(&String::from_iter(mark.chars().chain(value.chars().skip(skipped))), max_chars)
+    })
+}
+
 /// Truncates text to `max_chars` characters, including a trailing `...`.
 pub(crate) fn truncate_chars(text: &str, max_chars: usize) -> String {
     if text.chars().nth(max_chars).is_none() {
@@ -154,6 +169,14 @@ pub(crate) fn quote_argument(word: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn two_shortened_values_still_show_their_difference() {
+        let pair = |text: &str| shorten_pair([&text.replace('?', "1"), &text.replace('?', "2")], 20);
+        assert_eq!(pair(r"S:\Team?\Integration\a\b\c"), [r"S:\Team1\Integrat...", r"S:\Team2\Integrat..."]);
+        assert_eq!(pair(r"S:\Team\Integration\a\b\?"), [r"S:\...\a\b\1", r"S:\...\a\b\2"]);
+        assert_eq!(pair("a long list that ends with Büro ?"), ["...with Büro 1", "...with Büro 2"]);
+    }
 
     #[test]
     fn durations_lists_and_names_are_formatted_and_truncated() {

@@ -12,6 +12,7 @@ use crate::plan::planner::Plan;
 use crate::plan::planner::gate::held_logs::{ShortLog, StepHeldLog};
 use crate::plan::planner::gate::reasons::PlanWarning;
 use crate::plan::planner::rehearsal::side_effects::StepSideEffect;
+use crate::text::count_with_noun;
 use crate::text::headroom;
 use crate::text::line::{GROUP, Line, STEPS, Steps};
 use crate::text::phrases::{display_host, join_list, quoted_name, singular_or_plural, to_sentence};
@@ -74,7 +75,7 @@ pub(super) fn describe(one: &StepSideEffect) -> SafetyCheckProblemV1 {
 /// Names the first clients that cannot reach their group after step `id`, in sentences that each begin with a space.
 pub(super) fn describe_clients_cut_off(plan: &Plan, id: usize) -> String {
     const MAX_SENTENCES: usize = 2;
-    let sentences = plan.safety_gate.warnings.iter().filter_map(|warning| {
+    let mut sentences = plan.safety_gate.warnings.iter().filter_map(|warning| {
         let PlanWarning::SideEffect(StepSideEffect { group, primary, effect, unused, step, until }) = warning
         else {
             return None;
@@ -83,7 +84,12 @@ pub(super) fn describe_clients_cut_off(plan: &Plan, id: usize) -> String {
         (is_in_effect && matches!(effect, SideEffect::ClientsLeftBehind { .. } | SideEffect::NoListener(_)))
             .then(|| format!(" {}", to_sentence(&side_effects::describe(effect, group, primary, unused))))
     });
-    sentences.take(MAX_SENTENCES).collect()
+
+    let first = String::from_iter(sentences.by_ref().take(MAX_SENTENCES));
+    match sentences.count() {
+        0 => first,
+        more => format!("{first} The plan has {} about clients.", count_with_noun(more, "more warning")),
+    }
 }
 
 pub(super) fn describe_short_log(
