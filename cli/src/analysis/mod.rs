@@ -43,6 +43,7 @@ pub(crate) mod log_errors;
 pub mod outcome;
 pub(crate) mod recovery;
 pub(crate) mod replay;
+pub(crate) mod reservations;
 pub(crate) mod sampling;
 pub(crate) mod single_failures;
 pub(crate) mod ssis_after_run;

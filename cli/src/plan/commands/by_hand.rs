@@ -84,7 +84,7 @@ pub(in crate::plan) fn console_write_command(
     if let Setting::Repair(repair) = setting
         && let Commands::Windows { by_hand, .. } = Commands::of(repair, transition.is_undo)
     {
-        return by_hand;
+        return by_hand.into_text();
     }
     if let Some(address) = super::groups::address_for_cmdlet(transition) {
         return call.to_console_text(&object_lookup_command(Kind::Resource, &address));

@@ -14,38 +14,64 @@ use crate::text::tsql::{self, quote_identifier};
 
 /// How a repair is made, or taken back.
 pub(super) enum Commands {
-    Windows { read: PowerShellCall, write: PowerShellCall, by_hand: String },
+    Windows { read: PowerShellCall, write: PowerShellCall, by_hand: ManualCommand },
     Sql(SqlWork),
+}
+
+/// A command that a person pastes.
+pub(super) struct ManualCommand {
+    /// The node on which it must run, if that matters.
+    node: Option<String>,
+    command: String,
+}
+
+impl ManualCommand {
+    pub(super) fn into_text(self) -> String {
+        match self.node {
+            Some(node) => invoke_on_owning_node(&Setting::Node(node), &self.command),
+            None => self.command,
+        }
+    }
+
+    /// Appends another command. If both run on one node, they share one remote call.
+    fn followed_by(self, next: ManualCommand) -> ManualCommand {
+        if self.node == next.node {
+            return ManualCommand { command: format!("{}; {}", self.command, next.command), ..self };
+        }
+        anywhere(format!("{}; {}", self.into_text(), next.into_text()))
+    }
+}
+
+fn anywhere(command: String) -> ManualCommand {
+    ManualCommand { node: None, command }
+}
+
+fn on_node(node: &str, command: String) -> ManualCommand {
+    ManualCommand { node: Some(node.to_owned()), command }
 }
 
 /// Returns what a person can paste to make a repair.
 pub(super) fn repair_command(repair: &Repair) -> String {
+    manual_command(repair).into_text()
+}
+
+fn manual_command(repair: &Repair) -> ManualCommand {
     if let Repair::ResumeNode { node } = repair {
-        return format!("Resume-ClusterNode -Name {} -Failback NoFailback", literal(node));
+        return anywhere(format!("Resume-ClusterNode -Name {} -Failback NoFailback", literal(node)));
     }
     // The script grants one permission at a time, so that it can check and revoke each.
     if let Repair::GrantSystem { missing, login, .. } = repair {
         let mut statements = Vec::from_iter(login.map(tsql::repair_local_system_login_statement));
         statements.push(tsql::grant_to_local_system_statement(missing.iter().copied()));
-        return format!("{} -- {}", statements.join("; "), tsql::local_system_name_notice());
+        return anywhere(format!("{} -- {}", statements.join("; "), tsql::local_system_name_notice()));
     }
     let command = match Commands::of(repair, false) {
         Commands::Windows { by_hand, .. } => by_hand,
-        Commands::Sql(work) => join_statements(vec![work]),
+        Commands::Sql(work) => anywhere(join_statements(vec![work])),
     };
     match repair.sequel() {
-        Some(sequel) => join_on_node(repair.place(), &command, &repair_command(&sequel)),
+        Some(sequel) => command.followed_by(manual_command(&sequel)),
         None => command,
-    }
-}
-
-/// Joins two commands. If both run on `node`, they share one remote call.
-fn join_on_node(node: &str, first: &str, second: &str) -> String {
-    let empty = on_node(node, "");
-    let inner = [first, second].map(|call| call.strip_prefix(empty.strip_suffix(" }")?)?.strip_suffix(" }"));
-    match inner {
-        [Some(first), Some(second)] => on_node(node, &format!("{first}; {second}")),
-        _ => format!("{first}; {second}"),
     }
 }
 
@@ -109,10 +135,6 @@ impl Commands {
     }
 }
 
-fn on_node(node: &str, command: &str) -> String {
-    invoke_on_owning_node(&Setting::Node(node.to_owned()), command)
-}
-
 fn create_folder(node: &str, path: &str, is_undo: bool) -> Commands {
     let call = |command| file_system_call(command, &Volume::Local(node.to_owned()), path);
     let [function, cmdlet] = if is_undo {
@@ -123,7 +145,7 @@ fn create_folder(node: &str, path: &str, is_undo: bool) -> Commands {
     Commands::Windows {
         read: call("Read-Folder"),
         write: call(function),
-        by_hand: on_node(node, &format!("{cmdlet} {}", literal(path))),
+        by_hand: on_node(node, format!("{cmdlet} {}", literal(path))),
     }
 }
 
@@ -141,7 +163,7 @@ fn grant_folder(node: &str, service: &str, path: &str, is_undo: bool) -> Command
     Commands::Windows {
         read: call("Read-Access"),
         write: call("Set-Right").with_text("Letters", if is_undo { "" } else { "F" }),
-        by_hand: on_node(node, &format!("icacls.exe {} {option}", literal(path))),
+        by_hand: on_node(node, format!("icacls.exe {} {option}", literal(path))),
     }
 }
 
@@ -150,7 +172,7 @@ fn start_service(node: &str, service: &str, is_undo: bool) -> Commands {
     Commands::Windows {
         read: windows_service_call("Read-Service", node, service),
         write: windows_service_call("Set-ServiceState", node, service).with_text("To", state),
-        by_hand: on_node(node, &format!("{cmdlet} -Name {}", literal(service))),
+        by_hand: on_node(node, format!("{cmdlet} -Name {}", literal(service))),
     }
 }
 
@@ -163,7 +185,7 @@ fn resume_node(node: &str, is_undo: bool) -> Commands {
     };
     Commands::Windows {
         read: PowerShellCall::new("Read-Node").with_text("Name", node),
-        by_hand: write.to_console_text(&object_lookup_command(Kind::Node, node)),
+        by_hand: anywhere(write.to_console_text(&object_lookup_command(Kind::Node, node))),
         write,
     }
 }
