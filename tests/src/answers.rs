@@ -1,5 +1,6 @@
 //! Selects the lines of an answer by label, so that a test depends on few of its words.
 
+use crate::changes::TestFolder;
 use crate::json::items;
 use serde_json::Value;
 
@@ -75,4 +76,16 @@ fn string(value: &Value) -> &str {
 pub fn plain_words(text: &str) -> String {
     let words = text.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty());
     words.collect::<Vec<_>>().join(" ").to_lowercase()
+}
+
+/// Runs a command, and returns all that it prints without line breaks or padding.
+pub fn output_on_one_line(change: &TestFolder, line: &str) -> String {
+    let said = change.run(line);
+    Vec::from_iter((said.out + &said.err).split_whitespace()).join(" ")
+}
+
+/// Returns the answer of `what-if` to the loss of a node, as JSON.
+pub fn what_if_lost(change: &TestFolder, file: &str, node: &str) -> Value {
+    let said = change.run(&format!("what-if @{file} lose {node} --format json"));
+    serde_json::from_str::<Value>(&said.out).unwrap_or_else(|_| panic!("{said:?}"))["answer"].take()
 }

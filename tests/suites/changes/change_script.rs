@@ -1,29 +1,10 @@
 //! The change script and the check list, run by a real PowerShell against the simulated cluster.
 
-use callboard_tests::answers::has_no_steps;
 use callboard_tests::changes::{SHARE_FOR_DISK, TestFolder, clustering_ssis, estate, everyday};
+use callboard_tests::drawn_changes::drawn_change;
+use callboard_tests::plans::assert_arrived;
 use callboard_tests::powershell;
 use callboard_tests::served::{run_script_or_skip, session_or_skip};
-
-/// Every `on-*.state` is the desired estate, and every `back-*.state` the current one. Gives their number.
-pub(super) fn assert_arrived(change: &TestFolder) -> usize {
-    let names = std::fs::read_dir(change.0.path())
-        .unwrap()
-        .map(|entry| entry.unwrap().file_name().into_string().unwrap());
-    let states: Vec<String> = names.filter(|name| name.ends_with(".state")).collect();
-    for state in &states {
-        let goal = if state.starts_with("on-") { "@desired.toml" } else { "@current.toml" };
-        let exported = change.run(&format!("serve @current.toml --state @{state} --export @{state}.d"));
-        let rest = change.run(&format!("plan @{state}.d/estate.toml {goal}"));
-        assert!(has_no_steps(&rest.out), "{state}: {}{}{}", exported.err, rest.out, rest.err);
-        assert!(
-            state.starts_with("on-") || !rest.out.to_lowercase().contains("delete"),
-            "{state}: {}",
-            rest.out
-        );
-    }
-    states.len()
-}
 
 #[test]
 #[ignore = "long: in .ci/full"]
@@ -371,7 +352,7 @@ fn slow_the_powershell_backend_asks_passes_switches_on_and_believes_only_the_res
 #[ignore = "long: in .ci/full"]
 fn the_script_reads_drawn_changes_as_they_were_rehearsed() {
     for seed in 0..10 {
-        let change = crate::changes::plan_laws::change(seed).handed_over("--override drawn");
+        let change = drawn_change(seed).handed_over("--override drawn");
         // Each run has to find its place again.
         let script =
             "Open-Cluster on-stepwise.state; while ((Invoke-Apply 0 -Step).message -cnotmatch '^DONE') { }";

@@ -1,8 +1,7 @@
 //! Many availability groups with faults: they get the answers of one, said once, whatever their names are.
 
 use callboard_tests::changes::TestFolder;
-
-use super::many_groups::{PATCH, assert_shortcuts_change_nothing, estate};
+use callboard_tests::many_groups::{PATCH, assert_shortcuts_change_nothing, estate_with_groups};
 
 /// Text of the tables of a group, and what replaces it.
 type Fault = (&'static str, &'static str);
@@ -23,7 +22,7 @@ const FAULTS: [Fault; 7] = [
 /// The groups take the lists of faults in turn.
 fn faulty(count: usize, kinds: &[&[Fault]]) -> String {
     const START: &str = "[[group]]\nname = 'G";
-    let mut parts = Vec::from_iter(estate(count, &[]).split(START).map(str::to_owned));
+    let mut parts = Vec::from_iter(estate_with_groups(count, &[]).split(START).map(str::to_owned));
     for (tables, faults) in parts[1..].iter_mut().zip(kinds.iter().cycle()) {
         faults.iter().for_each(|(old, new)| *tables = tables.replace(old, new));
     }
@@ -86,7 +85,7 @@ fn renamed(estate: &str, count: usize) -> String {
 }
 
 fn assert_names_change_no_length(count: usize, faults: &[Fault], plans: &[&str]) {
-    let [healthy, faulty] = [estate(count, &[]), faulty(count, &[faults])];
+    let [healthy, faulty] = [estate_with_groups(count, &[]), faulty(count, &[faults])];
     let with_other_names = answers(&renamed(&healthy, count), &renamed(&faulty, count), plans);
     // A list of names in T-SQL is wrapped by its width.
     let length = |text: &str| text.split("```").step_by(2).flat_map(str::lines).count();
@@ -112,7 +111,8 @@ fn other_names_change_the_length_of_no_answer_with_any_fault() {
 #[test]
 #[ignore = "slow: in .ci/run"]
 fn slow_every_command_says_once_what_holds_for_all_groups() {
-    let texts = answers(&estate(11, &[]), &faulty(11, &[&[MANUAL, NO_GRANT]]), &["--change dr-test"]);
+    let texts =
+        answers(&estate_with_groups(11, &[]), &faulty(11, &[&[MANUAL, NO_GRANT]]), &["--change dr-test"]);
     let [_, checklist, gate, what_if, fix, diff] = &texts[..] else { panic!("{texts:?}") };
     assert!(gate.contains("likewise for the other 10 groups") && !gate.contains("G7"), "{gate}");
     for text in [what_if, fix, diff] {

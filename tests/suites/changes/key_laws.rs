@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use callboard_tests::callboard_on;
+use callboard_tests::collector_fields::{part_of, type_name};
 use callboard_validator::change::{
     ClusterDescription, ESTATE_FILE, Kind, LiveCluster, Setting, SqlOption, Value,
 };
@@ -12,8 +13,6 @@ use callboard_validator::keys::{
 };
 use callboard_validator::{check, redact, settings};
 use serde_json::{Value as Json, json};
-
-use crate::input::key_table::{part_of, type_name};
 
 /// One thing of each kind and type that has keys of its own.
 const ESTATE: &str = r#"

@@ -1,72 +1,14 @@
 //! Many availability groups: the shortcuts change no answer, and like steps are shown as one.
 
 use std::fmt::Write;
-use std::process::Command;
 
 use callboard_sim::verdict::trial::are_nodes_identical;
 use callboard_tests::changes::TestFolder;
+use callboard_tests::drawn;
+use callboard_tests::many_groups::{ODDITIES, PATCH, assert_shortcuts_change_nothing, estate_with_groups};
 use callboard_tests::served::run_script_or_skip;
-use callboard_tests::{drawn, program};
 use callboard_validator::check;
 use callboard_validator::files::MemoryFiles;
-
-/// What makes a group odd: text of its tables, and what replaces it.
-const ODDITIES: [(&str, &str); 8] = [
-    ("owner-node = 'N1'", "owner-node = 'N2'"),
-    ("'AUTOMATIC' # N2", "'MANUAL'"),
-    ("# group", "required-synchronized-secondaries-to-commit = 1"),
-    ("# group", "online-time = '40s'"),
-    ("# N2", "\ncatch-up-time = 300"),
-    ("# N3", "\nsynchronization-state = 'NOT SYNCHRONIZING'"),
-    ("# N2", "\ngranted-to-system = []"),
-    ("owner-node = 'N1'", "owner-node = 'N1'\npriority = 'High'"),
-];
-pub(super) const PATCH: &str = "--change patch --since 2026-01-01T00:00:00Z";
-
-/// Three replicas of each group, with the gaps that the query leaves. `odd` has numbers of groups and oddities.
-pub(super) fn estate(count: usize, odd: &[(usize, usize)]) -> String {
-    let mut text = "windows-server = '2022'\nsql-server = '2022'\nquorum.quorum-resource = 'Witness'
-        cluster = { name = 'CLU', unknown = ['dynamic-quorum'] }
-        node = [{ name = 'N1' }, { name = 'N2' }, { name = 'N3', node-weight = 0, unknown = ['service'] }]
-        [[group]]\nname = 'Cluster Group'\nunknown = ['owner-node']
-        [[resource]]\nname = 'Witness'\ntype = 'Cloud Witness'\ngroup = 'Cluster Group'\n"
-        .to_owned();
-    for number in 1..=count {
-        let mut tables = format!(
-            "[[group]]\nname = 'G{number}'\nowner-node = 'N1'\nunknown = ['anti-affinity-class-names']
-             [[resource]]\nname = 'G{number}'\ntype = 'SQL Server Availability Group'\ngroup = 'G{number}'
-             databases = ['D{number}']\n# group\n"
-        );
-        for (node, commit, failover) in
-            [("N1", "", "AUTOMATIC"), ("N2", "", "AUTOMATIC"), ("N3", "A", "MANUAL")]
-        {
-            writeln!(
-                tables,
-                "[[replica]]\navailability-group = 'G{number}'\nreplica-server-name = '{node}'
-                 availability-mode = '{commit}SYNCHRONOUS_COMMIT'\nfailover-mode = '{failover}' # {node}"
-            )
-            .unwrap();
-        }
-        if let Some((_, oddity)) = odd.iter().find(|(group, _)| *group == number) {
-            tables = tables.replace(ODDITIES[*oddity].0, ODDITIES[*oddity].1);
-        }
-        text += &tables;
-    }
-    text
-}
-
-pub(super) fn assert_shortcuts_change_nothing(estate: &str, command: &str, options: &str) {
-    let change = TestFolder::between(estate, "");
-    let [quick, full] = [None, Some(("CALLBOARD_NO_SHORTCUTS", "1"))].map(|variable| {
-        let mut call = Command::new(program());
-        call.args([command, &change.path("current.toml"), "--format=json"]).args(options.split_whitespace());
-        let done = call.envs(variable).output().unwrap();
-        assert!(!done.stdout.is_empty(), "{}", String::from_utf8_lossy(&done.stderr));
-        String::from_utf8(done.stdout).unwrap()
-    });
-    let difference = quick.lines().zip(full.lines()).filter(|(one, other)| one != other).last();
-    assert_eq!(difference, None, "{command} {options} of\n{estate}");
-}
 
 fn assert_for_drawn_cluster(seed: usize) {
     let genes = Vec::from_iter(drawn::bytes(seed as u64, 4).into_iter().map(usize::from));
@@ -81,18 +23,18 @@ fn assert_for_drawn_cluster(seed: usize) {
         ("what-if", "patch"),
         ("what-if", "dll-hang G2"),
     ] {
-        assert_shortcuts_change_nothing(&estate(count, &odd), command, options);
+        assert_shortcuts_change_nothing(&estate_with_groups(count, &odd), command, options);
     }
 }
 
 #[test]
 fn the_shortcuts_change_no_plan() {
-    assert_shortcuts_change_nothing(&estate(6, &[(3, 3)]), "plan", PATCH);
-    assert_shortcuts_change_nothing(&estate(4, &[(3, 3)]), "sweep", "");
+    assert_shortcuts_change_nothing(&estate_with_groups(6, &[(3, 3)]), "plan", PATCH);
+    assert_shortcuts_change_nothing(&estate_with_groups(4, &[(3, 3)]), "sweep", "");
     for faults in
         ["dll-hang G2", "network-cut between=N1,N2", "node-power-off N2 then witness-loss lasts=15s at=0s"]
     {
-        assert_shortcuts_change_nothing(&estate(4, &[(3, 3)]), "what-if", faults);
+        assert_shortcuts_change_nothing(&estate_with_groups(4, &[(3, 3)]), "what-if", faults);
     }
     if cfg!(feature = "thorough") {
         assert_for_drawn_cluster(0);
@@ -110,16 +52,17 @@ fn the_shortcuts_hide_no_late_recovery_and_no_doubt_about_quorum() {
     // G1 has nowhere to go, or spends its failover threshold on a partner that cannot take over.
     for oddity in [1, 6] {
         for fault in ["service-kill G1", "service-hang G1", "node-power-off N1"] {
-            assert_shortcuts_change_nothing(&estate(2, &[(1, oddity)]), "what-if", fault);
+            assert_shortcuts_change_nothing(&estate_with_groups(2, &[(1, oddity)]), "what-if", fault);
         }
     }
-    let without_majority = estate(2, &[]).replace("{ name = 'N2' }", "{ name = 'N2', state = 'Down' }");
+    let without_majority =
+        estate_with_groups(2, &[]).replace("{ name = 'N2' }", "{ name = 'N2', state = 'Down' }");
     assert_shortcuts_change_nothing(&without_majority, "what-if", "dll-hang G1");
 }
 
 #[test]
 fn a_series_of_disabled_logins_is_planned_as_each_would_be_alone() {
-    let mut text = estate(2, &[]);
+    let mut text = estate_with_groups(2, &[]);
     for number in 0..8 {
         let group = 1 + number % 2;
         writeln!(
@@ -177,7 +120,7 @@ fn only_nodes_that_differ_in_nothing_are_identical() {
 
 #[test]
 fn like_steps_are_shown_as_one_and_an_odd_group_stands_out() {
-    let change = TestFolder::between(&estate(7, &[(7, 3)]), "");
+    let change = TestFolder::between(&estate_with_groups(7, &[(7, 3)]), "");
     let (said, plan) = change.plan(PATCH);
     assert_eq!(plan["steps"].as_array().unwrap().len(), 9 + 5 * 7);
     let page = change.run("report @plan.json -o -").out;
@@ -199,7 +142,7 @@ fn like_steps_are_shown_as_one_and_an_odd_group_stands_out() {
 #[test]
 #[ignore = "slow: in .ci/run"]
 fn slow_a_block_of_the_checklist_changes_all_groups_or_none() {
-    let change = TestFolder::between(&estate(6, &[]), "").handed_over("--change dr-test --to N3");
+    let change = TestFolder::between(&estate_with_groups(6, &[]), "").handed_over("--change dr-test --to N3");
     run_script_or_skip(
         &change,
         r#". $env:TESTS/trips.ps1; Open-Trip blocks.state
@@ -227,7 +170,8 @@ fn slow_a_block_of_the_checklist_changes_all_groups_or_none() {
 
 #[test]
 fn a_server_that_lags_in_every_group_is_named_once() {
-    let change = TestFolder::between(&estate(3, &[]).replace("# N3", "\nestimated-data-loss = 3600"), "");
+    let change =
+        TestFolder::between(&estate_with_groups(3, &[]).replace("# N3", "\nestimated-data-loss = 3600"), "");
     for command in ["what-if @current.toml lose N1", "plan @current.toml --change fix"] {
         let answer: serde_json::Value = change.run(&format!("{command} --format json")).out.parse().unwrap();
         let shown = answer["answer"]["parts"].to_string();
@@ -237,7 +181,7 @@ fn a_server_that_lags_in_every_group_is_named_once() {
 
 #[test]
 fn a_fault_that_keeps_every_group_down_is_counted_and_listed_once() {
-    let change = TestFolder::between(&estate(3, &[]).replace("'AUTOMATIC' # N2", "'MANUAL'"), "");
+    let change = TestFolder::between(&estate_with_groups(3, &[]).replace("'AUTOMATIC' # N2", "'MANUAL'"), "");
     let answer: serde_json::Value =
         change.run("sweep @current.toml --only nodes --format json").out.parse().unwrap();
     let shown = answer["answer"]["parts"].to_string();
@@ -254,7 +198,8 @@ fn a_fault_that_keeps_every_group_down_is_counted_and_listed_once() {
 fn slow_a_missing_grant_risks_no_data_however_many_groups_need_it() {
     // 70 groups have more downtimes than the budget has searches for a recovery.
     for count in [2, 70] {
-        let change = TestFolder::between(&estate(count, &[]).replace(ODDITIES[6].0, ODDITIES[6].1), "");
+        let change =
+            TestFolder::between(&estate_with_groups(count, &[]).replace(ODDITIES[6].0, ODDITIES[6].1), "");
         let report: serde_json::Value = change.run("report @current.toml --format json").out.parse().unwrap();
         let data = &report["estates"][0]["data"];
         assert!(
@@ -268,7 +213,7 @@ fn slow_a_missing_grant_risks_no_data_however_many_groups_need_it() {
 #[ignore = "slow: in .ci/run"]
 fn slow_a_group_that_the_grant_cannot_save_keeps_its_risk_among_many() {
     // G9 sorts last, so it is beyond the budget.
-    let estate = estate(70, &[(9, 4)])
+    let estate = estate_with_groups(70, &[(9, 4)])
         .replace("\ncatch-up-time = 300", "# N2\nsynchronization-state = 'NOT SYNCHRONIZING'")
         .replace(ODDITIES[6].0, ODDITIES[6].1);
     let shown = TestFolder::between(&estate, "").run("report @current.toml -o @report.html").out;
@@ -277,7 +222,7 @@ fn slow_a_group_that_the_grant_cannot_save_keeps_its_risk_among_many() {
 
 #[test]
 fn what_a_server_lacks_in_every_group_is_one_problem_and_one_step() {
-    let change = TestFolder::between(&estate(5, &[]).replace(ODDITIES[6].0, ODDITIES[6].1), "");
+    let change = TestFolder::between(&estate_with_groups(5, &[]).replace(ODDITIES[6].0, ODDITIES[6].1), "");
     let (plan, file) = change.plan("--change fix");
     let [report, loss] = ["report @current.toml -o @report.html", "what-if @current.toml lose N1"]
         .map(|command| change.run(command).out);
@@ -307,21 +252,22 @@ fn what_a_server_lacks_in_every_group_is_one_problem_and_one_step() {
 #[test]
 #[ignore = "slow: in .ci/run"]
 fn slow_the_script_makes_and_takes_back_a_grant_that_several_groups_need() {
-    let estate = estate(3, &[]).replace(ODDITIES[6].0, ODDITIES[6].1);
+    let estate = estate_with_groups(3, &[]).replace(ODDITIES[6].0, ODDITIES[6].1);
     let change = TestFolder::between(&estate, "").handed_over("--change fix");
     run_script_or_skip(&change, ". $env:TESTS/trips.ps1; Test-Trip grant -RunSql");
 }
 
 #[test]
 fn a_replica_that_gets_no_data_is_a_problem_and_not_a_warning_too() {
-    let shown =
-        TestFolder::between(&estate(1, &[(1, 5)]), "").run("report @current.toml -o @report.html").out;
+    let shown = TestFolder::between(&estate_with_groups(1, &[(1, 5)]), "")
+        .run("report @current.toml -o @report.html")
+        .out;
     assert_eq!(shown.to_lowercase().matches("n3 of g1 is not synchronizing").count(), 1, "{shown}");
 }
 
 #[test]
 fn a_question_about_one_database_gets_no_cause_from_another_group() {
-    let change = TestFolder::between(&estate(2, &[(2, 5)]), "");
+    let change = TestFolder::between(&estate_with_groups(2, &[(2, 5)]), "");
     for (database, word) in [("D1", "\"NO CAUSE FOUND\""), ("D2", "\"FOUND\"")] {
         let said =
             change.run(&format!("explain the log of {database} keeps growing @current.toml --format json"));

@@ -7,9 +7,10 @@ use std::path::PathBuf;
 
 use callboard::messages::entries;
 use callboard_tests::changes::TestFolder;
-use callboard_tests::groups::{self, between, resource, with_keys};
+use callboard_tests::groups::{between, resource, with_keys};
+use callboard_tests::many_groups::estate_with_groups;
 use callboard_tests::skips::skip;
-use callboard_tests::{callboard, powershell, workspace};
+use callboard_tests::{callboard, groups, powershell, workspace};
 use callboard_validator::rules::RULES;
 use serde_json::{Value, json};
 
@@ -116,7 +117,7 @@ fn of_plans() -> Vec<String> {
         between(&[], &["sql-server = '2022'"]),
     ];
     let changes = groups::ordinary().into_iter().map(|(_, change, _)| change).chain(rare);
-    let blocks = of_plan(TestFolder::between(&super::many_groups::estate(3, &[]), ""), "--change patch");
+    let blocks = of_plan(TestFolder::between(&estate_with_groups(3, &[]), ""), "--change patch");
     let patch = of_plan(with_hostile_names(&between(&[], &[])), "--change patch");
     changes.flat_map(|change| of_plan(with_hostile_names(&change), "")).chain(patch).chain(blocks).collect()
 }

@@ -4,10 +4,9 @@ use std::process::Command;
 
 use callboard_tests::changes::{TestFolder, erp, estate};
 use callboard_tests::served::{run_script_or_skip, session_or_skip};
+use callboard_tests::ssis_layouts::SAME;
 use callboard_validator::import::EXPORT_SCRIPT_TEXT;
 use serde_json::Value;
-
-use super::ssis_layouts::SAME;
 
 /// Collects the cluster, saves a test and makes a plan with it. Returns `false` without PowerShell.
 fn plan(change: &TestFolder, question: &str, options: &str) -> bool {

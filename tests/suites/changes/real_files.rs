@@ -4,10 +4,9 @@ use std::fs;
 
 use callboard_tests::changes::{TestFolder, erp};
 use callboard_tests::served::run_script_or_skip;
+use callboard_tests::ssis_layouts::{SAME, TWO_FOLDERS};
 use callboard_validator::import::EXPORT_SCRIPT_TEXT;
 use callboard_validator::source::text::{Encoding, encode};
-
-use super::ssis_layouts::{SAME, TWO_FOLDERS};
 
 /// Runs a function of `real-files.ps1`.
 fn run(change: &TestFolder, script: &str) {

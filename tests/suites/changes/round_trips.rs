@@ -2,11 +2,10 @@
 //! trip is one row of `trips`.
 
 use callboard_tests::changes::{FCI, TestFolder, estate};
+use callboard_tests::plans::assert_arrived;
 use callboard_tests::served::run_script_or_skip;
 use callboard_tests::{drawn, groups};
 use serde_json::Value;
-
-use crate::changes::change_script::assert_arrived;
 
 const PATCH: &str = "--change patch --update KB5050001";
 const AUTOMATIC: &str = "availability-mode = 'SYNCHRONOUS_COMMIT', failover-mode = 'AUTOMATIC'";

@@ -4,11 +4,10 @@ use std::collections::BTreeSet;
 use std::ops::Range;
 
 use callboard_tests::changes::{TestFolder, clustering_ssis, estate};
+use callboard_tests::drawn_changes::drawn_change;
 use callboard_tests::served::run_script_or_skip;
 use callboard_tests::{callboard, sql_estates};
 use serde_json::Value;
-
-use crate::changes::plan_laws;
 
 /// Returns the answer of `what-if`; null if it refuses the question.
 fn what_if(change: &TestFolder, file: &str, words: &[String], options: &[&str]) -> Value {
@@ -200,6 +199,6 @@ fn scenarios_block_drawn_plans_exactly_if_they_fail_after_the_script() {
     // A node that joins would have to be a spare one of `serve`.
     let keeps_nodes =
         |one: &TestFolder| one.read("current.toml").contains("N4") == one.read("desired.toml").contains("N4");
-    changes.extend((0..24).map(plan_laws::change).filter(keeps_nodes).map(|one| (one, "")));
+    changes.extend((0..24).map(drawn_change).filter(keeps_nodes).map(|one| (one, "")));
     assert_plans_agree_with_serve(changes);
 }

@@ -2,20 +2,9 @@
 
 use callboard_tests::changes::{TestFolder, erp};
 use callboard_tests::json::step_titles;
+use callboard_tests::ssis_layouts::{OUTSIDE, OWN, SAME, SECOND_INSTANCE, SHARED_VOLUMES, TWO_FOLDERS};
 use serde_json::Value;
 
-pub(super) const SAME: &str = "--change ssis --ssis same-role --ssis-drive E";
-pub(super) const OWN: &str = "--change ssis --ssis own-role --ssis-name ETL --ssis-address 192.0.2.20";
-pub(super) const OUTSIDE: &str = "--change ssis --ssis not-clustered --ssis-drive E";
-
-pub(super) const SECOND_INSTANCE: &str = "group = [{ name = 'FIN', owner-node = 'ERPDB02' }]
-resource = [{ name = 'Fin Disk', type = 'Physical Disk', group = 'FIN', volumes = ['F:'] },
-  { name = 'Fin IP', type = 'IP Address', group = 'FIN', address = '192.0.2.11' },
-  { name = 'Fin Name', type = 'Network Name', group = 'FIN', dns-name = 'FINSQL', depends-on = ['Fin IP'] },
-  { name = 'SQL Server (FIN)', type = 'SQL Server', group = 'FIN', instance-name = 'FIN', virtual-server-name = 'FINSQL', depends-on = ['Fin Name', 'Fin Disk'] }]";
-
-pub(super) const TWO_FOLDERS: &str = include_str!("../../fixtures/erp/two-folders.patch");
-pub(super) const SHARED_VOLUMES: &str = include_str!("../../fixtures/erp/shared-volumes.patch");
 const WITHOUT_SQL: &str =
     "resource = [{ name = 'SQL Server', remove = true }, { name = 'SQL Server Agent', remove = true }]";
 const TWO_SUBNETS: &str = "node = [{ name = 'ERPDB01', subnet = '192.0.2.0/24' }, { name = 'ERPDB02', subnet = '198.51.100.0/24' }]";

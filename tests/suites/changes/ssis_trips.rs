@@ -2,9 +2,8 @@
 
 use callboard_tests::changes::{TestFolder, erp};
 use callboard_tests::served::run_script_or_skip;
+use callboard_tests::ssis_layouts::{OUTSIDE, OWN, SAME, SECOND_INSTANCE, SHARED_VOLUMES, TWO_FOLDERS};
 use callboard_validator::import::EXPORT_SCRIPT_TEXT;
-
-use super::ssis_layouts::{OUTSIDE, OWN, SAME, SECOND_INSTANCE, SHARED_VOLUMES, TWO_FOLDERS};
 
 const NAMED_ON_THREE: &str = r"resource = [{ name = 'SQL Server', instance-name = 'ERP' }]
 [[node]]

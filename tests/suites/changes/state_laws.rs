@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use callboard_sim::model::time::Millis;
 use callboard_tests::changes::TestFolder;
+use callboard_tests::drawn_changes::healthy_estate;
 use callboard_tests::{drawn, estates, flaws, groups};
 use callboard_validator::change::{ClusterDescription, LiveCluster, Setting, StateValidator, Value};
 use callboard_validator::files::MemoryFiles;
@@ -47,7 +48,7 @@ fn assert_states_are_validated_alike(text: &str) -> usize {
 
 #[test]
 fn a_state_gets_the_findings_and_the_model_of_an_estate_that_was_written_anew() {
-    let tidy = (0..4).map(|seed| super::plan_laws::estate(&drawn::bytes(seed, 99)));
+    let tidy = (0..4).map(|seed| healthy_estate(&drawn::bytes(seed, 99)));
     let untidy = (0..6).map(|seed| estates::made(&drawn::bytes(seed, 400)).estate());
     // Which node has the odd build depends on the owner.
     let builds = flaws::of_instances().into_iter().filter(|flaw| flaw.patch.contains("product-version"));

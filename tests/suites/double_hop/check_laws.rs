@@ -2,13 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use callboard_tests::chains::{estate, text};
+use callboard_tests::chains::estate;
+use callboard_tests::hop_answers::{causes, imported, run_with_answers};
 use callboard_tests::json::items;
-use callboard_validator::files::FileNameOrigin;
-use callboard_validator::import::{ESTATE_FILE_NAME, Options, import, site_of_check};
+use callboard_validator::import::site_of_check;
 use serde_json::Value;
-
-use super::questions::{after_answers, answer};
 
 fn sheet() -> Value {
     toml::from_str(include_str!("checks.toml")).unwrap()
@@ -16,20 +14,6 @@ fn sheet() -> Value {
 
 fn word(value: &Value) -> &str {
     value.as_str().unwrap_or_default()
-}
-
-pub(super) fn causes(file: &Value, message: &str, answers: &[String]) -> Vec<Value> {
-    items(&after_answers(file, message, answers)["error"]["causes"]).to_vec()
-}
-
-/// Returns the estate that `import` makes of a chain file and one more file.
-pub(super) fn imported(file: &Value, output: &str) -> Value {
-    let files = |name: &str| {
-        Ok(if name == "chain.toml" { text(file).into_bytes() } else { output.as_bytes().to_vec() })
-    };
-    let names = ["chain.toml", "output.txt"].map(|name| (name.to_owned(), FileNameOrigin::Typed));
-    let result = import(&files, &names, &Options::default(), &|_| Ok(None)).unwrap();
-    toml::from_str(str::from_utf8(&result.files.0[ESTATE_FILE_NAME]).unwrap()).unwrap()
 }
 
 fn is_same(one: &Value, other: &Value) -> bool {
@@ -85,7 +69,7 @@ fn faults_of(file: &Value, check: &Value) -> Vec<String> {
         }
     }
     let error = format!("PS C:\\> {command}\nAccess is denied.\n    + CategoryInfo : PermissionDenied\n");
-    if answer(file, message, std::slice::from_ref(&error), "json").code == 0
+    if run_with_answers(file, message, std::slice::from_ref(&error), "json").code == 0
         && causes(file, message, &[error]) != before
     {
         faults.push("an error counts as a result".to_owned());

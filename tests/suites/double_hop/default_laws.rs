@@ -2,9 +2,8 @@
 
 use callboard_tests::answers::plain_words;
 use callboard_tests::chains::{ask, chains, estate, text};
+use callboard_tests::drawn_chains::random_estates;
 use serde_json::{Value, json};
-
-use super::chain_laws::random_estates;
 
 /// The keys that make a table what it is. They are no facts about it.
 const IDENTIFYING_KEYS: [&str; 10] =

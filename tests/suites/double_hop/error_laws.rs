@@ -2,57 +2,12 @@
 
 use callboard_sim::call_chain::{
     AccountChange, CallChainFix, CallRoute, ChainQuery, RouteChange, all_routes, evaluate_chains,
-    simulate_chain,
 };
-use callboard_sim::delegation::mode::KdcMode;
-use callboard_sim::model::estate::Estate;
-use callboard_sim::second_hop::placement::RolePlacement;
-use callboard_tests::chains::{ESTATE, chains, edited, text};
-use callboard_tests::{Overlay, drawn};
-use callboard_validator::check;
+use callboard_tests::chains::{chains, text};
+use callboard_tests::drawn;
+use callboard_tests::drawn_chains::{Dice, made_to_work, model, random_estates, simulate, ways_to_break};
+use callboard_tests::hop_answers::with_error;
 use serde_json::{Value, json};
-
-use super::chain_laws::{Dice, random_estates};
-use super::errors::with_error;
-
-/// Returns an estate as it is, or after its first fix, if the user then arrives.
-pub(super) fn made_to_work(estate: Value) -> Option<Value> {
-    let chain = chains(&estate).remove(0);
-    if chain["verdict"] == "as-user" {
-        return Some(estate);
-    }
-    let fix = &chain["fixes"][0];
-    (fix["verdict"] == "as-user").then(|| edited(&estate, fix))
-}
-
-/// Lists the ways to break one fact of an estate: the pointer to a table, a key, and its bad value.
-pub(super) fn faults(estate: &Value) -> Vec<(String, &'static str, Value)> {
-    let mut faults = vec![("/directory".to_owned(), "ntlm", json!("blocked"))];
-    for (list, key, value) in [
-        ("/client", "credential-guard", json!(true)),
-        ("/client", "forwards-ticket", json!("never")),
-        ("/client", "forwardable", json!(false)),
-        ("/service", "authentication", json!("ntlm")),
-        ("/service", "port", json!(50_001)),
-        ("/call", "host", json!("10.0.0.9")),
-        ("/call", "automatic-logon", json!(false)),
-        ("/directory/account", "service-principal-name", json!([])),
-        ("/directory/account", "ms-ds-allowed-to-delegate-to", json!([])),
-        ("/directory/account", "user-account-control", json!(["NOT_DELEGATED"])),
-        ("/directory/account", "member-of", json!(["Protected Users"])),
-        ("/directory/account", "has-aes-keys", json!(false)),
-    ] {
-        for (at, table) in estate.pointer(list).unwrap().as_array().unwrap().iter().enumerate() {
-            // To replace a stated value would break two things: what it gave, and what the new one takes.
-            let is_one_fault = table[key].is_null() || key == "ms-ds-allowed-to-delegate-to";
-            let is_computer = table["name"].as_str().is_some_and(|name| name.ends_with('$'));
-            if is_one_fault && (!is_computer || key == "ms-ds-allowed-to-delegate-to") {
-                faults.push((format!("{list}/{at}"), key, value.clone()));
-            }
-        }
-    }
-    faults
-}
 
 /// Whether two messages are the same but for names, or two spellings of one error.
 fn are_alike(one: &str, other: &str) -> bool {
@@ -80,7 +35,7 @@ fn places_of_hidden_faults(step: usize) -> Vec<usize> {
     let mut places = Vec::new();
     let mut wrong = Vec::new();
     for sound in random_estates().step_by(step).filter_map(made_to_work) {
-        for (pointer, key, value) in faults(&sound) {
+        for (pointer, key, value) in ways_to_break(&sound) {
             let mut estate = sound.clone();
             estate.pointer_mut(&pointer).unwrap()[key] = value;
             let Some(message) = simulate(&all_routes(&model(&estate))[0]).error_message else { continue };
@@ -124,15 +79,6 @@ fn a_hidden_fault_is_among_the_causes_of_its_message_in_every_chain() {
     let early = places.iter().filter(|place| **place < 3).count();
     println!("among the first three: {early} of {}", places.len());
     assert!(early * 3 > places.len());
-}
-
-pub(super) fn model(estate: &Value) -> Estate {
-    let files = Overlay([(ESTATE.to_owned(), text(estate).into_bytes())].into());
-    check::estate(&files, ESTATE).model_for_call_analysis().unwrap().clone()
-}
-
-pub(super) fn simulate(route: &CallRoute) -> callboard_sim::call_chain::CallChainOutcome {
-    simulate_chain(route, &RolePlacement::default(), KdcMode::Windows)
 }
 
 /// Gives each service of an estate a neighbor on its computer, which Ben calls, and lets the first call a share.

@@ -1,18 +1,13 @@
 //! `hop --error`, the drivers, and fixes that must not rest on a guess: a right answer for each kind.
 
 use callboard_tests::chains::{ask, chains, edited, estate, rule_cases};
+use callboard_tests::hop_answers::with_error;
 use serde_json::{Value, json};
 
 const ANONYMOUS: &str = r"Login failed for user 'NT AUTHORITY\ANONYMOUS LOGON'.";
 const SSPI: &str = "The target principal name is incorrect.  Cannot generate\r\nSSPI context.";
 const UNTRUSTED: &str = "Login failed. The login is from an untrusted domain. (Error: 18452)";
 const SPN: &str = "MSSQLSvc/C1.contoso.example:1433";
-
-pub(super) fn with_error(estate: &Value, message: &str) -> Vec<Value> {
-    let said = ask("hop", estate, &["--error", message, "--format", "json"]);
-    assert_eq!(said.code, 0, "{}", said.err);
-    serde_json::from_str::<Value>(&said.out).unwrap()["chains"].as_array().unwrap().clone()
-}
 
 fn sql() -> Value {
     json!({ "kind": "sql-server", "account": r"CONTOSO\sql" })

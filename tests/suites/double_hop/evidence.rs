@@ -1,11 +1,12 @@
 //! What a message states, and what a check or a report has measured, has an effect on the answer.
 
-use callboard::messages::{entries, find::find};
+use callboard::messages::entries;
+use callboard::messages::find::find;
 use callboard_tests::chains::{ask, chains, edited, estate};
+use callboard_tests::hop_answers::{
+    ANONYMOUS, causes, chain_through, imported, pasted_output, run_with_answers,
+};
 use serde_json::{Value, json};
-
-use super::check_laws::{causes, imported};
-use super::questions::{ANONYMOUS, answer, output, through};
 
 const SPN: &str = "MSSQLSvc/C1.contoso.example:1433";
 
@@ -14,7 +15,7 @@ fn direct() -> Value {
 }
 
 fn linked() -> Value {
-    let mut file = through("sql-server");
+    let mut file = chain_through("sql-server");
     file["directory"]["account"] =
         json!([{ "name": "svc1", "ms-ds-allowed-to-delegate-to": ["MSSQLSvc/C2.contoso.example:1433"] }]);
     file
@@ -56,7 +57,7 @@ fn no_state_of_an_account_leaves_a_plain_works_and_its_fix_cures_it() {
 #[test]
 fn twelve_common_faults_are_decided_from_answers() {
     let account = |lines: &str| {
-        output(
+        pasted_output(
             "directory",
             &format!(
                 "domain: contoso.example\nsearched: MSSQLSvc/C1\naccount: svc1\nmsds-allowedtodelegateto: MSSQLSvc/C2.contoso.example:1433\n{lines}"
@@ -64,9 +65,10 @@ fn twelve_common_faults_are_decided_from_answers() {
         )
     };
     let with_spn = |lines: &str| account(&format!("serviceprincipalname: {SPN}\n{lines}"));
-    let client =
-        |lines: &str| output("protocol", &format!("computer: WS1\nuser: CONTOSO\\anna\ncall: 1\n{lines}"));
-    let server = |lines: &str| output("names", &format!("computer: C1\n{lines}"));
+    let client = |lines: &str| {
+        pasted_output("protocol", &format!("computer: WS1\nuser: CONTOSO\\anna\ncall: 1\n{lines}"))
+    };
+    let server = |lines: &str| pasted_output("names", &format!("computer: C1\n{lines}"));
     let services = "Get-CimInstance Win32_Service | Format-Table Name, StartName # on C1\nName        StartName\n----        ---------\nMSSQLSERVER .\\sql\n";
     for (facts, verdict, words) in [
         (
@@ -108,7 +110,7 @@ fn a_result_clears_only_its_own_computer_and_a_newer_one_replaces_it() {
     }
     assert!(ask("report", &broken, &["--format", "json"]).out.contains("the clock of C2"));
     let not_elevated = "I_NetLogonControl failed: Status = 5 0x5 ERROR_ACCESS_DENIED\n".to_owned();
-    assert!(answer(&linked(), ANONYMOUS, &[not_elevated], "text").out.contains("proves nothing"));
+    assert!(run_with_answers(&linked(), ANONYMOUS, &[not_elevated], "text").out.contains("proves nothing"));
 }
 
 #[test]

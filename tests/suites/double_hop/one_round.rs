@@ -5,12 +5,11 @@ use callboard_sim::delegation::policy::NtlmPolicy;
 use callboard_sim::model::service_type::AcceptedProtocols;
 use callboard_tests::chains::{chains, edited, estate};
 use callboard_tests::drawn;
+use callboard_tests::drawn_chains::{made_to_work, model, simulate, usual_estate, ways_to_break};
+use callboard_tests::hop_answers::{after_answers, chain_through, run_with_answers};
+use callboard_tests::hop_oracle::{answer_all, is_observable};
 use callboard_tests::schemas::Schema;
 use serde_json::{Value, json};
-
-use super::error_laws::{faults, made_to_work, model, simulate};
-use super::question_laws::{answer_all, is_observable, usual_estate};
-use super::questions::{after_answers, answer, through};
 
 const ANONYMOUS: &str = "ANONYMOUS LOGON";
 
@@ -74,7 +73,7 @@ fn answer_questions_and_checks(sound: &Value, truth: &CallRoute, message: &str) 
 /// Returns `None` if the mistakes do not break the chain.
 fn fix_once(seed: u64) -> Option<Round> {
     let sound = made_to_work(usual_estate(seed))?;
-    let mut possible = faults(&sound);
+    let mut possible = ways_to_break(&sound);
     possible.retain(|(pointer, key, _)| is_possible(&sound, pointer, key));
     let count = if seed.is_multiple_of(2) { 2 } else { 3 };
     let mut truth = sound.clone();
@@ -123,14 +122,14 @@ fn slow_two_or_three_mistakes_take_one_fix() {
 
 #[test]
 fn one_fix_has_every_proved_cause_and_one_restart() {
-    let mut file = through("sql-server");
+    let mut file = chain_through("sql-server");
     file["directory"]["account"] =
         json!([{ "name": "svc1", "user-account-control": [], "ms-ds-allowed-to-delegate-to": [] }]);
     file["logon-check"] = json!([
         { "kind": "login-mapping", "computer": "C1", "passed": false },
         { "kind": "service-password", "account": "svc1", "passed": false },
     ]);
-    let result: Value = answer(&file, ANONYMOUS, &[], "json").out.parse().unwrap();
+    let result: Value = run_with_answers(&file, ANONYMOUS, &[], "json").out.parse().unwrap();
     Schema::of("hops").assert_valid(&result);
     let fix = &result["chains"][0]["fixes"][0];
     let steps = format!("{} {}", fix["change"], fix["afterwards"]);
@@ -139,7 +138,7 @@ fn one_fix_has_every_proved_cause_and_one_restart() {
         "{steps}"
     );
     assert_eq!(steps.matches("restart").count(), 1, "{steps}");
-    let shown = answer(&file, ANONYMOUS, &[], "text").out;
+    let shown = run_with_answers(&file, ANONYMOUS, &[], "text").out;
     assert!(
         ["before you change or restart", "1433 is assumed", "callboard-answer"]
             .iter()
@@ -181,12 +180,12 @@ fn no_guessed_name_reaches_a_command() {
             assert_eq!(script.find(variable), script.find(&format!("{variable} = Read-Host")), "{script}");
         }
     }
-    assert!(!chains(&through("sql-server"))[0]["fixes"].to_string().contains("Read-Host"));
+    assert!(!chains(&chain_through("sql-server"))[0]["fixes"].to_string().contains("Read-Host"));
 }
 
 #[test]
 fn the_search_for_a_named_instance_covers_every_port() {
-    let mut file = through("sql-server");
+    let mut file = chain_through("sql-server");
     file["service"][0]["instance"] = json!("ONE");
     let search = "setspn -F -Q 'MSSQLSvc/C1.contoso.example:*'";
     let before = after_answers(&file, "Cannot generate SSPI context", &[])["error"].to_string();
@@ -198,7 +197,7 @@ fn the_search_for_a_named_instance_covers_every_port() {
 
 #[test]
 fn the_edits_of_a_fix_pass_the_checks_that_it_cures() {
-    let mut file = through("sql-server");
+    let mut file = chain_through("sql-server");
     file["logon-check"] = json!([
         { "kind": "clock", "computer": "OTHER", "passed": false },
         { "kind": "login-mapping", "computer": "C1", "passed": false },

@@ -1,9 +1,10 @@
 //! `hop` takes messages and answers as people paste them.
 
 use callboard_tests::chains::estate;
+use callboard_tests::hop_answers::{
+    ANONYMOUS, after_answers, cause_ids, chain_through, pasted_output, run_with_answers,
+};
 use serde_json::{Value, json};
-
-use super::questions::{ANONYMOUS, after_answers, answer, ids, output, through};
 
 const DIRECTORY: &str = "domain: contoso.example
 searched: MSSQLSvc/C1
@@ -25,7 +26,7 @@ dns: sales-reporting-production.contoso.example
 port: 51433";
 
 fn both_answers() -> [String; 2] {
-    [output("directory", DIRECTORY), output("names", NAMES)]
+    [pasted_output("directory", DIRECTORY), pasted_output("names", NAMES)]
 }
 
 /// Wraps after the last of `breaks` that fits, or else within a word.
@@ -44,12 +45,12 @@ fn wrap(text: &str, width: usize, breaks: &[char]) -> String {
 
 #[test]
 fn a_wrapped_answer_gives_the_same_causes_or_is_refused() {
-    let (file, text) = (through("sql-server"), both_answers().concat());
+    let (file, text) = (chain_through("sql-server"), both_answers().concat());
     let expected = after_answers(&file, ANONYMOUS, &both_answers());
     let (mut read, mut refused) = (0, 0);
     for width in (60..=120).step_by(if cfg!(feature = "thorough") { 1 } else { 12 }) {
         for breaks in [&[][..], &[' '], &[' ', '-']] {
-            let said = answer(&file, ANONYMOUS, &[wrap(&text, width, breaks)], "json");
+            let said = run_with_answers(&file, ANONYMOUS, &[wrap(&text, width, breaks)], "json");
             if said.code == 2 {
                 refused += 1;
                 continue;
@@ -65,7 +66,7 @@ fn a_wrapped_answer_gives_the_same_causes_or_is_refused() {
 
 #[test]
 fn quotation_marks_and_a_negative_port_change_nothing() {
-    let (file, text) = (through("sql-server"), both_answers().concat());
+    let (file, text) = (chain_through("sql-server"), both_answers().concat());
     let expected = after_answers(&file, ANONYMOUS, &both_answers());
     let quoted = text.lines().flat_map(|line| ["> ", line, "\r\n"]).collect();
     for text in [quoted, text.replace("port: 51433", "port: -14103")] {
@@ -76,16 +77,16 @@ fn quotation_marks_and_a_negative_port_change_nothing() {
 #[test]
 fn a_line_that_is_not_understood_refuses_the_answer() {
     for line in ["[snip]", "serviceprincipalname:", "msds-supportedencryptiontypes: many"] {
-        let text = output("directory", &format!("{DIRECTORY}\n{line}"));
-        let said = answer(&through("sql-server"), ANONYMOUS, &[text], "text");
+        let text = pasted_output("directory", &format!("{DIRECTORY}\n{line}"));
+        let said = run_with_answers(&chain_through("sql-server"), ANONYMOUS, &[text], "text");
         assert!(said.code == 2 && said.err.contains(line), "{}", said.err);
     }
 }
 
 #[test]
 fn an_answer_about_other_servers_leaves_its_question_open() {
-    let text = output("directory", "domain: contoso.example\nsearched: MSSQLSvc/OTHER");
-    let shown = answer(&through("sql-server"), ANONYMOUS, &[text], "text").out;
+    let text = pasted_output("directory", "domain: contoso.example\nsearched: MSSQLSvc/OTHER");
+    let shown = run_with_answers(&chain_through("sql-server"), ANONYMOUS, &[text], "text").out;
     assert!(shown.contains("about other servers") && shown.contains("answer: directory"), "{shown}");
 }
 
@@ -93,18 +94,22 @@ fn an_answer_about_other_servers_leaves_its_question_open() {
 fn an_spn_that_is_proved_missing_comes_first() {
     let file = estate(&json!({ "chain": [{ "kind": "sql-server", "account": r"CONTOSO\svc1" }] }));
     let lines = "domain: contoso.example\nsearched: MSSQLSvc/C1\naccount: svc1\nuseraccountcontrol: 512";
-    assert_eq!(ids(&after_answers(&file, "18452", &[output("directory", lines)]))[0], "missing-spn");
-    assert!(!ids(&after_answers(&file, "18452", &[])).contains(&"missing-spn"));
+    assert_eq!(
+        cause_ids(&after_answers(&file, "18452", &[pasted_output("directory", lines)]))[0],
+        "missing-spn"
+    );
+    assert!(!cause_ids(&after_answers(&file, "18452", &[])).contains(&"missing-spn"));
 }
 
 #[test]
 fn a_local_call_is_a_logon() {
-    let mut file = through("sql-server");
+    let mut file = chain_through("sql-server");
     file["client"][0]["computer"] = json!("C1");
-    assert!(ids(&after_answers(&file, ANONYMOUS, &[])).contains(&"local-driver-uses-ntlm"));
+    assert!(cause_ids(&after_answers(&file, ANONYMOUS, &[])).contains(&"local-driver-uses-ntlm"));
     file["service"][1]["computer"] = json!("C1");
     let chain = after_answers(&file, "Cannot generate SSPI context", &[]);
     assert!(
-        ids(&chain).contains(&"name-leads-elsewhere") && ids(&chain).contains(&"caller-without-controller")
+        cause_ids(&chain).contains(&"name-leads-elsewhere")
+            && cause_ids(&chain).contains(&"caller-without-controller")
     );
 }

@@ -1,39 +1,13 @@
 //! The questions of `hop --error`, and `--answer`. `.ci/collector` asks a domain controller the first one.
 
-use callboard_tests::chains::{ESTATE, chains, estate, text};
-use callboard_tests::{Overlay, Said, laid_out, powershell};
+use callboard_tests::chains::{chains, estate};
+use callboard_tests::hop_answers::{
+    ANONYMOUS, after_answers, cause_ids, chain_through, pasted_output, run_with_answers,
+};
+use callboard_tests::powershell;
 use serde_json::{Value, json};
 
-pub(super) const ANONYMOUS: &str = "ANONYMOUS LOGON";
 const SPN: &str = "MSSQLSvc/C2.contoso.example:1433";
-
-pub(super) fn output(question: &str, lines: &str) -> String {
-    format!("callboard-answer: {question}\n{lines}\ncallboard-answer: end\n")
-}
-
-pub(super) fn answer(file: &Value, message: &str, answers: &[String], format: &str) -> Said {
-    let names: Vec<String> = (1..=answers.len()).map(|number| format!("answer{number}.txt")).collect();
-    let mut arguments = vec!["hop", ESTATE, "--error", message, "--format", format];
-    arguments.extend(names.iter().flat_map(|name| ["--answer", name]));
-    let files = names.iter().cloned().zip(answers.iter().cloned()).chain([(ESTATE.to_owned(), text(file))]);
-    laid_out(Overlay(files.map(|(name, text)| (name, text.into_bytes())).collect()), &arguments, Some(120))
-}
-
-pub(super) fn after_answers(file: &Value, message: &str, answers: &[String]) -> Value {
-    let said = answer(file, message, answers, "json");
-    assert_eq!(said.code, 0, "{}\n{answers:?}", said.err);
-    serde_json::from_str::<Value>(&said.out).unwrap()["chains"][0].take()
-}
-
-pub(super) fn through(kind: &str) -> Value {
-    estate(
-        &json!({ "chain": [{ "kind": kind, "account": r"CONTOSO\svc1" }, { "kind": "sql-server", "account": r"CONTOSO\svc2" }] }),
-    )
-}
-
-pub(super) fn ids(chain: &Value) -> Vec<&str> {
-    chain["error"]["causes"].as_array().unwrap().iter().map(|cause| cause["id"].as_str().unwrap()).collect()
-}
 
 #[test]
 fn empty_answers_skip_to_the_checks_and_each_step_fits_a_console() {
@@ -41,7 +15,8 @@ fn empty_answers_skip_to_the_checks_and_each_step_fits_a_console() {
         for (count, expected) in
             ["answer: directory", "answer: protocol", "answer: names", "; check for"].iter().enumerate()
         {
-            let shown = answer(&through(kind), ANONYMOUS, &vec![String::new(); count], "text").out;
+            let shown =
+                run_with_answers(&chain_through(kind), ANONYMOUS, &vec![String::new(); count], "text").out;
             let rows: usize = shown.lines().map(|line| line.chars().count().div_ceil(120).max(1)).sum();
             assert!(shown.contains(expected) && rows <= 30, "{shown}");
             assert!(shown.contains("--error 'ANONYMOUS LOGON' --answer answer1.txt"), "{shown}");
@@ -52,12 +27,12 @@ fn empty_answers_skip_to_the_checks_and_each_step_fits_a_console() {
 #[test]
 fn half_an_output_is_refused() {
     let half = "callboard-answer: directory\ndomain: contoso.example\nsearched: MSSQLSvc/C2\n";
-    assert_eq!(answer(&through("sql-server"), ANONYMOUS, &[half.to_owned()], "text").code, 2);
+    assert_eq!(run_with_answers(&chain_through("sql-server"), ANONYMOUS, &[half.to_owned()], "text").code, 2);
 }
 
 #[test]
 fn a_failed_query_of_the_directory_is_accepted_and_decides_nothing() {
-    let file = through("sql-server");
+    let file = chain_through("sql-server");
     let before = after_answers(&file, ANONYMOUS, &[]);
     for text in [
         "PS C:\\> (Get-ADUser -Identity 'svc1' -Properties memberOf).'memberOf'\nGet-ADUser : Cannot find an object\n",
@@ -68,33 +43,39 @@ fn a_failed_query_of_the_directory_is_accepted_and_decides_nothing() {
     ] {
         let answers = [text.to_owned()];
         assert_eq!(after_answers(&file, ANONYMOUS, &answers)["error"], before["error"], "{text}");
-        assert!(answer(&file, ANONYMOUS, &answers, "text").out.contains("proves nothing"), "{text}");
+        assert!(
+            run_with_answers(&file, ANONYMOUS, &answers, "text").out.contains("proves nothing"),
+            "{text}"
+        );
     }
 }
 
 #[test]
 fn the_output_of_a_check_confirms_its_cause_or_rules_it_out() {
-    let file = through("sql-server");
+    let file = chain_through("sql-server");
     let before = after_answers(&file, ANONYMOUS, &[]);
     let check = format!("PS C:\\> {}\r\n", before["error"]["causes"][0]["command"].as_str().unwrap());
     let listed = format!("{check}{SPN}\r\n\r\nPS C:\\> ");
-    assert!(!ids(&after_answers(&file, ANONYMOUS, std::slice::from_ref(&listed))).contains(&ids(&before)[0]));
+    assert!(
+        !cause_ids(&after_answers(&file, ANONYMOUS, std::slice::from_ref(&listed)))
+            .contains(&cause_ids(&before)[0])
+    );
     // An account with unconstrained delegation has an empty list too.
     let empty = after_answers(&file, ANONYMOUS, &[check]);
     assert_eq!(empty["error"]["causes"][0]["stated"], true);
-    assert!(ids(&empty).contains(&"credential-guard"));
+    assert!(cause_ids(&empty).contains(&"credential-guard"));
     assert_eq!(empty["next_question"]["id"], "directory");
     let missing =
         format!("C:\\>setspn -F -Q {SPN}\nChecking forest DC=contoso,DC=example\n\nNo such SPN found.\n");
-    assert_eq!(ids(&after_answers(&file, ANONYMOUS, &[listed, missing])), ["searched-spns"]);
+    assert_eq!(cause_ids(&after_answers(&file, ANONYMOUS, &[listed, missing])), ["searched-spns"]);
 }
 
 #[test]
 fn an_observed_ntlm_is_shown_and_no_fix_ignores_it() {
-    let mut file = through("sql-server");
+    let mut file = chain_through("sql-server");
     file["call"][0]["observed-authentication"] = json!("ntlm");
     let with_message = after_answers(&file, ANONYMOUS, &[]);
-    assert_eq!(ids(&with_message)[0], "service-principal-name");
+    assert_eq!(cause_ids(&with_message)[0], "service-principal-name");
     for chain in [with_message, chains(&file).remove(0)] {
         assert_eq!(chain["hops"][0]["protocol"], "ntlm");
         assert_eq!(chain["fixes"], json!([]));
@@ -121,7 +102,7 @@ fn a_message_keeps_each_cause_that_can_produce_it() {
         ),
         (&["iis", "sql-server"], ANONYMOUS, "forwards-ticket"),
     ] {
-        assert!(ids(&after_answers(&of(kinds), message, &[])).contains(&cause), "{message}");
+        assert!(cause_ids(&after_answers(&of(kinds), message, &[])).contains(&cause), "{message}");
     }
 }
 
@@ -136,7 +117,7 @@ fn slow_the_blocks_for_the_client_and_the_server_print_what_is_read() {
         function Get-Row { [pscustomobject]@{ port = 1433; scheme = 'NTLM'; name = 'localhost'
             data_source = 'localhost'; who = [DBNull]::Value; uses_self_credential = $false; remote_name = [DBNull]::Value } }
         Set-Alias Query Get-Row";
-    let file = through("sql-server");
+    let file = chain_through("sql-server");
     for (skipped, pointer, expected) in
         [(1, "/hops/0/protocol", "ntlm"), (2, "/error/causes/0/id", "login-mapping")]
     {
@@ -166,11 +147,14 @@ fn slow_the_block_for_iis_finds_a_site_without_kerberos() {
         function Get-Row { @{ port = 1433 } }
         Set-Alias Query Get-Row";
     let Some(mut shell) = powershell::or_skip("the questions of hop") else { return };
-    let asked = after_answers(&through("iis"), ANONYMOUS, &[String::new(), String::new()]);
+    let asked = after_answers(&chain_through("iis"), ANONYMOUS, &[String::new(), String::new()]);
     let block = asked["next_question"]["command"].as_str().unwrap();
     let printed = shell.args(["-Command", &format!("{MOCKS}\n{block}")]).output().unwrap();
-    let chain =
-        after_answers(&through("iis"), ANONYMOUS, &[String::from_utf8_lossy(&printed.stdout).into_owned()]);
+    let chain = after_answers(
+        &chain_through("iis"),
+        ANONYMOUS,
+        &[String::from_utf8_lossy(&printed.stdout).into_owned()],
+    );
     assert!(chain["hops"][0]["ntlm_reason"].as_str().unwrap().contains("accepts only NTLM"), "{printed:?}");
 }
 
@@ -194,7 +178,7 @@ fn slow_the_block_for_a_server_measures_its_connection_to_the_domain() {
         &[format!("PS C:\\> {block}\n{}", String::from_utf8_lossy(&printed.stdout))],
     );
     assert_eq!(
-        ids(&chain)[..3],
+        cause_ids(&chain)[..3],
         ["server-without-controller", "clock", "server-kerberos-port"],
         "{printed:?}"
     );
@@ -210,9 +194,9 @@ fn an_account_that_is_guessed_from_an_unused_spn_hides_no_cause() {
         account: C2$\nuseraccountcontrol:4096\nserviceprincipalname:HOST/C2.contoso.example\n\
         account: C1$\nuseraccountcontrol:16781312\nserviceprincipalname:HOST/C1.contoso.example";
     let message = "Incorrect Kerberos constrained delegation configuration.";
-    let chain = after_answers(&file, message, &[output("directory", directory)]);
+    let chain = after_answers(&file, message, &[pasted_output("directory", directory)]);
     let causes = chain["error"]["causes"].as_array().unwrap();
     let is_empty_list =
         |cause: &Value| cause["id"] == "ms-ds-allowed-to-delegate-to" && cause["name"] == "C1$";
-    assert!(causes.iter().any(is_empty_list), "{:?}", ids(&chain));
+    assert!(causes.iter().any(is_empty_list), "{:?}", cause_ids(&chain));
 }

@@ -2,16 +2,15 @@
 
 use std::fs;
 
+use callboard_tests::acceptances::{FILE, printed_entries};
 use callboard_tests::changes::TestFolder;
+use callboard_tests::collecting::query_output;
 use callboard_tests::drawn::sample;
 use callboard_tests::faults::{Fault, cluster};
 use callboard_tests::flaws::ask;
 use callboard_tests::json::items;
 use callboard_tests::layouts::Layout;
 use serde_json::{Value as Json, json};
-
-use super::accepted::{FILE, printed_entries};
-use super::collect_all::query;
 
 const SEED: u64 = 125;
 /// The number of other faults beside which each fault is accepted in the long law.
@@ -210,7 +209,7 @@ fn check_sources(count: usize) {
         let files = TestFolder::between(&cluster(&[&fault], &[&fault.patch]), "");
         fs::create_dir_all(files.path("week/raw")).unwrap();
         for server in ["N1", "N2"] {
-            files.write(&format!("week/raw/{server}.txt"), &query(&files, server, ""));
+            files.write(&format!("week/raw/{server}.txt"), &query_output(&files, server, ""));
         }
         let entries = entries_of(&files, "week/raw");
         files.write(FILE, &entries.concat());

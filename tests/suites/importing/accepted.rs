@@ -3,14 +3,13 @@
 use std::fs;
 
 use callboard_tests::Said;
+use callboard_tests::acceptances::{FILE, printed_entries};
 use callboard_tests::changes::TestFolder;
+use callboard_tests::collecting::{run_jobs, save_results};
 use callboard_tests::flaws::ask;
+use callboard_tests::plans::approve;
 use callboard_tests::saved_results::unpadded;
 
-use super::weekly::{run_jobs, save_results};
-use crate::verdicts::gate_laws::approve;
-
-pub(super) const FILE: &str = "callboard-accepted.toml";
 const MANUAL_ARCHIVE: &str = "[[accept]]
 cluster = 'CLU'
 fact = { kind = 'manual-failover', object = 'Archive', server = 'N2' }
@@ -55,12 +54,6 @@ fn pair(manual: &[&str], objects: &[&str]) -> String {
 fn collect(files: &TestFolder, folder: &str, day: i64, estate: &str) {
     files.write("current.toml", estate);
     save_results(files, folder, &["N1", "N2"], "", day, |grids| vec![unpadded(grids)]);
-}
-
-/// Returns the entries that a command prints for pasting, each with the reason "change 4711".
-pub(super) fn printed_entries(said: &Said) -> Vec<String> {
-    let blocks = said.out.split("\n\n").filter(|block| block.contains("\n[[accept]]\n"));
-    blocks.map(|block| block.trim_end().replace("no reason given yet", "change 4711") + "\n").collect()
 }
 
 /// Accepts the causes of an input whose entries contain a word.

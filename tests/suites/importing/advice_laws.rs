@@ -4,6 +4,7 @@
 use std::collections::BTreeSet;
 
 use callboard_tests::changes::TestFolder;
+use callboard_tests::collecting::collector_script;
 use callboard_tests::faults::{Fault, cluster, has_words};
 use callboard_tests::fresh;
 use callboard_tests::layouts::Layout;
@@ -11,8 +12,6 @@ use callboard_tests::served::run_script_or_skip;
 use callboard_validator::import::EXPORT_SCRIPT_TEXT;
 use serde::Deserialize;
 use serde_json::{Value as Json, json};
-
-use super::collect_all::collect;
 
 fn with_fault(fault: &Fault) -> TestFolder {
     TestFolder::between(&cluster(&[fault], &[&fault.patch]), "")
@@ -28,7 +27,7 @@ fn on_each(clusters: &[TestFolder], script: impl Fn(&TestFolder) -> String) -> b
 fn export_each(clusters: &[TestFolder]) -> bool {
     on_each(clusters, |one| {
         one.write("collect.ps1", EXPORT_SCRIPT_TEXT);
-        collect(one, "export", "")
+        collector_script(one, "export", "")
     })
 }
 

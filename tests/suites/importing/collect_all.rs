@@ -2,9 +2,10 @@
 
 use std::fmt::Write;
 
+use callboard_tests::answers::what_if_lost;
 use callboard_tests::changes::{TestFolder, estate};
+use callboard_tests::collecting::{collector_script, query_output};
 use callboard_tests::drawn;
-use callboard_tests::saved_results;
 use callboard_tests::served::run_script_or_skip;
 use callboard_validator::import::{EXPORT_SCRIPT_TEXT, REPLICA_QUERY};
 use serde_json::Value;
@@ -101,16 +102,6 @@ fn draw_estate(seed: u64) -> (String, usize) {
     (text, count - usize::from(down.is_some()))
 }
 
-/// The results of the query on an instance, as `sqlcmd -W` prints them.
-pub(super) fn query(change: &TestFolder, server: &str, faults: &str) -> String {
-    saved_results::unpadded(&saved_results::run_query(change, server, faults, 0))
-}
-
-pub(super) fn lose(change: &TestFolder, file: &str, node: &str) -> Value {
-    let said = change.run(&format!("what-if @{file} lose {node} --format json"));
-    serde_json::from_str::<Value>(&said.out).unwrap_or_else(|_| panic!("{said:?}"))["answer"].take()
-}
-
 /// The verdict without the risk of a second failure, and the roles that stay offline.
 fn outcome(answer: &Value) -> (&str, Vec<&Value>) {
     let roles = answer["roles"].as_array().into_iter().flatten();
@@ -123,13 +114,13 @@ fn assert_query_suffices(seeds: std::ops::Range<u64>) {
     for seed in seeds {
         let (text, running) = draw_estate(seed);
         let change = TestFolder::between(&text, "");
-        let result = query(&change, "N1", "");
+        let result = query_output(&change, "N1", "");
         if result.contains("RESOLVING") || !result.contains("NORMAL_QUORUM") {
             continue;
         }
         change.write("result.txt", &result);
         for node in (1..=running).map(|node| format!("N{node}")) {
-            let [whole, read] = ["current.toml", "result.txt"].map(|file| lose(&change, file, &node));
+            let [whole, read] = ["current.toml", "result.txt"].map(|file| what_if_lost(&change, file, &node));
             assert_eq!(outcome(&read), outcome(&whole), "seed {seed}, {node}:\n{text}\n{read:#}");
             assert!(
                 read["parts"]["closing"].as_str().unwrap().contains("availability groups only"),
@@ -159,15 +150,6 @@ fn the_collector_runs_the_query_that_is_printed() {
     assert!(EXPORT_SCRIPT_TEXT.contains(&format!("$Query = @'\n{statements}'@")));
 }
 
-/// A script that runs these commands, and then `collect.ps1 -All` into a new folder.
-pub(super) fn collect(change: &TestFolder, folder: &str, before: &str) -> String {
-    format!(
-        "Open-Cluster; {before}; $null = New-Item -ItemType Directory {folder}; $ProgressPreference = 'SilentlyContinue'
-         & '{}' -All -Folder {folder} | Set-Content {folder}.said\n",
-        change.path("collect.ps1")
-    )
-}
-
 #[test]
 #[ignore = "long: in .ci/full"]
 fn one_run_of_the_collector_gives_the_verdicts_of_the_cluster() {
@@ -176,12 +158,12 @@ fn one_run_of_the_collector_gives_the_verdicts_of_the_cluster() {
     {
         let change = TestFolder::between(&estate(shipped, &[]), "");
         change.write("collect.ps1", EXPORT_SCRIPT_TEXT);
-        if !run_script_or_skip(&change, &collect(&change, "all", "")) {
+        if !run_script_or_skip(&change, &collector_script(&change, "all", "")) {
             return;
         }
         assert!(change.read("all.said").contains("Everything could be read."), "{}", change.read("all.said"));
         for node in nodes.split(' ') {
-            let [whole, read] = ["current.toml", "all"].map(|file| lose(&change, file, node));
+            let [whole, read] = ["current.toml", "all"].map(|file| what_if_lost(&change, file, node));
             assert_eq!(
                 (&read["verdict"], outcome(&read)),
                 (&whole["verdict"], outcome(&whole)),
@@ -196,8 +178,12 @@ fn one_run_of_the_collector_gives_the_verdicts_of_the_cluster() {
 fn the_collector_lists_what_it_cannot_reach_and_goes_on() {
     let change = TestFolder::between(&estate("replica-pair", &[]), "");
     change.write("collect.ps1", EXPORT_SCRIPT_TEXT);
-    let script = collect(&change, "refused", "$env:CALLBOARD_SQL_FAULTS = 'N1=no-login'")
-        + &collect(&change, "off", "$env:CALLBOARD_SQL_FAULTS = ''; Stop-Computer N2 -Force; Start-Sleep 60");
+    let script = collector_script(&change, "refused", "$env:CALLBOARD_SQL_FAULTS = 'N1=no-login'")
+        + &collector_script(
+            &change,
+            "off",
+            "$env:CALLBOARD_SQL_FAULTS = ''; Stop-Computer N2 -Force; Start-Sleep 60",
+        );
     if !run_script_or_skip(&change, &script) {
         return;
     }
@@ -207,7 +193,7 @@ fn the_collector_lists_what_it_cannot_reach_and_goes_on() {
         change.read("refused.said")
     );
     // The secondary knows that it is ready.
-    assert_eq!(outcome(&lose(&change, "refused", "N1")).0, "yes");
+    assert_eq!(outcome(&what_if_lost(&change, "refused", "N1")).0, "yes");
     assert!(change.read("off.said").contains("other_nodes: The node N2"), "{}", change.read("off.said"));
-    assert_eq!(outcome(&lose(&change, "off", "N1")).0, "no");
+    assert_eq!(outcome(&what_if_lost(&change, "off", "N1")).0, "no");
 }

@@ -1,17 +1,18 @@
 //! A flaw that is put into a simulated cluster comes back from the collector and the import.
 
+use callboard_tests::answers::what_if_lost;
 use callboard_tests::changes::TestFolder;
-use callboard_tests::flaws::{self, conditions};
+use callboard_tests::collecting::{collector_script, query_output};
+use callboard_tests::flaws;
+use callboard_tests::flaws::conditions;
 use callboard_tests::served::run_script_or_skip;
 use callboard_validator::import::EXPORT_SCRIPT_TEXT;
-
-use super::collect_all::{collect, lose, query};
 
 /// Collects an estate into the folder `all`, after these commands; `None` without PowerShell.
 fn collected(text: &str, before: &str) -> Option<TestFolder> {
     let change = TestFolder::between(text, "");
     change.write("collect.ps1", EXPORT_SCRIPT_TEXT);
-    run_script_or_skip(&change, &collect(&change, "all", before)).then_some(change)
+    run_script_or_skip(&change, &collector_script(&change, "all", before)).then_some(change)
 }
 
 #[test]
@@ -20,7 +21,7 @@ fn each_flaw_of_an_instance_comes_back_with_its_verdict() {
     let mut wrong = Vec::new();
     for (seed, flaw) in (200..).zip(flaws::of_instances()) {
         let Some(change) = collected(&flaws::instance(seed, &flaw.patch), "") else { return };
-        let [whole, read] = ["current.toml", "all"].map(|file| lose(&change, file, "SQL1"));
+        let [whole, read] = ["current.toml", "all"].map(|file| what_if_lost(&change, file, "SQL1"));
         let said = change.run("what-if @all lose SQL1").out;
         if read["verdict"] != whole["verdict"] || !said.contains(flaw.words) {
             wrong.push(format!("{}\n{said}", flaw.patch));
@@ -50,7 +51,7 @@ fn each_flaw_of_a_replica_comes_back_from_the_query() {
         let change = TestFolder::between(&flaws::group(keys, on_primary), "");
         std::fs::create_dir(change.path("all")).expect("the folder is ours");
         for node in ["N1", "N2", "N3"] {
-            change.write(&format!("all/{node}.txt"), &query(&change, node, ""));
+            change.write(&format!("all/{node}.txt"), &query_output(&change, node, ""));
         }
         let said = change.run("what-if @all lose N1");
         assert!(said.out.contains(words), "{keys}\n{}{}", said.out, said.err);

@@ -4,9 +4,10 @@
 use std::collections::BTreeSet;
 use std::fs;
 
+use callboard_tests::collector_fields::collector_fields;
 use callboard_tests::workspace;
 use callboard_validator::files::{FileNameOrigin, MemoryFiles};
-use callboard_validator::import::{EXPORT_SCRIPT_TEXT, Options, STATE_FILE_NAME, import};
+use callboard_validator::import::{Options, STATE_FILE_NAME, import};
 use callboard_validator::source::text::decode;
 use serde_json::{Value, json};
 
@@ -60,30 +61,6 @@ impl Sample {
     }
 }
 
-fn words(text: &str) -> impl Iterator<Item = &str> {
-    text.split(|c: char| !c.is_alphanumeric() && !"_-()".contains(c)).filter(|word| !word.is_empty())
-}
-
-/// Returns the names in the list that follows each `start`. A list goes on after a line that ends with a comma.
-fn lists_after<'a>(block: &'a str, start: &'a str) -> impl Iterator<Item = &'a str> {
-    block.split(start).skip(1).filter(|rest| !rest.starts_with(['$', '@'])).flat_map(|rest| {
-        let is_end = |(at, _): &(usize, &str)| !rest[..*at].ends_with(',');
-        let end = rest.match_indices(['\n', '}', '|', ';']).find(is_end).map_or(rest.len(), |(at, _)| at);
-        words(&rest[..end]).filter(|word| *word != ")")
-    })
-}
-
-fn fields_of(block: &str) -> Vec<&str> {
-    let tables = block.split("[ordered]@{").skip(1).map(|rest| rest.split(" }\n").next().unwrap());
-    let keys =
-        tables.flat_map(|table| table.split([';', '\n'])).filter_map(|entry| entry.trim().split_once(" = "));
-    let keys = keys.map(|(key, _)| key).filter(|key| key.chars().all(char::is_alphanumeric));
-    let starts = ["Select-Text ", "-Unique -Property ", "$attributes = [string[]](", "($attributes + "];
-    // A calculated property has `n` before its name.
-    let listed = starts.into_iter().flat_map(|start| lists_after(block, start)).filter(|word| *word != "n");
-    listed.chain(keys).collect()
-}
-
 #[test]
 fn each_field_of_the_collector_is_used() {
     let file =
@@ -96,22 +73,4 @@ fn each_field_of_the_collector_is_used() {
         !is_parameter && !sample.uses(part, field, |_| true)
     });
     sample.assert_only_listed_are(&unused.iter().map(|(part, field)| format!("{part}.{field}")).collect());
-}
-
-/// Lists each part of the collector with each of its fields. The name of a parameter counts as a field.
-pub(super) fn collector_fields() -> Vec<(&'static str, &'static str)> {
-    let mut all = Vec::new();
-    let body = EXPORT_SCRIPT_TEXT.split_once("#---- The cluster").unwrap().1;
-    for block in body.split("Read-Part ").skip(1) {
-        let part = words(block).next().unwrap();
-        // A function between two parts belongs to neither.
-        let mut fields = fields_of(block.split("\nfunction ").next().unwrap());
-        let is_made_of_others = ["other_nodes", "sql_server", "not_read"].contains(&part);
-        assert!(!fields.is_empty() || is_made_of_others, "the fields of `{part}` were not found");
-        if part == "parameters" {
-            fields.extend(lists_after(block, "$names = "));
-        }
-        all.extend(fields.into_iter().map(|field| (part, field)));
-    }
-    all
 }

@@ -1,11 +1,10 @@
 //! The link of a distributed availability group, from the query to each command.
 
+use callboard_tests::answers::output_on_one_line;
 use callboard_tests::changes::TestFolder;
+use callboard_tests::collecting::save_results;
+use callboard_tests::replica_results::cluster_with_replicas;
 use callboard_tests::saved_results::{FORMATS, Format, unpadded};
-
-use super::fact_laws::cluster;
-use super::measured_faults::one_line;
-use super::weekly::save_results;
 
 const SQLCMD: Format = FORMATS[0].1;
 const EARLIER_QUERY: Format = |grids| {
@@ -30,7 +29,7 @@ const ON_FORWARDER: Format = |grids| {
 
 fn linked(state: &str) -> String {
     let keys = format!("distributed-group = 'Wide', {state}-links = ['Far'], databases =");
-    cluster(2, "kind = 'job'", "").replace("databases =", &keys)
+    cluster_with_replicas(2, "kind = 'job'", "").replace("databases =", &keys)
 }
 
 fn collect(state: &str, format: Format) -> TestFolder {
@@ -51,7 +50,7 @@ fn only_a_link_that_was_seen_to_be_healthy_is_sound() {
         ("healthy", ON_FORWARDER, "NOTHING TO FIX", "Far, the other side"),
         ("unhealthy", ON_FORWARDER, "BROKEN NOW", "Wide is not synchronizing"),
     ] {
-        let said = one_line(&collect(state, format), "report @results -o @page.html");
+        let said = output_on_one_line(&collect(state, format), "report @results -o @page.html");
         assert!(said.starts_with(verdict) && said.contains(words), "{state}: {said}");
     }
 }
@@ -60,7 +59,7 @@ fn only_a_link_that_was_seen_to_be_healthy_is_sound() {
 #[cfg_attr(not(feature = "thorough"), ignore = "in .ci/run")]
 fn the_health_of_a_link_is_read_in_every_format() {
     for (name, format) in FORMATS {
-        let said = one_line(&collect("healthy", format), "report @results -o @page.html");
+        let said = output_on_one_line(&collect("healthy", format), "report @results -o @page.html");
         assert!(said.starts_with("NOTHING TO FIX") && said.contains("other side"), "{name}: {said}");
     }
 }
@@ -79,7 +78,7 @@ fn every_command_follows_a_link_that_breaks_and_is_repaired() {
         change.write("current.toml", &linked(state));
         save_results(&change, &format!("w{week}"), &["N1", "N2"], "", 7 * week, SQLCMD);
         let since = if week > 0 { format!(" --since @w{}.json", week - 1) } else { String::new() };
-        let said = one_line(&change, &format!("report @w{week} -o @w{week}.json{since}"));
+        let said = output_on_one_line(&change, &format!("report @w{week} -o @w{week}.json{since}"));
         assert!(said.starts_with(word), "week {week}: {said}");
     }
     for (line, words) in [
@@ -93,16 +92,17 @@ fn every_command_follows_a_link_that_breaks_and_is_repaired() {
         ("import @w3 -o @prod", "IMPORTED"),
         ("report @prod -o @page.html", "NOTHING TO FIX"),
     ] {
-        let said = one_line(&change, line);
+        let said = output_on_one_line(&change, line);
         assert!(said.contains(words), "{line}: {said}");
     }
-    assert!(!one_line(&change, "diff @w1 @w2").starts_with("BETTER"));
+    assert!(!output_on_one_line(&change, "diff @w1 @w2").starts_with("BETTER"));
 
     change.run("plan @w0 --change patch -o @plan.json");
     let plan = std::fs::read_to_string(change.path("plan.json")).expect("the plan is written");
     let plan: serde_json::Value = plan.parse().expect("it is JSON");
     let hash = plan["hash"].as_str().expect("it has a hash");
-    let gate = |week| one_line(&change, &format!("gate @plan.json --approved {hash} --current @{week}"));
+    let gate =
+        |week| output_on_one_line(&change, &format!("gate @plan.json --approved {hash} --current @{week}"));
     assert!(gate("w3").starts_with("GO"), "{}", gate("w3"));
     assert!(gate("w1").contains("No go") && gate("w1").contains("between Sales and Far"), "{}", gate("w1"));
 }

@@ -5,14 +5,13 @@ use std::fs;
 use std::path::Path;
 
 use callboard_tests::changes::TestFolder;
+use callboard_tests::collector_fields::collector_fields;
 use callboard_tests::platform::python_or_skip;
+use callboard_tests::replica_results::cluster_with_replicas;
 use callboard_tests::saved_results::run_query;
 use callboard_tests::{program, workspace};
 use callboard_validator::import::REPLICA_QUERY;
 use serde_json::Value;
-
-use super::collected_fields::collector_fields;
-use super::fact_laws::cluster;
 
 /// The parts of a row that stand for the results of the query.
 const QUERY_PARTS: [&str; 8] =
@@ -41,7 +40,7 @@ fn read(path: &Path) -> Value {
 }
 
 fn collected() -> BTreeSet<String> {
-    let change = TestFolder::between(&cluster(3, "kind = 'job', missing-on = ['N2']", ""), "");
+    let change = TestFolder::between(&cluster_with_replicas(3, "kind = 'job', missing-on = ['N2']", ""), "");
     let columns = run_query(&change, "N1", "", 20_000).into_iter().flat_map(|grid| grid.columns);
     let is_kind =
         |text: &&str| text.starts_with("HAS_") && text.chars().all(|c| c.is_ascii_uppercase() || c == '_');

@@ -5,6 +5,7 @@ use std::fs;
 
 use callboard_tests::changes::TestFolder;
 use callboard_tests::drawn;
+use callboard_tests::replica_results::cluster_with_replicas;
 use callboard_tests::saved_results::{FORMATS, Format, Grid, merged, run_query};
 use serde_json::Value;
 
@@ -49,45 +50,6 @@ impl Genes {
     fn below(&mut self, limit: usize) -> usize {
         usize::from(self.0.next().unwrap()) % limit
     }
-}
-
-pub(super) fn cluster(count: usize, object: &str, secondary: &str) -> String {
-    let modes = [
-        "'SYNCHRONOUS_COMMIT', failover-mode = 'AUTOMATIC'",
-        "'ASYNCHRONOUS_COMMIT', failover-mode = 'MANUAL'",
-    ];
-    let keys = ["", secondary, "backup-priority = 0, estimated-data-loss = 4,"];
-    let replica = |at: usize| {
-        format!(
-            "{{ {} availability-group = 'Sales', replica-server-name = 'N{}', availability-mode = {} }}",
-            keys[at],
-            at + 1,
-            modes[at / 2]
-        )
-    };
-    format!(
-        "windows-server = '2022'
-         sql-server = '2022'
-         cluster.name = 'CLU'
-         quorum.quorum-resource = 'Cloud Witness'
-         node = [{}]
-         network = [{{ name = 'LAN', address = '10.0.0.0', address-mask = '255.255.255.0' }}]
-         group = [{{ name = 'Cluster Group', owner-node = 'N1' }}, {{ name = 'Sales', owner-node = 'N1' }}]
-         resource = [
-             {{ name = 'Cloud Witness', type = 'Cloud Witness', group = 'Cluster Group' }},
-             {{ name = 'IP', type = 'IP Address', group = 'Sales', network = 'LAN', address = '10.0.0.9' }},
-             {{ name = 'L', type = 'Network Name', group = 'Sales', dns-name = 'L', depends-on = '[IP]' }},
-             {{ name = 'Sales', type = 'SQL Server Availability Group', group = 'Sales', databases = ['Ledger'], depends-on = '[L]' }},
-         ]
-         replica = [{}]
-         server-object = [
-             {{ availability-group = 'Sales', name = 'billing', {object} }},
-             {{ availability-group = 'Sales', name = 'shop', kind = 'login' }},
-             {{ availability-group = 'Sales', name = 'Load the orders of last night, and wait...', kind = 'job' }},
-         ]\n",
-        Vec::from_iter((1..=count).map(|node| format!("{{ name = 'N{node}' }}"))).join(", "),
-        Vec::from_iter((0..count).map(replica)).join(", "),
-    )
 }
 
 fn results(estate: &str, count: usize, day: i64) -> Vec<Vec<Grid>> {
@@ -152,7 +114,10 @@ fn check(seed: usize, has_fault: bool) -> Option<String> {
     let mishap = MISHAPS[seed % MISHAPS.len()];
     let count = 2 + genes.below(2);
     let [sign, object, secondary] = FAULTS[genes.below(FAULTS.len())];
-    let estates = [cluster(count, object.split(',').next().unwrap(), ""), cluster(count, object, secondary)];
+    let estates = [
+        cluster_with_replicas(count, object.split(',').next().unwrap(), ""),
+        cluster_with_replicas(count, object, secondary),
+    ];
     let age = if mishap == Mishap::NewResultOfOneReplica { 0 } else { 30 };
     let old = results(&estates[usize::from(!has_fault)], count, TODAY - age);
     let new = results(&estates[usize::from(has_fault)], count, TODAY);
@@ -216,8 +181,8 @@ fn no_fault_is_lost_or_invented_with_any_mishap_in_any_format() {
 
 #[test]
 fn the_results_of_two_clusters_are_split_although_their_groups_have_one_name() {
-    let sound = results(&cluster(2, "kind = 'login'", ""), 2, TODAY);
-    let mut faulty = results(&cluster(2, FAULTS[0][1], ""), 2, TODAY);
+    let sound = results(&cluster_with_replicas(2, "kind = 'login'", ""), 2, TODAY);
+    let mut faulty = results(&cluster_with_replicas(2, FAULTS[0][1], ""), 2, TODAY);
     for cell in faulty.iter_mut().flatten().flat_map(|grid| &mut grid.rows).flatten() {
         if ["N1", "N2", "CLU"].contains(&cell.as_str()) {
             cell.push('B');

@@ -1,6 +1,7 @@
 //! Where the facts of each rule come from: the page that lists it, and the law that an export keeps each fault.
 
 use callboard_tests::changes::TestFolder;
+use callboard_tests::collecting::collector_script;
 use callboard_tests::fresh::assert_fresh;
 use callboard_tests::pages::{as_estate, examples};
 use callboard_tests::served::run_script_or_skip;
@@ -8,8 +9,6 @@ use callboard_validator::import::{COLLECTOR_PARTS, EXPORT_SCRIPT_TEXT, Relevance
 use callboard_validator::rule::Rule;
 use callboard_validator::rules::RULES;
 use serde_json::Value;
-
-use super::collect_all::collect;
 
 #[derive(Clone, Copy, PartialEq)]
 enum Source {
@@ -139,7 +138,7 @@ fn assert_exports_agree(is_chosen: impl Fn(&Rule) -> bool, count: usize) {
                 continue;
             }
             change.write("collect.ps1", EXPORT_SCRIPT_TEXT);
-            if !run_script_or_skip(&change, &collect(&change, "all", "")) {
+            if !run_script_or_skip(&change, &collector_script(&change, "all", "")) {
                 return;
             }
             tried += 1;

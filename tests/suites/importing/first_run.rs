@@ -1,10 +1,9 @@
 //! The errors of the scripts, and the values of a real cluster.
 
+use callboard_tests::answers::output_on_one_line;
 use callboard_tests::changes::TestFolder;
+use callboard_tests::replica_results::{Results, cluster_with_replicas};
 use serde_json::{Value, json};
-
-use super::fact_laws::cluster;
-use super::measured_faults::{Results, one_line};
 
 #[test]
 fn import_and_explain_agree_on_a_failed_query() {
@@ -26,7 +25,7 @@ fn import_and_explain_agree_on_a_failed_query() {
             "report @results -o -",
             &format!("explain {message}"),
         ] {
-            let said = one_line(&change, line);
+            let said = output_on_one_line(&change, line);
             assert!(said.contains(meaning) && !said.contains("bug"), "{line}: {said}");
         }
     }
@@ -41,7 +40,7 @@ fn an_error_that_is_not_about_rights_or_the_network_is_ours() {
             "all.json",
             &json!({ "schema": "collected/1", "sql_server": rows, "not_read": not_read }).to_string(),
         );
-        let said = one_line(&change, "import @all.json -o @prod");
+        let said = output_on_one_line(&change, "import @all.json -o @prod");
         Some(said.split_once("probably a bug")?.1.split('"').nth(1)?.split_once(", ")?.1.to_owned())
     };
     for (state, expected) in [("207:4", Some("query, statement job, error 207, line 4")), ("229:1", None)] {
@@ -63,7 +62,7 @@ fn an_error_that_is_not_about_rights_or_the_network_is_ours() {
 
 #[test]
 fn what_a_real_cluster_adds_to_an_estate_makes_no_plan_stale() {
-    let typed = cluster(2, "kind = 'job'", "");
+    let typed = cluster_with_replicas(2, "kind = 'job'", "");
     let change = TestFolder::between(&typed, "");
     let (_, plan) = change.plan("--change patch");
     let gate = |today: &str| {
@@ -73,7 +72,7 @@ fn what_a_real_cluster_adds_to_an_estate_makes_no_plan_stale() {
     };
     let own = "resource = [{ name = 'Storage Qos Resource', type = 'Storage QoS Policy Manager', group = 'Cluster Group' },";
     assert_eq!(gate(&typed.replace("resource = [", own)), 0);
-    assert_eq!(gate(&cluster(2, "kind = 'job'", "checked = ['permission', 'endpoint'],")), 0);
+    assert_eq!(gate(&cluster_with_replicas(2, "kind = 'job'", "checked = ['permission', 'endpoint'],")), 0);
     for (seconds, code) in [(135, 0), (60, 0), (61, 2)] {
         assert_eq!(gate(&format!("cluster.clus-svc-hang-timeout = {seconds}\n{typed}")), code);
     }

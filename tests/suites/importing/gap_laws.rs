@@ -2,15 +2,14 @@
 
 use std::collections::BTreeSet;
 
+use callboard_tests::answers::output_on_one_line;
 use callboard_tests::changes::TestFolder;
+use callboard_tests::collecting::collector_script;
 use callboard_tests::flaws::ask;
+use callboard_tests::replica_results::{REVOKED, Results, cluster_with_replicas};
 use callboard_tests::served::run_script_or_skip;
 use callboard_validator::import::{COLLECTOR_PARTS, EXPORT_SCRIPT_TEXT};
 use serde_json::{Value, json};
-
-use super::collect_all::collect;
-use super::fact_laws::cluster;
-use super::measured_faults::{REVOKED, Results, one_line};
 
 /// Returns the results once for each part of the query, with an error in that part.
 fn with_each_part_failed(results: &Results) -> Vec<(String, String)> {
@@ -36,7 +35,7 @@ fn assert_never_better(before: &str, afterwards: Vec<(String, String)>) {
     change.run("report @before.json -o @week1.json");
     for (part, after) in afterwards {
         change.write("after.json", &after);
-        let said = one_line(&change, "diff @before.json @after.json");
+        let said = output_on_one_line(&change, "diff @before.json @after.json");
         assert!(!said.starts_with("BETTER"), "{part}: {said}");
         let report = ask(&change, "report @after.json --since @week1.json");
         for cluster in report["clusters"].as_array().unwrap() {
@@ -52,7 +51,7 @@ fn a_failed_part_of_the_query_is_named_with_its_error() {
     let change = TestFolder::between("", "");
     for (part, text) in with_each_part_failed(&Results::of("", 0)) {
         change.write("all.json", &text);
-        let said = one_line(&change, "report @all.json -o @page.html");
+        let said = output_on_one_line(&change, "report @all.json -o @page.html");
         assert!(said.starts_with("NOTHING TO FIX") && said.contains("error 207 in line 3"), "{part}: {said}");
     }
 }
@@ -80,9 +79,10 @@ fn a_failed_part_of_the_query_fixes_nothing() {
 
 /// Returns the collector's file for a pair; `None` without PowerShell.
 fn collected(keys: &str) -> Option<String> {
-    let change = TestFolder::between(&cluster(2, "kind = 'job'", keys), "");
+    let change = TestFolder::between(&cluster_with_replicas(2, "kind = 'job'", keys), "");
     change.write("collect.ps1", EXPORT_SCRIPT_TEXT);
-    let script = collect(&change, "all", "") + "Get-ChildItem all | Copy-Item -Destination all.json\n";
+    let script =
+        collector_script(&change, "all", "") + "Get-ChildItem all | Copy-Item -Destination all.json\n";
     run_script_or_skip(&change, &script).then(|| change.read("all.json"))
 }
 
@@ -107,7 +107,7 @@ fn a_failed_part_of_the_collector_costs_only_what_it_could_decide() {
     let mut harmless = Vec::new();
     for (part, text) in with_each_block_failed(&sound) {
         change.write("all.json", &text);
-        let said = one_line(&change, "report @all.json -o @page.html");
+        let said = output_on_one_line(&change, "report @all.json -o @page.html");
         assert!(said.contains("Access is denied"), "{part}: {said}");
         if said.starts_with("NOTHING TO FIX") {
             harmless.push(part);

@@ -1,52 +1,10 @@
 //! A fault that the query reads is a fault, and what only looks like one is not.
 
+use callboard_tests::answers::output_on_one_line;
 use callboard_tests::changes::{TestFolder, estate};
-use callboard_tests::saved_results::{json_rows, run_query};
+use callboard_tests::replica_results::{REVOKED, Results};
 use callboard_validator::tsql::LOCAL_SYSTEM_SID;
-use serde_json::{Value, json};
-
-use super::fact_laws::cluster;
-
-/// The rows of the query on both replicas of a pair.
-#[derive(Clone)]
-pub(super) struct Results(pub(super) Vec<Value>);
-
-impl Results {
-    /// `keys` are those of the secondary, each with a comma.
-    pub(super) fn of(keys: &str, day: i64) -> Results {
-        let change = TestFolder::between(&cluster(2, "kind = 'job'", keys), "");
-        let grids = ["N1", "N2"].map(|server| run_query(&change, server, "", 20_000 + day)).concat();
-        Results(json_rows(&grids).as_array().unwrap().clone())
-    }
-
-    fn with(mut self, [server, fact, state, detail, name]: [&str; 5]) -> Results {
-        self.0.push(json!({ "read_on": server, "fact": fact, "fact_state": state, "fact_detail": detail, "fact_name": name }));
-        self
-    }
-
-    pub(super) fn to_json(&self) -> String {
-        json!({ "schema": "collected/1", "sql_server": self.0 }).to_string()
-    }
-
-    fn run(&self, line: &str) -> String {
-        let change = TestFolder::between("", "");
-        change.write("all.json", &self.to_json());
-        one_line(&change, line)
-    }
-
-    #[track_caller]
-    fn assert_reported(&self, verdict: &str, words: &str) {
-        let said = self.run("report @all.json -o @page.html");
-        assert!(said.starts_with(verdict) && said.contains(words), "{verdict}, {words}: {said}");
-    }
-}
-
-pub(super) fn one_line(change: &TestFolder, line: &str) -> String {
-    let said = change.run(line);
-    Vec::from_iter((said.out + &said.err).split_whitespace()).join(" ")
-}
-
-pub(super) const REVOKED: &str = "granted-to-system = ['CONNECT SQL'],";
+use serde_json::json;
 
 #[test]
 #[cfg_attr(not(feature = "thorough"), ignore = "in .ci/run")]
@@ -159,9 +117,9 @@ fn a_failed_adapter_counts_only_where_a_role_needs_it() {
             "network = [{{ name = 'Public', failed-adapters = {public} }}, {{ name = 'Spare', role = 1, failed-adapters = {spare} }}]"
         );
         let change = TestFolder::between(&estate("replica-pair", &["network = false", &networks]), "");
-        let said = one_line(&change, "report @current.toml -o @page.html");
+        let said = output_on_one_line(&change, "report @current.toml -o @page.html");
         assert!(said.starts_with(report) && said.contains("adapter"), "{said}");
-        let said = one_line(&change, "what-if @current.toml lose N1");
+        let said = output_on_one_line(&change, "what-if @current.toml lose N1");
         assert!(said.starts_with(loss), "{said}");
     }
 }
@@ -173,7 +131,7 @@ fn a_listener_needs_an_spn_if_its_instances_have_one() {
             "directory.account = [{{ name = 'svc-sql', service-principal-name = ['MSSQLSvc/n1.example.com:1433', {further}] }}]"
         );
         let change = TestFolder::between(&estate("replica-pair", &[&account]), "");
-        let said = one_line(&change, "validate @current.toml");
+        let said = output_on_one_line(&change, "validate @current.toml");
         assert_eq!(said.contains("has no SPN"), is_reported, "{said}");
     }
 }

@@ -1,14 +1,13 @@
 //! On a collected cluster with several faults, the report names all, and no order of repairs is ever for the worse.
 
 use callboard_tests::changes::TestFolder;
+use callboard_tests::collecting::collector_script;
 use callboard_tests::drawn::sample;
 use callboard_tests::faults::{Fault, cluster};
 use callboard_tests::layouts::Layout;
 use callboard_tests::served::run_script_or_skip;
 use callboard_tests::weeks::Week;
 use callboard_validator::import::EXPORT_SCRIPT_TEXT;
-
-use super::collect_all::collect;
 
 /// Collects the cluster with each subset of the faults, as the bits of a number, and tries each single repair.
 fn check(seed: u64, layout: Layout, count: usize) -> Vec<String> {
@@ -21,8 +20,10 @@ fn check(seed: u64, layout: Layout, count: usize) -> Vec<String> {
     for set in (0..1 << count).rev() {
         let patches = Vec::from_iter(members(set).map(|at| faults[at].patch.as_str()));
         files.write(&format!("{set}.toml"), &cluster(&faults, &patches));
-        script +=
-            &format!("Copy-Item {set}.toml current.toml; {}", collect(&files, &format!("set{set}"), ""));
+        script += &format!(
+            "Copy-Item {set}.toml current.toml; {}",
+            collector_script(&files, &format!("set{set}"), "")
+        );
     }
     if !run_script_or_skip(&files, &script) {
         return Vec::new();

@@ -3,12 +3,11 @@
 use std::collections::BTreeSet;
 
 use callboard_tests::changes::TestFolder;
+use callboard_tests::collecting::query_output;
 use callboard_tests::drawn;
 use callboard_tests::groups::{between, with_keys};
 use callboard_tests::saved_results::{Grid, run_query, with_heading};
 use serde_json::Value;
-
-use super::collect_all::query;
 
 const SERVERS: [&str; 3] = ["N1", "N2", "N3"];
 const FILES: &str = "@N1.txt @N2.txt @N3.txt";
@@ -46,7 +45,7 @@ fn draw(seed: u64) -> TestFolder {
 /// Runs the query on each instance, and returns the estate that `import` makes of the results.
 fn read_back(change: &TestFolder, faults: &str) -> String {
     for server in SERVERS {
-        change.write(&format!("{server}.txt"), &query(change, server, faults));
+        change.write(&format!("{server}.txt"), &query_output(change, server, faults));
     }
     let _ = std::fs::remove_dir_all(change.path("read"));
     let said = change.run(&format!("import {FILES} -o @read"));

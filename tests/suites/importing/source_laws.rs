@@ -1,13 +1,12 @@
 //! A cluster with faults has not changed just because it was typed, queried or collected.
 
 use callboard_tests::changes::TestFolder;
+use callboard_tests::collecting::{collector_script, query_output};
 use callboard_tests::faults::{Fault, cluster};
 use callboard_tests::layouts::Layout;
+use callboard_tests::plans::approve;
 use callboard_tests::served::run_script_or_skip;
 use callboard_validator::import::EXPORT_SCRIPT_TEXT;
-
-use super::collect_all::{collect, query};
-use crate::verdicts::gate_laws::approve;
 
 /// `names` has a fault that every source shows and a fix plan repairs.
 fn assert_unchanged(layout: Layout, names: &[&str]) {
@@ -18,12 +17,12 @@ fn assert_unchanged(layout: Layout, names: &[&str]) {
         "",
     );
     files.write("collect.ps1", EXPORT_SCRIPT_TEXT);
-    if !run_script_or_skip(&files, &collect(&files, "collected", "")) {
+    if !run_script_or_skip(&files, &collector_script(&files, "collected", "")) {
         return;
     }
     std::fs::create_dir(files.path("queried")).unwrap();
     for server in if layout == Layout::TwoGroups { ["N1", "N2"] } else { ["SQLV1", "N3"] } {
-        files.write(&format!("queried/{server}.txt"), &query(&files, server, ""));
+        files.write(&format!("queried/{server}.txt"), &query_output(&files, server, ""));
     }
     // Either export must be able to follow the other, so both get one time.
     for source in ["queried", "collected"] {

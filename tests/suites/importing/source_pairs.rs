@@ -1,19 +1,18 @@
 //! `gate` takes a plan from one source and an export from another.
 
 use callboard_tests::changes::{TestFolder, estate};
+use callboard_tests::collecting::collector_script;
 use callboard_tests::saved_results;
 use callboard_tests::served::run_script_or_skip;
 use callboard_validator::import::EXPORT_SCRIPT_TEXT;
 use serde_json::Value;
-
-use super::collect_all::collect;
 
 /// Returns the cluster as typed, as queried and, if wanted and possible, as collected.
 fn sources(text: &str, servers: &str, collects: bool) -> (TestFolder, Vec<String>) {
     let change = TestFolder::between(text, "");
     let mut names = vec!["current.toml"];
     change.write("collect.ps1", EXPORT_SCRIPT_TEXT);
-    if collects && run_script_or_skip(&change, &collect(&change, "all", "")) {
+    if collects && run_script_or_skip(&change, &collector_script(&change, "all", "")) {
         names.push("all");
     }
     // An export must be newer than the source of its plan.

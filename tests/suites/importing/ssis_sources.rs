@@ -3,14 +3,13 @@
 use std::collections::BTreeSet;
 
 use callboard_tests::changes::TestFolder;
+use callboard_tests::collecting::collector_script;
 use callboard_tests::pages::{as_estate, examples};
 use callboard_tests::served::run_script_or_skip;
 use callboard_validator::change::{ClusterDescription, ESTATE_FILE};
 use callboard_validator::import::EXPORT_SCRIPT_TEXT;
 use callboard_validator::rules::RULES;
 use serde_json::Value;
-
-use super::collect_all::collect;
 
 /// The examples that differ, each with what only one source shows.
 const NOT_SEEN: &[(&str, &str)] = &[
@@ -114,7 +113,7 @@ fn assert_sources_agree(is_chosen: impl Fn(&str) -> bool) {
         files.iter().for_each(|(name, bytes)| {
             std::fs::write(change.path(&format!("{label}/{name}")), bytes).unwrap();
         });
-        script += &format!("Open-Folder '{}'; {}", change.path(&label), collect(&change, "all", ""));
+        script += &format!("Open-Folder '{}'; {}", change.path(&label), collector_script(&change, "all", ""));
         labels.push(label);
     }
     if !run_script_or_skip(&change, &script) {

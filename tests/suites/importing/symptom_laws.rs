@@ -1,6 +1,7 @@
 //! On a collected cluster, a true cause holds, no other does, and one whose fact was read is not left open.
 
 use callboard_tests::changes::TestFolder;
+use callboard_tests::collecting::{collector_script, query_output};
 use callboard_tests::faults::Fault;
 use callboard_tests::fresh;
 use callboard_tests::layouts::Layout;
@@ -8,8 +9,6 @@ use callboard_tests::served::run_script_or_skip;
 use callboard_validator::import::EXPORT_SCRIPT_TEXT;
 use serde_json::Value as Json;
 use toml::{Table, Value};
-
-use super::collect_all::{collect, query};
 
 /// A faulty cluster is asked about its own symptoms, and about one in so many of the others.
 const OTHER_SYMPTOMS: usize = 4;
@@ -150,12 +149,13 @@ fn assert_rows(is_wanted: impl Fn(&Value) -> bool) {
         let folder = format!("export{at}");
         if row.get("is-queried").is_none() {
             let before = format!("{}; {}", fixture["before"].as_str().unwrap(), text(row, "before"));
-            script += &format!("Copy-Item {at}.toml current.toml; {}", collect(&files, &folder, &before));
+            script +=
+                &format!("Copy-Item {at}.toml current.toml; {}", collector_script(&files, &folder, &before));
             continue;
         }
         std::fs::create_dir(files.path(&folder)).unwrap();
         for node in ["N1", "N2", "N3"] {
-            files.write(&format!("{folder}/{node}.txt"), &query(&files, node, ""));
+            files.write(&format!("{folder}/{node}.txt"), &query_output(&files, node, ""));
         }
     }
     if script.is_empty() || run_script_or_skip(&files, &script) {

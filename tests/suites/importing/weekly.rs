@@ -2,12 +2,11 @@
 
 use std::fs;
 
+use callboard_tests::answers::output_on_one_line;
 use callboard_tests::changes::TestFolder;
-use callboard_tests::saved_results::{FORMATS, Format, run_query};
-use callboard_tests::served::run_script_or_skip;
-
-use super::fact_laws::cluster;
-use super::measured_faults::{REVOKED, one_line};
+use callboard_tests::collecting::{run_jobs, save_results};
+use callboard_tests::replica_results::{REVOKED, cluster_with_replicas};
+use callboard_tests::saved_results::FORMATS;
 
 /// The bits of a layout. Every layout has the group Sales on N1 and N2.
 const SECOND_INSTANCE: u8 = 1;
@@ -85,12 +84,6 @@ impl Layout {
     }
 }
 
-pub(super) fn run_jobs(change: &TestFolder, script: &str) {
-    change.run("import --weekly -o @weekly.ps1");
-    change.run("import --collector -o @collect.ps1");
-    run_script_or_skip(change, &format!(". $env:TESTS/weekly/job.ps1; {script}"));
-}
-
 fn test_layouts(layouts: impl IntoIterator<Item = (u8, String)>) {
     let change = TestFolder::between("", "");
     let mut script = String::new();
@@ -118,7 +111,7 @@ fn every_address_of_every_layout_leads_to_the_faults_of_the_whole_cluster() {
 }
 
 fn sound_pair() -> String {
-    cluster(2, "kind = 'job'", "")
+    cluster_with_replicas(2, "kind = 'job'", "")
 }
 
 #[test]
@@ -136,7 +129,10 @@ fn each_missing_permission_of_the_listed_server_is_named() {
 #[test]
 #[ignore = "slow: in .ci/run"]
 fn slow_the_job_fails_for_what_is_new_and_while_a_server_is_missing() {
-    let change = TestFolder::between(&cluster(3, "kind = 'job'", ""), &cluster(3, "kind = 'job'", REVOKED));
+    let change = TestFolder::between(
+        &cluster_with_replicas(3, "kind = 'job'", ""),
+        &cluster_with_replicas(3, "kind = 'job'", REVOKED),
+    );
     run_jobs(&change, ". $env:TESTS/weekly/weeks.ps1");
 }
 
@@ -150,22 +146,6 @@ fn slow_no_run_loses_the_results_of_another() {
     );
 }
 
-pub(super) fn save_results(
-    change: &TestFolder,
-    folder: &str,
-    servers: &[&str],
-    faults: &str,
-    day: i64,
-    format: Format,
-) {
-    fs::create_dir_all(change.path(folder)).unwrap();
-    for server in servers {
-        for (at, text) in format(&run_query(change, server, faults, 20_000 + day)).iter().enumerate() {
-            change.write(&format!("{folder}/{}-{at}.txt", server.replace('\\', "_")), text);
-        }
-    }
-}
-
 #[test]
 fn a_report_names_the_instances_without_a_result_in_every_format() {
     let change =
@@ -177,10 +157,10 @@ fn a_report_names_the_instances_without_a_result_in_every_format() {
         assert!(said.code == 1 && said.out.starts_with("UNKNOWN") && names_both, "{name}: {}", said.out);
     }
     change.run("import @r0 -o @prod");
-    assert!(one_line(&change, "report @prod -o @page.html").starts_with("UNKNOWN"));
+    assert!(output_on_one_line(&change, "report @prod -o @page.html").starts_with("UNKNOWN"));
     save_results(&change, "rest", &[r"N1\HR", r"N2\HR"], "", 0, FORMATS[0].1);
     change.run("import @rest -o @prod");
-    let said = one_line(&change, "report @prod -o @page.html");
+    let said = output_on_one_line(&change, "report @prod -o @page.html");
     assert!(said.contains("Pay_app") && !said.contains("has a replica"), "{said}");
 }
 
@@ -198,7 +178,7 @@ fn an_unread_instance_is_new_beside_a_known_problem_and_a_removed_one_is_not_mis
         change.write("current.toml", &Layout(bits).estate());
         save_results(&change, &format!("w{week}"), &all[..read], "", 7 * week, FORMATS[0].1);
         let since = if week > 0 { format!(" --since @w{}.json", week - 1) } else { String::new() };
-        let said = one_line(&change, &format!("report @w{week} -o @w{week}.json{since}"));
+        let said = output_on_one_line(&change, &format!("report @w{week} -o @w{week}.json{since}"));
         assert!(said.starts_with(word), "week {week}: {said}");
     }
 }
@@ -209,7 +189,7 @@ fn every_command_names_the_rights_that_a_refused_query_lacks() {
     for at in [0, 6] {
         save_results(&change, &format!("r{at}"), &["N1", "N2"], "*=no-rights", 0, FORMATS[at].1);
         for line in ["import @r# -o @prod", "report @r# -o -", "what-if @r# lose N1"] {
-            let said = one_line(&change, &line.replace('#', &at.to_string()));
+            let said = output_on_one_line(&change, &line.replace('#', &at.to_string()));
             let misleads = said.contains("is a folder") || said.contains("Get-ClusterNode");
             assert!(said.contains("VIEW SERVER STATE") && !misleads, "{line}: {said}");
         }
@@ -240,7 +220,7 @@ fn only_a_refused_windows_account_gets_a_grant_and_only_the_network_a_port() {
         let change = TestFolder::between("", "");
         fs::create_dir(change.path("results")).unwrap();
         change.write("results/N1.result.txt", &format!("weekly.ps1: {message}"));
-        let said = one_line(&change, "report @results -o -");
+        let said = output_on_one_line(&change, "report @results -o -");
         assert!(said.contains(advice), "{message}: {said}");
         assert_eq!(said.contains("GRANT"), advice.contains('['), "{said}");
         assert_eq!(said.contains("PORT"), advice.contains("PORT"), "{said}");

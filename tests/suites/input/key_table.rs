@@ -1,34 +1,8 @@
 //! The table of keys against what is not generated from it: the collector and the PowerShell module.
 
+use callboard_tests::collector_fields::part_of;
 use callboard_tests::fresh::read;
 use callboard_validator::keys::{ExportSource, Key, KeyInfo};
-use callboard_validator::words::resource_types::ResourceType;
-
-/// The part of the collected file that holds a listing.
-pub(crate) fn part_of(listing: ExportSource) -> Option<&'static str> {
-    Some(match listing {
-        ExportSource::Cluster => "cluster",
-        ExportSource::Quorum => "quorum",
-        ExportSource::Nodes => "nodes",
-        ExportSource::Networks => "networks",
-        ExportSource::NetworkInterfaces => "network_interfaces",
-        ExportSource::FaultDomains => "fault_domains",
-        ExportSource::Roles => "groups",
-        ExportSource::PreferredOwners => "preferred_owners",
-        ExportSource::Resources => "resources",
-        ExportSource::PossibleOwners => "possible_owners",
-        ExportSource::Dependencies => "dependencies",
-        ExportSource::ResourceParameters => "parameters",
-        ExportSource::Checkpoints => "checkpoints",
-        ExportSource::ResourceTypes => "resource_types",
-        ExportSource::GroupSets => "group_sets",
-        ExportSource::AffinityRules => "affinity_rules",
-        ExportSource::Volumes => "volumes",
-        ExportSource::Services => "services",
-        ExportSource::Accounts => "accounts",
-        _ => return None,
-    })
-}
 
 /// The text from a marker to the next one of its kind.
 fn section<'a>(text: &'a str, marker: &str, name: &str) -> &'a str {
@@ -88,9 +62,4 @@ fn the_module_shows_each_row_or_the_row_says_why_not() {
         wrong.is_empty(),
         "Types.cs must have each of these, or its row needs `omitted_from_powershell`, but not both: {wrong:?}"
     );
-}
-
-/// The name of a resource type.
-pub(crate) fn type_name(kind: ResourceType) -> &'static str {
-    ResourceType::NAMED.iter().find(|(known, _)| *known == kind).map_or("", |(_, name)| name)
 }

@@ -2,9 +2,8 @@
 
 use callboard_tests::logs::folder::Entry::*;
 use callboard_tests::logs::folder::{Folder, LEASE, N1_REMOVED, SHUTDOWN, STOP};
+use callboard_tests::simulated_logs::{FAULTS, logs_of, path_of, replica_pair_file};
 use serde_json::{Value, json};
-
-use super::replay_laws::{FAULTS, estate, logs_of, path};
 
 /// Returns the cause, the fix and the intent of each incident.
 fn verdicts(answer: &Value) -> Vec<Value> {
@@ -44,16 +43,16 @@ fn mismatches(failure: impl Fn() -> Folder, estate: &str, delays: &[i32]) -> Vec
 
 #[test]
 fn a_recovery_changes_neither_the_cause_nor_the_fix_of_a_stop() {
-    let manual = estate("MANUAL", "N1");
-    let failure = || logs_of(path(&manual), ["N1", "N2"], ["service-kill", "Sales AG"], STOP);
-    assert_eq!(mismatches(failure, path(&manual), &[1_320]).join("\n"), "");
+    let manual = replica_pair_file("MANUAL", "N1");
+    let failure = || logs_of(path_of(&manual), ["N1", "N2"], ["service-kill", "Sales AG"], STOP);
+    assert_eq!(mismatches(failure, path_of(&manual), &[1_320]).join("\n"), "");
 }
 
 #[test]
 #[ignore = "long: in .ci/full"]
 fn a_recovery_changes_neither_the_cause_nor_the_fix_of_any_failure() {
     const DELAYS: [i32; 3] = [70, 1_320, 18_000];
-    let manual = estate("MANUAL", "N1");
+    let manual = replica_pair_file("MANUAL", "N1");
     let others = [
         (["service-kill", "Sales AG"], STOP),
         (["node-power-off", "NODE"], SHUTDOWN),
@@ -65,12 +64,12 @@ fn a_recovery_changes_neither_the_cause_nor_the_fix_of_any_failure() {
         folder
     };
     let mut wrong = Vec::new();
-    for export in [estate("MANUAL", "N1"), estate("MANUAL", "N2")] {
-        wrong.extend(mismatches(silent, path(&export), &DELAYS));
+    for export in [replica_pair_file("MANUAL", "N1"), replica_pair_file("MANUAL", "N2")] {
+        wrong.extend(mismatches(silent, path_of(&export), &DELAYS));
         for (fault, entry) in FAULTS.into_iter().chain(others) {
             wrong.extend(mismatches(
-                || logs_of(path(&manual), ["N1", "N2"], fault, entry),
-                path(&export),
+                || logs_of(path_of(&manual), ["N1", "N2"], fault, entry),
+                path_of(&export),
                 &DELAYS,
             ));
         }

@@ -3,8 +3,7 @@
 use callboard_tests::callboard;
 use callboard_tests::logs::folder::Entry::*;
 use callboard_tests::logs::folder::{Folder, LEASE, OFFLINE, STOP, column};
-
-use super::replay_laws::{estate, path};
+use callboard_tests::simulated_logs::{path_of, replica_pair_file};
 
 fn stopped() -> Folder {
     let mut folder = Folder::of_pair("N1", "N2");
@@ -80,14 +79,14 @@ fn cluster_log_alone_shows_the_outage_of_any_role() {
 
 #[test]
 fn a_fix_never_displaces_the_warning_about_data_loss() {
-    let manual = estate("MANUAL", "N1");
+    let manual = replica_pair_file("MANUAL", "N1");
     let refusal = ErrorLog(
         "The availability replica for availability group 'Sales' on this instance of SQL Server cannot become the primary replica.",
     );
     for second in [5, 700] {
         let mut folder = stopped();
-        let open = folder.add("N2", second, refusal).explain(&[path(&manual)]);
-        for answer in [open, folder.is_recovered("N2", 1_320).explain(&[path(&manual)])] {
+        let open = folder.add("N2", second, refusal).explain(&[path_of(&manual)]);
+        for answer in [open, folder.is_recovered("N2", 1_320).explain(&[path_of(&manual)])] {
             assert_eq!(column(&answer["incidents"], "cause"), ["sql-stopped"]);
             for text in [&answer["incidents"][0]["to_do"], &answer["parts"]].map(|part| part.to_string()) {
                 assert!(text.contains("can lose data") && text.contains("--change fix"), "{text}");

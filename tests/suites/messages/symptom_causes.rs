@@ -1,12 +1,11 @@
 //! A cause is found only by a fact that concerns the question. `symptom_laws` tries the causes on collected clusters.
 
 use callboard_tests::pages::{as_estate, examples};
+use callboard_tests::symptoms::{SOUND, ask_with, explain_with};
 use callboard_tests::{callboard_on, fresh};
 use callboard_validator::rules::by_code;
 use serde_json::Value as Json;
 use toml::{Table, Value};
-
-use super::symptoms::{SOUND, ask_with, explain_with};
 
 const NO_LOGIN: &str =
     "Login failed for user 'shop_app'. Reason: Could not find a login matching the name provided.";

@@ -2,28 +2,11 @@
 
 use callboard::messages::entries;
 use callboard::messages::find::find;
+use callboard_tests::symptoms::{SOUND, ask, ask_with, explain_with};
 use callboard_tests::{callboard, fresh};
-use serde_json::Value;
-
-pub(super) const SOUND: &str = include_str!("sound.toml");
-
-fn ask(arguments: &[&str]) -> Value {
-    callboard(&[&["explain", "--format", "json"], arguments].concat()).out.parse().unwrap()
-}
 
 fn explain(arguments: &[&str]) -> String {
     ask(arguments)["parts"].to_string()
-}
-
-pub(super) fn ask_with(text: &str, estate: &str) -> Value {
-    let folder = callboard_tests::scratch::folder();
-    let path = folder.path().join("estate.toml");
-    std::fs::write(&path, estate).unwrap();
-    ask(&[text, path.to_str().unwrap()])
-}
-
-pub(super) fn explain_with(text: &str, estate: &str) -> String {
-    ask_with(text, estate)["parts"].to_string()
 }
 
 #[test]

@@ -1,10 +1,9 @@
 //! Laws of the default form of an answer: a verdict word, whole commands, one next step, and nothing lost.
 
 use callboard::disk::{DiskFiles, files_below, portable_file_name};
+use callboard_tests::layout_laws::{COLUMNS, Case, collect_texts};
 use callboard_tests::{laid_out, workspace};
 use serde_json::Value;
-
-use super::layout_laws::{COLUMNS, Case, collect};
 
 /// Questions of every kind that are quick to answer. `OUT` is an empty folder.
 const QUESTIONS: &[&str] = &[
@@ -43,54 +42,52 @@ fn ask(question: &str, more: &[&str], width: Option<usize>) -> String {
     laid_out(DiskFiles, &words, width).out.replace(&folder_name, "OUT")
 }
 
-impl Case {
-    /// Asks a question; `None` if the command refuses it.
-    fn new(question: &str) -> Option<Case> {
-        let for_json = question.split(" -o OUT").next().filter(|start| start.starts_with("report"));
-        let json = ask(for_json.unwrap_or(question), &["--format", "json"], None);
-        let answer = serde_json::from_str::<Value>(&json).ok()?["answer"].take();
-        Some(Case { question: question.to_owned(), answer, text: Some(ask(question, &[], Some(COLUMNS))) })
-    }
+/// Asks a question; `None` if the command refuses it.
+fn ask_case(question: &str) -> Option<Case> {
+    let for_json = question.split(" -o OUT").next().filter(|start| start.starts_with("report"));
+    let json = ask(for_json.unwrap_or(question), &["--format", "json"], None);
+    let answer = serde_json::from_str::<Value>(&json).ok()?["answer"].take();
+    Some(Case { question: question.to_owned(), answer, text: Some(ask(question, &[], Some(COLUMNS))) })
+}
 
-    fn assert_laws(&self) {
-        let broken = self.broken_laws();
-        assert!(broken.is_empty(), "{}", broken.join("\n"));
-    }
+fn assert_laws(case: &Case) {
+    let broken = case.broken_laws();
+    assert!(broken.is_empty(), "{}", broken.join("\n"));
+}
 
-    fn keeps_commands_whole(&self, width: usize) {
-        let mut commands = Vec::new();
-        collect(&self.answer["parts"], &mut Vec::new(), &mut commands);
-        let text = ask(&self.question, &[], Some(width));
-        for command in commands {
-            // A person gets the name that they typed.
-            let command = command
-                .replace("/as-imported", "")
-                .replace("shipped:estates/k2.toml", "shipped:ssis-same-role")
-                .replace("shipped:estates/k2d.toml", "shipped:ssis-own-role")
-                .replace("shipped:estates/k2-before.toml", "shipped:ssis-before")
-                .replace("shipped:estates/stand-alone.toml", "shipped:ssis-not-clustered")
-                .replace("shipped:estates/k2d-rates.toml", "shipped:ssis-with-rates")
-                .replace("shipped:exports/erp.json", "shipped:erp.json");
-            let words = command.split(' ').map(|word| match word.strip_prefix("shipped:estates/") {
-                Some(file) => {
-                    format!("shipped:{}", file.trim_start_matches("double-hop/").trim_end_matches(".toml"))
-                }
-                None => word.to_owned(),
-            });
-            let command = Vec::from_iter(words).join(" ");
-            let stands_alone =
-                |line: &str| line.get("Unknown  ".len()..).is_some_and(|rest| rest.trim() == command);
-            assert!(text.lines().any(stands_alone), "{}: {command}\n{text}", self.question);
-        }
+fn assert_commands_stay_whole(case: &Case, width: usize) {
+    let mut commands = Vec::new();
+    collect_texts(&case.answer["parts"], &mut Vec::new(), &mut commands);
+    let text = ask(&case.question, &[], Some(width));
+    for command in commands {
+        // A person gets the name that they typed.
+        let command = command
+            .replace("/as-imported", "")
+            .replace("shipped:estates/k2.toml", "shipped:ssis-same-role")
+            .replace("shipped:estates/k2d.toml", "shipped:ssis-own-role")
+            .replace("shipped:estates/k2-before.toml", "shipped:ssis-before")
+            .replace("shipped:estates/stand-alone.toml", "shipped:ssis-not-clustered")
+            .replace("shipped:estates/k2d-rates.toml", "shipped:ssis-with-rates")
+            .replace("shipped:exports/erp.json", "shipped:erp.json");
+        let words = command.split(' ').map(|word| match word.strip_prefix("shipped:estates/") {
+            Some(file) => {
+                format!("shipped:{}", file.trim_start_matches("double-hop/").trim_end_matches(".toml"))
+            }
+            None => word.to_owned(),
+        });
+        let command = Vec::from_iter(words).join(" ");
+        let stands_alone =
+            |line: &str| line.get("Unknown  ".len()..).is_some_and(|rest| rest.trim() == command);
+        assert!(text.lines().any(stands_alone), "{}: {command}\n{text}", case.question);
     }
+}
 
-    fn has_every_sentence_when_verbose(&self) {
-        let verbose = ask(&self.question, &["-v"], Some(COLUMNS));
-        // `hop -v` has each other fix in full instead of its short form.
-        let advice = self.strings("to_do").filter(|text| !text.starts_with("Or: "));
-        for sentence in self.strings("sentences").chain(advice).chain(self.strings("unknown")) {
-            assert!(verbose.contains(sentence), "{}: {sentence}\n{verbose}", self.question);
-        }
+fn assert_verbose_has_every_sentence(case: &Case) {
+    let verbose = ask(&case.question, &["-v"], Some(COLUMNS));
+    // `hop -v` has each other fix in full instead of its short form.
+    let advice = case.strings("to_do").filter(|text| !text.starts_with("Or: "));
+    for sentence in case.strings("sentences").chain(advice).chain(case.strings("unknown")) {
+        assert!(verbose.contains(sentence), "{}: {sentence}\n{verbose}", case.question);
     }
 }
 
@@ -98,10 +95,10 @@ impl Case {
 #[cfg_attr(not(feature = "thorough"), ignore = "in .ci/run")]
 fn an_answer_has_a_verdict_whole_commands_and_one_next_step_and_loses_nothing() {
     for question in QUESTIONS {
-        let case = Case::new(question).expect(question);
-        case.assert_laws();
-        case.keeps_commands_whole(20);
-        case.has_every_sentence_when_verbose();
+        let case = ask_case(question).expect(question);
+        assert_laws(&case);
+        assert_commands_stay_whole(&case, 20);
+        assert_verbose_has_every_sentence(&case);
     }
 }
 
@@ -124,8 +121,8 @@ fn the_answer_about_logs_or_a_message_has_the_same_form() {
         let answer = serde_json::json!({ "parts": json["parts"].take() });
         let case =
             Case { question: question.to_owned(), answer, text: Some(ask(question, &[], Some(COLUMNS))) };
-        case.assert_laws();
-        case.keeps_commands_whole(20);
+        assert_laws(&case);
+        assert_commands_stay_whole(&case, 20);
     }
 }
 
@@ -144,6 +141,6 @@ fn every_shipped_estate_gets_answers_that_fit_a_console() {
             format!("plan {estate} --change fix"),
             format!("report {estate} -o OUT/report.html"),
         ];
-        questions.iter().filter_map(|question| Case::new(question)).for_each(|case| case.assert_laws());
+        questions.iter().filter_map(|question| ask_case(question)).for_each(|case| assert_laws(&case));
     }
 }

@@ -5,7 +5,6 @@ mod dangers;
 mod formats;
 mod generated;
 mod layout;
-mod layout_laws;
 mod outcomes;
 mod outputs;
 mod plain_english;

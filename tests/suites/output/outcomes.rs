@@ -14,8 +14,10 @@ use callboard_sim::model::time::SimTime;
 use callboard_sim::record_text::describe;
 use callboard_sim::run;
 use callboard_tests::changes::{TestFolder, everyday};
+use callboard_tests::drawn_changes::drawn_change;
 use callboard_tests::estates::made;
 use callboard_tests::fresh::{assert_golden, read, save_for_comparison};
+use callboard_tests::layout_laws::Case;
 use callboard_tests::pages::{as_estate, examples, laid_over};
 use callboard_tests::traces::{shipped_scenarios, short_name};
 use callboard_tests::{Overlay, Said, callboard_on, callboard_with_parts, drawn, workspace};
@@ -26,9 +28,6 @@ use callboard_validator::rules::RULES;
 use callboard_validator::source::text::decode;
 use serde_json::json;
 use toml::{Table, Value};
-
-use super::layout_laws::Case;
-use crate::changes::plan_laws;
 
 /// One call in so many is made twice.
 const REPEAT_EVERY: usize = 7;
@@ -296,7 +295,7 @@ fn slow_plans_are_handed_over_as_their_golden() {
     let untidy = |seed| made(&drawn::bytes(seed, 400)).estate();
     let changes = everyday()
         .into_iter()
-        .chain((0..12).map(|seed| ("healthy", plan_laws::change(seed))))
+        .chain((0..12).map(|seed| ("healthy", drawn_change(seed))))
         .chain((0..12).map(|seed| ("untidy", TestFolder::between(&untidy(seed), &untidy(seed + 1)))));
     for (group, change) in changes {
         answers.write(

@@ -5,10 +5,10 @@ use std::collections::BTreeSet;
 use callboard_tests::answers::{headline, plain_words, shown, shown_rows, shown_under};
 use callboard_tests::callboard_on;
 use callboard_tests::cases::QUICK_SHARE;
+use callboard_tests::shaped_clusters::{FLAWS, flawed, set_key};
 use callboard_tests::small_clusters::files_with;
 use serde_json::{Value as Json, json};
 
-use super::diagnosis_laws::{FLAWS, flawed, set};
 use super::{items, string};
 
 const WHAT_IFS: [&str; 3] = [
@@ -34,7 +34,7 @@ fn estates() -> impl Iterator<Item = (String, String)> {
             }
         }
         let (list, name, key) = UNREAD[number / 2 % UNREAD.len()];
-        if number % 2 == 0 && set(&mut estate, list, name, "unknown", json!([key])) {
+        if number % 2 == 0 && set_key(&mut estate, list, name, "unknown", json!([key])) {
             context += &format!(", {key} of {name} unread");
         }
         (context, toml::to_string(&estate).unwrap())

@@ -7,15 +7,8 @@ use callboard_tests::changes::TestFolder;
 use callboard_tests::drawn::sample;
 use callboard_tests::faults::{Fault, Weight, cluster, has_words};
 use callboard_tests::layouts::Layout;
+use callboard_tests::plans::approve;
 use callboard_tests::weeks::Week;
-
-/// Approves a plan, and returns the call of `gate` up to the name of an export.
-pub(crate) fn approve(files: &TestFolder, name: &str, inputs: &str) -> String {
-    let said = files.run(&format!("plan {inputs} -o @{name}.json"));
-    assert_eq!(said.code, 0, "{inputs}: {}{}", said.out, said.err);
-    let plan: serde_json::Value = files.read(&format!("{name}.json")).parse().unwrap();
-    format!("gate @{name}.json --approved {} --current", plan["hash"].as_str().unwrap())
-}
 
 /// A sound cluster with its report, and with approved plans for a move to N2 and for a patch.
 struct Approved {

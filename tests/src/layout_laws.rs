@@ -1,23 +1,27 @@
 //! The laws that the default form of any answer keeps.
 
-use callboard_tests::answers::{headline, shown, shown_rows, shown_under};
 use serde_json::Value;
 
-pub(super) const COLUMNS: usize = 120;
+use crate::answers::{headline, shown, shown_rows, shown_under};
+
+/// The width of the console.
+pub const COLUMNS: usize = 120;
+
 const ROWS: usize = 30;
 
 /// A question with its answer.
-pub(super) struct Case {
-    pub(super) question: String,
+pub struct Case {
+    /// The command line.
+    pub question: String,
     /// The `answer` of JSON; of a call that printed text, only its `parts`.
-    pub(super) answer: Value,
+    pub answer: Value,
     /// The printed answer, with any sections after it; `None` if only JSON was printed.
-    pub(super) text: Option<String>,
+    pub text: Option<String>,
 }
 
 impl Case {
     /// Describes each law that the answer breaks.
-    pub(super) fn broken_laws(&self) -> Vec<String> {
+    pub fn broken_laws(&self) -> Vec<String> {
         let laws = [
             ("begins with its verdict", self.begins_with_its_verdict()),
             ("has one next step", self.has_one_next_step()),
@@ -31,7 +35,8 @@ impl Case {
             .collect()
     }
 
-    pub(super) fn strings(&self, field: &str) -> impl Iterator<Item = &str> {
+    /// Iterates over the texts in a list of the answer.
+    pub fn strings(&self, field: &str) -> impl Iterator<Item = &str> {
         self.answer[field].as_array().into_iter().flatten().filter_map(Value::as_str)
     }
 
@@ -82,7 +87,7 @@ impl Case {
         const STARTS: [&str; 6] =
             [": setspn ", ": (Get-", "ALTER AVAILABILITY", "ALTER DATABASE", "GRANT ", ": Get-"];
         let mut prose = Vec::new();
-        collect(&self.answer["parts"], &mut prose, &mut Vec::new());
+        collect_texts(&self.answer["parts"], &mut prose, &mut Vec::new());
         let mut outside_backticks = prose.iter().flat_map(|text| text.split('`').step_by(2));
         let calls_callboard =
             |text: &str| SUBCOMMANDS.split(' ').any(|name| text.contains(&format!(": callboard {name} ")));
@@ -112,13 +117,13 @@ impl Case {
 }
 
 /// Collects the texts and the commands of the parts of an answer.
-pub(super) fn collect<'a>(part: &'a Value, prose: &mut Vec<&'a str>, commands: &mut Vec<&'a str>) {
+pub fn collect_texts<'a>(part: &'a Value, prose: &mut Vec<&'a str>, commands: &mut Vec<&'a str>) {
     match part {
         Value::Object(fields) if fields.contains_key("is_callboard") => {
             commands.extend(part["text"].as_str());
         }
-        Value::Object(fields) => fields.values().for_each(|value| collect(value, prose, commands)),
-        Value::Array(items) => items.iter().for_each(|item| collect(item, prose, commands)),
+        Value::Object(fields) => fields.values().for_each(|value| collect_texts(value, prose, commands)),
+        Value::Array(items) => items.iter().for_each(|item| collect_texts(item, prose, commands)),
         other => prose.extend(other.as_str()),
     }
 }
