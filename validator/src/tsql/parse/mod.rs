@@ -7,6 +7,9 @@ mod options;
 mod select;
 mod server;
 
+use std::collections::BTreeSet;
+use std::sync::LazyLock;
+
 use super::statement::{Control, Statement};
 use super::tokens::{Kind, MAX_NAME_LENGTH, Token};
 use super::{Error, Origin};
@@ -185,11 +188,12 @@ impl<'a> Parser<'a> {
     }
 
     fn sees_identifier(&self) -> bool {
+        static KEYWORDS: LazyLock<BTreeSet<&str>> =
+            LazyLock::new(|| FIRST_WORDS.split(' ').chain(RESERVED_WORDS.split(' ')).collect());
         self.peek().is_some_and(|token| match token.kind {
             Kind::Word => {
                 !token.text.starts_with(|first: char| first.is_ascii_digit())
-                    && !token.is_any(FIRST_WORDS)
-                    && !token.is_any(RESERVED_WORDS)
+                    && !KEYWORDS.contains(token.text.to_ascii_uppercase().as_str())
             }
             kind => kind == Kind::Name,
         })
