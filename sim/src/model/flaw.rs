@@ -266,8 +266,8 @@ flaws! { |subject, node|
         "the DCOM permissions of {subject} were set on its owner node but not on {node}, so remote users may be refused there",
         "in dcomcnfg on {node}, grant the same launch, activation and access permissions for SSIS";
     VirtualServerNameStale "virtual-server-name-stale" Starts Warning "wsfc:W-DEP-09", "its VirtualServerName matches no network name",
-        "the VirtualServerName {subject} matches no network name in the role, so SQL Server may not come online again",
-        "set VirtualServerName to the DNS name of the instance, with Set-ClusterParameter";
+        "the VirtualServerName {subject} matches no network name in the role, so SQL Server or its Agent may not start again",
+        "set VirtualServerName to the DNS name of the instance, on the resources of SQL Server and its Agent";
 }
 
 impl FlawKind {

@@ -38,3 +38,7 @@ take scenarios/estates/contoso.toml scenarios/estates/contoso
 for name in SQLOLD finance; do sed "/^type = .SQL Server.$/a virtual-server-name = '$name'" contoso.toml > e.toml; callboard validate e.toml | grep -c CLU082; done
 #> 1
 #> 0
+## A failover names it, also if only SQL Server Agent has it.
+sed "/^type = .SQL Server Agent.$/a virtual-server-name = 'SQLOLD'" contoso.toml > e.toml
+callboard what-if e.toml lose SQL1 | grep -c 'VirtualServerName SQLOLD'
+#> 1

@@ -66,7 +66,7 @@ fn check_dependencies(survey: &Survey, findings: &mut Findings<'_>) {
 }
 
 fn check_virtual_server_names(survey: &Survey, findings: &mut Findings<'_>) {
-    report_flaws(survey, findings, "has a wrong parameter", |kind, _| {
+    report_flaws(survey, findings, "may be only half renamed", |kind, _| {
         kind == FlawKind::VirtualServerNameStale
     });
 }

@@ -98,37 +98,36 @@ impl<'a> FlawSearch<'a> {
         }
     }
 
-    /// Finds a `VirtualServerName` that is none of the names in the instance's role, as after a half-finished renaming.
+    /// Finds a `VirtualServerName` of an instance or its Agent that is none of the names in their role, as after a
+    /// half-finished renaming.
     pub(super) fn check_virtual_server_name(&mut self, resource: usize, role: usize) {
         let survey = self.survey;
-        let Some(stated) = survey.document.resource[resource].value.virtual_server_name.located() else {
-            return;
+        let members = |kinds: &'static [ResourceType]| {
+            survey.resources_in(role).filter(move |one| kinds.contains(&survey.resources[*one].kind))
         };
-        let is_name = |one: &usize| {
-            matches!(
-                survey.resources[*one].kind,
-                ResourceType::NetworkName | ResourceType::DistributedNetworkName
-            )
-        };
-        let names = Vec::from_iter(survey.resources_in(role).filter(is_name));
+        let table = |one: usize| &survey.document.resource[one].value;
 
         // A name that was not read may be the right one.
-        let may_match = |one: &usize| {
-            let name = survey.document.resource[*one].value.dns_name.text().filter(|name| !name.is_empty());
-            name.is_none_or(|name| {
-                same_computer(short_computer_name(name), short_computer_name(stated.value))
-            })
-        };
-        if names.is_empty() || names.iter().any(may_match) {
-            return;
-        }
+        let names: Option<Vec<&str>> =
+            members(&[ResourceType::NetworkName, ResourceType::DistributedNetworkName])
+                .map(|one| {
+                    table(one).dns_name.text().filter(|name| !name.is_empty()).map(short_computer_name)
+                })
+                .collect();
+        let Some(names) = names.filter(|names| !names.is_empty()) else { return };
+
+        let stale = std::iter::once(resource)
+            .chain(members(&[ResourceType::SqlServerAgent]))
+            .filter_map(|one| table(one).virtual_server_name.located())
+            .find(|stated| !names.iter().any(|name| same_computer(name, short_computer_name(stated.value))));
+        let Some(stale) = stale else { return };
 
         for node in survey.failover_target_nodes(role) {
             self.add(
                 Placement { resource, node },
                 FlawKind::VirtualServerNameStale,
-                stated.value,
-                stated.place,
+                stale.value,
+                stale.place,
             );
         }
     }
