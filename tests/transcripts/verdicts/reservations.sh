@@ -39,6 +39,7 @@ for name in SQLOLD finance; do sed "/^type = .SQL Server.$/a virtual-server-name
 #> 1
 #> 0
 ## A failover names it, also if only SQL Server Agent has it.
+take scenarios/estates/contoso.toml scenarios/estates/contoso
 sed "/^type = .SQL Server Agent.$/a virtual-server-name = 'SQLOLD'" contoso.toml > e.toml
 callboard what-if e.toml lose SQL1 | grep -c 'VirtualServerName SQLOLD'
 #> 1
