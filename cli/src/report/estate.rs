@@ -109,6 +109,11 @@ pub(crate) struct EstateReportV1 {
 }
 
 impl EstateReportV1 {
+    /// Drops bulky data that only the JSON format shows, so that the page renders sooner.
+    pub(crate) fn trim_for_page(&mut self) {
+        self.failures.drop_repeated_problems();
+    }
+
     /// `describe` reads the estate in its editable form, which is needed only to search for cures.
     /// `acceptances` is `None` for an estate that lies in no folder, such as a shipped example.
     pub(crate) fn from_analysis(

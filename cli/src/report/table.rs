@@ -119,6 +119,14 @@ struct RepresentativeFaultV1 {
 }
 
 impl FailureTableV1 {
+    /// Drops the list of all the cluster's problems, which the answer for each fault repeats.
+    pub(super) fn drop_repeated_problems(&mut self) {
+        let cases = self.rows.iter_mut().flat_map(|row| &mut row.cases);
+        for replay in cases.filter_map(|case| case.replay.as_mut()) {
+            replay.answer.problems = None;
+        }
+    }
+
     pub(super) fn from_components(
         swept: &SweepResult,
         parts: Vec<Component<'_>>,

@@ -121,7 +121,9 @@ pub fn has_drive(path: &str) -> bool {
 
 /// Whether a text has only printable ASCII characters, and none of `except`.
 pub fn is_printable_ascii(text: &[u8], except: &[u8]) -> bool {
-    text.iter().all(|byte| matches!(byte, b' '..=b'~')) && !except.iter().any(|byte| text.contains(byte))
+    // Nearly every text passes, and a loop without an early exit compiles to vector instructions.
+    let is_printable = text.iter().fold(true, |all, byte| all & matches!(byte, b' '..=b'~'));
+    is_printable && !except.iter().any(|byte| text.contains(byte))
 }
 
 /// Whether a text is one word of ASCII letters, digits, `-` and `_`.

@@ -195,7 +195,10 @@ impl IdleGroups {
         let mut last = None;
         for role in roles.chain(resources.map(|id| estate.resources[id].group)) {
             if last.replace(role) != Some(role) {
-                for at in estate.groups[role].resources.iter().filter_map(position) {
+                let members = estate.groups[role].resources.iter();
+                for at in
+                    members.filter(|id| estate.resources[**id].is_availability_group()).filter_map(position)
+                {
                     self.wake_if_changed(estate, world, at);
                 }
             }
@@ -253,6 +256,9 @@ impl IdleGroups {
     /// Returns the first position, starting at `from`, that is not known to hold an idle group.
     #[inline]
     pub(crate) fn skip_idle(&self, from: usize) -> usize {
+        if self.awake.get(from) == Some(&from) {
+            return from;
+        }
         let next = self.awake.get(self.awake.partition_point(|at| *at < from));
         next.copied().unwrap_or(from.max(self.groups.len()))
     }

@@ -29,7 +29,7 @@ use crate::error::Error;
 use crate::exit::Exit;
 use crate::inputs;
 use crate::io::Io;
-use crate::json::answer::WithAnswer;
+use crate::json::answer::{AnswerV1, WithAnswer};
 use crate::json::checkup::StatusV1;
 use crate::json::fleet::ClusterRowV1;
 use crate::json::plan::PlanV1;
@@ -119,7 +119,7 @@ impl ReportFailOn {
 struct Outputs {
     /// `None` for standard output.
     main: Option<PendingWrite>,
-    /// The JSON beside the page of a folder.
+    /// The JSON beside the page of a folder, with its content.
     json: Option<PendingWrite>,
 }
 
@@ -163,7 +163,7 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     }
     let mut report = ReportV1::empty();
     report.plan = Some(build_plan_report(&paths[0], io)?);
-    write_report(args, &report, None, Outputs { main: file, json: None }, io)?;
+    write_report(args, &report, &report.short_answer(), None, Outputs { main: file, json: None }, io)?;
     Ok(Exit::Ok)
 }
 
@@ -188,7 +188,7 @@ fn report_clusters(
     let before = earlier.as_ref().map_or(&[][..], |earlier| &earlier.clusters);
     let mut rows = since::compare(examined.rows, before, is_one_collection);
     rows.retain(|row| row.was_read() || !args.retire.iter().any(|name| row.is_called(name)));
-    let report = ReportV1::of_clusters(rows, examined.reports);
+    let mut report = ReportV1::of_clusters(rows, examined.reports);
     let fleet = Fleet {
         clusters: &report.clusters,
         earlier: earlier.as_ref().map(|one| Earlier { file: &one.file, version: &one.version }),
@@ -200,7 +200,7 @@ fn report_clusters(
     // A week in which only one cluster has answered must not break the chain of reports.
     let is_in_series =
         has_fleet || paths.len() == 1 && (has_several || args.is_scheduled() && paths[0].is_dir());
-    let json = match &file {
+    let mut json = match &file {
         Some(page) if is_in_series && args.output.is_none() && args.format.is_none() => {
             prepare_json_file(&page.path.with_extension("json"), args.since.as_deref(), io)?
         }
@@ -213,7 +213,16 @@ fn report_clusters(
         let files = join_list(skipped.clone(), "and");
         io.notify(NoticeKind::Note, format!("skipped, as of no known type: {files}"))?;
     }
-    write_report(args, &report, shown, Outputs { main: file, json }, io)?;
+
+    let answer =
+        shown.map_or_else(|| report.short_answer(), |fleet| report.fleet_answer(fleet, args.verbose));
+    if let Some(json) = &mut json {
+        json.bytes = to_json(&report, &answer)?;
+    }
+    if matches!(args.effective_format(), ReportFormat::Html) {
+        report.estates.iter_mut().for_each(EstateReportV1::trim_for_page);
+    }
+    write_report(args, &report, &answer, shown, Outputs { main: file, json }, io)?;
     let fails = |cluster| args.fail_on.iter().any(|condition| condition.applies_to(cluster));
     Ok(if report.clusters.iter().any(fails) { Exit::Failed } else { Exit::Ok })
 }
@@ -237,24 +246,25 @@ fn prepare_json_file(
     Ok(None)
 }
 
+fn to_json(report: &ReportV1, answer: &AnswerV1) -> Result<Vec<u8>, Error> {
+    let mut bytes = Vec::new();
+    write_json(&WithAnswer { answer: Some(answer), result: report }, &mut bytes)?;
+    Ok(bytes)
+}
+
 fn write_report(
     args: &Args,
     report: &ReportV1,
+    answer: &AnswerV1,
     fleet: Option<&Fleet<'_>>,
     outputs: Outputs,
     io: &mut Io<'_>,
 ) -> Result<(), Error> {
-    let answer =
-        fleet.map_or_else(|| report.short_answer(), |fleet| report.fleet_answer(fleet, args.verbose));
-    let to_json = || {
-        let mut bytes = Vec::new();
-        write_json(&WithAnswer { answer: Some(&answer), result: report }, &mut bytes).map(|()| bytes)
-    };
     let bytes = match (args.effective_format(), fleet) {
         (ReportFormat::Html, Some(fleet)) => report.to_fleet_html(fleet, &answer.parts).into_bytes(),
         (ReportFormat::Html, None) => report.to_html().into_bytes(),
-        (ReportFormat::Json, _) => to_json()?,
-        (ReportFormat::Brief, _) => render::brief::to_text(&answer, io.prefers_sentences)?.into_bytes(),
+        (ReportFormat::Json, _) => to_json(report, answer)?,
+        (ReportFormat::Brief, _) => render::brief::to_text(answer, io.prefers_sentences)?.into_bytes(),
     };
     let Some(file) = outputs.main else { return Ok(io.out.write_all(&bytes)?) };
     let detail = Detail::of(args.verbose);
@@ -262,7 +272,7 @@ fn write_report(
     let parts = if is_cut { render::parts::with_fitting_table(&answer.parts) } else { answer.parts.clone() };
     render::parts::print_answer(
         &parts,
-        &|layout| render::answer::print_answer(&answer, &[], layout),
+        &|layout| render::answer::print_answer(answer, &[], layout),
         detail,
         io,
     )?;
@@ -274,7 +284,7 @@ fn write_report(
 
     let file = PendingWrite { bytes, ..file };
     match outputs.json {
-        Some(json) => save_files(&[file, PendingWrite { bytes: to_json()?, ..json }], io),
+        Some(json) => save_files(&[file, json], io),
         None => save_result(&file, io),
     }
 }

@@ -67,9 +67,7 @@ impl AvailabilityGroupView<'_> {
             // SQL Server would accept a forced failover, but the group would not work afterwards.
             _ if self.has_unusable_copy(replica) => Err(Reason::DatabaseWouldNotStart),
             Some(FailoverKind::Forced) => Ok(()),
-            _ if self.world.availability_group(self.group.resource).needs_forced_failover => {
-                Err(Reason::QuorumWasForced)
-            }
+            _ if self.state().needs_forced_failover => Err(Reason::QuorumWasForced),
             _ if self.has_all_commits(replica) => Ok(()),
             _ if self.is_older_than_primary(replica) => Err(Reason::ReplicaIsOlder),
             _ if !self.is_synchronous(replica) => Err(Reason::ReplicaIsAsynchronous),

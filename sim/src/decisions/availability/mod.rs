@@ -16,7 +16,7 @@ use crate::model::availability_group::{
 use crate::model::estate::Estate;
 use crate::model::ids::{NodeId, ReplicaId, ResourceId};
 use crate::model::version::SqlVersion;
-use crate::world::replicas::ReplicaSessionState;
+use crate::world::replicas::{AvailabilityGroupWorld, ReplicaSessionState};
 use crate::world::{ClusterService, ResourceState, World};
 
 /// A read-only view of one availability group in a simulation state.
@@ -39,21 +39,27 @@ impl<'a> AvailabilityGroupView<'a> {
     /// Returns the primary replica, or the most recent primary while the availability group is not online.
     #[inline]
     pub fn primary(self) -> ReplicaId {
+        self.state().primary
+    }
+
+    /// Returns the present state of the availability group.
+    #[inline]
+    pub(crate) fn state(self) -> &'a AvailabilityGroupWorld {
         // The world has the groups in the order of the estate, so the position in one spares a search in the other.
         let offset = std::ptr::from_ref(self.group)
             .addr()
             .wrapping_sub(self.estate.availability_groups.as_ptr().addr());
         let states = &self.world.replication.availability_groups;
         match states.get_at(offset / size_of::<AvailabilityGroup>(), self.group.resource) {
-            Some(state) => state.primary,
-            None => self.search_primary(),
+            Some(state) => state,
+            None => self.search_state(),
         }
     }
 
     #[cold]
     #[inline(never)]
-    fn search_primary(self) -> ReplicaId {
-        self.world.availability_group(self.group.resource).primary
+    fn search_state(self) -> &'a AvailabilityGroupWorld {
+        self.world.availability_group(self.group.resource)
     }
 
     /// Returns the replicas other than the primary, in the order in which they were added.

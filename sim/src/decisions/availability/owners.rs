@@ -39,7 +39,7 @@ impl AvailabilityGroupView<'_> {
 
     /// Returns the current possible owner nodes of the availability group's resource.
     pub fn possible_owners(self) -> NodeSet {
-        let state = self.world.availability_group(self.group.resource);
+        let state = self.state();
         match self.group.initial_possible_owners {
             Some(stated) if state.keeps_stated_possible_owners && state.failover_request.is_none() => stated,
             _ => self.owners_set_by_sql_server().into_iter().collect(),

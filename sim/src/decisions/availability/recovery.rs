@@ -89,7 +89,7 @@ impl AvailabilityGroupView<'_> {
             )
         })?;
         let can_lose_data = !self.has_all_commits(replica);
-        let was_forced = self.world.availability_group(self.group.resource).needs_forced_failover;
+        let was_forced = self.state().needs_forced_failover;
         let action = if forces_quorum || was_forced || can_lose_data {
             RecoveryAction::ForcedFailover
         } else if replica == self.primary() && self.replica_node(replica) == self.owner_node() {

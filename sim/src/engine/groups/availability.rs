@@ -24,7 +24,7 @@ fn update_replicas_and_move_roles(cx: &mut StepContext<'_>) -> bool {
     let mut at = cx.idle_groups().skip_idle(0);
     while let Some(group) = cx.estate.availability_groups.get(at) {
         update_primary_availability(cx, group);
-        began |= match cx.world.availability_group(group.resource).failover_request {
+        began |= match availability_group_view(cx, group).state().failover_request {
             Some(request) => advance_failover_request(cx, group, request),
             None => move_role_to_primary(cx, group),
         };
@@ -94,14 +94,15 @@ pub(crate) fn request_return_to_primary(cx: &mut StepContext<'_>, role: GroupId)
     let view = availability_group_view(cx, group);
     let will_return = view.is_primary_available()
         && super::drain::can_node_take_group(cx, role, view.replica_node(view.primary()))
-        && !cx.world.availability_group(group.resource).needs_forced_failover;
+        && !view.state().needs_forced_failover;
     cx.world.availability_group_mut(group.resource).is_move_to_primary_pending |= will_return;
     will_return
 }
 
 fn update_primary_availability(cx: &mut StepContext<'_>, group: &AvailabilityGroup) {
-    let is_available = availability_group_view(cx, group).is_primary_available();
-    let state = cx.world.availability_group(group.resource);
+    let view = availability_group_view(cx, group);
+    let is_available = view.is_primary_available();
+    let state = view.state();
     let is_pending = is_available && (state.is_move_to_primary_pending || !state.primary_was_available);
     if is_pending != state.is_move_to_primary_pending || is_available != state.primary_was_available {
         let state = cx.world.availability_group_mut(group.resource);
@@ -114,7 +115,7 @@ fn update_primary_availability(cx: &mut StepContext<'_>, group: &AvailabilityGro
 /// waiting for the next retry. Returns whether it did.
 fn move_role_to_primary(cx: &mut StepContext<'_>, group: &AvailabilityGroup) -> bool {
     let (state, role) =
-        (cx.world.availability_group(group.resource), cx.estate.resources[group.resource].group);
+        (availability_group_view(cx, group).state(), cx.estate.resources[group.resource].group);
     if !state.is_move_to_primary_pending || !role_accepts_commands(cx, role) || !is_role_idle(cx, role) {
         return false;
     }

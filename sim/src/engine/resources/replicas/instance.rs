@@ -112,6 +112,10 @@ fn interrupt_catalog_packages(cx: &mut StepContext<'_>, group: &AvailabilityGrou
 /// Clears the record of crashed SQL Server instances whose machine or service has been restarted, for
 /// availability groups without listed replicas.
 pub(super) fn forget_crashes_of_restarted_instances(cx: &mut StepContext<'_>) {
+    if cx.world.replication.stopped_instances.is_empty() {
+        return;
+    }
+
     let (estate, mut stopped) = (cx.estate, std::mem::take(&mut cx.world.replication.stopped_instances));
     let stays_down = |node: &NodeId| {
         let mut services = estate.stand_alone_instances_on(*node).peekable();

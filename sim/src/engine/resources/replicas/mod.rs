@@ -68,7 +68,7 @@ fn update_group(cx: &mut StepContext<'_>, group: &AvailabilityGroup) -> bool {
 /// Returns whether a group has no move to begin or end, and depends on no other role, no package and no time.
 fn is_self_contained(view: AvailabilityGroupView<'_>) -> bool {
     let AvailabilityGroupView { estate, world, group } = view;
-    let state = world.availability_group(group.resource);
+    let state = view.state();
     let role = estate.resources[group.resource].group;
     let is_settled = match world.resources[group.resource].state {
         ResourceState::Online => view.replica_node(state.primary) == view.owner_node(),
