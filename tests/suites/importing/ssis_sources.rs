@@ -13,7 +13,6 @@ use serde_json::Value;
 
 /// The examples that differ, each with what only one source shows.
 const NOT_SEEN: &[(&str, &str)] = &[
-    ("DEL002-2", "only the export shows that the second folder is missing"),
     ("SSIS004-1", "a command line is never collected"),
     ("SSIS009-4", "the typed estate asks for the names of another release"),
     ("SSIS012-1", "only the export shows that the file on the witness disk is missing"),

@@ -69,12 +69,12 @@ impl Survey {
             place,
             bearer,
         })
-        // What has a blank is a label, such as `SQL Network Name (SALES)`.
-        .filter(|one| !one.name.contains(' ') && seen.insert(folded(one.name)))
+        .filter(|one| !is_label(one.name) && seen.insert(folded(one.name)))
         .collect()
     }
 
-    fn dns_name_with_place(&self, resource: usize) -> Option<(&str, Place)> {
+    /// Returns the DNS name of a network name resource; `None` if the estate does not show it.
+    pub(super) fn dns_name_with_place(&self, resource: usize) -> Option<(&str, Place)> {
         let facts = &self.resources[resource];
         let is_name = matches!(facts.kind, ResourceType::NetworkName | ResourceType::DistributedNetworkName);
         if !is_name || self.is_unknown(EstateTableRef::Resource(resource), "dns-name") {
@@ -87,4 +87,9 @@ impl Survey {
             None => Some((facts.name.value.as_str(), facts.name.place)),
         }
     }
+}
+
+/// Whether a name is only the label of a resource, such as `SQL Network Name (SALES)`. No computer name has a blank.
+pub(super) fn is_label(name: &str) -> bool {
+    name.contains(' ')
 }

@@ -5,6 +5,7 @@ use callboard_sim::model::flaw::FlawKind;
 use super::{FlawSearch, Placement};
 use crate::document::estate::NetworkDocument;
 use crate::source::Located;
+use crate::survey::computer_names::is_label;
 use crate::survey::replicas::ReplicaFacts;
 use crate::survey::{ResourceType, same_name};
 use crate::words::names::{same_computer, short_computer_name, strip_prefix_ignore_case};
@@ -111,7 +112,8 @@ impl<'a> FlawSearch<'a> {
         let names: Option<Vec<&str>> =
             members(&[ResourceType::NetworkName, ResourceType::DistributedNetworkName])
                 .map(|one| {
-                    table(one).dns_name.text().filter(|name| !name.is_empty()).map(short_computer_name)
+                    let (name, _) = survey.dns_name_with_place(one)?;
+                    Some(short_computer_name(name.trim())).filter(|name| !name.is_empty() && !is_label(name))
                 })
                 .collect();
         let Some(names) = names.filter(|names| !names.is_empty()) else { return };
