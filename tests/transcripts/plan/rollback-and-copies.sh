@@ -129,6 +129,13 @@ callboard plan erp.json --change patch --format json | grep '"now"' | uniq
 #>       "now": "Nothing is offline. MON01 connects to ERP1 instead of the listener, and does not reconnect to Erp. The cluster has 3 of 3 votes, and needs 2.",
 #>       "now": "Nothing is offline. ERP1 is paused. MON01 connects to ERP1 instead of the listener, and does not reconnect to Erp. The cluster has 3 of 3 votes, and needs 2.",
 #>       "now": "Nothing is offline. MON01 connects to ERP1 instead of the listener, and does not reconnect to Erp. The cluster has 3 of 3 votes, and needs 2.",
+## Of four groups whose clients are cut off, a step names two and counts the others, as each one fails over.
+group_estate 2019 'databases = ["Sales"]' | sed '/Sales/{h;p;s/Sales/Stock/g;p;g;s/Sales/Staff/g;p;g;s/Sales/Shop/g;}' > e.toml
+callboard plan e.toml --change patch --format json | grep '"now"' | grep -o 'listener for [A-Za-z]*\|[0-9] more warnings* about clients' | sort -u
+#> 1 more warning about clients
+#> 2 more warnings about clients
+#> listener for Sales
+#> listener for Shop
 ## A blocked patch states its cause and its fix once.
 callboard plan shipped:second-node --change patch | labelled Problem Cause
 #> Problem  Ledger would not start again on SQL2 (step 4).

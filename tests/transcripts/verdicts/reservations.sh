@@ -43,3 +43,20 @@ take scenarios/estates/contoso.toml scenarios/estates/contoso
 sed "/^type = .SQL Server Agent.$/a virtual-server-name = 'SQLOLD'" contoso.toml > e.toml
 callboard what-if e.toml lose SQL1 | grep -c 'VirtualServerName SQLOLD'
 #> 1
+## Without a `dns-name`, the name of the resource counts, unless the key was not read or the name is only a label.
+take scenarios/estates/k2.toml scenarios/estates/k2
+sed "/^type = .SQL Server.$/a virtual-server-name = 'SQLOLD'" k2.toml > stale.toml
+sed 's/SQLOLD/sqlv1/' stale.toml > right.toml
+sed '/^name = "SQLV1"/a unknown = ["dns-name"]' stale.toml > unread.toml
+sed 's/"SQLV1"/"SQL Network Name (SQLV1)"/' stale.toml > label.toml
+for estate in stale right unread label; do echo "$estate $(callboard validate $estate.toml | grep -c '^Warning  CLU082')"; done
+#> stale 1
+#> right 0
+#> unread 0
+#> label 0
+## A missing dependency in the same role does not hide it.
+take scenarios/estates/k2.toml scenarios/estates/k2
+sed "/^type = .SQL Server.$/a virtual-server-name = 'SQLOLD'" k2.toml | sed '/^depends-on = \["SQL Server"\]/d' > e.toml
+callboard validate e.toml | grep -o 'VirtualServerName `SQLOLD`\|does not depend on `SQL Server`' | LC_ALL=C sort
+#> VirtualServerName `SQLOLD`
+#> does not depend on `SQL Server`
