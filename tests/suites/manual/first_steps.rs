@@ -236,10 +236,28 @@ fn each_layout_of_ssis_can_be_planned_and_its_files_warn_of_placeholders() {
 }
 
 #[test]
-fn the_reports_of_the_first_examples_have_nothing_that_was_not_checked() {
+fn the_first_examples_say_not_checked_only_where_no_fact_can_be_added() {
     let folder = TestFolder::between("", "");
-    for name in ["tutorial/before.json", "tutorial/after.json", "erp.json", "contoso", "ssis-same-role"] {
+    for name in [
+        "tutorial/before.json",
+        "tutorial/after.json",
+        "erp.json",
+        "contoso",
+        "ssis-same-role",
+        "ssis-own-role",
+    ] {
         let said = folder.run(&format!("report shipped:{name} -o @page.html"));
         assert!(said.code == 0 && !said.out.to_lowercase().contains("not checked"), "{said:?}");
+
+        let expected = match name {
+            // A file server is not simulated, so no fact can show that it starts and works.
+            "contoso" => 2,
+            // A build number marks MSSQLSERVER as clustered. That would change the result of users' scenarios
+            // that add a stand-alone instance of that name to these examples.
+            "ssis-same-role" | "ssis-own-role" => 1,
+            _ => 0,
+        };
+        let page = std::fs::read_to_string(folder.path("page.html")).unwrap();
+        assert_eq!(page.to_lowercase().matches("not checked").count(), expected, "{name}");
     }
 }
