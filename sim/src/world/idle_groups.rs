@@ -256,6 +256,7 @@ impl IdleGroups {
     /// Returns the first position, starting at `from`, that is not known to hold an idle group.
     #[inline]
     pub(crate) fn skip_idle(&self, from: usize) -> usize {
+        // While all groups are awake, as after the loss of a node, this spares the search.
         if self.awake.get(from) == Some(&from) {
             return from;
         }
