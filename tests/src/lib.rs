@@ -52,6 +52,7 @@ pub mod small_clusters;
 pub mod sql_estates;
 pub mod ssis_layouts;
 pub mod symptoms;
+pub mod tables;
 pub mod traces;
 pub mod tsql;
 pub mod twin;

@@ -1,4 +1,4 @@
-//! Every value that a real server can have gets the answer that a DBA expects. The rows are in `tests/values`.
+//! Every value that a real server can have gets the answer that a DBA expects. The rows are in `tests/tables/every-value`.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -6,10 +6,10 @@ use std::path::Path;
 
 use callboard_tests::changes::TestFolder;
 use callboard_tests::collector_fields::collector_fields;
-use callboard_tests::platform::python_or_skip;
 use callboard_tests::replica_results::cluster_with_replicas;
 use callboard_tests::saved_results::run_query;
-use callboard_tests::{program, workspace};
+use callboard_tests::tables::assert_holds;
+use callboard_tests::workspace;
 use callboard_validator::import::REPLICA_QUERY;
 use serde_json::Value;
 
@@ -18,10 +18,7 @@ const QUERY_PARTS: [&str; 8] =
     ["replica", "sql_cluster", "member", "subnet", "listener", "instance", "server", "fact"];
 
 fn assert_rows_hold(step: usize) {
-    let Some(mut python) = python_or_skip() else { return };
-    let script = workspace().join("tests/values/check.py");
-    let ran = python.arg(script).args([program(), "--every", &step.to_string()]).output().unwrap();
-    assert!(ran.status.success(), "{}", String::from_utf8_lossy(&[ran.stdout, ran.stderr].concat()));
+    assert_holds("every-value/check.py", &["--every", &step.to_string()]);
 }
 
 #[test]
@@ -74,7 +71,7 @@ fn edited_fields(edits: &Value, states: &Value) -> Vec<String> {
 
 #[test]
 fn each_collected_field_has_a_row_or_a_reason() {
-    let folder = workspace().join("tests/values");
+    let folder = workspace().join("tests/tables/every-value");
     let states = read(&folder.join("states.toml"));
     let mut open = collected();
     for file in fs::read_dir(folder.join("rows")).unwrap() {
@@ -93,6 +90,6 @@ fn each_collected_field_has_a_row_or_a_reason() {
     let wrong = Vec::from_iter(open.symmetric_difference(&listed));
     assert!(
         wrong.is_empty(),
-        "give these a row in tests/values/rows, or correct without-row.toml: {wrong:?}"
+        "give these a row in tests/tables/every-value/rows, or correct without-row.toml: {wrong:?}"
     );
 }

@@ -120,7 +120,7 @@ sed -i 's|"k2d\?/n2.reg"|"k2/default.reg"|' k2.toml k2d.toml
 callboard plan k2.toml k2d.toml --format json | grep -c '"title": "Copy.* to C:'
 #> 0
 ## The script repeats that a client is cut off, for as long as it is.
-gzip -dc "$PROJECT/tests/lived-in/erp.json.gz" > erp.json
+gzip -dc "$PROJECT/tests/tables/lived-in/erp.json.gz" > erp.json
 callboard plan erp.json --change patch --format json | grep '"now"' | uniq
 #>   "now": "No step is done.",
 #>       "now": "Nothing is offline. The cluster has 3 of 3 votes, and needs 2.",

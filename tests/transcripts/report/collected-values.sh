@@ -15,7 +15,7 @@ callboard validate shared-volume.toml | sed -n 1p
 #> NO ERRORS  in shared-volume.toml
 
 ## A part that the collector did not run is not checked, and the last line has the date
-take tests/values/group.json
+take tests/tables/every-value/group.json
 tr -d '\n' <group.json | sed 's/"accounts": \[[^]]*\],//' >short.json
 callboard report short.json | grep -E '^(NOTHING|Not checked|Simulated)'
 #> NOTHING TO FIX  SALESCLU survives the loss of any one server or the witness

@@ -16,7 +16,7 @@ callboard what-if k2.toml lose N1 | labelled Verdict Warning Note
 callboard what-if shipped:ssis-same-role offline SQLG then online SQLG at=72h | labelled Verdict
 #> YES  the cluster survives if you take role SQLG offline and you bring role SQLG online, after about 3 days of downtime
 ## The cluster does not watch the Agent of a replica, so its jobs stop unnoticed.
-gzip -dc "$PROJECT/tests/lived-in/erp.json.gz" > erp.json
+gzip -dc "$PROJECT/tests/tables/lived-in/erp.json.gz" > erp.json
 callboard what-if erp.json service-hang SQLSERVERAGENT node=ERP1 lasts=72h | labelled Verdict Impact
 #> YES  the cluster survives if SQLSERVERAGENT on ERP1 hangs for 72 h; however, jobs stop on ERP1
 #> Impact   the cluster does not watch SQL Server Agent on ERP1; until it works again, no job runs there, not even a log backup
