@@ -57,11 +57,17 @@ impl DatabaseLog {
         self.files.iter().map(|file| file.size).sum()
     }
 
+    /// Returns the highest use that is believed. Use includes the space that is reserved for rollbacks, so a full log
+    /// can show up to 105% (assumed).
+    pub fn max_use(&self) -> u64 {
+        self.size() + self.size().div_ceil(20)
+    }
+
     /// Returns whether SQL Server can have such a log.
     pub fn is_plausible(&self) -> bool {
         let is_sound =
             |file: &LogFile| (1..=file.size_limit()).contains(&file.size) && file.growth <= MAX_LOG_FILE_SIZE;
-        !self.files.is_empty() && self.files.iter().all(is_sound) && self.used <= self.size()
+        !self.files.is_empty() && self.files.iter().all(is_sound) && self.used <= self.max_use()
     }
 }
 

@@ -103,7 +103,7 @@ fn to_log(
     log.used = used.ok_or("`used-mb` is missing")?;
     if log.is_plausible() {
         Ok(log)
-    } else if log.used > log.size() {
+    } else if log.used > log.max_use() {
         Err("`used-mb` exceeds `size-mb`".to_owned())
     } else {
         Err("`size-mb` is 0 or above `max-size-mb`, or it or `growth-mb` exceeds 2 TB".to_owned())

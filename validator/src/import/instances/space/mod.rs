@@ -125,12 +125,19 @@ fn log_of(name: &str, database: &Database) -> Option<DatabaseLog> {
         growth: file.growth.div_ceil(PAGES_PER_MB),
         file_set: DEFAULT_FILE_SET,
     });
-    let log = DatabaseLog {
+    let mut log = DatabaseLog {
         database: name.to_owned(),
         files: files.collect(),
         used: database.used_kb? / 1024,
         rate: None,
     };
+
+    // Rounding to MB would leave room in a small log that is 99.9% used. The first page of a file is its header.
+    let pages: u64 =
+        database.files.iter().filter(|file| file.is_log).map(|file| file.size.saturating_sub(1)).sum();
+    if database.used_kb?.div_ceil(1024 / PAGES_PER_MB) >= pages - pages / 1000 {
+        log.used = log.used.max(log.size());
+    }
     (!database.has_unread_file && log.is_plausible()).then_some(log)
 }
 
