@@ -402,7 +402,9 @@ pub fn meaning_of_flaw(kind: FlawKind) -> FlawMeaning {
         }
         DataDiskNotRequired => row(warning, Cluster, ItemOfResource),
         AdapterFailed => row(failure, Cluster, ItemOnNode),
-        DnsFailed | KerberosFailed | VirtualServerNameStale => row(warning, Cluster, Resource),
+        DnsFailed | KerberosFailed | VirtualServerNameStale | VirtualServerNameEmpty => {
+            row(warning, Cluster, Resource)
+        }
         NotTrustworthy | OtherOwner | MasterKeyClosed | ClrDisabled => {
             row(warning, Replica(Settings), ItemOnNode)
         }

@@ -268,6 +268,9 @@ flaws! { |subject, node|
     VirtualServerNameStale "virtual-server-name-stale" Starts Warning "wsfc:W-DEP-09", "its VirtualServerName matches no network name",
         "the VirtualServerName {subject} matches no network name in the role, so SQL Server or its Agent may not start again",
         "set VirtualServerName to the DNS name of the instance, on the resources of SQL Server and its Agent";
+    VirtualServerNameEmpty "virtual-server-name-empty" Starts Warning "wsfc:W-DEP-09", "its VirtualServerName is empty",
+        "the VirtualServerName of the resource {subject} is empty, so the cluster cannot bring it online",
+        "set VirtualServerName of {subject} to the DNS name of the instance, and check its InstanceName";
 }
 
 impl FlawKind {

@@ -212,6 +212,8 @@ pub enum ResourceKind {
         identity: NetworkIdentity,
         /// The TCP port that clients use. Without one, they connect by instance name.
         tcp_port: Option<u16>,
+        /// Whether the estate states `VirtualServerName`. Otherwise it is taken from the network name.
+        is_name_stated: bool,
     },
     /// `SQL Server Agent`: the job scheduler of a failover cluster instance.
     SqlServerAgent,

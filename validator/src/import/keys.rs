@@ -163,8 +163,9 @@ pub(super) fn parse_property_value(
         _ => return Err(InvalidPropertyValue),
     };
     if text.is_empty() || text == "{}" {
-        return Ok((matches!(form, TextOrEmpty) || ["QuorumResource", "ParentName"].contains(&key))
-            .then_some(FactValue::LeftOut));
+        return Ok((matches!(form, TextOrEmpty)
+            || ["QuorumResource", "ParentName", "virtual-server-name"].contains(&key))
+        .then_some(FactValue::LeftOut));
     }
     let code = |words: EnumNamesAndNumbers| {
         let word = states::normalize_state(text);

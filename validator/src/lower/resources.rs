@@ -207,6 +207,7 @@ impl Lowering<'_, '_> {
                     instance_name: instance.clone(),
                     health: self.lower_sql_health(document),
                     tcp_port: document.tcp_port.value().copied(),
+                    is_name_stated: document.virtual_server_name.value().is_some(),
                 }
             }
             ResourceType::SqlServerAgent => ResourceKind::SqlServerAgent,

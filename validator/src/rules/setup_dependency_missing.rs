@@ -69,4 +69,5 @@ fn check_virtual_server_names(survey: &Survey, findings: &mut Findings<'_>) {
     report_flaws(survey, findings, "may be only half renamed", |kind, _| {
         kind == FlawKind::VirtualServerNameStale
     });
+    report_flaws(survey, findings, "lacks a parameter", |kind, _| kind == FlawKind::VirtualServerNameEmpty);
 }

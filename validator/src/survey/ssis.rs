@@ -147,7 +147,12 @@ impl Survey {
     }
 
     fn virtual_server_name(&self, sql: usize) -> String {
-        let stated = self.document.resource[sql].value.virtual_server_name.text().map(str::to_owned);
+        let stated = self.document.resource[sql]
+            .value
+            .virtual_server_name
+            .text()
+            .filter(|name| !name.is_empty())
+            .map(str::to_owned);
         let provided =
             self.resources[sql].depends_on.providers().find_map(|provider| self.dns_name(provider.resource?));
         let group = self.resources[sql].group;

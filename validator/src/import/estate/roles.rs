@@ -43,6 +43,15 @@ pub(super) fn instance_service_names(resource: &InventoryObject) -> Option<[Stri
     Some([engine_service_name(instance), agent_service_name(instance)])
 }
 
+/// Writes a `VirtualServerName` that was read as empty. Without the key, an estate means the right name.
+fn state_empty_server_name(section: &mut EstateSection) {
+    if let Some(fact) =
+        section.keys.get_mut("virtual-server-name").filter(|fact| fact.value == FactValue::LeftOut)
+    {
+        fact.value = FactValue::from_text("");
+    }
+}
+
 /// Whether a group is one that every cluster has, and that Failover Cluster Manager does not list as a role.
 pub(in crate::import) fn is_built_in(role: &InventoryObject) -> bool {
     matches!(role.number_fact("GroupType"), Some(1 | 2))
@@ -204,7 +213,12 @@ impl<'a> EstateBuilder<'a> {
             Some(ResourceType::IpAddress) => section.mark_unknown_if_missing(&["network"]),
             Some(ResourceType::NetworkName) => section.mark_unknown_if_missing(&["dns-name"]),
             Some(ResourceType::GenericService) => section.mark_unknown_if_missing(&["service-name"]),
+            // An Agent that runs shows that it can do without the parameter.
+            Some(ResourceType::SqlServerAgent) if resource.text_fact("State") == Some("Failed") => {
+                state_empty_server_name(&mut section);
+            }
             Some(ResourceType::SqlServer) => {
+                state_empty_server_name(&mut section);
                 self.infer_instance_names(resource, &mut section);
                 section.mark_unknown_if_missing(&["instance-name"]);
                 let account = |[engine, _]: [String; 2]| {

@@ -99,14 +99,26 @@ impl<'a> FlawSearch<'a> {
         }
     }
 
-    /// Finds a `VirtualServerName` of an instance or its Agent that is none of the names in their role, as after a
-    /// half-finished renaming.
+    /// Finds a `VirtualServerName` of an instance or its Agent that is empty, or none of the names in their role, as
+    /// after a half-finished renaming.
     pub(super) fn check_virtual_server_name(&mut self, resource: usize, role: usize) {
         let survey = self.survey;
         let members = |kinds: &'static [ResourceType]| {
             survey.resources_in(role).filter(move |one| kinds.contains(&survey.resources[*one].kind))
         };
         let table = |one: usize| &survey.document.resource[one].value;
+
+        for one in std::iter::once(resource).chain(members(&[ResourceType::SqlServerAgent])) {
+            let Some(empty) =
+                table(one).virtual_server_name.located().filter(|stated| stated.value.is_empty())
+            else {
+                continue;
+            };
+            let name = &survey.resources[one].name.value;
+            for node in survey.failover_target_nodes(role) {
+                self.add(Placement { resource, node }, FlawKind::VirtualServerNameEmpty, name, empty.place);
+            }
+        }
 
         // A name that was not read may be the right one.
         let names: Option<Vec<&str>> =
@@ -121,6 +133,7 @@ impl<'a> FlawSearch<'a> {
         let stale = std::iter::once(resource)
             .chain(members(&[ResourceType::SqlServerAgent]))
             .filter_map(|one| table(one).virtual_server_name.located())
+            .filter(|stated| !stated.value.is_empty())
             .find(|stated| !names.iter().any(|name| same_computer(name, short_computer_name(stated.value))));
         let Some(stale) = stale else { return };
 

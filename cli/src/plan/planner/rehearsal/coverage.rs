@@ -97,7 +97,7 @@ impl Coverage {
             | SelfSignedCertificate
             | BrowserNotStarted
             | DefaultDcomAccess => Coverage::Unreadable(Unreadable::ShowsOnlyToClients),
-            NodeNotRead | NeedUnknown | VirtualServerNameStale => Coverage::NoState,
+            NodeNotRead | NeedUnknown | VirtualServerNameStale | VirtualServerNameEmpty => Coverage::NoState,
         }
     }
 
