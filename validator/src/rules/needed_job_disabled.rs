@@ -31,11 +31,16 @@ fn check_jobs(survey: &Survey, findings: &mut Findings<'_>) {
             if replicas.is_empty() {
                 continue;
             }
+            let name = &survey.resources[group].name.value;
+            let primary = survey.initial_primary(group).filter(|_| !survey.is_primary_unknown(group));
+            let when = match primary.map(|one| &one.name.value).filter(|one| replicas.contains(one)) {
+                Some(primary) => format!("now, because `{primary}` is the primary of `{name}`"),
+                None => format!("while `{name}` is there"),
+            };
             let message = format!(
-                "job `{}` is disabled on {}: it does not run while `{}` is there",
+                "job `{}` is disabled on {}: it does not run {when}",
                 job.name.value,
-                quoted_list(replicas.into_iter()),
-                survey.resources[group].name.value
+                quoted_list(replicas.into_iter())
             );
             findings
                 .report(&job.name.value, job.name.place, message)
