@@ -12,6 +12,8 @@ pub mod dependency;
 #[doc(hidden)]
 pub mod distributed;
 pub mod domain;
+#[doc(hidden)]
+pub mod down_state;
 pub mod effect;
 pub mod estate;
 pub mod expectation;

@@ -28,6 +28,9 @@ pub struct Service {
     /// The flaw that keeps the stand-alone instance of a replica from starting again.
     #[doc(hidden)]
     pub start_blocker: Option<super::flaw::FlawKind>,
+    /// Whether the service was seen to be stopped.
+    #[doc(hidden)]
+    pub was_stopped: bool,
 }
 
 /// The identity that a service has on the network (`delegation:D-37`).

@@ -35,6 +35,10 @@ pub enum WarningKind {
     Quarantined,
     Disconnected,
     Suspended,
+    Isolated,
+    Joining,
+    /// The replica is disconnected, and the account that it shares with the primary has no CONNECT permission.
+    NoConnectGrant,
 }
 
 impl WarningKind {
@@ -43,6 +47,9 @@ impl WarningKind {
         ("quarantined", Self::Quarantined),
         ("disconnected", Self::Disconnected),
         ("suspended", Self::Suspended),
+        ("isolated", Self::Isolated),
+        ("joining", Self::Joining),
+        ("no-connect-grant", Self::NoConnectGrant),
     ];
 
     pub fn name(self) -> &'static str {

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use callboard_sim::model::service::is_agent_service;
-use callboard_sim::model::service::{agent_service_name, engine_service_name};
+use callboard_sim::model::service::{CLUSTER_SERVICE, agent_service_name, engine_service_name};
 use callboard_sim::model::unknown::{WarnedState, WarningKind};
 
 use super::hosts::host_of_server_name;
@@ -70,11 +70,12 @@ pub(super) fn report_unhealthy_states(inventory: &Inventory, notes: &mut Notes) 
                 let state_text = reason
                     .map_or_else(|| state.to_owned(), |reason| format!("{reason} (Down in the estate)"));
                 let text = format!("{noun} `{}` is {state_text}", object.names.join("` in `"));
-                if reason.unwrap_or(state) == "Quarantined" {
-                    notes
-                        .states
-                        .insert(text.clone(), WarnedState::of_node(WarningKind::Quarantined, object.name()));
-                }
+                let warned = [WarningKind::Quarantined, WarningKind::Isolated, WarningKind::Joining]
+                    .into_iter()
+                    .find(|one| one.name().eq_ignore_ascii_case(reason.unwrap_or(state)));
+                notes
+                    .states
+                    .extend(warned.map(|one| (text.clone(), WarnedState::of_node(one, object.name()))));
                 notes.push_finding(&object.facts[key].at, text);
                 if reason.is_none()
                     && estate_records_unhealthy_state(inventory, &explained_roles, object, key, state)
@@ -191,6 +192,13 @@ pub(super) fn is_stopped_replica(inventory: &Inventory, service: &InventoryObjec
         engine_of_replica(inventory, replica.name()).is_some_and(|engine| engine.names == service.names)
     };
     is_stopped(service) && inventory.objects_of_kind(ObjectKind::Replica).iter().any(hosts)
+}
+
+/// Returns whether a service is why the cluster lists a running server as Down.
+pub(super) fn is_stopped_cluster_service(inventory: &Inventory, service: &InventoryObject) -> bool {
+    service.name().eq_ignore_ascii_case(CLUSTER_SERVICE)
+        && is_stopped(service)
+        && is_node_down(inventory, &service.names[0])
 }
 
 pub(super) fn is_stopped(service: &InventoryObject) -> bool {

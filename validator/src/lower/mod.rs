@@ -364,6 +364,7 @@ impl Lowering<'_, '_> {
                     account: document.account.text().unwrap_or("NT AUTHORITY\\NETWORK SERVICE").to_owned(),
                     recovery,
                     start_blocker: None,
+                    was_stopped: document.stopped.value().is_some_and(|flag| flag.0),
                     is_assumed: self
                         .survey
                         .services_assumed_installed

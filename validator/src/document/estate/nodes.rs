@@ -129,6 +129,7 @@ pub struct ServiceDocument {
     /// "no-private-key" or "missing". With the last two, the instance does
     /// not start here. Default: not checked.
     pub certificate: Field<String>,
-    /// 1 if the instance of a replica is stopped, or its Agent although that starts automatically. Default 0.
+    /// 1 if the instance of a replica is stopped, or its Agent although that starts automatically, or the Cluster
+    /// service of a node that is Down. Default 0.
     pub stopped: Field<Flag>,
 }

@@ -5,7 +5,7 @@ use callboard_sim::model::version::SqlVersion;
 use super::EstateBuilder;
 use super::roles::instance_service_names;
 use super::section::EstateSection;
-use crate::import::health::{is_stopped_agent, is_stopped_replica};
+use crate::import::health::{is_stopped_agent, is_stopped_cluster_service, is_stopped_replica};
 use crate::import::inventory::{ALL_SERVICES_KNOWN_PROPERTY, FactValue, Inventory, InventoryObject};
 use crate::import::record::ObjectKind;
 use crate::survey::paths::{self, PathKind, Volumes};
@@ -166,7 +166,10 @@ impl EstateBuilder<'_> {
                 missing = missing.and_then(|folders| instance.local_folders(&folders));
             }
             section.set_value("missing-folders", missing.map_or(FactValue::LeftOut, FactValue::List));
-            if is_stopped_agent(self.inventory, service) || is_stopped_replica(self.inventory, service) {
+            if is_stopped_agent(self.inventory, service)
+                || is_stopped_replica(self.inventory, service)
+                || is_stopped_cluster_service(self.inventory, service)
+            {
                 section.set_value("stopped", FactValue::Flag(true));
             }
             section.stated_if_empty = &["missing-folders"];

@@ -5,15 +5,17 @@ use std::collections::BTreeSet;
 use callboard_sim::model::availability_group::SynchronizationState;
 use callboard_sim::model::replica_health::{EndpointFault, LoginFault, ReplicaCheck, UnusableState};
 use callboard_sim::model::server_object::ServerObjectKind;
+use callboard_sim::model::unknown::{WarnedState, WarningKind};
 
 use super::fact::{InstanceFact, Subject};
 use super::part::Part;
-use super::permissions::{SystemAccess, may_connect};
+use super::permissions::{SystemAccess, may_connect, relies_on_shared_account};
 use super::{Group, Replica, settings};
 use crate::change::SUSPENDED_BY_USER;
+use crate::import::databases::WARNING_PROPERTIES;
 use crate::import::inventory::{Fact, FactValue, Inventory};
 use crate::import::keys::parse_number;
-use crate::import::notes::Notes;
+use crate::import::notes::{Note, Notes};
 use crate::import::record::ObjectKind;
 use crate::words::names::{folded, same_name};
 
@@ -34,6 +36,7 @@ pub(super) fn add(group: &Group<'_>, with_space: &[&String], inventory: &mut Inv
         if listing.is_some() {
             writer.add_system_access(notes);
             writer.add_endpoint();
+            writer.report_missing_grant(notes);
             writer.add_databases();
             writer.checked.extend(with_space.contains(&&replica.name).then_some(ReplicaCheck::Space));
             writer.add_checked();
@@ -149,6 +152,29 @@ impl<'a> Writer<'a> {
         );
         if access.iter().all(|(_, may)| may.is_some()) {
             self.checked.push(ReplicaCheck::Connect);
+        }
+    }
+
+    /// A shared account is taken to need no CONNECT permission only while the replicas are connected.
+    fn report_missing_grant(&self, notes: &mut Notes) {
+        let Some(primary) = self.primary().filter(|_| !self.replica.is_primary) else { return };
+        let [.., disconnected] = WARNING_PROPERTIES;
+        let imported = self.inventory.get(ObjectKind::Replica, &[&self.group.name, &self.replica.name]);
+        let is_disconnected = imported.is_some_and(|one| one.text_fact(disconnected).is_some());
+
+        if is_disconnected
+            && (relies_on_shared_account(primary, self.replica)
+                || relies_on_shared_account(self.replica, primary))
+        {
+            let text = format!(
+                "whether the service account of `{}` and `{}` needs CONNECT on their endpoints; no such \
+                 permission was found",
+                primary.name, self.replica.name
+            );
+            let state = WarnedState::of_node(WarningKind::NoConnectGrant, &self.replica.name);
+            if notes.states.insert(text.clone(), state).is_none() {
+                notes.exclusions.push(Note { place: self.place.clone(), text });
+            }
         }
     }
 

@@ -181,10 +181,20 @@ pub(super) fn may_connect(host: &Replica<'_>, partner: &Replica<'_>) -> Option<b
     if endpoint.name.contains("CERTIFICATE") {
         return None;
     }
-    let account = partner.network_account()?;
-    if account == host.network_account()? {
+    if partner.network_account()? == host.network_account()? {
         return Some(true);
     }
+    has_connect_permission(host, partner)
+}
+
+/// Returns whether only their shared account lets `partner` connect to `host`. Microsoft says that this is enough.
+pub(super) fn relies_on_shared_account(host: &Replica<'_>, partner: &Replica<'_>) -> bool {
+    may_connect(host, partner) == Some(true) && has_connect_permission(host, partner) != Some(true)
+}
+
+fn has_connect_permission(host: &Replica<'_>, partner: &Replica<'_>) -> Option<bool> {
+    let endpoint = host.exact(Part::Endpoint)?.rows(Subject::Endpoint).next()?;
+    let account = partner.network_account()?;
     let permissions = host.exact(Part::Permissions)?;
     let mut logins: Vec<_> = host
         .logins()?
