@@ -1,6 +1,7 @@
 //! Analyses that run the simulator. Each module answers one question and returns data, not text.
 //!
 //! * `checkup` makes the one list of problems, with their causes and fixes.
+//! * `outages` selects the present outages that concern a question.
 //! * `single_failures` finds the downtime (RTO) and data loss (RPO) of each single failure.
 //! * `recovery` and its neighbors find recoveries and workarounds.
 //! * `headroom` finds the time until a transaction log is full.
@@ -40,6 +41,7 @@ pub(crate) mod findings;
 pub(crate) mod headroom;
 pub mod lessons;
 pub(crate) mod log_errors;
+pub(crate) mod outages;
 pub mod outcome;
 pub(crate) mod recovery;
 pub(crate) mod replay;

@@ -101,6 +101,12 @@ impl ApplyAnswer {
         self
     }
 
+    /// Appends some words to the clause of line 1.
+    pub(crate) fn with_reservation(mut self, words: &str) -> ApplyAnswer {
+        self.clause += words;
+        self
+    }
+
     /// Returns the sentences without the advice.
     pub(crate) fn facts(&self) -> Vec<String> {
         let facts = self.statements.iter().filter(|one| one.to_advice().is_none());

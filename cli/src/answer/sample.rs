@@ -7,13 +7,14 @@ use crate::analysis::sampling::subject::ParsedAvailabilitySubject;
 use crate::json::answer::{AnswerV1, TableV1};
 use crate::json::parts::{LabelV1, ToneV1};
 use crate::json::sample::{CauseV1, IntervalV1, RareOutageEstimateV1, SampleV1, SingleRunV1};
+use crate::json::shard::SampleParametersV1;
 use crate::text::count_with_noun;
 use crate::text::phrases::{display_duration, join_list, quoted_name};
 
 const YEAR_MS: f64 = 365.0 * 86_400_000.0;
 const MAX_TABLE_ROWS: usize = 8;
 
-pub(crate) fn sample_answer(sample: &SampleV1, caveats: &[String]) -> AnswerV1 {
+pub(crate) fn sample_answer(sample: &SampleV1, parameters: &SampleParametersV1) -> AnswerV1 {
     let years = sample.runs as f64 * sample.length_ms as f64 / YEAR_MS;
     let mut answer =
         yearly_downtime_answer(&sample.of, &sample.unavailability, sample.complete, &sample.path);
@@ -78,11 +79,11 @@ pub(crate) fn sample_answer(sample: &SampleV1, caveats: &[String]) -> AnswerV1 {
             )],
         );
     }
-    add_caveats(&mut answer, caveats);
+    add_caveats(&mut answer, parameters);
     answer.finish()
 }
 
-pub(crate) fn rare_outage_answer(rare: &RareOutageEstimateV1, caveats: &[String]) -> AnswerV1 {
+pub(crate) fn rare_outage_answer(rare: &RareOutageEstimateV1, parameters: &SampleParametersV1) -> AnswerV1 {
     let mut answer = yearly_downtime_answer(&rare.of, &rare.unavailability, rare.complete, &rare.path);
     answer.state(
         LabelV1::Note,
@@ -103,7 +104,7 @@ pub(crate) fn rare_outage_answer(rare: &RareOutageEstimateV1, caveats: &[String]
             "run it again without --rare, which does not work with these failure rates",
         ));
     }
-    add_caveats(&mut answer, caveats);
+    add_caveats(&mut answer, parameters);
     answer.finish()
 }
 
@@ -171,8 +172,9 @@ fn yearly_downtime_answer(subject: &str, unavailability: &IntervalV1, complete: 
 }
 
 /// Adds the problems of the estate. Shards store them as sentences, so they are shown as written.
-fn add_caveats(answer: &mut Answer, caveats: &[String]) {
-    answer.add_all(caveats.iter().map(|caveat| Statement::verbatim(LabelV1::Note, caveat)));
+fn add_caveats(answer: &mut Answer, parameters: &SampleParametersV1) {
+    answer.extend_headline(&parameters.present_outages);
+    answer.add_all(parameters.caveats.iter().map(|caveat| Statement::verbatim(LabelV1::Note, caveat)));
 }
 
 fn failure_rate_disclaimer(path: &str) -> String {

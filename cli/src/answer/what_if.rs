@@ -7,6 +7,7 @@ use callboard_sim::model::effect::{RuntimeProperty, SettingEffect};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::resource::ResourceKind;
 use callboard_sim::model::verb::{Action, SettingTarget};
+use callboard_sim::verdict::diagnosis::Defect;
 use callboard_sim::verdict::{Assessment, Verdict};
 use callboard_validator::finding::{Finding, Report};
 use callboard_validator::words::names::same_name;
@@ -31,6 +32,7 @@ const MAX_SSIS_SERVICES: usize = 2;
 #[derive(Clone, Copy)]
 pub(crate) struct Stated<'a> {
     pub(crate) report: &'a Report,
+    pub(crate) defects: &'a [Defect],
     /// The findings that the steps cause.
     pub(crate) new_findings: &'a [Finding],
     /// The problems before the first step. Without them, the answer names the first error.
@@ -45,7 +47,7 @@ pub(crate) fn what_if_answer(
     outcome: &WhatIfSequenceOutcome,
     assessment: &Assessment,
     ways_out: &WaysOut,
-    Stated { report, new_findings, checkup, problems }: Stated<'_>,
+    Stated { report, defects, new_findings, checkup, problems }: Stated<'_>,
 ) -> Answer {
     let (scenario, findings) = (&chain.scenario, &report.findings[..]);
     let script = chain.script(&outcome.starts);
@@ -59,6 +61,7 @@ pub(crate) fn what_if_answer(
         assessment,
         ways_out,
         findings,
+        defects,
     };
     let mut answer = simulated.build_answer();
     let (estate, effects, lost_nodes) = (&scenario.estate, &assessment.effects, simulated.lost_nodes());
@@ -83,7 +86,9 @@ pub(crate) fn what_if_answer(
         answer.add(risks::describe_remaining_risk(estate, lost_nodes));
     }
     if !answer.has_advice() && !lost_nodes.is_empty() {
-        let needs_no_help = assessment.verdict < Verdict::Unknown && !simulated.has_manual_recovery();
+        let needs_no_help = assessment.verdict < Verdict::Unknown
+            && !simulated.has_manual_recovery()
+            && simulated.present_outages().is_empty();
         let more = if needs_no_help { "; this failure needs no other manual recovery" } else { "" };
         answer.add(Statement::to_do(format!("bring {} back{more}", format_nodes(estate, lost_nodes))));
     }
@@ -99,6 +104,7 @@ pub(crate) fn what_if_answer(
             RunHarms::new(estate, assessment, &outcome.run.last).acting_on(estate, &targets, &affected_roles);
         checkup::add_to_run(&mut answer, path, checkup, problems, &harms);
     } else {
+        checkup::outages::add_defects(&mut answer, estate, defects);
         // The error that explains the harm of this run outweighs the others.
         older.sort_by_key(|finding| victim_of_finding(estate, finding, effects).is_none());
         validation::add_first_error(&mut answer, estate, &older, &|role| affected_roles.contains(&role));
@@ -134,6 +140,7 @@ pub(crate) fn scenario_title(
         assessment: &good,
         ways_out: &WaysOut { recovery: None, proven_workarounds: Vec::new() },
         findings: &[],
+        defects: &[],
     };
     capitalize(&Answer::new(simulated.first_line()).finish().parts.clause)
 }

@@ -87,7 +87,7 @@ fn measure_estate(
 ) -> Result<Column, Error> {
     let path = inputs::resolve_estate(path, io)?;
     let (estate, report) = read_estate(&path, io)?;
-    answer::phrases::existing_problems::add_problems_of_estate(problems, &path, &estate, &report);
+    answer::checkup::existing_problems::add_problems_of_estate(problems, &path, &estate, &report);
     measure(path, &estate, first)
 }
 
@@ -100,7 +100,7 @@ fn measure_layouts(
     io.cache_standard_input();
     let path = inputs::resolve_estate(&args.same, io)?;
     let (estate, report) = read_estate(&path, io)?;
-    answer::phrases::existing_problems::add_problems_of_estate(remarks, &path, &estate, &report);
+    answer::checkup::existing_problems::add_problems_of_estate(remarks, &path, &estate, &report);
     let cluster = LiveCluster::new(read_editable_estate(&args.same, io)?, ClusterDescription::default())?;
     let request = Request { may_assume: true, ..args.ssis.to_request(None)? };
     let unnamed = Request { name: None, address: None, ..request };

@@ -70,7 +70,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     };
     args.view.write_answer(
         args.format,
-        &answer::sample::sample_answer(&sample, &study.caveats),
+        &answer::sample::sample_answer(&sample, &study),
         || &sample,
         (render::sample::SECTION_NAMES, &|name, out| render::sample::print_section(&sample, name, out)),
         io,

@@ -148,7 +148,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
             .ok_or_else(|| no_runs_error(path, io))?;
         args.view.write_answer(
             format,
-            &answer::sample::rare_outage_answer(&rare, &parameters.caveats),
+            &answer::sample::rare_outage_answer(&rare, &parameters),
             || &rare,
             (&["statistics"], &|_, out| render::sample::print_rare_outage_statistics(&rare, out)),
             io,
@@ -170,7 +170,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     };
     args.view.write_answer(
         format,
-        &answer::sample::sample_answer(&sample, &parameters.caveats),
+        &answer::sample::sample_answer(&sample, &parameters),
         || &sample,
         (render::sample::SECTION_NAMES, &|name, out| render::sample::print_section(&sample, name, out)),
         io,
@@ -298,7 +298,8 @@ fn sample_parameters(
             .iter()
             .map(|runs| package_and_runner_names(estate, runs))
             .collect(),
-        caveats: answer::phrases::existing_problems::existing_problems_without_paths(estate, report),
+        caveats: answer::checkup::existing_problems::existing_problems_without_paths(estate, report),
+        present_outages: answer::checkup::existing_problems::outages_for_headline(estate),
     }
 }
 

@@ -10,6 +10,7 @@ use callboard_sim::chain::{self, WhatIfSequence, WhatIfSequenceOutcome};
 use callboard_sim::choices::{Nominal, Seeded};
 use callboard_sim::model::verb::Verb;
 use callboard_sim::model::verb::{TargetKind, VERBS, VerbInfo};
+use callboard_sim::verdict::diagnosis::find_defects;
 use callboard_sim::verdict::{Assessment, AssessmentOptions, MissingEvidence, Verdict};
 use callboard_validator::asked::{EVERYDAY_WORDS, RequestedAction};
 use callboard_validator::change::ClusterDescription;
@@ -184,10 +185,11 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         .filter(|_| is_patch_night)
         .and_then(|one| plan_patch(io.files.as_ref(), &name, one));
     let is_shown = args.format != WhatIfFormat::Lines;
+    let defects = if is_shown { find_defects(&chain.scenario.estate) } else { Vec::new() };
     let needs_checkup = assessment.as_ref().is_some_and(|assessment| {
         is_patch_night
             || assessment.wait.is_some()
-            || Checkup::is_warranted(&chain.scenario.estate, &report.findings, assessment.verdict)
+            || Checkup::is_warranted(&defects, &report.findings, assessment.verdict)
     });
     let is_affordable = Checkup::is_affordable(&chain.scenario.estate);
     let mut checkup = if is_shown && needs_checkup && is_affordable { check_up(&name, io) } else { None };
@@ -213,6 +215,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         let ways_out = WaysOut::of_what_if(&chain, &outcome, assessment);
         let stated = Stated {
             report: &report,
+            defects: &defects,
             new_findings: &new_findings,
             checkup: checkup.as_ref(),
             problems: None,

@@ -120,6 +120,9 @@ pub struct SampleParametersV1 {
     /// The estate's errors and missing facts, which also affect the result.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub caveats: Vec<String>,
+    /// The words that end the first line of the answer, if a role is down before anything fails.
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    pub present_outages: String,
 }
 
 impl SampleParametersV1 {

@@ -13,6 +13,7 @@ mod commands;
 pub(crate) mod document;
 pub(crate) mod export_age;
 pub(crate) mod harms;
+pub(crate) mod outages;
 pub(crate) mod outcome;
 pub(crate) mod planner;
 pub(crate) mod script;

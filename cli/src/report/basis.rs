@@ -38,7 +38,7 @@ impl PromiseResultV1 {
     pub(super) fn from_sweep(swept: &SweepResult, result: &SweepV1) -> Vec<PromiseResultV1> {
         let estate = &swept.vocabulary.estate;
         let mut breaches: BTreeMap<usize, String> = answer::sweep::describe_broken_promises(swept).collect();
-        let incomplete = answer::phrases::existing_problems::describe_incomplete_replicas(estate);
+        let incomplete = answer::checkup::existing_problems::describe_incomplete_replicas(estate);
         let promises = estate.promises.iter().zip(&result.promises).enumerate();
         promises
             .map(|(index, (promise, judged))| PromiseResultV1 {

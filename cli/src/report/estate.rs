@@ -134,7 +134,7 @@ impl EstateReportV1 {
         let checkup = check_up(swept, report, &parts, describe, stop);
         let mut recoveries = FaultRecoveries::new(estate);
         let parts = survival::describe_replays(swept, report, &checkup, parts, &mut recoveries);
-        let mut verdict = describe_caveats(swept, is_complete, &world);
+        let mut verdict = describe_caveats(swept, is_complete);
         let roles = roles::reported_roles(estate);
         verdict.extend(statements::build_survival_verdict(estate, &parts));
 
@@ -244,10 +244,10 @@ fn check_up(
 }
 
 /// Returns the caveats that precede the verdict: existing problems, missing facts, and an incomplete search.
-fn describe_caveats(swept: &SweepResult, is_complete: bool, world: &World) -> Vec<VerdictStatementV1> {
+fn describe_caveats(swept: &SweepResult, is_complete: bool) -> Vec<VerdictStatementV1> {
     let estate: &Estate = &swept.vocabulary.estate;
     let mut all = Vec::new();
-    let problems = answer::phrases::existing_problems::describe_existing_problems(estate, world);
+    let problems = checkup::existing_problems::describe_existing_problems(estate);
     if !problems.is_empty() {
         all.push(VerdictStatementV1::new(Survives::No, "Not everything works today", problems));
     }

@@ -3,6 +3,7 @@
 use std::sync::atomic::AtomicBool;
 
 use callboard_sim::chain::{WhatIfSequence, WhatIfSequenceOutcome};
+use callboard_sim::verdict::diagnosis::find_defects;
 use callboard_sim::verdict::survival::{self, ComponentKind, Survival, Survives, Swept};
 use callboard_sim::verdict::trial::Harm;
 use callboard_sim::verdict::{Assessment, Verdict};
@@ -50,7 +51,8 @@ pub(super) fn describe_replays<'a>(
     parts: Vec<BareComponent<'a>>,
     recoveries: &mut FaultRecoveries<'_>,
 ) -> Vec<Component<'a>> {
-    let is_evident = Checkup::is_warranted(&sweep.vocabulary.estate, &report.findings, Verdict::Yes);
+    let defects = find_defects(&sweep.vocabulary.estate);
+    let is_evident = Checkup::is_warranted(&defects, &report.findings, Verdict::Yes);
     let problems = WordedProblems::of(checkup);
     let mut describe = |(what_if, outcome): (WhatIfSequence, WhatIfSequenceOutcome),
                         assessment: &Assessment| {
@@ -60,7 +62,8 @@ pub(super) fn describe_replays<'a>(
 
         let checkup = (is_evident || assessment.verdict >= Verdict::Unknown || assessment.wait.is_some())
             .then_some(checkup);
-        let stated = Stated { report, new_findings: &[], checkup, problems: Some(&problems) };
+        let stated =
+            Stated { report, defects: &defects, new_findings: &[], checkup, problems: Some(&problems) };
         let ways_out = WaysOut::of_what_if(&what_if, &outcome, assessment);
         recoveries.record(&what_if, &ways_out);
         FailureTimelineV1::from_run(

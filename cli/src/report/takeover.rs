@@ -11,7 +11,7 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use crate::analysis::checkup::Exam;
-use crate::text::takeover::describe_objection;
+use crate::text::takeover::describe_objection_to;
 
 /// The most reasons in one cell. The findings have the rest.
 const MAX_REASONS: usize = 3;
@@ -66,8 +66,11 @@ impl TakeoverCellV1 {
     fn new(estate: &Estate, readiness: &Readiness, condition: TakeoverCondition) -> TakeoverCellV1 {
         let mut objections: Vec<_> = readiness.objections_to(condition).collect();
         objections.sort_by_key(|objection| Reverse(objection.judge().1));
-        let mut reasons: Vec<String> =
-            objections.into_iter().take(MAX_REASONS).map(|one| describe_objection(estate, one)).collect();
+        let mut reasons: Vec<String> = objections
+            .into_iter()
+            .take(MAX_REASONS)
+            .map(|one| describe_objection_to(estate, readiness.node, one))
+            .collect();
         // SQL Server and its Agent often share an account.
         reasons.dedup();
         TakeoverCellV1 { condition, state: readiness.state(condition), reasons }

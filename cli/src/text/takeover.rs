@@ -2,6 +2,7 @@
 
 use callboard_sim::impact::fix::Fix;
 use callboard_sim::impact::readiness::Objection;
+use callboard_sim::model::down_state::DownState;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::flaw::Flaw;
 use callboard_sim::model::ids::{GroupId, NodeId};
@@ -75,11 +76,23 @@ pub(crate) fn describe_objection(estate: &Estate, objection: &Objection) -> Stri
     }
 }
 
+/// Describes an objection to a known node, without naming that node.
+pub(crate) fn describe_objection_to(estate: &Estate, node: NodeId, objection: &Objection) -> String {
+    if *objection == Objection::NodeDown {
+        format!("the node {}", DownState::of(estate, node).predicate())
+    } else {
+        describe_objection(estate, objection)
+    }
+}
+
 /// Describes an objection as a clause that names its node.
 pub(crate) fn describe_objection_on(estate: &Estate, node: NodeId, objection: &Objection) -> String {
     let clause = describe_objection(estate, objection);
     match objection {
         Objection::Flaw(..) | Objection::NoRestart(_) => clause,
+        Objection::NodeDown => {
+            format!("{} {}", node_name(estate, node), DownState::of(estate, node).predicate())
+        }
         Objection::NoAddress => {
             format!("the role has no IP address in the subnet of {}", node_name(estate, node))
         }

@@ -72,6 +72,7 @@ cause_kinds! {
     Lag "lag",
     Redo "redo",
     LogFull "log-full",
+    LogNearlyFull "log-nearly-full",
     BrokenLink "distributed-link",
     // Effects, which stand for their cause where no fact explains them.
     Outage "outage",

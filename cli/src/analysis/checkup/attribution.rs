@@ -12,7 +12,7 @@ use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{GroupId, NodeSet, ReplicaId, ResourceId};
 use callboard_sim::model::object::Object;
 use callboard_sim::verdict::availability::{FailoverObstacle, GroupOutageCause, IneligibleReplica};
-use callboard_sim::verdict::diagnosis::{Consequence, Damage, Defect, Obstacle, UnfitTarget, lost_nodes};
+use callboard_sim::verdict::diagnosis::{Consequence, Damage, Obstacle, UnfitTarget, lost_nodes};
 use callboard_sim::verdict::{
     Assessment, CommandFailure, CommandFailureCause, FailedCommand, HarmedObject, OfflineCause,
     ResourceFailure, RunEffects,
@@ -32,10 +32,8 @@ pub(crate) enum Involvement {
     Cause(Vec<HarmKey>),
     /// It causes nothing here, but concerns what is harmed, so it can get in the way of the recovery.
     Complication,
-    /// It is broken before the run, and the run does not say so by itself.
+    /// It is broken before the run.
     AlreadyBroken,
-    /// It is broken before the run, which reports what has become of it.
-    ReportedByRun,
     Unrelated,
 }
 
@@ -138,12 +136,8 @@ impl RunHarms {
 
     /// `estate` is the model of the checkup that found the problem.
     pub(crate) fn involvement(&self, estate: &Estate, problem: &Problem) -> Involvement {
-        match problem.lead() {
-            Symptom::Defect(Defect::NoQuorum | Defect::Offline(..) | Defect::WrongConfiguration(..)) => {
-                return Involvement::ReportedByRun;
-            }
-            Symptom::Defect(_) => return Involvement::AlreadyBroken,
-            _ => {}
+        if matches!(problem.lead(), Symptom::Defect(_)) {
+            return Involvement::AlreadyBroken;
         }
         let known: Vec<HarmKey> =
             problem.symptoms.iter().flat_map(|one| Names(estate).of_symptom(one)).collect();

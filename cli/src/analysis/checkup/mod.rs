@@ -36,7 +36,7 @@ pub(crate) use callboard_sim::impact::fix::{Fix, is_primary};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::time::Millis;
 use callboard_sim::verdict::Verdict;
-use callboard_sim::verdict::diagnosis::{Known, find_defects};
+use callboard_sim::verdict::diagnosis::{Defect, Known};
 use callboard_validator::change::ClusterDescription;
 use callboard_validator::finding::{Finding, Severity};
 use callboard_validator::rule::Implication;
@@ -180,12 +180,12 @@ impl Checkup {
 
     /// Returns whether the answer to another question needs the list of problems: its verdict is not good, or
     /// the estate has a problem that shows without any fault. A sound cluster is spared the wait.
-    pub(crate) fn is_warranted(estate: &Estate, findings: &[Finding], verdict: Verdict) -> bool {
+    pub(crate) fn is_warranted(defects: &[Defect], findings: &[Finding], verdict: Verdict) -> bool {
         let may_be_problem = |finding: &Finding| {
             is_problem(finding)
                 || finding.severity == Severity::Warning && finding.implies(Implication::NoFailoverTarget)
         };
-        verdict >= Verdict::Unknown || findings.iter().any(may_be_problem) || !find_defects(estate).is_empty()
+        verdict >= Verdict::Unknown || findings.iter().any(may_be_problem) || !defects.is_empty()
     }
 
     /// Returns the problems of the configuration, even if they do harm already.

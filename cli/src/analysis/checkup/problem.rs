@@ -40,9 +40,7 @@ pub(crate) struct Problem {
 
 impl Problem {
     pub(crate) fn new(estate: &Estate, symptoms: Vec<Symptom>, remedy: Remedy) -> Problem {
-        let lead = &symptoms[0];
-        let is_broken_now =
-            matches!(lead, Symptom::Defect(_)) || lead.gaps().iter().any(|gap| lead.locks_out(estate, gap));
+        let is_broken_now = symptoms[0].defect(estate).is_some();
         Problem {
             symptoms,
             remedy,
@@ -179,10 +177,9 @@ fn likeness(estate: &Estate, symptom: &Symptom) -> Likeness {
         NoPermissions => CauseId::new(cause.kind).on(&cause.server),
         Flaw(_) | Objection(_) | PackagesUnserved | NoAddress | NotPossibleOwner | ManualFailover
         | RequiredSecondaries | NoAutoStart | AntiAffinity | Unsupported | NodeDown | NodePaused
-        | WitnessOffline | ForcedQuorum | Offline | NotSynchronizing | Lag | Redo | LogFull | BrokenLink
-        | Outage | Takeover | Configuration | Authentication | Refusal | DataLoss | Quorum | Promise => {
-            CauseId::new(cause.kind)
-        }
+        | WitnessOffline | ForcedQuorum | Offline | NotSynchronizing | Lag | Redo | LogFull
+        | LogNearlyFull | BrokenLink | Outage | Takeover | Configuration | Authentication | Refusal
+        | DataLoss | Quorum | Promise => CauseId::new(cause.kind),
     };
     let cause = symptom.causes(estate).into_iter().next().map(common);
     // One setting of the cluster enforces anti-affinity for all roles.
@@ -309,6 +306,7 @@ pub(super) fn sort(problems: &mut [Problem], estate: &Estate) {
             name = natural_key(&estate.groups[*role].name.to_lowercase());
             *role = Id::from_index(0);
         }
-        (!problem.is_broken_now(), problem.lead().rank(), victim, name)
+        let urgency = problem.lead().defect(estate).map(|defect| defect.urgency(estate));
+        (!problem.is_broken_now(), urgency, problem.lead().rank(), victim, name)
     });
 }

@@ -33,6 +33,9 @@ pub(super) fn candidate(estate: &Estate, defect: &Defect) -> Vec<Fix> {
         | Defect::BrokenChains(_)
         | Defect::BrokenLink(..)
         | Defect::LogFull(..)
+        | Defect::LogNearlyFull(..)
+        | Defect::LockedOut(..)
+        | Defect::DatabaseUnusable(..)
         | Defect::ReplicaBehind(_)
         | Defect::ReplicaFarBehind(_)
         | Defect::LongRedo(_) => Vec::new(),

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use std::mem::discriminant;
 
 use callboard_sim::model::estate::Estate;
+use callboard_sim::model::flaw::FlawKind;
 use callboard_sim::model::stall::Stall;
 use callboard_sim::verdict::diagnosis::{Damage, Defect};
 use callboard_validator::words::names::same_name;
@@ -16,14 +17,24 @@ pub(super) fn mark(problems: &mut [Problem], estate: &Estate) {
     let defects = problems.iter().filter(|one| matches!(one.lead(), Symptom::Defect(_)));
     let mut of_defects = Vec::from_iter(defects.filter_map(repairs).flatten());
     of_defects.dedup();
+    let unusable =
+        problems.iter().filter(|one| matches!(one.lead(), Symptom::Defect(Defect::DatabaseUnusable(..))));
+    let with_unusable_database = BTreeSet::from_iter(unusable.map(|one| one.lead().role(estate)));
+
     for problem in problems {
+        let has_unusable_database = || with_unusable_database.contains(&problem.lead().role(estate));
         problem.is_repetition = if let Symptom::Defect(Defect::ReplicaWithoutData(id)) = *problem.lead() {
             // Any other fault of its own would outlast the start of the server or the group.
             let mut stalls = estate.stalls(id);
+            let repeats_primary =
+                matches!(stalls[..], [Stall::UnusableOnPrimary(_)]) && has_unusable_database();
             stalls
                 .retain(|stall| !matches!(stall, Stall::SuspendedOnPrimary(_) | Stall::UnusableOnPrimary(_)));
-            matches!(stalls[..], [Stall::ServerDown | Stall::NoPrimary])
-                && !estate.replica_nodes(id).is_empty()
+            repeats_primary
+                || matches!(stalls[..], [Stall::ServerDown | Stall::NoPrimary])
+                    && !estate.replica_nodes(id).is_empty()
+        } else if problem.lead().finding().is_some_and(|one| one.flaw == Some(FlawKind::DatabaseSuspect)) {
+            has_unusable_database()
         } else {
             matches!(problem.lead(), Symptom::Finding(_))
                 && repairs(problem).is_some_and(|own| own.iter().all(|one| of_defects.contains(one)))

@@ -7,7 +7,6 @@ use callboard_sim::impact::readiness::Objection;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{GroupId, NodeSet};
 use callboard_sim::model::resource::{Resource, ResourceKind};
-use callboard_sim::model::server_object::ServerObjectKind;
 use callboard_sim::model::verb::Action;
 use callboard_sim::model::version::{SqlVersion, WindowsVersion};
 use callboard_sim::verdict::HarmedObject;
@@ -19,7 +18,6 @@ use callboard_validator::rule::Implication;
 
 use super::WrongSetting;
 use super::effects::{awaited_role, reports_effect};
-use super::is_primary;
 use crate::analysis::findings::role_of_finding;
 
 /// One sign of a problem. It states wrong facts, which are its `causes`, or else is only an effect of some.
@@ -114,10 +112,24 @@ impl Symptom {
         }
     }
 
-    /// Returns whether one of its gaps locks an application out now: it is a login, and the primary has the gap.
+    /// Returns its entry in the list of what is broken now, if it has one.
+    pub(crate) fn defect(&self, estate: &Estate) -> Option<Defect> {
+        match self {
+            Symptom::Defect(defect) => Some(defect.clone()),
+            Symptom::Incomplete(one) => Defect::of_gaps(estate, one.replica, &one.gaps),
+            Symptom::Harm(..)
+            | Symptom::BrokenPromise(_)
+            | Symptom::UnfitTarget(_)
+            | Symptom::Finding(_)
+            | Symptom::Unsupported(..)
+            | Symptom::Setting(_) => None,
+        }
+    }
+
+    /// Returns whether one of its gaps is a defect by itself.
     pub(super) fn locks_out(&self, estate: &Estate, gap: &Gap) -> bool {
-        gap.kind == ServerObjectKind::Login
-            && matches!(self, Symptom::Incomplete(one) if is_primary(estate, one.replica))
+        let Symptom::Incomplete(one) = self else { return false };
+        Defect::of_gaps(estate, one.replica, std::slice::from_ref(gap)).is_some()
     }
 
     /// Returns the store that SSIS does not serve after a failover, if that is the symptom.
@@ -194,21 +206,11 @@ impl Symptom {
 }
 
 fn victim_of_defect(estate: &Estate, defect: &Defect) -> Option<HarmedObject> {
-    let resource = match defect {
-        Defect::NoQuorum | Defect::ForcedQuorum | Defect::WitnessOffline(_) => {
-            return Some(HarmedObject::Cluster);
-        }
-        Defect::Offline(role, _) => return Some(HarmedObject::Role(*role)),
-        Defect::WrongConfiguration(service, _) => *service,
-        Defect::BrokenLink(group, _) => *group,
-        Defect::ReplicaWithoutData(replica)
-        | Defect::ReplicaBehind(replica)
-        | Defect::ReplicaFarBehind(replica)
-        | Defect::LogFull(replica, _)
-        | Defect::LongRedo(replica) => estate.replicas[*replica].availability_group,
-        Defect::BrokenChains(_) | Defect::NodeDown(_) | Defect::NodePaused(_) => return None,
-    };
-    Some(HarmedObject::Role(estate.resources[resource].group))
+    if matches!(defect, Defect::NoQuorum | Defect::ForcedQuorum | Defect::WitnessOffline(_)) {
+        Some(HarmedObject::Cluster)
+    } else {
+        defect.role(estate).map(HarmedObject::Role)
+    }
 }
 
 pub(super) fn victim_of_finding(estate: &Estate, finding: &Finding) -> Option<HarmedObject> {

@@ -250,10 +250,7 @@ impl Player<'_> {
             match harms.involvement(&exam.estate, problem) {
                 Involvement::Cause(_) => is_of_role || victim == Some(HarmedObject::Cluster),
                 // What is broken on the day of the export may be a result of the incident.
-                Involvement::AlreadyBroken
-                | Involvement::Complication
-                | Involvement::ReportedByRun
-                | Involvement::Unrelated => false,
+                Involvement::AlreadyBroken | Involvement::Complication | Involvement::Unrelated => false,
             }
         })
     }

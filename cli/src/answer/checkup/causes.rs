@@ -3,12 +3,14 @@
 use callboard_sim::model::ids::ReplicaId;
 use callboard_sim::verdict::diagnosis::Defect;
 
+use super::defects::summarize;
 use super::naming::{self, Naming};
 use super::{describe_problem, word_problem};
 use crate::analysis::checkup::causes::{Cause, Part};
 use crate::analysis::checkup::{Checkup, Exam, Problem, Remedy, Symptom, WrongSetting};
 use crate::answer::broken_chains::describe_call;
 use crate::answer::model::unquote;
+use crate::answer::phrases::wording::format_resource;
 use crate::json::checkup::ProblemV1;
 use crate::json::fleet::ClusterCauseV1;
 use crate::json::parts::LineV1;
@@ -24,10 +26,12 @@ pub(crate) fn describe_causes(checkup: &Checkup, causes: &[Cause<'_>]) -> Vec<Cl
         for cause in of_problem {
             let text = describe_cause(&checkup.exam, &Naming::own(&checkup.exam.estate), cause);
             // The summary of a finding is about the first fact of its kind, which can be another.
-            let says_more =
-                text != whole.summary && checkup.problems[cause.problem].lead().finding().is_none();
+            let says_more = text != whole.summary
+                && !matches!(cause.part, Part::Resource(_))
+                && checkup.problems[cause.problem].lead().finding().is_none();
+            let harm = cause.harm.map(|defect| summarize(&Naming::own(&checkup.exam.estate), defect));
             all.push(ClusterCauseV1 {
-                problem: says_more.then(|| whole.summary.clone()),
+                problem: harm.or_else(|| says_more.then(|| whole.summary.clone())),
                 broken_now: cause.is_broken_now,
                 stage: cause.stage(&checkup.exam.estate).map(|stage| stage.keyword().to_owned()),
                 fact: Some((&cause.id).into()),
@@ -48,8 +52,26 @@ pub(crate) fn fold_causes(
         &exam.estate,
         causes,
         |one| one.symptom.role(&exam.estate),
-        |naming, one| state(one, describe_cause(exam, naming, one)),
+        |naming, one| state(one, describe_with_harm(exam, naming, one)),
     )
+}
+
+/// Words a cause after what it breaks now, so that a full log is not just "the log waits for LOG_BACKUP".
+pub(super) fn describe_with_harm(exam: &Exam, estate: &Naming<'_>, cause: &Cause<'_>) -> String {
+    let text = describe_cause(exam, estate, cause);
+    let own = match cause.part {
+        Part::Whole | Part::Gap(_) if cause.is_broken_now => cause.symptom.defect(estate),
+        Part::Whole
+        | Part::Gap(_)
+        | Part::Flaw(_)
+        | Part::Database(_)
+        | Part::Resource(_)
+        | Part::Call(_) => None,
+    };
+    match cause.harm.or(own.as_ref()).map(|defect| summarize(&estate.anew(), defect)) {
+        Some(harm) if harm != text => format!("{harm}, because {text}"),
+        Some(_) | None => text,
+    }
 }
 
 pub(super) fn describe_cause(exam: &Exam, estate: &Naming<'_>, cause: &Cause<'_>) -> String {
@@ -64,6 +86,9 @@ pub(super) fn describe_cause(exam: &Exam, estate: &Naming<'_>, cause: &Cause<'_>
             describe_database(estate, *replica, name)
         }
         (Part::Call(call), _) => describe_call(estate, call),
+        (Part::Resource(resource), _) if cause.harm.is_some() => {
+            format!("{} has failed", format_resource(estate, resource))
+        }
         (Part::Resource(resource), _) => {
             describe_alone(
                 exam,

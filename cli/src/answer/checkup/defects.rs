@@ -4,8 +4,10 @@ use std::collections::BTreeSet;
 
 use callboard_sim::impact::fix::{Fix, Need};
 use callboard_sim::model::assumptions::Assumption;
+use callboard_sim::model::down_state::DownState;
 use callboard_sim::model::estate::Estate;
-use callboard_sim::model::ids::ReplicaId;
+use callboard_sim::model::flaw::FlawKind;
+use callboard_sim::model::ids::{NodeId, ReplicaId, ResourceId};
 use callboard_sim::model::replica_health::ReportedRole;
 use callboard_sim::model::resource::ResourceKind;
 use callboard_sim::model::stall::{Excess, Stall};
@@ -16,7 +18,7 @@ use callboard_validator::words::names::same_name;
 use super::full_logs;
 use super::naming::Naming;
 use super::remedies;
-use crate::analysis::checkup::causes::failed_beside;
+use crate::analysis::checkup::causes::{failed_beside, failed_providers};
 use crate::answer::phrases::wording::{
     describe_wrong_configuration, format_node, format_resource, format_resources, format_role,
 };
@@ -24,6 +26,9 @@ use crate::answer::phrases::{links, stalls};
 use crate::json::checkup::ProblemV1;
 use crate::text::fixes::{self, name_replica};
 use crate::text::phrases::{display_duration, display_host, join_list, singular_or_plural};
+use crate::text::printable;
+use crate::text::side_effects::describe_gaps;
+use crate::text::takeover::{describe_fix, describe_flaw};
 
 pub(super) const HOP_ADVICE: &str = "choose one of the fixes that `callboard hop` simulates";
 
@@ -60,15 +65,46 @@ pub(super) fn describe(estate: &Naming<'_>, defect: &Defect, problem: &mut Probl
         problem
             .further_causes
             .extend(failed.map(|one| format!("{} has failed", format_resource(estate, one))));
+        add_start_obstacles(estate, named, problem);
     }
     if let Defect::Offline(..) = defect {
         problem.command = Some("Get-ClusterLog -TimeSpan 60".to_owned());
     } else if let Defect::LogFull(primary, log) = defect {
-        problem.cause = full_logs::describe_cause(&estate.replicas[*primary], log);
+        problem.cause = full_logs::describe_waits(&log.waits(&estate.replicas[*primary].health));
+    } else if let Defect::LogNearlyFull(primary, held) = defect {
+        problem.cause = Some(full_logs::describe_holder(&estate.replicas[*primary], held));
+    } else if let Defect::LockedOut(_, logins) = defect {
+        problem.cause = Some(describe_gaps(logins));
     } else if let Defect::NodePaused(node) = defect {
         remedies::describe_fixes(estate, &[Fix::resume_node(estate, *node)], problem);
     } else if let Defect::WitnessOffline(witness) = defect {
         problem.fix.splice(..0, fixes::precautions(estate, &[Fix::BringOnline(*witness)]));
+    }
+}
+
+/// Replaces the advice to find out why services are offline, where the estate shows what they wait for or lack.
+fn add_start_obstacles(estate: &Estate, offline: &[ResourceId], problem: &mut ProblemV1) {
+    let mut steps = Vec::new();
+    let failed = BTreeSet::from_iter(offline.iter().flat_map(|one| failed_providers(estate, *one)));
+    if !failed.is_empty() {
+        steps.push(format!(
+            "find out why {} {} failed, with `callboard explain` on the cluster log",
+            format_resources(estate, &failed),
+            singular_or_plural(failed.len(), "has", "have")
+        ));
+    }
+
+    let mut flaws = offline.iter().flat_map(|one| &estate.resources[*one].flaws);
+    let wrong_name = flaws.find(|flaw| {
+        matches!(flaw.kind, FlawKind::VirtualServerNameStale | FlawKind::VirtualServerNameEmpty)
+    });
+    if let Some(flaw) = wrong_name {
+        problem.further_causes.push(describe_flaw(estate, flaw));
+        steps.extend([describe_fix(estate, flaw), "bring the role online".to_owned()]);
+    }
+
+    if !steps.is_empty() {
+        problem.fix = steps;
     }
 }
 
@@ -77,13 +113,18 @@ fn add_replica_causes(estate: &Naming<'_>, defect: &Defect, problem: &mut Proble
     let (mut clauses, mut steps) = (Vec::new(), Vec::new());
     if let Defect::ReplicaWithoutData(id) = *defect {
         steps = stalls::precautions(estate, id);
+        let is_out_of_cluster = estate.stalls(id).contains(&Stall::ServerDown)
+            && stalls::down_state(estate, id) != DownState::ServerDown;
         for stall in estate.stalls(id) {
             let cause = stalls::describe(estate, id, stall, estate.is_own());
             // The summary has the databases that were not joined.
             if !matches!(stall, Stall::NotJoined(_)) && !clauses.contains(&cause.clause) {
                 clauses.push(cause.clause);
             }
-            steps.push(cause.fix);
+            // Without the cluster, a replica cannot recover its databases, so their state proves no damage.
+            if !(is_out_of_cluster && matches!(stall, Stall::Unusable(_))) {
+                steps.push(cause.fix);
+            }
         }
     } else if let Defect::ReplicaFarBehind(id) = *defect
         && let Some(Excess::RedoLag(_) | Excess::RedoTime(_)) = estate.excess_backlog(id)
@@ -107,7 +148,7 @@ fn add_replica_causes(estate: &Naming<'_>, defect: &Defect, problem: &mut Proble
     }
 }
 
-fn is_commit_blocked(estate: &Estate, defect: &Defect) -> bool {
+pub(super) fn is_commit_blocked(estate: &Estate, defect: &Defect) -> bool {
     matches!(defect, Defect::Offline(_, resources) if resources.iter().all(|one| cannot_commit(estate, *one)))
 }
 
@@ -153,8 +194,24 @@ pub(super) fn summarize(estate: &Naming<'_>, defect: &Defect) -> String {
             display_host(&log.database),
             display_host(&estate.replicas[*primary].server_name)
         ),
+        Defect::LogNearlyFull(primary, held) => full_logs::summarize_held(&estate.replicas[*primary], held),
+        Defect::LockedOut(primary, _) => {
+            format!("clients are locked out of {}", name_replica(estate, *primary))
+        }
+        Defect::DatabaseUnusable(primary, name) => {
+            let replica = &estate.replicas[*primary];
+            let own = replica.health.unusable_databases.iter().filter(|(own, _)| own == name);
+            format!(
+                "database {} is {} on the primary {}, so clients cannot use it",
+                display_host(name),
+                printable(&join_list(own.map(|(_, state)| replica.name_of_state(*state)), "and")),
+                display_host(&replica.server_name)
+            )
+        }
         Defect::BrokenLink(group, link) => links::describe_state(estate, *group, link),
-        Defect::NodeDown(node) => format!("server {} is down", format_node(estate, *node)),
+        Defect::NodeDown(node) => {
+            format!("server {} {}", format_node(estate, *node), DownState::of(estate, *node).predicate())
+        }
         Defect::NodePaused(node) => {
             format!("server {} is paused, so no role can fail over to it", format_node(estate, *node))
         }
@@ -218,11 +275,14 @@ fn advise(estate: &Estate, defect: &Defect) -> String {
             format!("correct the configuration of {}, and restart it", format_resource(estate, *service))
         }
         Defect::LogFull(primary, log) => full_logs::advise(&estate.replicas[*primary], log),
+        Defect::LogNearlyFull(primary, held) => full_logs::advise_on_held(&estate.replicas[*primary], held),
+        Defect::LockedOut(primary, _) => fixes::describe(estate, &Fix::Supply(*primary)),
+        Defect::DatabaseUnusable(primary, name) => {
+            (FlawKind::DatabaseSuspect.info().fix)(&display_host(name), &server(primary))
+        }
         Defect::BrokenLink(_, link) => links::advise(link),
         Defect::BrokenChains(_) => HOP_ADVICE.to_owned(),
-        Defect::NodeDown(node) => {
-            format!("find out why {} is down, and start it", format_node(estate, *node))
-        }
+        Defect::NodeDown(node) => advise_on_node(estate, *node),
         Defect::NodePaused(node) => fixes::describe(estate, &Fix::resume_node(estate, *node)),
         Defect::WitnessOffline(_) => {
             "check that every node reaches the witness, and bring it online".to_owned()
@@ -245,6 +305,24 @@ fn advise(estate: &Estate, defect: &Defect) -> String {
              sys.dm_hadr_database_replica_states",
             server(replica)
         ),
+    }
+}
+
+fn advise_on_node(estate: &Estate, id: NodeId) -> String {
+    let node = format_node(estate, id);
+    match DownState::of(estate, id) {
+        DownState::ServerDown => format!("find out why {node} is down, and start it"),
+        DownState::Quarantined => format!(
+            "find out in cluster.log why {node} kept leaving the cluster, then end its quarantine with \
+             Start-ClusterNode -ClearQuarantine"
+        ),
+        DownState::ClusterServiceStopped => format!(
+            "look in the System log of {node} for why its Cluster service stopped, check that it is not \
+             disabled, and run Start-ClusterNode"
+        ),
+        DownState::Isolated | DownState::Joining | DownState::OutOfCluster => {
+            format!("check that the Cluster service runs on {node}, and reaches the other nodes on port 3343")
+        }
     }
 }
 

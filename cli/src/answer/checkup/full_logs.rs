@@ -1,29 +1,54 @@
-//! Words what holds a full log, and how to release it.
+//! Words what holds a full or nearly full log, and how to release it.
 
-use callboard_sim::impact::headroom::FullLog;
+use callboard_sim::impact::headroom::{FullLog, NearlyFullLog, describe_size};
 use callboard_sim::model::availability_group::Replica;
 
-use crate::text::phrases::{join_list, quoted_name};
+use crate::text::phrases::{display_host, join_list, quoted_name};
+
+const CATCH_UP: &str = "let the secondaries catch up, and take a log backup";
 
 /// The step that ends each value of `log_reuse_wait_desc`.
 const RELEASES: [(&str, &str); 5] = [
     ("LOG_BACKUP", "take a log backup"),
     ("REPLICATION", "start the Log Reader Agent or the CDC capture job, and take a log backup"),
-    ("AVAILABILITY_REPLICA", "let the secondaries catch up, and take a log backup"),
+    ("AVAILABILITY_REPLICA", CATCH_UP),
     ("ACTIVE_TRANSACTION", "end the transaction that DBCC OPENTRAN shows, and take a log backup"),
     ("ACTIVE_BACKUP_OR_RESTORE", "let the running backup finish, and take a log backup"),
 ];
 
-pub(super) fn describe_cause(primary: &Replica, log: &FullLog) -> Option<String> {
-    let waits = log.waits(&primary.health);
-    (!waits.is_empty()).then(|| format!("the log waits for {}", join_list(waits.into_iter().cloned(), "or")))
+pub(super) fn describe_waits(waits: &[&String]) -> Option<String> {
+    (!waits.is_empty())
+        .then(|| format!("the log waits for {}", join_list(waits.iter().copied().cloned(), "or")))
+}
+
+fn release(waits: &[&String]) -> &'static str {
+    let known = RELEASES.iter().find(|(wait, _)| matches!(waits, [only] if only.eq_ignore_ascii_case(wait)));
+    known.map_or("end the wait that log_reuse_wait_desc shows in sys.databases", |(_, step)| step)
 }
 
 pub(super) fn advise(primary: &Replica, log: &FullLog) -> String {
-    let waits = log.waits(&primary.health);
-    let known =
-        RELEASES.iter().find(|(wait, _)| matches!(waits[..], [only] if only.eq_ignore_ascii_case(wait)));
-    let release =
-        known.map_or("end the wait that log_reuse_wait_desc shows in sys.databases", |(_, step)| step);
-    format!("{release}; to allow writes at once, {}", log.limit.describe_fix(quoted_name))
+    let step = release(&log.waits(&primary.health));
+    format!("{step}; to allow writes at once, {}", log.limit.describe_fix(quoted_name))
+}
+
+pub(super) fn summarize_held(primary: &Replica, held: &NearlyFullLog) -> String {
+    let time = held.describe_time_left().map(|time| format!(", or {time} of writes"));
+    format!(
+        "the log of {} on {} is nearly full and cannot be truncated ({} left{})",
+        display_host(&held.log.database),
+        display_host(&primary.server_name),
+        describe_size(held.room),
+        time.unwrap_or_default()
+    )
+}
+
+pub(super) fn describe_holder(primary: &Replica, held: &NearlyFullLog) -> String {
+    describe_waits(&held.lasting_waits(&primary.health))
+        .unwrap_or_else(|| "the log waits for a secondary that gets no data".to_owned())
+}
+
+pub(super) fn advise_on_held(primary: &Replica, held: &NearlyFullLog) -> String {
+    let waits = held.lasting_waits(&primary.health);
+    let step = if waits.is_empty() { CATCH_UP } else { release(&waits) };
+    format!("{step}; to gain time, {}", held.log.limit.describe_fix(quoted_name))
 }

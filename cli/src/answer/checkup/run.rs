@@ -99,7 +99,6 @@ pub(crate) fn add_to_run(
             Involvement::Complication => complications.push(at),
             Involvement::AlreadyBroken if may_omit && is_beside(problem) => unrelated += 1,
             Involvement::AlreadyBroken => broken.push(at),
-            Involvement::ReportedByRun => {}
             Involvement::Unrelated if is_in_offline_role(problem) => complications.push(at),
             Involvement::Unrelated => unrelated += 1,
         }

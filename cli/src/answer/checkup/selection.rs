@@ -4,15 +4,14 @@ use std::collections::BTreeSet;
 
 use callboard_sim::impact::cause::CauseId;
 
-use super::causes::describe_cause;
-use super::defects::summarize;
+use super::causes::describe_with_harm;
 use super::naming::{self, Naming};
 use crate::analysis::checkup::causes::{Cause, Observation, PlacedObjection, Selection, Weight};
 use crate::analysis::findings::role_of_finding;
 use crate::answer::phrases::wording::format_node;
 use crate::text::phrases::display_host;
 use crate::text::side_effects::describe_gaps;
-use crate::text::takeover::{describe_flaw, describe_objection};
+use crate::text::takeover::{describe_flaw, describe_objection_to};
 
 /// Returns the clauses for the problems and those for the warnings, without the causes that are `told` elsewhere.
 pub(crate) fn describe_selection(
@@ -64,13 +63,7 @@ fn describe_problems(
     let exam = &observation.checkup.exam;
     let mut causes = observation.checkup.causes().all;
     causes.retain(|one| selection.problems.contains_key(&one.id) && told.insert(one.id.clone()));
-    let describe = |naming: &Naming<'_>, cause: &Cause<'_>| {
-        let text = describe_cause(exam, naming, cause);
-        match cause.harm {
-            Some(defect) => format!("{}, because {text}", summarize(&naming.anew(), defect)),
-            None => text,
-        }
-    };
+    let describe = |naming: &Naming<'_>, cause: &Cause<'_>| describe_with_harm(exam, naming, cause);
     let mut clauses = naming::fold(&exam.estate, &causes, |one| one.symptom.role(&exam.estate), describe);
     clauses.dedup();
     clauses
@@ -86,7 +79,7 @@ fn describe_placed(
             "for {} on {}, {}",
             estate.object(*role),
             format_node(estate, *node),
-            describe_objection(estate, objection)
+            describe_objection_to(estate, *node, objection)
         ),
     }
 }

@@ -2,8 +2,10 @@
 
 use std::collections::BTreeMap;
 
+use callboard_sim::impact::cause::CauseKind;
 use callboard_validator::words::names::folded;
 
+use crate::answer::model::unquote;
 use crate::json::checkup::StatusV1;
 use crate::json::fleet::{CauseStateV1, ClusterCauseV1, ClusterRowV1};
 use crate::library::listed_name;
@@ -89,12 +91,24 @@ fn reservations(cluster: &ClusterRowV1) -> impl Iterator<Item = String> {
     clauses.into_iter().flatten()
 }
 
-/// Names the first cause, and counts the others.
+/// Names the first cause after what it breaks now, and counts the others.
 pub(super) fn first_of<'a>(causes: impl IntoIterator<Item = &'a ClusterCauseV1>) -> String {
     let mut causes = causes.into_iter();
-    let first = causes.next().map_or("", |cause| &cause.text);
-    match causes.count() {
-        0 => first.to_owned(),
-        more => format!("{first}, and {more} more"),
+    let first = causes.next().map(describe_with_harm).unwrap_or_default();
+    with_count(&first, causes.count())
+}
+
+pub(super) fn with_count(first: &str, others: usize) -> String {
+    if others == 0 { first.to_owned() } else { format!("{first}, and {others} more") }
+}
+
+fn describe_with_harm(cause: &ClusterCauseV1) -> String {
+    // The text about a database or a call has its object and its problem already.
+    let is_complete = cause.id().is_none_or(|id| {
+        id.kind == CauseKind::Authentication || id.kind == CauseKind::NotSynchronizing && !id.item.is_empty()
+    });
+    match cause.problem.as_ref().filter(|_| cause.broken_now && !is_complete) {
+        Some(harm) => format!("{}, because {}", unquote(harm), cause.text),
+        None => cause.text.clone(),
     }
 }

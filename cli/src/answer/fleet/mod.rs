@@ -296,7 +296,6 @@ impl Fleet<'_> {
 
 fn describe_new(cluster: &ClusterRowV1, name: &str) -> Vec<Statement> {
     let Some(first) = cluster.causes_in(CauseStateV1::New).next() else { return Vec::new() };
-    let causes = cells::first_of(cluster.causes_in(CauseStateV1::New));
     let problem = |clause: &str| Statement::new(LabelV1::Problem, format!("new in {name}: {clause}"));
     let new = || cluster.causes_in(CauseStateV1::New);
     let caveat = match new().filter(|cause| cause.may_have_been_masked).count() {
@@ -326,6 +325,7 @@ fn describe_new(cluster: &ClusterRowV1, name: &str) -> Vec<Statement> {
             .with_remarks(acknowledged)
             .with_details(new().skip(1).map(|cause| cause.text.clone()))
     };
+    let causes = cells::with_count(&first.text, new().count() - 1);
     match &first.problem {
         Some(harm) => vec![problem(harm), complete(Statement::new(LabelV1::Cause, causes))],
         None => vec![complete(problem(&causes))],

@@ -2,7 +2,6 @@
 
 pub(crate) mod actions;
 pub(crate) mod data_loss;
-pub(crate) mod existing_problems;
 pub(crate) mod failure_causes;
 mod fixes;
 pub(crate) mod headroom;

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use callboard_sim::impact::fix::Fix;
 use callboard_sim::model::availability_group::{Replica, SynchronizationState};
+use callboard_sim::model::down_state::DownState;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{NodeId, NodeSet, ResourceId};
 use callboard_sim::model::server_object::ServerObjectKind;
@@ -38,8 +39,8 @@ fn sql_error_of(obstacle: FailoverObstacle) -> Option<u16> {
     }
 }
 
-fn describe_obstacle_alone(estate: &Estate, obstacle: FailoverObstacle, on: NodeId) -> String {
-    let on = format_node(estate, on);
+fn describe_obstacle_alone(estate: &Estate, obstacle: FailoverObstacle, node: NodeId) -> String {
+    let on = format_node(estate, node);
     match obstacle {
         FailoverObstacle::SystemAccountLacksPermissions => {
             format!("NT AUTHORITY\\SYSTEM lacks permissions on {on}")
@@ -61,7 +62,7 @@ fn describe_obstacle_alone(estate: &Estate, obstacle: FailoverObstacle, on: Node
         FailoverObstacle::InstanceStopped => format!("SQL Server is not running on {on}"),
         FailoverObstacle::InstanceHangs => format!("SQL Server is not responding on {on}"),
         FailoverObstacle::NotInCluster => format!("{on} is out of the cluster"),
-        FailoverObstacle::NodeDown => format!("{on} is down"),
+        FailoverObstacle::NodeDown => format!("{on} {}", DownState::of(estate, node).predicate()),
         FailoverObstacle::AsynchronousCommitOnPrimary => "the primary is asynchronous".to_owned(),
         FailoverObstacle::AsynchronousCommit => format!("{on} is asynchronous"),
     }

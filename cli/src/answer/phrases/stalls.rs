@@ -3,6 +3,7 @@
 use callboard_sim::impact::fix::Fix;
 use callboard_sim::model::assumptions::Assumption;
 use callboard_sim::model::availability_group::Replica;
+use callboard_sim::model::down_state::DownState;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::flaw::{Flaw, FlawKind};
 use callboard_sim::model::ids::ReplicaId;
@@ -31,10 +32,14 @@ pub(crate) fn describe(
     let replica = &estate.replicas[id];
     let server = display_host(&replica.server_name);
     let cause = match stall {
-        Stall::ServerDown => StallWording {
-            clause: "its server is down".to_owned(),
-            fix: "check that it catches up once the server runs".to_owned(),
-        },
+        Stall::ServerDown => {
+            let state = down_state(estate, id);
+            let recovers = if state == DownState::ServerDown { "runs" } else { "is back in the cluster" };
+            StallWording {
+                clause: format!("its server {}", state.predicate()),
+                fix: format!("check that it catches up once the server {recovers}"),
+            }
+        }
         Stall::SecondPrimary => StallWording {
             clause: format!("the group has two primaries: {server} also runs as one, so their data diverges"),
             fix: "keep clients away from one of them, and save its changes before it rejoins".to_owned(),
@@ -80,6 +85,11 @@ pub(crate) fn describe(
         Some(fix) => StallWording { fix: fixes::describe(estate, &fix), ..cause },
         None => cause,
     }
+}
+
+/// Returns the state of the node of a replica that the cluster lists as Down.
+pub(crate) fn down_state(estate: &Estate, id: ReplicaId) -> DownState {
+    estate.replica_nodes(id).iter().next().map_or(DownState::ServerDown, |node| DownState::of(estate, node))
 }
 
 /// Returns all the work that gets data to a replica, in order; `None` if the estate states no reason.

@@ -7,6 +7,7 @@ mod waits;
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use callboard_sim::verdict::diagnosis::find_defects;
 use callboard_sim::verdict::{SettingInfluence, UnknownSetting};
 use callboard_validator::change::Setting;
 
@@ -22,6 +23,7 @@ use crate::json::parts::{CommandV1, LabelV1};
 use crate::json::plan::{PlanV1, PlanWarningV1, SafetyCheckProblemV1, WarningWeight};
 use crate::json::reasons::{VerdictReasonKind, VerdictReasonV1};
 use crate::plan::document::Objectives;
+use crate::plan::outages;
 use crate::plan::outcome::{misses_objective_temporarily, plan_verdict};
 use crate::plan::planner::gate::reasons::PlanWarning;
 use crate::plan::planner::step::{ASSUMED_COMMAND_DURATION, SERVICE_START_STOP_TIME};
@@ -95,6 +97,7 @@ pub(crate) fn plan_answer(
     add_held_log(&mut answer, plan);
     add_problems(&mut answer, plan, document, remaining);
     add_accepted_causes(&mut answer, document);
+    add_present_outages(&mut answer, plan, document, remaining.is_some());
     add_rollback(&mut answer, document);
     if document.gate.open {
         answer.state_first(MAX_LISTED, LabelV1::Caution, waits::describe(plan, document));
@@ -330,6 +333,33 @@ fn add_problems(answer: &mut Answer, plan: &Plan, document: &PlanV1, remaining: 
                 [format!("existing errors remain, but do not block the plan: {codes}")],
             );
         }
+    }
+}
+
+/// Adds the outages that the plan's roles have before its first step. `has_checkup` says whether the cluster was examined.
+fn add_present_outages(answer: &mut Answer, plan: &Plan, document: &PlanV1, has_checkup: bool) {
+    let estate = plan.initial_cluster.estate();
+    let defects = find_defects(estate);
+    let present = outages::of_plan(plan, estate, &defects);
+    let end = outages::state_of(&plan.final_cluster);
+    if document.gate.open {
+        answer.extend_headline(&checkup::outages::for_headline(estate, &present));
+    }
+    // A fix plan lists each problem, and removes the cause of those that it ends.
+    if document.origin.problems.is_some() {
+        return;
+    }
+
+    checkup::outages::add_assumed_recoveries(answer, estate, &present, end);
+    if !has_checkup {
+        checkup::outages::add_defects(answer, estate, &defects);
+    } else if plan.changes_settings() && document.gate.open {
+        // The checkup is of the cluster after the plan.
+        checkup::outages::add_defects(
+            answer,
+            estate,
+            present.into_iter().filter(|one| end.has_ended(estate, one)),
+        );
     }
 }
 

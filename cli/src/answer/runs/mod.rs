@@ -7,6 +7,7 @@ use std::collections::BTreeSet;
 
 use callboard_sim::judge::Judgement;
 use callboard_sim::verdict::Verdict;
+use callboard_sim::verdict::diagnosis::{Defect, find_defects};
 use callboard_validator::finding::{Report, Severity};
 
 use self::causes::{
@@ -187,19 +188,36 @@ fn describe_relocation(outcome: &Outcome) -> Option<String> {
 
 /// Describes the run and, if that does harm and fails the test, the problems of the cluster as `what-if` does.
 fn describe_run_with_fixes(outcome: &Outcome, impact: &ScenarioImpact, ways_out: &WaysOut) -> Answer {
-    let mut answer = describe_run(outcome, impact, ways_out);
     let estate = &impact.what_if.scenario.estate;
-    if let Some(faulty) = &outcome.context.faulty
-        && Checkup::is_warranted(estate, &outcome.report.findings, impact.assessment.verdict)
+    let Some(faulty) = &outcome.context.faulty else { return describe_run(outcome, impact, ways_out) };
+    let defects = find_defects(estate);
+    if Checkup::is_warranted(&defects, &outcome.report.findings, impact.assessment.verdict)
         && let Some(problems) = faulty.check_up()
     {
+        let mut answer = describe_steps(outcome, impact, ways_out, &defects);
         let harms = RunHarms::new(estate, &impact.assessment, &impact.outcome.run.last);
         checkup::add_to_run(&mut answer, &faulty.path, &problems, None, &harms);
+        answer
+    } else {
+        describe_run(outcome, impact, ways_out)
     }
+}
+
+/// Describes the run, and what its clients lack from the start.
+fn describe_run(outcome: &Outcome, impact: &ScenarioImpact, ways_out: &WaysOut) -> Answer {
+    let estate = &impact.what_if.scenario.estate;
+    let defects = find_defects(estate);
+    let mut answer = describe_steps(outcome, impact, ways_out, &defects);
+    checkup::existing_problems::warn_of_defects(&mut answer, estate, &defects);
     answer
 }
 
-fn describe_run(outcome: &Outcome, impact: &ScenarioImpact, ways_out: &WaysOut) -> Answer {
+fn describe_steps(
+    outcome: &Outcome,
+    impact: &ScenarioImpact,
+    ways_out: &WaysOut,
+    defects: &[Defect],
+) -> Answer {
     let script = impact.what_if.script(&impact.outcome.starts);
     let mut answer = AssessedRun {
         path: outcome.context.estate.as_ref().unwrap_or(&outcome.path),
@@ -210,6 +228,7 @@ fn describe_run(outcome: &Outcome, impact: &ScenarioImpact, ways_out: &WaysOut) 
         assessment: &impact.assessment,
         ways_out,
         findings: &outcome.report.findings,
+        defects,
     }
     .build_answer();
     // A scenario is judged by its expectations, and has its timeline in a section.

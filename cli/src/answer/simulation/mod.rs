@@ -29,12 +29,13 @@ use callboard_sim::model::verb::Action;
 use callboard_sim::run::Run;
 use callboard_sim::ssis;
 use callboard_sim::verdict::SettingInfluence;
+use callboard_sim::verdict::diagnosis::Defect;
 use callboard_sim::verdict::{Absence, Assessment, MissingEvidence, RunEffects};
 use callboard_sim::world::World;
 use callboard_validator::finding::Finding;
 
 use super::phrases::wording::{self, format_node, format_resource, format_resources, format_role};
-use super::phrases::{existing_problems, failure_causes, recovery, risks, unknown};
+use super::phrases::{failure_causes, recovery, risks, unknown};
 use super::{Answer, Statement};
 use crate::analysis::recovery::WaysOut;
 use crate::answer::phrases::origin;
@@ -62,6 +63,8 @@ pub(crate) struct AssessedRun<'a> {
     pub(crate) assessment: &'a Assessment,
     pub(crate) ways_out: &'a WaysOut,
     pub(crate) findings: &'a [Finding],
+    /// What is broken in the scenario's estate, before the first step.
+    pub(crate) defects: &'a [Defect],
 }
 
 impl AssessedRun<'_> {
@@ -102,7 +105,6 @@ impl AssessedRun<'_> {
         answer.state(LabelV1::Effect, self.failbacks());
         answer.state(LabelV1::Effect, self.broken_promises());
         answer.state(LabelV1::Effect, self.aborted_packages());
-        answer.state(LabelV1::Warning, self.older_problems());
         if !self.lost_nodes().is_empty() {
             answer.state(LabelV1::Note, unknown::describe_stated_vote(estate, self.initial_state));
         }
@@ -294,15 +296,6 @@ impl AssessedRun<'_> {
         let packages: BTreeSet<String> = self.run.interrupted_packages().map(name).collect();
         (!packages.is_empty()).then(|| {
             format!("running packages are aborted and not restarted: {}", join_list(packages, "and"))
-        })
-    }
-
-    /// Describes the services that do not work at the end, although the run did nothing to them.
-    fn older_problems(&self) -> Vec<String> {
-        let lasting = self.run.outages.iter().filter(|outage| outage.to.is_none());
-        let ended: BTreeSet<_> = lasting.map(|outage| outage.resource).collect();
-        existing_problems::describe_service_problems(self.estate(), &self.run.last, &|one| {
-            !ended.contains(&one) && !self.effects().lasting_consequences.wrong_starts.contains_key(&one)
         })
     }
 

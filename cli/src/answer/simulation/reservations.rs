@@ -1,13 +1,17 @@
 //! Words what a yes must not hide.
 
+use std::collections::BTreeSet;
+
 use callboard_sim::verdict::Verdict;
+use callboard_sim::verdict::diagnosis::Defect;
 
 use super::AssessedRun;
-use crate::analysis::reservations::{EarlierFault, node_of_failed_agent};
+use crate::analysis::outages::{End, roles_concerned_by, select};
+use crate::analysis::reservations::node_of_failed_agent;
+use crate::answer::checkup::outages;
 use crate::answer::model::Answer;
-use crate::answer::phrases::wording::{format_node, format_resources};
+use crate::answer::phrases::wording::format_node;
 use crate::json::parts::LabelV1;
-use crate::text::phrases::{quoted_name, singular_or_plural};
 
 impl AssessedRun<'_> {
     /// Ends the first line of a yes with the gravest reservation.
@@ -26,25 +30,23 @@ impl AssessedRun<'_> {
         });
         answer.state(LabelV1::Effect, unwatched);
 
-        let jobs = agent_node.map(|node| format!("jobs stop on {node}"));
-        if self.assessment.verdict < Verdict::Unknown
-            && let Some(clause) = self.describe_earlier_fault().or(jobs)
-        {
-            answer.extend_headline(&format!("; however, {clause}"));
+        let stated = &self.scenario.estate;
+        let present = self.present_outages();
+        outages::add_assumed_recoveries(answer, stated, &present, End { estate, world: &self.run.last });
+        if self.assessment.verdict < Verdict::Unknown {
+            answer.extend_headline(&match agent_node {
+                Some(node) if present.is_empty() => format!("; however, jobs stop on {node}"),
+                Some(_) | None => outages::for_headline(stated, &present),
+            });
         }
     }
 
-    fn describe_earlier_fault(&self) -> Option<String> {
-        let estate = self.estate();
-        let roles = Vec::from_iter(self.effects().interrupted_roles.iter().map(|hit| hit.role));
-        Some(match EarlierFault::find(estate, &roles, self.initial_state, &self.run.last)? {
-            EarlierFault::FullLog(log) => {
-                format!("the log of {} is already full", quoted_name(&log.database))
-            }
-            EarlierFault::OfflineServices(offline) => {
-                let verb = singular_or_plural(offline.len(), "is", "are");
-                format!("{} {verb} offline before and after", format_resources(estate, &offline))
-            }
-        })
+    /// Lists the outages that there are before the run, in the roles that it acts on or interrupts.
+    pub(crate) fn present_outages(&self) -> Vec<&Defect> {
+        let estate = &self.scenario.estate;
+        let targets = self.injected_actions.iter().map(|(_, action)| action.target().0);
+        let mut roles = BTreeSet::from_iter(targets.flat_map(|target| roles_concerned_by(estate, target)));
+        roles.extend(self.effects().interrupted_roles.iter().map(|hit| hit.role));
+        select(estate, self.defects, &roles)
     }
 }

@@ -12,9 +12,10 @@ use callboard_sim::verdict::{lacks_quorum, roles_without_resources};
 use callboard_validator::finding::Report;
 use callboard_validator::written;
 
+use super::checkup::existing_problems;
 use super::phrases::actions::{describe_action, describe_action_sequence};
 use super::phrases::wording::{self, format_roles};
-use super::phrases::{existing_problems, shared_volumes, unknown};
+use super::phrases::{shared_volumes, unknown};
 use super::{Answer, Headline, Priority, Prominence, Statement, chains};
 use crate::analysis::sweep::SweepResult;
 use crate::analysis::sweep_rows::{FaultEffect, FaultTableRow, SingleFaultTable};
@@ -61,6 +62,9 @@ pub(crate) fn sweep_answer(sweep: &SweepResult, result: &SweepV1, report: &Repor
             LabelV1::Problem,
             incomplete.into_iter().map(|(_, clause)| clause),
         );
+    }
+    if !lacks_quorum(estate) {
+        answer.extend_headline(&existing_problems::outages_for_headline(estate));
     }
     if !result.complete {
         add_untested_cases(&mut answer, sweep, result);

@@ -153,10 +153,11 @@ fn run_offline(
     io: &mut Io<'_>,
 ) -> Result<(ApplyResultV1, Option<ApplyAnswer>), Error> {
     let plan = &stored.regenerated_json;
-    let Progress { done, unseen, remarks } = match stored.check_runnable(args.current.as_deref(), io)? {
-        Ok(progress) => progress,
-        Err(refusal) => return Ok((refusal.to_json(plan), Some(refusal.answer))),
-    };
+    let Progress { done, unseen, remarks, reservation } =
+        match stored.check_runnable(args.current.as_deref(), io)? {
+            Ok(progress) => progress,
+            Err(refusal) => return Ok((refusal.to_json(plan), Some(refusal.answer))),
+        };
     let answer = if plan.steps.is_empty() {
         ApplyAnswer::new(Applied::Empty, "nothing to do: the plan has no steps")
     } else if args.backend == ApplyBackend::Rehearse {
@@ -172,7 +173,8 @@ fn run_offline(
     };
     let progress =
         args.current.is_some().then(|| Statement::new(LabelV1::Note, describe_position(plan, done, &unseen)));
-    let answer = answer.with(progress).with(remarks).with(stored.describe_new_risks());
+    let answer =
+        answer.with_reservation(&reservation).with(progress).with(remarks).with(stored.describe_new_risks());
     Ok((
         ApplyResultV1::without_changes(plan, &unseen.confirmed_steps(done), 0, &answer.sentences()),
         Some(answer),

@@ -77,11 +77,12 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         false => Err("The approved hash does not match this plan. Have the plan reviewed.".to_owned()),
     };
     match verdict.and_then(|progress| Ok((progress, check_script(args, &stored, io)?))) {
-        Ok((Progress { done, unseen, remarks }, script_remark)) => {
+        Ok((Progress { done, unseen, remarks, reservation }, script_remark)) => {
             let has_steps_left = done < stored.regenerated_json.steps.len();
             let applied = if has_steps_left { Applied::Allowed } else { Applied::Completed };
             let answer =
                 ApplyAnswer::new(applied, describe_position(&stored.regenerated_json, done, &unseen))
+                    .with_reservation(&reservation)
                     .with(script_remark)
                     .with(remarks)
                     .with(stored.describe_new_risks());

@@ -6,6 +6,7 @@ pub(crate) mod apply;
 mod collector;
 mod decisions;
 pub(crate) mod gate;
+mod outages;
 pub(crate) mod plan;
 mod powershell;
 mod progress;

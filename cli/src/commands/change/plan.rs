@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use callboard_sim::model::estate::Estate;
 use callboard_sim::verdict::diagnosis::Known;
+use callboard_sim::verdict::diagnosis::find_defects;
 use callboard_validator::change::ssis::{self, Request};
 use callboard_validator::change::{ClusterDescription, LiveCluster};
 use callboard_validator::finding::Report;
@@ -331,7 +332,10 @@ pub(in crate::commands) fn list_remaining_problems(
     }
     let verdict = plan.verdict(document.gate.overridden.is_some(), false);
     let has_findings = !gate.preexisting_errors.is_empty() || !gate.non_blocking_findings.is_empty();
-    if plan.changes_settings() && !has_findings && !Checkup::is_warranted(cluster.estate(), &[], verdict) {
+    if plan.changes_settings()
+        && !has_findings
+        && !Checkup::is_warranted(&find_defects(cluster.estate()), &[], verdict)
+    {
         return None;
     }
     let report = cluster.description().report();

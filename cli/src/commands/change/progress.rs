@@ -60,14 +60,21 @@ impl LoadedPlan {
         let tests = self.test_again(done, recheck.ends.as_ref());
         remarks.extend(tests.problems);
         remarks.extend(state_unmet_faults(&self.regenerated_json, &recheck));
+
+        let outages = self.check_outages(position, recheck.faults.today.estate());
         if !recheck.stops_plan() && !tests.stops_plan {
+            if let Some(clause) = outages.refusal {
+                remarks.push(Statement::next(Priority::Proceed, "end the outage and export again; if this change is the cure, make a new plan from this export"));
+                return Ok(Err(Refusal::stale(clause, remarks)));
+            }
+            remarks.extend(outages.remarks);
             let unseen = UnseenWork::find(&self.rehearsed_plan, position, export);
             remarks.extend(state_unseen_work(&self.regenerated_json, done, &unseen));
             remarks.extend(tests.remarks);
             remarks.extend(
                 texts.unchecked.into_iter().map(|phrase| Statement::new(LabelV1::NotChecked, phrase)),
             );
-            return Ok(Ok(Progress { done, unseen, remarks }));
+            return Ok(Ok(Progress { done, unseen, remarks, reservation: outages.reservation }));
         }
         let clause = match self.regenerated_json.gate.overridden {
             Some(_) => "the export shows a new problem, which the override does not cover",

@@ -142,11 +142,9 @@ impl RealRun<'_> {
         let refusal = match self.stored.check_runnable(Some(export), io)? {
             Ok(progress) => {
                 let statements = progress.remarks.into_iter().chain(self.stored.describe_new_risks());
-                let mut remarks = vec![to_sentence(&describe_position(
-                    &self.stored.regenerated_json,
-                    progress.done,
-                    &progress.unseen,
-                ))];
+                let position =
+                    describe_position(&self.stored.regenerated_json, progress.done, &progress.unseen);
+                let mut remarks = vec![to_sentence(&(position + &progress.reservation))];
                 remarks.extend(statements.map(|one| one.to_sentence()));
                 return Ok(Check { remarks, decision: Decision::Go });
             }

@@ -47,6 +47,8 @@ pub(super) struct Progress {
     pub(super) done: usize,
     pub(super) unseen: UnseenWork,
     pub(super) remarks: Vec<Statement>,
+    /// The words about present outages that end line 1; empty if there is none.
+    pub(super) reservation: String,
 }
 
 /// The reason why a plan may not run.
@@ -157,6 +159,7 @@ impl LoadedPlan {
                 done: 0,
                 unseen: UnseenWork::default(),
                 remarks: state_scenarios(&self.regenerated_json.scenarios),
+                reservation: self.describe_approved_outages(),
             }),
         };
         let corrected = self.stored_plan.gate.find_unapproved(&self.regenerated_json.gate);

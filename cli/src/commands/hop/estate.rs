@@ -356,9 +356,9 @@ fn build_chain_answer(
 /// count only for SSIS package stores; for chains of service calls, only validation errors do.
 fn add_estate_problems(answer: &mut Answer, name: &str, estate: &Estate, report: &Report, has_stores: bool) {
     if has_stores {
-        answer::phrases::existing_problems::add_problems_of_estate(answer, name, estate, report);
+        answer::checkup::existing_problems::add_problems_of_estate(answer, name, estate, report);
     } else {
-        answer::phrases::existing_problems::add_errors_of_estate(answer, name, estate, report);
+        answer::checkup::existing_problems::add_errors_of_estate(answer, name, estate, report);
     }
 }
 

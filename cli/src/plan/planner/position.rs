@@ -24,7 +24,7 @@ pub(crate) struct Position<'a> {
     /// The number of steps that are done at this point.
     pub(crate) done: usize,
     /// The cluster that the plan expects there, which can be in the middle of a step.
-    pub(super) cluster: &'a LiveCluster,
+    pub(crate) cluster: &'a LiveCluster,
     /// The settings in which the export differs from this point.
     pub(crate) mismatches: Vec<SettingMismatch>,
 }

@@ -171,10 +171,9 @@ fn patterns(estate: &Estate, cause: &Cause<'_>, role: &str) -> Vec<String> {
             vec![format!("replica {server} of {role} has not joined{ANY}{item}")]
         }
         Flaw(_) | Rule(_) | Objection(_) | WitnessOnNode | Unsupported | NodeDown | NodePaused
-        | WitnessOffline | ForcedQuorum | Offline | NotSynchronizing | Lag | Redo | LogFull | BrokenLink
-        | Outage | Takeover | Configuration | Authentication | Refusal | DataLoss | Quorum | Promise => {
-            Vec::new()
-        }
+        | WitnessOffline | ForcedQuorum | Offline | NotSynchronizing | Lag | Redo | LogFull
+        | LogNearlyFull | BrokenLink | Outage | Takeover | Configuration | Authentication | Refusal
+        | DataLoss | Quorum | Promise => Vec::new(),
     }
 }
 

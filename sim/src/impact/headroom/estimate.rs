@@ -146,8 +146,7 @@ impl FullLog {
     pub fn find(logs: &GroupLogs, disks: &[DiskSpace]) -> Vec<FullLog> {
         let (volumes, positions) = distinct_volumes(&[GrowingLogs { logs, disks, only: None }]);
         let rooms = logs.read.iter().filter_map(|log| Room::of(log, &positions[0], &volumes));
-        // Sizes are rounded, and SQL Server keeps some room for rollbacks, so a log is full from 99.9% (assumed).
-        let full = rooms.filter(|room| room.total <= (room.log.size() + 900) / 1000);
+        let full = rooms.filter(Room::is_full);
         full.map(|room| FullLog { database: room.log.database.clone(), limit: room.limit(&volumes) })
             .collect()
     }
@@ -159,6 +158,30 @@ impl FullLog {
         let may_be_held = health.held_logs.is_empty()
             || health.held_logs.iter().any(|name| name.eq_ignore_ascii_case(&self.database));
         if may_be_held && !others.is_empty() { others } else { backup }
+    }
+}
+
+/// A log that has used at least 95% of all the space that it can get, and still takes writes.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct NearlyFullLog {
+    pub log: FullLog,
+    /// The space that is left.
+    pub room: u64,
+    /// The time until the log is full at its average rate, if that is known.
+    pub time_left: Option<Millis>,
+}
+
+impl NearlyFullLog {
+    /// Lists such logs of one group on the volumes of its primary, whether or not anything holds them.
+    pub(super) fn find(logs: &GroupLogs, disks: &[DiskSpace]) -> Vec<NearlyFullLog> {
+        let (volumes, positions) = distinct_volumes(&[GrowingLogs { logs, disks, only: None }]);
+        let rooms = logs.read.iter().filter_map(|log| Room::of(log, &positions[0], &volumes));
+        let found = rooms.filter(Room::is_nearly_full).map(|room| NearlyFullLog {
+            log: FullLog { database: room.log.database.clone(), limit: room.limit(&volumes) },
+            room: room.total,
+            time_left: room.log.rate.map(|rate| time_to_write(room.total, rate.per_day)),
+        });
+        found.collect()
     }
 }
 
@@ -221,13 +244,28 @@ impl<'a> Room<'a> {
         Some(Room { log, spare, growth, blocked_on, total })
     }
 
+    /// Returns the size that the log can reach.
+    fn capacity(&self) -> u64 {
+        self.log.size() - self.spare + self.total
+    }
+
+    /// Sizes are rounded, and SQL Server keeps some room for rollbacks, so a log is full from 99.9% (assumed).
+    fn is_full(&self) -> bool {
+        self.total <= (self.log.size() + 900) / 1000
+    }
+
+    /// The use is rounded down, so the twentieth that may be left is rounded up.
+    fn is_nearly_full(&self) -> bool {
+        !self.is_full() && self.total <= self.capacity().div_ceil(20) && self.total < self.log.used
+    }
+
     fn filled_volumes(&self, volumes: &[&DiskSpace]) -> impl Iterator<Item = usize> {
         self.growth.iter().filter(move |(at, allowed)| **allowed > volumes[**at].free).map(|(at, _)| *at)
     }
 
     fn limit(&self, volumes: &[&DiskSpace]) -> Limit {
         let database = self.log.database.clone();
-        let size = self.log.used + self.total;
+        let size = self.capacity();
         let growing = || self.log.files.iter().filter(|file| file.growth > 0);
         if self.filled_volumes(volumes).next().is_some() {
             full(self.filled_volumes(volumes), volumes)

@@ -2,10 +2,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::estimate::{GrowingLogs, Headroom};
+use super::estimate::{GrowingLogs, Headroom, NearlyFullLog};
 use crate::decisions::availability::AvailabilityGroupView;
 use crate::model::estate::Estate;
 use crate::model::ids::{NodeSet, ReplicaId, ResourceId};
+use crate::model::replica_health::ReplicaHealth;
 use crate::model::stall::Stall;
 use crate::model::time::Millis;
 use crate::world::World;
@@ -72,6 +73,36 @@ impl HeldLog {
             headroom.and_then(Headroom::time).unwrap_or(Millis(u64::MAX)),
             headroom.map_or(u64::MAX, |one| one.room),
         )
+    }
+}
+
+/// The values of `log_reuse_wait_desc` that end by themselves, or with the next log backup.
+const ROUTINE_WAITS: [&str; 6] =
+    ["NOTHING", "LOG_BACKUP", "CHECKPOINT", "LOG_SCAN", "DATABASE_SNAPSHOT_CREATION", "OTHER_TRANSIENT"];
+
+impl NearlyFullLog {
+    /// Lists the nearly full logs of a group that the next log backup will not free.
+    pub(crate) fn find_held(view: AvailabilityGroupView<'_>) -> Vec<NearlyFullLog> {
+        let health = &view.estate.replicas[view.group.initial_primary].health;
+        // SQL Server shows one wait at a time, so LOG_BACKUP can hide a secondary that gets no data.
+        let waits_for_secondary = |database: String| {
+            let mut absent = view.secondaries().filter(|id| !view.takes_part(*id));
+            view.has_active_primary()
+                && absent.any(|id| stalled_databases(view, id).is_none_or(|names| names.contains(&database)))
+        };
+
+        let mut all = NearlyFullLog::find(&view.group.logs, &health.disk_space);
+        all.retain(|one| {
+            !one.lasting_waits(health).is_empty() || waits_for_secondary(one.log.database.to_lowercase())
+        });
+        all
+    }
+
+    /// Returns the waits that can be this log's, and that outlast a log backup. `health` is that of the primary.
+    pub fn lasting_waits<'a>(&self, health: &'a ReplicaHealth) -> Vec<&'a String> {
+        let mut waits = self.log.waits(health);
+        waits.retain(|wait| !ROUTINE_WAITS.iter().any(|routine| wait.eq_ignore_ascii_case(routine)));
+        waits
     }
 }
 

@@ -7,6 +7,6 @@ mod estimate;
 mod held;
 mod words;
 
-pub use self::estimate::{Deadline, FullLog, GrowingLogs, Headroom, Limit};
+pub use self::estimate::{Deadline, FullLog, GrowingLogs, Headroom, Limit, NearlyFullLog};
 pub use self::held::HeldLog;
 pub use self::words::describe_size;

@@ -1,6 +1,6 @@
 //! The clauses about a full log that rules and answers share. Times and sizes are rounded down.
 
-use super::estimate::{Headroom, Limit};
+use super::estimate::{Headroom, Limit, NearlyFullLog};
 use crate::model::time::Millis;
 
 pub fn describe_size(megabytes: u64) -> String {
@@ -49,6 +49,19 @@ impl Headroom {
             (true, false) => "last week's log backups",
             (false, _) => "the log written since SQL Server started",
         }
+    }
+}
+
+impl NearlyFullLog {
+    pub fn describe_time_left(&self) -> Option<String> {
+        let time = self.time_left?;
+        Some(if time < Millis::minutes(1) {
+            "less than a minute".to_owned()
+        } else if time > Headroom::HORIZON {
+            "more than a week".to_owned()
+        } else {
+            format!("about {}", round_down(time))
+        })
     }
 }
 

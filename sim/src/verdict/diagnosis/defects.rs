@@ -1,10 +1,11 @@
-//! Finds what is broken in the stated state of a cluster.
+//! The one list of what is broken in the stated state of a cluster, and which of its entries are outages.
 
 use crate::call_chain::count_broken_chains;
 use crate::decisions::availability::AvailabilityGroupView;
 use crate::decisions::ssis::EffectiveConfig;
-use crate::impact;
-use crate::impact::headroom::FullLog;
+use crate::impact::fix::is_primary;
+use crate::impact::headroom::{FullLog, NearlyFullLog};
+use crate::impact::{self, Gap};
 use crate::model::availability_group::SynchronizationState;
 use crate::model::distributed::Link;
 use crate::model::estate::Estate;
@@ -12,6 +13,7 @@ use crate::model::ids::{GroupId, NodeId, ReplicaId, ResourceId};
 use crate::model::object::Object;
 use crate::model::resource::ResourceKind;
 use crate::model::scenario::Scenario;
+use crate::model::server_object::{Cost, ServerObjectKind};
 use crate::model::stall::Stall;
 use crate::model::unknown::UnknownFact;
 use crate::verdict::availability::SYNCHRONIZATION_STATE_KEY;
@@ -50,9 +52,130 @@ pub enum Defect {
     /// A log on this primary is full and cannot grow.
     #[doc(hidden)]
     LogFull(ReplicaId, FullLog),
+    /// A log on this primary is nearly full, and the next log backup will not free it.
+    #[doc(hidden)]
+    LogNearlyFull(ReplicaId, NearlyFullLog),
+    /// These logins are needed, and do not work on this primary.
+    #[doc(hidden)]
+    LockedOut(ReplicaId, Vec<Gap>),
+    /// This database is suspect, or otherwise not online, on this primary.
+    #[doc(hidden)]
+    DatabaseUnusable(ReplicaId, String),
+}
+
+/// The order in which answers list defects.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+#[doc(hidden)]
+pub enum Urgency {
+    /// Two primaries lose more data with every commit.
+    SplitBrain,
+    Outage,
+    /// An outage that somebody may have intended.
+    TakenOffline,
+    Other,
 }
 
 impl Defect {
+    /// Returns whether clients cannot connect, log in or write now.
+    #[doc(hidden)]
+    pub fn is_outage(&self, estate: &Estate) -> bool {
+        match self {
+            Defect::NoQuorum | Defect::LogFull(..) | Defect::LockedOut(..) | Defect::DatabaseUnusable(..) => {
+                true
+            }
+            Defect::Offline(..) => !self.resources_missed_by_clients(estate).is_empty(),
+            Defect::WrongConfiguration(..)
+            | Defect::BrokenChains(_)
+            | Defect::NodeDown(_)
+            | Defect::NodePaused(_)
+            | Defect::WitnessOffline(_)
+            | Defect::ForcedQuorum
+            | Defect::ReplicaWithoutData(_)
+            | Defect::ReplicaBehind(_)
+            | Defect::ReplicaFarBehind(_)
+            | Defect::LongRedo(_)
+            | Defect::BrokenLink(..)
+            | Defect::LogNearlyFull(..) => false,
+        }
+    }
+
+    /// Lists the offline resources that clients use. They do not use SQL Server Agent, or the cluster's own name.
+    #[doc(hidden)]
+    pub fn resources_missed_by_clients(&self, estate: &Estate) -> Vec<ResourceId> {
+        let Defect::Offline(_, resources) = self else { return Vec::new() };
+        let is_used = |one: &ResourceId| {
+            impact::is_needed_by_clients(estate, *one)
+                && estate.resources[*one].kind != ResourceKind::SqlServerAgent
+        };
+        resources.iter().copied().filter(is_used).collect()
+    }
+
+    #[doc(hidden)]
+    pub fn urgency(&self, estate: &Estate) -> Urgency {
+        let is_stopped = |one: &ResourceId| !estate.resources[*one].persistent_state;
+        let has_failed = |one: &ResourceId| estate.resources[*one].starts_failed;
+
+        if self.replica().is_some_and(|id| estate.stalls(id).contains(&Stall::SecondPrimary)) {
+            Urgency::SplitBrain
+        } else if !self.is_outage(estate) {
+            Urgency::Other
+        } else if let Defect::Offline(role, resources) = self
+            && resources.iter().all(is_stopped)
+            && !estate.groups[*role].resources.iter().any(has_failed)
+        {
+            Urgency::TakenOffline
+        } else {
+            Urgency::Outage
+        }
+    }
+
+    /// Returns the role that is broken; `None` for a defect of a node or of the whole cluster.
+    #[doc(hidden)]
+    pub fn role(&self, estate: &Estate) -> Option<GroupId> {
+        let resource = match *self {
+            Defect::Offline(role, _) => return Some(role),
+            Defect::WrongConfiguration(resource, _) | Defect::BrokenLink(resource, _) => resource,
+            Defect::ReplicaWithoutData(replica)
+            | Defect::ReplicaBehind(replica)
+            | Defect::ReplicaFarBehind(replica)
+            | Defect::LongRedo(replica)
+            | Defect::LogFull(replica, _)
+            | Defect::LogNearlyFull(replica, _)
+            | Defect::LockedOut(replica, _)
+            | Defect::DatabaseUnusable(replica, _) => estate.replicas[replica].availability_group,
+            Defect::NoQuorum
+            | Defect::ForcedQuorum
+            | Defect::WitnessOffline(_)
+            | Defect::BrokenChains(_)
+            | Defect::NodeDown(_)
+            | Defect::NodePaused(_) => return None,
+        };
+        Some(estate.resources[resource].group)
+    }
+
+    /// Returns the database on the primary that is broken, if it is one.
+    #[doc(hidden)]
+    pub fn database(&self) -> Option<&str> {
+        if let Defect::LogFull(_, FullLog { database, .. })
+        | Defect::LogNearlyFull(_, NearlyFullLog { log: FullLog { database, .. }, .. })
+        | Defect::DatabaseUnusable(_, database) = self
+        {
+            Some(database)
+        } else {
+            None
+        }
+    }
+
+    /// Returns the lockout that some gaps of a replica cause now: they are logins, and the replica is the primary.
+    #[doc(hidden)]
+    pub fn of_gaps(estate: &Estate, replica: ReplicaId, gaps: &[Gap]) -> Option<Defect> {
+        if !is_primary(estate, replica) {
+            return None;
+        }
+        let logins = Vec::from_iter(gaps.iter().filter(|gap| gap.kind == ServerObjectKind::Login).cloned());
+        (!logins.is_empty()).then_some(Defect::LockedOut(replica, logins))
+    }
+
     /// Returns the replica that is broken, if it is one.
     pub fn replica(&self) -> Option<ReplicaId> {
         match *self {
@@ -74,10 +197,7 @@ pub fn find_defects(estate: &Estate) -> Vec<Defect> {
     } else {
         all.extend(estate.groups.ids().filter_map(|role| offline_resources(estate, &world, role)));
     }
-    for group in &estate.availability_groups {
-        let full = FullLog::find(&group.logs, &estate.replicas[group.initial_primary].health.disk_space);
-        all.extend(full.into_iter().map(|log| Defect::LogFull(group.initial_primary, log)));
-    }
+    all.extend(AvailabilityGroupView::all(estate, &world).flat_map(primary_defects));
     let wrong = impact::wrong_configurations(estate, &world).into_iter();
     all.extend(wrong.map(|(service, effective)| Defect::WrongConfiguration(service, effective)));
     all.extend(Some(count_broken_chains(estate)).filter(|count| *count > 0).map(Defect::BrokenChains));
@@ -95,10 +215,25 @@ pub fn find_defects(estate: &Estate) -> Vec<Defect> {
     all.extend(
         nodes.ids().filter(|id| nodes[*id].starts_up && nodes[*id].starts_paused).map(Defect::NodePaused),
     );
-    // Two primaries lose more data with every commit.
-    all.sort_by_cached_key(|defect| {
-        defect.replica().is_none_or(|id| !estate.stalls(id).contains(&Stall::SecondPrimary))
-    });
+    all.sort_by_cached_key(|defect| defect.urgency(estate));
+    all
+}
+
+/// Lists what keeps clients from the databases of a group, or soon will, whatever the state of its resource.
+fn primary_defects(view: AvailabilityGroupView<'_>) -> Vec<Defect> {
+    let estate = view.estate;
+    let primary = view.group.initial_primary;
+    let health = &estate.replicas[primary].health;
+
+    let full = FullLog::find(&view.group.logs, &health.disk_space);
+    let mut all = Vec::from_iter(full.into_iter().map(|log| Defect::LogFull(primary, log)));
+    // The databases of a group that is offline wait for it in RECOVERY_PENDING.
+    if estate.resources[view.group.resource].starts_online {
+        let unusable = health.unusable_databases.iter();
+        all.extend(unusable.map(|(name, _)| Defect::DatabaseUnusable(primary, name.clone())));
+    }
+    all.extend(Defect::of_gaps(estate, primary, &Gap::find(estate, primary, Cost::NotWorking)));
+    all.extend(NearlyFullLog::find_held(view).into_iter().map(|log| Defect::LogNearlyFull(primary, log)));
     all
 }
 
@@ -197,6 +332,9 @@ pub(super) fn repair(estate: &Estate, defects: &[Defect]) -> Option<Estate> {
             | Defect::LongRedo(_)
             | Defect::BrokenLink(..)
             | Defect::LogFull(..)
+            | Defect::LogNearlyFull(..)
+            | Defect::LockedOut(..)
+            | Defect::DatabaseUnusable(..)
             | Defect::Offline(..)
             | Defect::WrongConfiguration(..)
             | Defect::BrokenChains(_) => {}

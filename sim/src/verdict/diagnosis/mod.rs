@@ -15,6 +15,8 @@ mod targets;
 
 use std::sync::atomic::AtomicBool;
 
+#[doc(hidden)]
+pub use self::defects::Urgency;
 pub use self::defects::{Defect, cannot_commit, find_defects};
 pub use self::gaps::IncompleteReplica;
 #[doc(hidden)]
@@ -164,6 +166,8 @@ impl Diagnosis {
 
 fn unaccepted_defects(estate: &Estate, intent: &Intent) -> Vec<Defect> {
     let mut defects = find_defects(estate);
+    // A lockout is diagnosed as an `IncompleteReplica`, because one cure supplies all that a replica lacks.
+    defects.retain(|defect| !matches!(defect, Defect::LockedOut(..)));
     defects.retain(|defect| !(intent.accepts_refusals && matches!(defect, Defect::BrokenChains(_))));
     defects
 }

@@ -123,7 +123,9 @@ pub(super) fn obstacle_of(kind: CauseKind) -> Option<Rejection> {
         Flaw(_) | Gap(_) | NoService | PackagesUnserved | NoPermissions | NoAddress | NotPossibleOwner
         | ManualFailover | Asynchronous | RequiredSecondaries | NoAutoStart | AntiAffinity | NoWitness
         | WitnessOnNode | DiskOnly | NoVote | Unsupported | NodeDown | NodePaused | WitnessOffline
-        | ForcedQuorum | Offline | NotSynchronizing | Lag | Redo | LogFull | BrokenLink => None,
+        | ForcedQuorum | Offline | NotSynchronizing | Lag | Redo | LogFull | LogNearlyFull | BrokenLink => {
+            None
+        }
     }
 }
 

@@ -154,7 +154,9 @@ pub(super) fn checks_of(id: &CauseId, source: Option<&str>) -> Vec<PlacedCheck> 
         }
         Objection(condition) => vec![Check::Cell(condition).at_both(id), replicas],
         NoPermissions => vec![of_instance(ReplicaCheck::Permissions), replicas],
-        LogFull => vec![Check::Flaw(FlawCheck::Replica(ReplicaCheck::Space)).at(&id.object), replicas],
+        LogFull | LogNearlyFull => {
+            vec![Check::Flaw(FlawCheck::Replica(ReplicaCheck::Space)).at(&id.object), replicas]
+        }
         Redo => vec![of_instance(ReplicaCheck::Redo), replicas],
         NoService => vec![Check::Flaw(FlawCheck::Services).at(&id.server)],
         NotSynchronizing => vec![Check::Synchronization.at_both(id), replicas],

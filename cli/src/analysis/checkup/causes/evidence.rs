@@ -158,7 +158,8 @@ impl Evidence {
         use CauseKind::*;
         match id.kind {
             Flaw(_) | Gap(_) | NoPermissions | NoService | BrokenLink | NodeDown | NodePaused
-            | WitnessOffline | ForcedQuorum | Offline | NotSynchronizing | Lag | Redo | LogFull => false,
+            | WitnessOffline | ForcedQuorum | Offline | NotSynchronizing | Lag | Redo | LogFull
+            | LogNearlyFull => false,
             ManualFailover | Asynchronous => !self.right_modes.contains(id),
             Objection(condition) => {
                 matches!(condition, TakeoverCondition::Works | TakeoverCondition::ClientsConnect)
@@ -188,6 +189,12 @@ impl Evidence {
             }
             Lag => self.has_states && self.has_made(&Check::Lag.at_both(id)),
             LogFull => self.has_states && self.has_checked_instance(&id.object, ReplicaCheck::Space),
+            LogNearlyFull => {
+                self.has_states
+                    && [ReplicaCheck::Space, ReplicaCheck::DatabaseStates]
+                        .into_iter()
+                        .all(|check| self.has_checked_instance(&id.object, check))
+            }
             Redo => self.has_states && self.has_checked_instance(&id.server, ReplicaCheck::Redo),
             ManualFailover | Asynchronous => {
                 self.has_failovers || self.has_settings && self.right_modes.contains(id)

@@ -19,7 +19,7 @@ use callboard_validator::finding::Severity;
 use callboard_validator::rule::{Implication, RuleEffect};
 use callboard_validator::rules::{RULES, by_code};
 
-use super::states::of_node;
+use super::states::{of_log, of_node};
 use crate::analysis::checkup::effects::wrong_configuration;
 use crate::analysis::checkup::settings::{barring, of_replica, wrong_modes};
 use crate::analysis::checkup::{Exam, Symptom, WrongSetting};
@@ -100,10 +100,13 @@ fn behind_defect(exam: &Exam, defect: &Defect) -> Vec<CauseId> {
         Defect::ReplicaWithoutData(id) | Defect::ReplicaBehind(id) | Defect::LongRedo(id) => {
             behind_unready(estate, id)
         }
+        Defect::LogFull(primary, ref log) => vec![of_log(estate, CauseKind::LogNearlyFull, primary, log)],
         Defect::NoQuorum
         | Defect::ForcedQuorum
         | Defect::BrokenLink(..)
-        | Defect::LogFull(..)
+        | Defect::LogNearlyFull(..)
+        | Defect::LockedOut(..)
+        | Defect::DatabaseUnusable(..)
         | Defect::WrongConfiguration(..)
         | Defect::BrokenChains(_)
         | Defect::WitnessOffline(_)

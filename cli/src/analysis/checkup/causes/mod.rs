@@ -21,7 +21,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use callboard_sim::impact::Gap;
 use callboard_sim::impact::cause::{CauseId, CauseKind};
 use callboard_sim::model::estate::Estate;
-use callboard_sim::model::flaw::Flaw;
+use callboard_sim::model::flaw::{Flaw, FlawKind};
 use callboard_sim::model::ids::ResourceId;
 use callboard_sim::verdict::diagnosis::Defect;
 use callboard_validator::rule::RuleEffect;
@@ -34,7 +34,7 @@ pub(crate) use self::evidence::Evidence;
 pub(crate) use self::objections::{PlacedObjection, find_twin};
 pub(crate) use self::observation::{Observation, Selection};
 pub(crate) use self::stage::Stage;
-pub(crate) use self::states::failed_beside;
+pub(crate) use self::states::{failed_beside, failed_providers};
 use super::effects::{self, Fit, Suspect};
 use super::{Checkup, Exam, Symptom};
 use crate::analysis::findings::flaws_of_finding;
@@ -226,7 +226,7 @@ impl<'a> Causes<'a> {
             self.of_problem[effect.problem].insert(self.all[at].id.clone());
             self.all[at].absorb(&effect);
             if let Symptom::Defect(defect) = effect.symptom
-                && !matches!(self.all[at].symptom, Symptom::Defect(_))
+                && !self.all[at].is_named_by_own_defect()
             {
                 self.all[at].harm.get_or_insert(defect);
             }
@@ -236,6 +236,17 @@ impl<'a> Causes<'a> {
 }
 
 impl Cause<'_> {
+    /// Returns whether a defect names the cause itself. A failed disk is not named: its defect names the services.
+    fn is_named_by_own_defect(&self) -> bool {
+        match (self.symptom, self.part) {
+            (Symptom::Defect(Defect::Offline(_, named)), Part::Resource(resource)) => {
+                named.contains(&resource)
+            }
+            (Symptom::Finding(finding), _) => finding.flaw == Some(FlawKind::DatabaseSuspect),
+            (symptom, _) => matches!(symptom, Symptom::Defect(_)),
+        }
+    }
+
     fn absorb(&mut self, other: &Cause<'_>) {
         self.is_broken_now |= other.is_broken_now;
         for key in &other.keys {

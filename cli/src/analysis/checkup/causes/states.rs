@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use callboard_sim::impact::cause::{CauseId, CauseKind};
+use callboard_sim::impact::headroom::FullLog;
 use callboard_sim::model::distributed::Link;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::flaw::FlawKind;
@@ -39,13 +40,29 @@ pub(super) fn trace<'a>(estate: &'a Estate, suspects: &[Suspect<'_>], defect: &D
             (of_replica(estate, CauseKind::Lag, replica), Vec::new())
         }
         Defect::BrokenLink(group, ref link) => (of_link(estate, group, link), Vec::new()),
-        Defect::LogFull(primary, ref log) => {
-            let group = &estate.resources[estate.replicas[primary].availability_group].name;
-            (CauseId::new(CauseKind::LogFull).of(group).about(&log.database), Vec::new())
+        Defect::LogFull(primary, ref log) => (of_log(estate, CauseKind::LogFull, primary, log), Vec::new()),
+        // It has no origin, so that nobody accepts it together with the suspension or lag that holds it.
+        Defect::LogNearlyFull(primary, ref held) => {
+            (of_log(estate, CauseKind::LogNearlyFull, primary, &held.log), Vec::new())
         }
+        Defect::DatabaseUnusable(primary, ref name) => {
+            (of_unusable_database(estate, primary, name), Vec::new())
+        }
+        // The symptom of the incomplete replica states each login.
+        Defect::LockedOut(..) => return Vec::new(),
         Defect::LongRedo(replica) => (of_replica(estate, CauseKind::Redo, replica), Vec::new()),
     };
     vec![Trace { id, part: Part::Whole, origins }]
+}
+
+pub(super) fn of_log(estate: &Estate, kind: CauseKind, primary: ReplicaId, log: &FullLog) -> CauseId {
+    let group = &estate.resources[estate.replicas[primary].availability_group].name;
+    CauseId::new(kind).of(group).about(&log.database)
+}
+
+fn of_unusable_database(estate: &Estate, primary: ReplicaId, name: &str) -> CauseId {
+    let group = &estate.resources[estate.replicas[primary].availability_group].name;
+    CauseId::from_flaw(FlawKind::DatabaseSuspect, group, "", name)
 }
 
 pub(super) fn of_link(estate: &Estate, group: ResourceId, link: &Link) -> CauseId {
@@ -140,6 +157,21 @@ pub(crate) fn failed_beside(estate: &Estate, role: GroupId, named: &[ResourceId]
     failed
 }
 
+/// Lists the failed disks, addresses and other resources for which an offline resource waits.
+pub(crate) fn failed_providers(estate: &Estate, resource: ResourceId) -> Vec<ResourceId> {
+    if estate.resources[resource].starts_online {
+        return Vec::new();
+    }
+    let needed = providers(estate, resource);
+    let mut failed = failed_beside(estate, estate.resources[resource].group, &[]);
+    failed.retain(|one| needed.contains(one));
+
+    let volumes = estate.database_disks.shared_volumes.iter().filter(|(instance, _)| *instance == resource);
+    failed
+        .extend(volumes.map(|(_, volume)| *volume).filter(|volume| estate.resources[*volume].starts_failed));
+    failed
+}
+
 fn providers(estate: &Estate, resource: ResourceId) -> BTreeSet<ResourceId> {
     let mut all = BTreeSet::new();
     let mut open = vec![resource];
@@ -199,6 +231,10 @@ fn of_replica_without_data<'a>(
     let is_down = stalls.contains(&Stall::ServerDown);
     let is_disconnected = !is_down && stalls.iter().any(|stall| stall.is_disconnection());
     let mut origins = Vec::from_iter(stalls.iter().flat_map(|stall| facts_behind(estate, id, *stall)));
+    if let [Stall::UnusableOnPrimary(primary)] = stalls[..] {
+        let databases = estate.replicas[primary].health.unusable_databases.iter();
+        origins.extend(databases.map(|(name, _)| of_unusable_database(estate, primary, name)));
+    }
     if is_disconnected || stalls.is_empty() {
         origins.extend(
             causing(estate, suspects, group.group, RuleEffect::OlderRelease)

@@ -1,38 +1,53 @@
 //! Reports the problems that a cluster has before any fault. Every answer includes them, although the user
 //! did not ask.
 
-use callboard_sim::impact;
 use callboard_sim::impact::fix::is_primary;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::GroupId;
-use callboard_sim::model::ids::ResourceId;
 use callboard_sim::model::scenario::Scenario;
 use callboard_sim::ssis;
-use callboard_sim::verdict::diagnosis::IncompleteReplica;
-use callboard_sim::verdict::{UnknownSetting, lacks_quorum, list_unknown_settings};
+use callboard_sim::verdict::diagnosis::{Defect, IncompleteReplica, find_defects};
+use callboard_sim::verdict::{UnknownSetting, list_unknown_settings};
 use callboard_sim::world::World;
 use callboard_validator::finding::Report;
 
-use super::wording::format_role;
-use super::wording::{describe_wrong_configuration, format_resource, format_resources};
-use super::{unknown, validation};
+use super::naming::Naming;
+use super::{MAX_LISTED, defects, outages};
+use crate::answer::phrases::wording::format_role;
+use crate::answer::phrases::{unknown, validation};
 use crate::answer::{Answer, Prominence, Statement};
 use crate::json::parts::LabelV1;
 use crate::text::phrases::display_host;
-use crate::text::phrases::{singular_or_plural, to_sentence};
+use crate::text::phrases::to_sentence;
 use crate::text::side_effects::describe_effect_and_gaps;
 
 const NO_QUORUM_MESSAGE: &str = "the cluster is down before anything fails: its running nodes have no quorum";
 
-/// Returns a sentence for each problem that the cluster has before any fault: no quorum, or services that are
-/// offline or wrongly configured.
-pub(crate) fn describe_existing_problems(estate: &Estate, start: &World) -> Vec<String> {
-    let no_quorum = lacks_quorum(estate).then(|| NO_QUORUM_MESSAGE.to_owned());
-    no_quorum
-        .into_iter()
-        .chain(describe_service_problems(estate, start, &|_| true))
-        .map(|clause| to_sentence(&clause))
-        .collect()
+/// Selects the defects that clients notice: the outages, and the services with a wrong configuration.
+fn noticed_by_clients<'a>(estate: &'a Estate, all: &'a [Defect]) -> impl Iterator<Item = &'a Defect> {
+    all.iter().filter(|one| one.is_outage(estate) || matches!(one, Defect::WrongConfiguration(..)))
+}
+
+/// Warns of the defects that clients notice before anything fails.
+pub(crate) fn warn_of_defects(answer: &mut Answer, estate: &Estate, all: &[Defect]) {
+    let clauses = outages::describe_defects(estate, &Vec::from_iter(noticed_by_clients(estate, all)));
+    answer.state_first(
+        MAX_LISTED,
+        LabelV1::Warning,
+        clauses.iter().map(|clause| format!("already broken: {clause}")),
+    );
+}
+
+/// Returns the words that end line 1 of an answer about all roles; empty if none of them has an outage.
+pub(crate) fn outages_for_headline(estate: &Estate) -> String {
+    let all = find_defects(estate);
+    outages::for_headline(estate, &Vec::from_iter(all.iter().filter(|one| one.is_outage(estate))))
+}
+
+/// Returns a sentence for each defect that clients notice.
+pub(crate) fn describe_existing_problems(estate: &Estate) -> Vec<String> {
+    let describe = |defect| to_sentence(&defects::summarize(&Naming::own(estate), defect));
+    noticed_by_clients(estate, &find_defects(estate)).map(describe).collect()
 }
 
 /// Adds the estate's validation errors, its missing facts, and the services that do not work in its initial
@@ -50,11 +65,14 @@ pub(crate) fn add_problems_and_missing_facts(
     report: &Report,
     unread: &[UnknownSetting],
 ) {
-    if lacks_quorum(estate) {
+    let mut all = find_defects(estate);
+    if all.contains(&Defect::NoQuorum) {
         answer.add(Statement::new(LabelV1::Problem, NO_QUORUM_MESSAGE).weighing(Prominence::Alarm));
     }
+    all.retain(|one| *one != Defect::NoQuorum);
+    warn_of_defects(answer, estate, &all);
+
     let world = World::new(&Scenario::without_script(estate.clone()));
-    answer.state(LabelV1::Warning, describe_service_problems(estate, &world, &|_| true));
     for service in estate.intended.iter().map(|intended| intended.resource) {
         answer.unknown.extend(
             ssis::missing_information_on_any_owner(estate, &world, service)
@@ -91,35 +109,6 @@ pub(crate) fn existing_problems_without_paths(estate: &Estate, report: &Report) 
     let unknown = std::mem::take(&mut answer.unknown).into_iter().take(MAX_UNKNOWN_FACTS);
     answer.state(LabelV1::Unknown, unknown.map(|fact| fact.to_phrase()));
     answer.finish().sentences
-}
-
-/// Describes the services that are offline or wrongly configured in the cluster state `world`. Skips those
-/// for which `is_unreported` is false.
-pub(crate) fn describe_service_problems(
-    estate: &Estate,
-    world: &World,
-    is_unreported: &dyn Fn(ResourceId) -> bool,
-) -> Vec<String> {
-    let mut clauses = Vec::new();
-    for (service, effective) in
-        impact::wrong_configurations(estate, world).into_iter().filter(|(service, _)| is_unreported(*service))
-    {
-        let (service, why) = (format_resource(estate, service), describe_wrong_configuration(effective));
-        clauses.push(format!("{service} already runs with the wrong configuration: {why}"));
-    }
-    let services = estate.groups.ids().flat_map(|role| impact::services(estate, role));
-    let unusable = services.filter(|one| !world.serving(estate, *one) && is_unreported(*one));
-    let (blocked, offline): (Vec<_>, Vec<_>) = unusable.partition(|one| world.cannot_commit(estate, *one));
-    if !blocked.is_empty() {
-        let verb = singular_or_plural(blocked.len(), "is", "are");
-        clauses
-            .push(format!("{} {verb} Online, but already cannot commit", format_resources(estate, &blocked)));
-    }
-    if !offline.is_empty() {
-        let verb = singular_or_plural(offline.len(), "is", "are");
-        clauses.push(format!("{} {verb} already offline", format_resources(estate, &offline)));
-    }
-    clauses
 }
 
 /// Describes each role that is Online but not working, now or after an automatic failover. A sweep sees only states.

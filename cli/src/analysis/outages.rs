@@ -1,0 +1,94 @@
+//! Selects, from the list of what is broken now, the outages that concern a question.
+
+use std::collections::BTreeSet;
+
+use callboard_sim::impact::Gap;
+use callboard_sim::model::estate::Estate;
+use callboard_sim::model::ids::{GroupId, NodeId, ResourceId};
+use callboard_sim::model::object::Object;
+use callboard_sim::model::server_object::Cost;
+use callboard_sim::placement::possible_owners;
+use callboard_sim::verdict::diagnosis::Defect;
+use callboard_sim::world::World;
+use callboard_validator::words::names::same_name;
+
+/// Lists the roles that a question about an object concerns. For a node, those are all that can run there.
+pub(crate) fn roles_concerned_by(estate: &Estate, object: Object) -> Vec<GroupId> {
+    let on = |node| estate.groups.ids().filter(|role| can_run_on(estate, *role, node)).collect();
+    match object {
+        Object::Group(role) => vec![role],
+        Object::Resource(resource) if !estate.groups[estate.resources[resource].group].core => {
+            vec![estate.resources[resource].group]
+        }
+        Object::Node(node) => on(node),
+        Object::Service(service) => on(estate.services[service].node),
+        Object::Cluster
+        | Object::Resource(_)
+        | Object::Network(_)
+        | Object::Between(..)
+        | Object::Checkpoint(_)
+        | Object::File(_)
+        | Object::Entry(_)
+        | Object::Client(_)
+        | Object::Package(_) => estate.groups.ids().collect(),
+    }
+}
+
+fn can_run_on(estate: &Estate, role: GroupId, node: NodeId) -> bool {
+    match estate.availability_group_in_role(role) {
+        Some(group) => group.replicas.iter().any(|id| estate.replica_nodes(*id).contains(node)),
+        None => estate.groups[role].owner_node == node || possible_owners(estate, role).contains(node),
+    }
+}
+
+/// Returns whether a defect is in one of some roles, in a shared volume of theirs, or in the cluster as a whole.
+pub(crate) fn concerns(estate: &Estate, defect: &Defect, roles: &BTreeSet<GroupId>) -> bool {
+    let Some(broken) = defect.role(estate) else { return true };
+    let role_of = |resource: &ResourceId| estate.resources[*resource].group;
+    let mut volumes = estate.database_disks.shared_volumes.iter();
+    roles.contains(&broken)
+        || volumes.any(|(instance, volume)| role_of(volume) == broken && roles.contains(&role_of(instance)))
+}
+
+/// Selects the outages that concern some roles.
+pub(crate) fn select<'a>(
+    estate: &Estate,
+    defects: &'a [Defect],
+    roles: &BTreeSet<GroupId>,
+) -> Vec<&'a Defect> {
+    defects.iter().filter(|one| one.is_outage(estate) && concerns(estate, one, roles)).collect()
+}
+
+/// The state in which a simulation ends. Its estate can number the objects differently.
+#[derive(Clone, Copy)]
+pub(crate) struct End<'a> {
+    pub(crate) estate: &'a Estate,
+    pub(crate) world: &'a World,
+}
+
+impl End<'_> {
+    /// Returns whether clients can use the resource of a name; `None` if there is none.
+    pub(crate) fn serves(self, name: &str) -> Option<bool> {
+        let resource = self.estate.resources.find(|one| same_name(&one.name, name))?;
+        Some(self.world.serving(self.estate, resource))
+    }
+
+    /// Returns whether the simulation has ended an outage of `stated`, at least in part.
+    pub(crate) fn has_ended(self, stated: &Estate, outage: &Defect) -> bool {
+        let serves = |resource: ResourceId| self.serves(&stated.resources[resource].name) == Some(true);
+        let (Defect::LockedOut(primary, _) | Defect::DatabaseUnusable(primary, _)) = *outage else {
+            return outage.resources_missed_by_clients(stated).into_iter().any(serves);
+        };
+
+        // These stay behind on their replica.
+        let old = &stated.replicas[primary];
+        self.estate.replicas.pairs().any(|(id, new)| {
+            let group = &self.estate.resources[new.availability_group];
+            same_name(&group.name, &stated.resources[old.availability_group].name)
+                && !same_name(&new.server_name, &old.server_name)
+                && self.estate.replica_nodes(id).contains(self.world.groups[group.group].owner)
+                && serves(old.availability_group)
+                && Gap::find(self.estate, id, Cost::NotWorking).is_empty()
+        })
+    }
+}

@@ -1,0 +1,84 @@
+//! Judges the present outages of a cluster for `gate` and `apply`.
+
+use callboard_sim::model::estate::Estate;
+use callboard_sim::verdict::diagnosis::find_defects;
+
+use super::retest::RunState;
+use super::stored::LoadedPlan;
+use crate::answer::checkup::outages::{describe_assumed_recoveries, describe_defects, for_headline};
+use crate::answer::{Priority, Statement};
+use crate::json::parts::{CommandV1, LabelV1};
+use crate::plan::outages::{self, Hold, Onset};
+use crate::plan::planner::position::Position;
+use crate::text::phrases::quoted_name;
+
+/// What the outages in an export mean for the remaining steps.
+#[derive(Default)]
+pub(super) struct OutageCheck {
+    /// The reason to refuse.
+    pub(super) refusal: Option<String>,
+    /// The words that end line 1, if the plan may run.
+    pub(super) reservation: String,
+    /// The further lines, if the plan may run.
+    pub(super) remarks: Vec<Statement>,
+}
+
+impl LoadedPlan {
+    /// Returns the words that end line 1 where there is no fresh export.
+    pub(super) fn describe_approved_outages(&self) -> String {
+        let estate = self.rehearsed_plan.initial_cluster.estate();
+        for_headline(estate, &outages::of_plan(&self.rehearsed_plan, estate, &find_defects(estate)))
+    }
+
+    pub(super) fn check_outages(&self, position: &Position<'_>, export: &Estate) -> OutageCheck {
+        let plan = &self.rehearsed_plan;
+        let defects = find_defects(export);
+        let mut new = Vec::new();
+        let mut old = Vec::new();
+        for outage in outages::of_plan(plan, export, &defects) {
+            match outages::onset(plan, position.cluster, export, outage) {
+                Onset::AfterApproval => new.push(outage),
+                Onset::BeforeApproval => old.push(outage),
+                Onset::ByPlan => {}
+            }
+        }
+
+        // The comparison with the plan's estate words the causes of the new ones.
+        let mut check = OutageCheck {
+            reservation: for_headline(export, &[&new[..], &old].concat()),
+            ..OutageCheck::default()
+        };
+        for clause in describe_defects(export, &old) {
+            check.remarks.push(Statement::new(LabelV1::Warning, format!("still broken: {clause}")));
+        }
+        if !plan.is_fix && position.done < plan.steps.len() {
+            let assumed = describe_assumed_recoveries(export, &old, outages::state_of(&plan.final_cluster));
+            check.remarks.extend(assumed.into_iter().map(|clause| Statement::new(LabelV1::Assumed, clause)));
+        }
+
+        let holds = new.iter().filter(|_| self.run_state != RunState::Unguarded).filter_map(|outage| {
+            Some((
+                outages::hold(plan, &self.regenerated_json, position.done, export, outage)?,
+                outage.role(export)?,
+            ))
+        });
+        match holds.min() {
+            Some((Hold::Now(step), role)) => {
+                let role = quoted_name(&export.groups[role].name);
+                check.refusal = Some(format!(
+                    "role {role} has an outage that the approved plan does not show, \
+                     and step {step} would disrupt it further"
+                ));
+            }
+            Some((Hold::Later(step), _)) => check.remarks.push(
+                Statement::next(
+                    Priority::Proceed,
+                    format!("finish the work that has begun, and end the outage before step {step}"),
+                )
+                .with_commands([CommandV1::on_server(format!(r".\apply.ps1 -StopBefore {step}"))]),
+            ),
+            None => {}
+        }
+        check
+    }
+}
