@@ -88,12 +88,22 @@ fn list_results(
     clauses: &FaultClauses,
     redo: Vec<String>,
 ) -> Vec<String> {
-    let mut results = clauses.harms.clone();
-    let mut problems = clauses.other_problems.clone();
+    let [mut results, fixed_harms] = clauses.harms.clone();
+    let [mut problems, fixed_problems] = clauses.other_problems.clone();
     let remarks = [clauses.remarks.clone(), redo].concat();
+
+    // A repair must not stand in line 1 as the reason for a worse verdict.
+    if summary.worse_case_count == 0 {
+        results.append(&mut problems);
+        results.extend(fixed_harms);
+    } else {
+        problems.extend(fixed_harms);
+    }
+    problems.extend(fixed_problems);
     if summary.better_case_count + summary.worse_case_count == 0 {
         results.append(&mut problems);
     }
+
     if results.is_empty() && remarks.is_empty() && problems.is_empty() || !diff.differences.is_empty() {
         let is_aside = !results.is_empty() && summary.better_case_count + summary.worse_case_count == 0;
         results.push(format!(

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use callboard_sim::impact::cause::CauseId;
+use callboard_sim::impact::fix::is_primary;
 use callboard_sim::impact::readiness::{Listing, Objection};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::flaw::TakeoverCondition;
@@ -23,20 +24,36 @@ use crate::text::like_groups::Groups;
 use crate::text::line::{GROUP, Line};
 use crate::text::phrases::display_host;
 use crate::text::side_effects::describe_gaps;
-use crate::text::takeover::describe_objection;
+use crate::text::takeover::describe_objection_to;
 use crate::text::transactions::describe_lost_coordinator;
 
 #[derive(Default)]
 pub(super) struct FaultClauses {
-    /// The obstacles, gaps and findings that have come, the worst first, and then those that have ended.
-    pub(super) harms: Vec<String>,
-    /// The problems that none of those has named.
-    pub(super) other_problems: Vec<String>,
+    /// The defects, obstacles, gaps and findings that have come, the worst first, and then those that have ended.
+    pub(super) harms: [Vec<String>; 2],
+    /// The new and the fixed problems that none of those has named.
+    pub(super) other_problems: [Vec<String>; 2],
     pub(super) remarks: Vec<String>,
     /// The results that are listed even if the verdict is unknown.
     pub(super) despite_doubt: Vec<String>,
     /// The faults of each file that were not checked in the other.
     pub(super) unread: Vec<(LabelV1, Vec<String>)>,
+}
+
+/// The way in which a fault has changed, with the name of the second file. Each clause begins with it.
+#[derive(Clone, Copy)]
+enum Direction<'a> {
+    New(&'a str),
+    Fixed(&'a str),
+}
+
+impl Direction<'_> {
+    fn lead(self) -> String {
+        match self {
+            Direction::New(file) => format!("new in {file}: "),
+            Direction::Fixed(file) => format!("this problem is fixed in {file}: "),
+        }
+    }
 }
 
 impl FaultClauses {
@@ -46,28 +63,35 @@ impl FaultClauses {
         // A role that stays offline outweighs anything that it would lack once it runs.
         let stops_role =
             |one: &PlacedObjection| one.objection.meaning().condition <= TakeoverCondition::HasData;
-        let (new, fixed) = (format!("new in {b}: "), format!("this problem is fixed in {b}: "));
-        let gaps =
-            |lead: &str, side: &Side| describe_replicas(side.observation.estate(), &side.own, lead, "");
+        let new = Direction::New(b);
+        let fixed = Direction::Fixed(b);
+        let gaps = |direction: Direction<'_>, side: &Side| {
+            describe_replicas(side.observation.estate(), &side.own, &direction.lead(), "")
+        };
+
         let findings = NamedFindings::of(causes);
-        let harms = [
-            describe_objections(b, after, |one| is_harm(one) && stops_role(one)),
-            gaps(&new, after),
-            describe_objections(b, after, |one| is_harm(one) && !stops_role(one)),
-            findings.describe(a, b, causes),
-            gaps(&fixed, before),
-            describe_objections(a, before, is_harm),
+        let [new_defects, new_mistakes] = describe_problems(new, after, &findings);
+        let [fixed_defects, fixed_mistakes] = describe_problems(fixed, before, &findings);
+        let new_harms = [
+            new_defects,
+            describe_objections(new, after, |one| is_harm(one) && stops_role(one)),
+            gaps(new, after),
+            describe_objections(new, after, |one| is_harm(one) && !stops_role(one)),
+            findings.describe_new(new, causes),
         ];
-        let new_remarks = describe_objections(b, after, |one| !is_harm(one));
-        let old_remarks = describe_objections(a, before, |one| !is_harm(one) && one.is_fault());
+        let fixed_harms = [
+            fixed_defects,
+            Vec::from_iter(findings.corrected.map(|one| fixed.lead() + &finding_clause(one))),
+            gaps(fixed, before),
+            describe_objections(fixed, before, is_harm),
+        ];
+
+        let new_remarks = describe_objections(new, after, |one| !is_harm(one));
+        let old_remarks = describe_objections(fixed, before, |one| !is_harm(one) && one.is_fault());
         FaultClauses {
-            harms: harms.concat(),
-            other_problems: [
-                describe_problems(b, after, &findings, &new),
-                describe_problems(a, before, &findings, &fixed),
-            ]
-            .concat(),
-            despite_doubt: [new_remarks.clone(), gaps(&fixed, before)].concat(),
+            harms: [new_harms.concat(), fixed_harms.concat()],
+            other_problems: [new_mistakes, fixed_mistakes],
+            despite_doubt: [new_remarks.clone(), gaps(fixed, before)].concat(),
             remarks: [new_remarks, old_remarks].concat(),
             unread: [describe_unread(a, b, before), describe_unread(b, a, after)].concat(),
         }
@@ -95,16 +119,15 @@ impl<'a> NamedFindings<'a> {
         NamedFindings { errors: errors.collect(), introduced, corrected }
     }
 
-    fn describe(&self, a: &str, b: &str, causes: &CauseChanges) -> Vec<String> {
-        let count = count_with_noun(self.errors.len(), "new error");
-        let errors = self.errors.first().map(|one| format!("{b} has {count}: {}", finding_clause(one)));
-        let introduced =
-            self.introduced.map(|one| format!("{b} is worse at a failover: {}", finding_clause(one)));
+    fn describe_new(&self, new: Direction<'_>, causes: &CauseChanges) -> Vec<String> {
+        let others = match self.errors.len() {
+            0 | 1 => String::new(),
+            count => format!(", and {}", count_with_noun(count - 1, "more error")),
+        };
+        let errors = self.errors.first().map(|one| finding_clause(one) + &others);
         let transactions = causes.lost_coordinators.iter().map(describe_lost_coordinator);
-        let corrected = self.corrected.map(|one| {
-            format!("{b} is better at a failover; it corrects this in {a}: {}", finding_clause(one))
-        });
-        errors.into_iter().chain(introduced).chain(transactions).chain(corrected).collect()
+        let all = errors.into_iter().chain(self.introduced.map(finding_clause)).chain(transactions);
+        all.map(|clause| new.lead() + &clause).collect()
     }
 
     fn causes(&self) -> impl Iterator<Item = CauseId> {
@@ -118,8 +141,9 @@ impl<'a> NamedFindings<'a> {
 fn describe_replicas(estate: &Estate, selection: &Selection, lead: &str, end: &str) -> Vec<String> {
     Groups::of(estate).fold(selection.gaps.iter().map(|(replica, gaps)| {
         let group = &estate.resources[estate.replicas[*replica].availability_group].name;
+        let verb = if is_primary(estate, *replica) { "does" } else { "would" };
         let clause =
-            format!("{GROUP} would not work on {}: {}", display_host(&gaps[0].replica), describe_gaps(gaps));
+            format!("{GROUP} {verb} not work on {}: {}", display_host(&gaps[0].replica), describe_gaps(gaps));
         Line::clause(group, clause).between(lead, end)
     }))
 }
@@ -128,18 +152,23 @@ fn causes_of_gaps(selection: &Selection) -> BTreeSet<CauseId> {
     selection.gaps.values().flatten().map(CauseId::from_gap).collect()
 }
 
-fn describe_objections(file: &str, side: &Side, selects: impl Fn(&PlacedObjection) -> bool) -> Vec<String> {
+fn describe_objections(
+    direction: Direction<'_>,
+    side: &Side,
+    selects: impl Fn(&PlacedObjection) -> bool,
+) -> Vec<String> {
     let estate = side.observation.estate();
     let mut alike: Vec<(&PlacedObjection, String, NodeSet)> = Vec::new();
     let mut unavailable = NodeSet::EMPTY;
     let mut clauses = Vec::new();
     for one in side.own.objections.iter().filter(|one| selects(one)) {
-        let why = describe_objection(estate, &one.objection);
+        let why = describe_objection_to(estate, one.node, &one.objection);
         let node = NodeSet::of(one.node);
         if matches!(one.objection, Objection::NodeDown | Objection::NodePaused) {
             if !unavailable.contains(one.node) {
                 clauses.push(format!(
-                    "only in {file}, no role can move to {}: {why}",
+                    "{}no role can move to {}, because {why}",
+                    direction.lead(),
                     format_nodes(estate, node)
                 ));
             }
@@ -152,46 +181,57 @@ fn describe_objections(file: &str, side: &Side, selects: impl Fn(&PlacedObjectio
             alike.push((one, why, node));
         }
     }
+
+    let has = match direction {
+        Direction::New(_) => "has",
+        Direction::Fixed(_) => "had",
+    };
     clauses.extend(Groups::of(estate).fold(alike.into_iter().map(|(first, why, nodes)| {
         let nodes = format_nodes(estate, nodes);
         let what =
             if first.objection.meaning().report == Listing::Warning { "a warning" } else { "an obstacle" };
-        Line::clause(
-            &estate.groups[first.role].name,
-            format!("{GROUP} on {nodes} has {what} only in {file}: {why}"),
-        )
+        Line::clause(&estate.groups[first.role].name, format!("{GROUP} on {nodes} {has} {what}: {why}"))
+            .between(&direction.lead(), "")
     })));
     clauses
 }
 
+/// Words the problems that no other clause names: those that are broken now, and the others.
 fn describe_problems(
-    file: &str,
+    direction: Direction<'_>,
     Side { observation, own, .. }: &Side,
     findings: &NamedFindings<'_>,
-    lead: &str,
-) -> Vec<String> {
+) -> [Vec<String>; 2] {
+    let estate = observation.estate();
     let mut told = causes_of_gaps(own);
-    told.extend(own.objections.iter().flat_map(|one| one.ids(observation.estate())));
+    told.extend(own.objections.iter().flat_map(|one| one.ids(estate)));
     told.extend(findings.causes());
-    let all = observation.checkup.causes().all;
-    let untold = Vec::from_iter(
-        all.iter().filter(|one| own.problems.contains_key(&one.id) && !told.contains(&one.id)),
-    );
+
+    let mut all = observation.checkup.causes().all;
+    if let Direction::Fixed(_) = direction {
+        // A role can still be offline after one of its causes is fixed.
+        all.iter_mut().for_each(|cause| cause.harm = None);
+    }
+    // An obstacle to a failover does not say that the same fact stops the role today.
+    let is_untold =
+        |one: &Cause<'_>| !told.contains(&one.id) || one.harm.is_some_and(|defect| defect.is_outage(estate));
+    let untold = all.iter().filter(|one| own.problems.contains_key(&one.id) && is_untold(one));
+    let (broken, others): (Vec<_>, Vec<_>) = untold.partition(|one| one.is_broken_now);
+
     let describe = |cause: &Cause<'_>, text: String| {
-        let is_gap = matches!(cause.part, Part::Gap(_));
-        if is_gap && cause.is_broken_now {
-            format!("in {file}, {text}, which is now the primary")
-        } else if own.problems[&cause.id] {
-            format!("a problem is worse in {file}: {text}")
-        } else if is_gap {
-            format!("in {file}, {text}, which is now a failover target")
-        } else {
-            format!("{lead}{text}")
-        }
+        let change = match (direction, cause.part) {
+            (Direction::New(_), Part::Gap(_)) if cause.is_broken_now => ", which is now the primary",
+            (Direction::New(_), _) if own.problems[&cause.id] => ", which is worse than before",
+            (Direction::New(_), Part::Gap(_)) => ", which is now a failover target",
+            (Direction::New(_) | Direction::Fixed(_), _) => "",
+        };
+        format!("{}{text}{change}", direction.lead())
     };
-    let mut clauses = checkup::fold_causes(&observation.checkup.exam, &untold, describe);
-    clauses.dedup();
-    clauses
+    [broken, others].map(|causes| {
+        let mut clauses = checkup::fold_causes(&observation.checkup.exam, &causes, describe);
+        clauses.dedup();
+        clauses
+    })
 }
 
 fn describe_unread(
