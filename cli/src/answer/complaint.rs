@@ -52,6 +52,7 @@ pub(crate) fn beside_logs(complaint: &'static Complaint, facts: Option<&Facts<'_
             facts.add_causes(&mut answer, &proven);
             return answer;
         }
+        facts.add_present_problems(&mut answer, &[]);
     }
     if complaint.collect != Collection::Logs {
         let command = CommandV1::callboard(ask(&complaint.name, facts.map(|facts| facts.path)));
@@ -187,10 +188,9 @@ fn judged_causes(
         }
         answer.add(if !facts.inquiry.has_result_of(complaint.collect) {
             collect(complaint.collect)
-        } else if judged
-            .iter()
-            .any(|(_, standing)| matches!(standing, Standing::NotChecked | Standing::OfSomeDatabase(_)))
-        {
+        } else if judged.iter().any(|(_, standing)| {
+            matches!(standing, Standing::NotChecked | Standing::OfSomeDatabase(_) | Standing::OfSomeJob(_))
+        }) {
             Statement::next(Priority::Fetch, "go through what was not checked, from the top")
         } else {
             Statement::next(Priority::Fetch, "collect the facts again while it happens")

@@ -57,6 +57,7 @@ fn apply_facts(
     let causes = best.map(|best| causes_of_message(best.id, best.rules)).unwrap_or_default();
     let Some(best) = best.filter(|_| !causes.is_empty()) else {
         answer.state(LabelV1::NotChecked, [format!("{}, because no rule can confirm this text", facts.path)]);
+        facts.add_present_problems(answer, &[]);
         return Vec::new();
     };
     let judged = Vec::from_iter(causes.iter().map(|cause| (cause, facts.inquiry.judge(cause))));

@@ -83,7 +83,9 @@ impl JudgedCauseV1 {
             Standing::Holds(_) => StandingV1::Holds,
             Standing::Restates(_) => StandingV1::Symptom,
             Standing::RuledOut => StandingV1::RuledOut,
-            Standing::NotChecked | Standing::OfSomeDatabase(_) => StandingV1::NotChecked,
+            Standing::NotChecked | Standing::OfSomeDatabase(_) | Standing::OfSomeJob(_) => {
+                StandingV1::NotChecked
+            }
             Standing::NotApplicable => StandingV1::NotApplicable,
         };
         JudgedCauseV1 { id: cause.id.clone(), text: cause.text.clone(), state, facts, advice: cause.advice() }

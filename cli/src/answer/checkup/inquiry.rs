@@ -5,7 +5,7 @@ use callboard_sim::model::ids::GroupId;
 
 use super::causes::describe_cause;
 use super::naming::{self, Naming};
-use super::{MAX_LISTED, statements, word_problem};
+use super::{MAX_LISTED, describe_problem, fold_problems, statements, word_problem};
 use crate::analysis::checkup::inquiry::{Fact, Inquiry, Proof, Standing};
 use crate::analysis::checkup::{Exam, Problem, Remedy};
 use crate::analysis::findings::role_of_finding;
@@ -15,7 +15,7 @@ use crate::answer::phrases::links;
 use crate::answer::phrases::validation::help_clause;
 use crate::answer::phrases::wording::format_node;
 use crate::answer::{Answer, Priority, Statement};
-use crate::json::parts::LabelV1;
+use crate::json::parts::{CommandV1, LabelV1};
 use crate::json::symptom::JudgedCauseV1;
 use crate::reference::complaints::{RoleKind, UsualCause};
 use crate::text::fixes::name_replica;
@@ -89,6 +89,16 @@ impl Facts<'_> {
                     );
                     self.add_unchecked(answer, cause);
                 }
+                Standing::OfSomeJob(proofs) => {
+                    let facts = proofs
+                        .iter()
+                        .map(|one| describe_fact(exam, &Naming::own(&exam.estate), cause, &one.fact));
+                    answer.state_first(
+                        MAX_LISTED,
+                        LabelV1::Unknown,
+                        facts.map(|fact| format!("{fact}; that may be the job you mean")),
+                    );
+                }
                 Standing::RuledOut => {
                     ruled_out.extend(cause.label.as_deref());
                     answer.state(
@@ -107,8 +117,40 @@ impl Facts<'_> {
         );
         answer.state_first(MAX_LISTED, LabelV1::NotChecked, links::describe_other_sides(&exam.estate));
         answer.add_first(MAX_LISTED, state_once(groups));
+        self.add_present_problems(answer, judged);
         self.add_closing(answer, &Vec::from_iter(judged.iter().flat_map(|(_, standing)| standing.proofs())));
         all
+    }
+
+    /// Names what is broken now and is not in the answer yet. Beside a cause that was found, only outages are named.
+    pub(crate) fn add_present_problems(&self, answer: &mut Answer, judged: &[(&UsualCause, Standing<'_>)]) {
+        let exam = &self.inquiry.checkup.exam;
+        let is_found = judged.iter().any(|(_, standing)| standing.holds());
+        let proven = Vec::from_iter(
+            judged.iter().flat_map(|(_, standing)| standing.proofs()).filter_map(|proof| proof.problem),
+        );
+        let is_told = |problem: &Problem| {
+            let summary = describe_problem(exam, problem).summary;
+            let mut clauses = answer.clauses(LabelV1::Problem).chain(answer.clauses(LabelV1::Result));
+            proven.iter().any(|one| std::ptr::eq(*one, problem))
+                || clauses.any(|clause| clause.contains(&summary))
+        };
+
+        let mut present = self.inquiry.present_problems();
+        present
+            .retain(|(problem, defect)| (!is_found || defect.is_outage(&exam.estate)) && !is_told(problem));
+        if present.is_empty() {
+            return;
+        }
+
+        let problems = Vec::from_iter(present.into_iter().map(|(problem, _)| problem));
+        let clauses =
+            fold_problems(exam, &problems, |_, words| format!("{}{}", statements::BROKEN_NOW, words.text));
+        answer.state_first(MAX_LISTED, if is_found { LabelV1::Warning } else { LabelV1::Problem }, clauses);
+        if !is_found {
+            let report = CommandV1::callboard(format!("report {}", quote_argument(self.path)));
+            answer.add(Statement::to_do("see the fixes for what is broken now").with_commands([report]));
+        }
     }
 
     /// Adds the logs that are full, or else the time until one is, for a question about a growing or full log.
@@ -149,7 +191,9 @@ impl Facts<'_> {
                 "see all problems",
                 format!("report {}", quote_argument(self.path)),
             );
-        } else if !self.inquiry.checkup.problems.is_empty() {
+        } else if self.inquiry.checkup.problems.iter().filter(|one| !one.is_repetition).count()
+            > self.inquiry.present_problems().len()
+        {
             answer.add(Statement::new(
                 LabelV1::Note,
                 "the cluster has problems, which `callboard report` lists",

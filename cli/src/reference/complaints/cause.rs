@@ -125,6 +125,11 @@ pub(crate) enum Sign {
     DoubleHop,
     LogonRefused,
     FullWithoutBackup,
+    SsisOffline,
+    FailedProviderOfSql,
+    FailedProviderOfSsis,
+    FailedProviderOfName,
+    ClusterServiceStopped,
 }
 
 /// Facts that the files must state to rule a cause out, because a default proves nothing.
@@ -147,6 +152,8 @@ pub(crate) enum Need {
     Certificate,
     Disks,
     Builds,
+    /// The `VirtualServerName` of each instance.
+    ServerName,
     Cloud,
     /// The configuration file of SSIS.
     Configuration,

@@ -11,12 +11,14 @@ use callboard_sim::model::platform::Platform;
 use callboard_sim::model::replica_health::ReplicaCheck;
 use callboard_sim::model::resource::ResourceKind;
 use callboard_sim::model::server_object::ServerObjectKind;
+use callboard_sim::model::unknown::WarningKind;
 use callboard_sim::placement::possible_owners;
 use callboard_sim::verdict::diagnosis::{Defect, Diagnosis};
 use callboard_validator::finding::{NotChecked, SkipReason};
+use callboard_validator::words::names::same_name;
 
 use crate::analysis::checkup::Exam;
-use crate::analysis::checkup::causes::Evidence;
+use crate::analysis::checkup::causes::{Evidence, failed_beside};
 use crate::analysis::store_access::verdicts_today;
 use crate::reference::complaints::{Need, Sign, UsualCause, all_causes};
 
@@ -103,6 +105,7 @@ impl<'a> Coverage<'a> {
             FlawCheck::Replica(ReplicaCheck::Transactions) => {
                 self.primaries(roles, |one| one.health.checked.contains(&ReplicaCheck::Transactions))
             }
+            FlawCheck::Replica(ReplicaCheck::Connect) if self.may_lack_connect(roles) => false,
             FlawCheck::Replica(check) => self.replicas(roles, |one| one.health.checked.contains(&check)),
             FlawCheck::LogBackups => self.replicas(roles, |one| one.log_backups.is_some()),
             FlawCheck::Cluster => self.is_whole,
@@ -118,6 +121,13 @@ impl<'a> Coverage<'a> {
         }
     }
 
+    /// Whether a disconnected replica has no CONNECT permission, which it may not need under a shared account.
+    fn may_lack_connect(&self, roles: &[GroupId]) -> bool {
+        let states = self.estate.import_warnings.iter().filter_map(|warning| warning.state.as_ref());
+        let mut doubts = states.filter(|state| state.kind == WarningKind::NoConnectGrant);
+        doubts.any(|doubt| !self.replicas(roles, |one| !same_name(&one.server_name, &doubt.object)))
+    }
+
     /// Of an object that differs although nobody was seen to need it, only the user knows whether it matters.
     fn has_compared(&self, kind: ServerObjectKind, roles: &[GroupId]) -> bool {
         self.replicas(roles, |one| one.compared.contains(&kind))
@@ -129,17 +139,19 @@ impl<'a> Coverage<'a> {
 
     fn has_sign(&self, sign: Sign, roles: &[GroupId]) -> bool {
         let has_states = self.has_key("state", roles);
+        // Without quorum, the list of defects has no single resources.
+        let has_resource_states = has_states && !self.diagnosis.defects.contains(&Defect::NoQuorum);
         let has_state = |one: &Replica| has_states && !one.synchronization_state_is_unknown;
         let gets_data = |one: &Replica| one.synchronization_state != SynchronizationState::NotSynchronizing;
         let is_synchronized = |one: &Replica| one.synchronization_state == SynchronizationState::Synchronized;
         let is_queried = self.primaries(roles, |one| one.read_at.is_some());
         match sign {
             Sign::NamedNodeBarred | Sign::SeveralAddresses | Sign::FullWithoutBackup => true,
-            Sign::VotersDown => false,
+            Sign::VotersDown | Sign::ClusterServiceStopped => false,
             Sign::DoubleHop | Sign::LogonRefused => {
                 !verdicts_today(self.estate).contains(&RequestVerdict::Unknown)
             }
-            Sign::NoTarget | Sign::NoQuorum | Sign::NameOffline | Sign::ReplicaDown => has_states,
+            Sign::NoTarget | Sign::NoQuorum | Sign::ReplicaDown => has_states,
             Sign::FragileQuorum => self.has_votes(),
             Sign::ManualFailover | Sign::NoDatabaseFailover | Sign::Synchronous => {
                 self.groups(roles, |_| true)
@@ -151,6 +163,8 @@ impl<'a> Coverage<'a> {
             }
             Sign::Reverting | Sign::Unusable => {
                 self.secondaries(roles, |one| has_state(one) && (gets_data(one) || has_health(one)))
+                    && (sign == Sign::Reverting
+                        || self.primaries(roles, |one| one.health.unusable_databases.is_empty()))
             }
             Sign::OlderRelease => {
                 self.replicas(roles, |one| one.product_version.is_some() || one.release.is_some())
@@ -158,7 +172,11 @@ impl<'a> Coverage<'a> {
             Sign::Behind => {
                 self.secondaries(roles, |one| has_state(one) && (one.has_measured_lag() || !gets_data(one)))
             }
-            Sign::AgentOffline => has_states,
+            Sign::AgentOffline | Sign::SsisOffline | Sign::NameOffline => has_resource_states,
+            // A resource can need a disk on which it does not depend.
+            Sign::FailedProviderOfSql | Sign::FailedProviderOfSsis | Sign::FailedProviderOfName => {
+                has_resource_states && !roles.iter().any(|role| self.has_failed_provider(*role, sign))
+            }
             Sign::SynchronousSendQueue => self.primaries(roles, has_health),
             Sign::SendQueue => {
                 self.primaries(roles, has_health)
@@ -173,6 +191,23 @@ impl<'a> Coverage<'a> {
                 group.replicas.iter().any(|id| !self.estate.replicas[*id].routing_list.is_empty())
             }),
         }
+    }
+
+    /// Returns whether a role has a failed resource of a kind that a sign is about.
+    fn has_failed_provider(&self, role: GroupId, sign: Sign) -> bool {
+        failed_beside(self.estate, role, &[]).into_iter().any(|id| {
+            let kind = &self.estate.resources[id].kind;
+            matches!(kind, ResourceKind::IpAddress { .. })
+                || sign != Sign::FailedProviderOfName
+                    && matches!(kind, ResourceKind::PhysicalDisk | ResourceKind::NetworkName { .. })
+        })
+    }
+
+    /// Returns whether a role has a flaw of the cause. The rules do not report those of a role that was taken offline.
+    pub(super) fn shows_flaw_of(&self, cause: &UsualCause, roles: &[GroupId]) -> bool {
+        let resources = roles.iter().flat_map(|role| &self.estate.groups[*role].resources);
+        let mut flaws = resources.flat_map(|id| &self.estate.resources[*id].flaws);
+        flaws.any(|flaw| cause.faults.contains(&CauseKind::Flaw(flaw.kind)))
     }
 
     pub(super) fn meets(&self, need: Need, roles: &[GroupId]) -> bool {
@@ -193,6 +228,9 @@ impl<'a> Coverage<'a> {
             Need::Certificate => self.is_checked(roles, |on| on.certificate),
             Need::Disks => self.is_checked(roles, |on| on.data),
             Need::Builds => self.is_checked(roles, |on| on.build),
+            Need::ServerName => roles.iter().flat_map(|role| &estate.groups[*role].resources).all(|id| {
+                !matches!(estate.resources[*id].kind, ResourceKind::SqlServer { is_name_stated: false, .. })
+            }),
             Need::Cloud => estate.cluster.platform != Platform::OnPremises,
             Need::Configuration => !estate.contents.is_empty(),
             Need::Clients => estate.clients.iter().any(|client| !client.is_assumed),

@@ -56,8 +56,10 @@ impl Inquiry<'_> {
             Fact::Fault(fault) => among(std::slice::from_ref(&fault.id)),
             Fact::LogWait(id, _) => estate.replicas[*id].health.held_logs.iter().collect(),
             Fact::Problem(problem) => {
-                if let Symptom::Defect(Defect::LogFull(_, log)) = problem.lead() {
-                    return all_databases(estate).filter(|name| **name == log.database).collect();
+                if let Symptom::Defect(defect) = problem.lead()
+                    && let Some(database) = defect.database()
+                {
+                    return all_databases(estate).filter(|name| *name == database).collect();
                 }
 
                 let Symptom::Defect(Defect::ReplicaWithoutData(id)) = problem.lead() else {

@@ -15,12 +15,14 @@ use callboard_sim::impact::readiness::Readiness;
 use callboard_sim::model::availability_group::{AvailabilityGroup, Replica};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{GroupId, NodeId, NodeSet, ReplicaId};
+use callboard_sim::verdict::diagnosis::Defect;
 use callboard_validator::finding::{Finding, NotChecked};
 
 use self::coverage::Coverage;
 use self::question::Question;
 use super::causes::Cause;
 use super::{Checkup, Problem};
+use crate::analysis::outages;
 use crate::reference::complaints::{Collection, Complaint, Need, RoleKind, UsualCause};
 
 pub(crate) enum Standing<'a> {
@@ -29,6 +31,8 @@ pub(crate) enum Standing<'a> {
     Restates(Vec<Proof<'a>>),
     /// It holds for some database, which need not be the one that the user named.
     OfSomeDatabase(Vec<Proof<'a>>),
+    /// It holds for a job, which need not be the one that the user described.
+    OfSomeJob(Vec<Proof<'a>>),
     RuledOut,
     NotChecked,
     /// It concerns another kind of role, or something else than the user named.
@@ -110,10 +114,16 @@ impl<'a> Inquiry<'a> {
                 && !faults::is_harmless(&proof.fact, cause)
                 && !self.is_about_other_database(&proof.fact, cause.sign)
         });
-        if proofs.is_empty() {
+        let of_other_jobs =
+            Vec::from_iter(proofs.extract_if(.., |proof| self.question.may_mean_other_job(&proof.fact)));
+
+        if proofs.is_empty() && !of_other_jobs.is_empty() {
+            Standing::OfSomeJob(of_other_jobs)
+        } else if proofs.is_empty() {
             let is_read = !roles.is_empty() && self.coverage.has(cause, &roles);
             match (is_read, is_absent) {
                 (false, _) => Standing::NotChecked,
+                (true, true) if self.coverage.shows_flaw_of(cause, &roles) => Standing::NotChecked,
                 (true, true) => Standing::RuledOut,
                 (true, false) => Standing::NotApplicable,
             }
@@ -126,6 +136,14 @@ impl<'a> Inquiry<'a> {
         } else {
             Standing::Holds(proofs)
         }
+    }
+
+    /// Lists what is broken now in the roles that the question can be about, on the nodes, or in the whole cluster.
+    pub(crate) fn present_problems(&self) -> Vec<(&'a Problem, Defect)> {
+        let roles = self.roles().into_iter().collect();
+        let listed = self.checkup.problems.iter().filter(|one| !one.is_repetition);
+        let broken = listed.filter_map(|one| Some((one, one.lead().defect(self.estate)?)));
+        broken.filter(|(_, defect)| outages::concerns(self.estate, defect, &roles)).collect()
     }
 
     /// Returns the roles that the question can be about.
@@ -165,6 +183,7 @@ impl<'a> Standing<'a> {
         match self {
             Standing::Holds(proofs) | Standing::Restates(proofs) => proofs,
             Standing::OfSomeDatabase(_)
+            | Standing::OfSomeJob(_)
             | Standing::RuledOut
             | Standing::NotChecked
             | Standing::NotApplicable => &[],

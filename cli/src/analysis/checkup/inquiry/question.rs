@@ -136,11 +136,16 @@ impl<'a> Question<'a> {
             && proof.nodes.intersection(self.nodes.union(owners)).is_empty()
     }
 
+    /// Whether a fact is about a job whose name lacks the user's word. People describe a job, and rarely quote its name.
+    pub(super) fn may_mean_other_job(&self, fact: &Fact<'_>) -> bool {
+        let (Fact::Gap(gap), Some(word)) = (fact, &self.job_word) else { return false };
+        gap.kind == ServerObjectKind::Job && !gap.name.to_lowercase().contains(word) && !self.names(&gap.name)
+    }
+
     fn is_about_other_object(&self, fact: &Fact<'_>) -> bool {
         let is_other = |kind: ServerObjectKind, name: &str| {
-            let lacks_word = kind == ServerObjectKind::Job
-                && self.job_word.as_ref().is_some_and(|word| !name.to_lowercase().contains(word));
-            (self.object_kinds.contains(&kind) || lacks_word) && !self.names(name)
+            let is_described = kind == ServerObjectKind::Job && self.job_word.is_some();
+            self.object_kinds.contains(&kind) && !is_described && !self.names(name)
         };
         matches!(fact, Fact::Gap(gap) if is_other(gap.kind, &gap.name))
             || matches!(fact, Fact::OrphanedUser(name) if is_other(ServerObjectKind::Login, name))

@@ -5,6 +5,7 @@ use callboard_sim::impact::Gap;
 use callboard_sim::impact::readiness::Objection;
 use callboard_sim::model::availability_group::{AvailabilityGroup, Replica, SynchronizationState};
 use callboard_sim::model::distributed::LinkState;
+use callboard_sim::model::down_state::DownState;
 use callboard_sim::model::ids::{GroupId, NodeSet, ReplicaId, ResourceId};
 use callboard_sim::model::replica_health::UnusableState;
 use callboard_sim::model::resource::ResourceKind;
@@ -20,6 +21,7 @@ use callboard_validator::rule::RuleEffect;
 use super::coverage::has_sessions;
 use super::faults::is_fault;
 use super::{Fact, Inquiry, Proof, role_of_group, role_of_replica};
+use crate::analysis::checkup::causes::failed_providers;
 use crate::analysis::checkup::{Problem, Symptom, WrongSetting, is_primary};
 use crate::analysis::store_access::verdicts_today;
 use crate::reference::complaints::{RoleKind, Sign, UsualCause};
@@ -51,6 +53,8 @@ impl Inquiry<'_> {
 
     pub(super) fn find_sign(&self, sign: Sign) -> Vec<Proof<'_>> {
         let estate = self.estate;
+        let is_ssis = |id| estate.intended.iter().any(|ssis| ssis.resource == id);
+        let waits = |id| !failed_providers(estate, id).is_empty();
         match sign {
             Sign::ManualFailover => self.manual_replicas(),
             Sign::DoubleHop => {
@@ -78,9 +82,20 @@ impl Inquiry<'_> {
                 own.map(|one| self.prove_by_problem(one)).collect()
             }
             Sign::AgentOffline => {
-                let is_agent = |id: &ResourceId| estate.resources[*id].kind == ResourceKind::SqlServerAgent;
-                self.defects(|one| matches!(one, Defect::Offline(_, down) if down.iter().any(is_agent)))
+                self.offline_resources(|id| estate.resources[id].kind == ResourceKind::SqlServerAgent)
             }
+            Sign::SsisOffline => self.offline_resources(is_ssis),
+            Sign::FailedProviderOfSql => self.offline_resources(|id| {
+                estate.resources[id].is_sql_instance_or_availability_group() && waits(id)
+            }),
+            Sign::FailedProviderOfSsis => self.offline_resources(|id| is_ssis(id) && waits(id)),
+            Sign::FailedProviderOfName => self.offline_resources(|id| {
+                matches!(estate.resources[id].kind, ResourceKind::NetworkName { .. }) && waits(id)
+            }),
+            Sign::ClusterServiceStopped => self.defects(|one| {
+                let Defect::NodeDown(node) = one else { return false };
+                DownState::of(estate, *node) == DownState::ClusterServiceStopped
+            }),
             Sign::NameOffline => self.defects(
                 |one| matches!(one, Defect::Offline(role, down) if self.has_offline_name(*role, down)),
             ),
@@ -108,16 +123,23 @@ impl Inquiry<'_> {
                 ));
                 all
             }
-            Sign::Suspended => self.without_data(|one| {
-                !one.suspended_databases.is_empty() || one.health.suspend_reason.is_some()
+            Sign::Suspended => self.replica_defects(|replica, defect| {
+                let Defect::ReplicaWithoutData(id) = defect else { return false };
+                !replica.suspended_databases.is_empty()
+                    || replica.health.suspend_reason.is_some()
+                    || estate.stalls(*id).iter().any(|stall| matches!(stall, Stall::SuspendedOnPrimary(_)))
             }),
             Sign::NotJoined => self.without_data(|one| !one.missing_databases.is_empty()),
             Sign::Reverting => self.without_data(|one| {
                 one.health.unusable_databases.iter().any(|it| it.1 == UnusableState::Reverting)
             }),
-            Sign::Unusable => self.without_data(|one| {
-                one.health.unusable_databases.iter().any(|it| it.1 != UnusableState::Reverting)
-            }),
+            Sign::Unusable => {
+                let mut all = self.defects(|one| matches!(one, Defect::DatabaseUnusable(..)));
+                all.extend(self.without_data(|one| {
+                    one.health.unusable_databases.iter().any(|it| it.1 != UnusableState::Reverting)
+                }));
+                all
+            }
             Sign::OlderRelease => self.older_secondaries(),
             Sign::Behind => {
                 let mut all = self.replica_defects(|_, defect| {
@@ -166,9 +188,9 @@ impl Inquiry<'_> {
         }
     }
 
-    /// Finds the logs that are full, among those that the question can be about.
+    /// Finds the logs that are full or nearly so, among those that the question can be about.
     pub(crate) fn find_full_logs(&self) -> Vec<Proof<'_>> {
-        let mut proofs = self.defects(|one| matches!(one, Defect::LogFull(..)));
+        let mut proofs = self.defects(|one| matches!(one, Defect::LogFull(..) | Defect::LogNearlyFull(..)));
         proofs.retain(|proof| {
             self.question.is_concerned_by(proof, &self.roles())
                 && !self.is_about_other_database(&proof.fact, None)
@@ -203,6 +225,15 @@ impl Inquiry<'_> {
             .iter()
             .filter(|one| matches!(one.lead(), Symptom::Defect(defect) if is_wanted(defect)));
         own.map(|one| self.prove_by_problem(one)).collect()
+    }
+
+    /// Finds the defects of the roles in which a wanted resource is not online. A defect names only the services.
+    fn offline_resources(&self, is_wanted: impl Fn(ResourceId) -> bool) -> Vec<Proof<'_>> {
+        self.defects(|one| {
+            let Defect::Offline(role, named) = one else { return false };
+            let is_down = |id: &ResourceId| named.contains(id) || !self.estate.resources[*id].starts_online;
+            self.estate.groups[*role].resources.iter().copied().filter(is_down).any(&is_wanted)
+        })
     }
 
     fn lagging_links(&self, is_wanted: impl Fn(Backlog) -> bool) -> Vec<Proof<'_>> {
