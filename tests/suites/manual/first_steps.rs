@@ -133,6 +133,14 @@ fn a_terminal_refuses_a_wrong_answer_at_once_and_keeps_the_others() {
             1,
             "--servers A,C --role fci --witness disk",
         ),
+        (
+            "chain",
+            "no idea|a.example|?|I don’t know|not sure|iis|no|W1|don't know|No.||dunno|DB1|unknown|yes|n",
+            4,
+            "--domain a.example --via iis --via-server W1 --server DB1 --via-alias no",
+        ),
+        ("chain", "a.example||||no||NO1||none", 0, "--domain a.example --server NO1"),
+        ("cluster", "don't know|A,B||don't know|no|no|?|no|idk", 1, "--servers A,B --witness none"),
         ("chain", "CORP|a.example||||none||DB1,x|DB1||", 2, "--domain a.example --server DB1"),
         (
             "chain",

@@ -8,6 +8,7 @@ use clap::builder::{EnumValueParser, PossibleValue, TypedValueParser};
 use super::draft::Draft;
 use super::invalid;
 use super::questions::Answers;
+use super::replies::given_name;
 use crate::error::Error;
 
 #[derive(Debug, Default, PartialEq, clap::Args)]
@@ -133,28 +134,26 @@ impl Answers for ChainAnswers {
 
     fn to_draft(&self, _: Option<WindowsVersion>) -> Result<Draft, Error> {
         let services = self.services()?;
-        let Some(domain) = self.domain.as_deref().filter(|domain| domain.contains('.')) else {
+        let Some(domain) = given_name(self.domain.as_deref()).filter(|domain| domain.contains('.')) else {
             return Err(invalid(
                 "--domain",
                 "give the DNS name of the domain, such as corp.example; SPNs are made from it",
             ));
         };
         let mut draft = Draft::default();
-        let client = self
-            .user
-            .as_deref()
-            .and_then(|user| user.rsplit('\\').next()?.split('@').next())
-            .unwrap_or("User");
+        let user = given_name(self.user.as_deref());
+        let computer = given_name(self.client.as_deref());
+        let client = user.and_then(|user| user.rsplit('\\').next()?.split('@').next()).unwrap_or("User");
         draft.summary = format!("a call from {client}");
         draft.table("[directory]").set("domain", domain);
-        draft.named("client", client).set("computer", self.client.as_deref().unwrap_or("CLIENT"));
-        draft.set_if_given("user", self.user.as_deref()).set_if_given("system", self.system.as_deref());
-        if self.client.is_none() {
+        draft.named("client", client).set("computer", computer.unwrap_or("CLIENT"));
+        draft.set_if_given("user", user).set_if_given("system", self.system.as_deref());
+        if computer.is_none() {
             draft.assume(
                 "the user works on none of these servers, but on a computer that is called CLIENT here",
             );
         }
-        if self.user.is_none() {
+        if user.is_none() {
             draft.assume("the user has an ordinary domain account, which is called User here");
         }
         let mut caller = client;
@@ -169,7 +168,7 @@ impl Answers for ChainAnswers {
 
 impl ChainAnswers {
     fn services(&self) -> Result<Vec<Service<'_>>, Error> {
-        let Some(server) = self.server.as_deref() else {
+        let Some(server) = given_name(self.server.as_deref()) else {
             return Err(invalid("--server", "name the server at the end of the chain, as in --server DB1"));
         };
         let ServiceKind(kind, title) = self.to.unwrap_or(SQL_SERVER);
@@ -182,13 +181,16 @@ impl ChainAnswers {
             name,
             kind,
             server: Address::parse("--server", server)?,
-            account: self.account.as_deref(),
-            alias: self.alias.as_deref().map(|alias| Address::parse("--alias", alias)).transpose()?,
+            account: given_name(self.account.as_deref()),
+            alias: given_name(self.alias.as_deref())
+                .map(|alias| Address::parse("--alias", alias))
+                .transpose()?,
         };
-        let account = self.via_account.as_deref();
-        let alias =
-            self.via_alias.as_deref().map(|alias| Address::parse("--via-alias", alias)).transpose()?;
-        match (self.via, self.via_server.as_deref()) {
+        let account = given_name(self.via_account.as_deref());
+        let alias = given_name(self.via_alias.as_deref())
+            .map(|alias| Address::parse("--via-alias", alias))
+            .transpose()?;
+        match (self.via, given_name(self.via_server.as_deref())) {
             (Some(ServiceKind(kind, title)), Some(server)) => {
                 let server = Address::parse("--via-server", server)?;
                 Ok(vec![Service { name: title.to_owned(), kind, server, account, alias }, last])

@@ -8,6 +8,7 @@ use clap::ValueEnum;
 use super::draft::Draft;
 use super::invalid;
 use super::questions::Answers;
+use super::replies::given_name;
 use super::ssis::{self, Ssis};
 use crate::commands::options::ssis::{LayoutOption as Layout, SsisOptions};
 use crate::error::Error;
@@ -105,7 +106,7 @@ struct Cluster<'a> {
 }
 
 fn split(list: Option<&str>) -> Vec<&str> {
-    let words = list.unwrap_or_default().split(|c: char| c.is_whitespace() || ",;".contains(c));
+    let words = given_name(list).unwrap_or_default().split(|c: char| c.is_whitespace() || ",;".contains(c));
     words.filter(|word| !["", "and", "none"].iter().any(|filler| word.eq_ignore_ascii_case(filler))).collect()
 }
 
@@ -172,9 +173,7 @@ impl ClusterAnswers {
                 "it needs a failover cluster instance at one site; import any other cluster",
             ));
         }
-        if self
-            .name
-            .as_deref()
+        if given_name(self.name.as_deref())
             .is_some_and(|name| name.trim().contains(|c: char| !c.is_alphanumeric() && !"-_".contains(c)))
         {
             return Err(invalid(
@@ -220,7 +219,7 @@ impl ClusterAnswers {
         if release.is_none() {
             draft.assume(format!("it is Windows Server {DEFAULT_RELEASE}"));
         }
-        let name = self.name.as_deref().map_or(default_name, str::trim);
+        let name = given_name(self.name.as_deref()).map_or(default_name, str::trim);
         draft
             .set("name", format!("{name} cluster"))
             .set("windows-server", release.unwrap_or(DEFAULT_RELEASE))

@@ -1,6 +1,7 @@
 //! Asks the questions of `new` in a terminal, and checks each answer before the next question.
 
 use super::questions::{self, Answers, Choice, Question};
+use super::replies::Reply;
 use super::{invalid, refuse_invalid};
 use crate::error::Error;
 use crate::io::Io;
@@ -8,6 +9,8 @@ use crate::text::phrases::quote_argument;
 use crate::text::printable;
 
 const BACK: &str = "<";
+/// The choice or the default that "no" selects from a list.
+const NONE: &str = "none";
 
 /// One entry for each question that is done: its argument, or `None` if it was skipped.
 #[derive(Default)]
@@ -34,7 +37,14 @@ impl Interview {
                 self.check::<A>(&questions[position + 1..], io)
             });
             match checked {
-                Ok(()) => answered.push(position),
+                Ok(()) => {
+                    if let Some(default) = question.default
+                        && reply_to(question, &typed) == Some(Reply::DoNotKnow)
+                    {
+                        writeln!(io.err, "Using the default: {default}.")?;
+                    }
+                    answered.push(position);
+                }
                 Err(why) => {
                     self.0.truncate(position);
                     writeln!(io.err, "error: {}", printable(&why))?;
@@ -97,18 +107,41 @@ fn prompt(question: &Question, io: &mut Io<'_>) -> Result<String, Error> {
 
 /// Returns the value for the option, or `None` for its default.
 fn interpret(question: &Question, typed: &str) -> Result<Option<String>, String> {
+    let reply = reply_to(question, typed);
     let is_meant = |(number, choice): &(usize, &Choice)| {
         typed.parse() == Ok(*number)
             || choice.spellings.matches(typed, true)
             || choice.label.eq_ignore_ascii_case(typed)
+            || reply == Some(Reply::No) && choice.value == NONE
     };
     if let Some((_, choice)) = (1..).zip(&question.choices).find(is_meant) {
         return Ok(Some(choice.value.clone()));
     }
+
+    let asks_for_name = question.choices.is_empty();
+    let is_skipped = match reply {
+        Some(Reply::DoNotKnow) => true,
+        Some(Reply::No) => asks_for_name || question.default == Some(NONE),
+        Some(Reply::Yes) => false,
+        None => typed.is_empty(),
+    };
     match question.default {
-        Some(default) if typed.is_empty() || typed.eq_ignore_ascii_case(default) => Ok(None),
+        Some(default) if is_skipped || typed.eq_ignore_ascii_case(default) => Ok(None),
         None if typed.is_empty() => Err("this question needs an answer".to_owned()),
-        _ if question.choices.is_empty() => Ok(Some(typed.to_owned())),
+        _ if asks_for_name && reply.is_some() => {
+            Err(format!("this question needs a name, such as {}", question.example))
+        }
+        _ if asks_for_name => Ok(Some(typed.to_owned())),
         _ => Err(format!("`{typed}` is not in the list; type a number from 1 to {}", question.choices.len())),
+    }
+}
+
+/// Recognizes a reply that names nothing. At a prompt, "y" and "n" do too, unless it asks for a drive letter.
+fn reply_to(question: &Question, typed: &str) -> Option<Reply> {
+    let asks_for_letter = question.example.len() == 1;
+    match typed {
+        "y" | "Y" if !asks_for_letter => Some(Reply::Yes),
+        "n" | "N" if !asks_for_letter => Some(Reply::No),
+        _ => Reply::recognize(typed),
     }
 }

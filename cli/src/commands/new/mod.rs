@@ -7,6 +7,7 @@ mod cluster;
 mod draft;
 mod interview;
 pub(super) mod questions;
+mod replies;
 mod ssis;
 
 use std::path::{Path, PathBuf};
