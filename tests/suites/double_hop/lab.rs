@@ -56,6 +56,7 @@ fn every_reachable_state_has_the_answer_of_the_command_line() {
             for (field, value) in expected.as_object().unwrap() {
                 assert_eq!(shown.pointer(field).unwrap_or(&Value::Null), value, "{field} of {name}");
             }
+            assert!(!shown["causes"].to_string().contains("(assumed)"), "{name} assumes a chosen setting");
             assert_ne!(shown["verdict"], "unknown", "{name} has no answer to predict");
             let refused = items(&state["exchanges"])
                 .iter()

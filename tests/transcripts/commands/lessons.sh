@@ -101,8 +101,8 @@ callboard lesson double-hop | sed -n '/^2\. /,/^3\. /p'
 #>
 #>    Setup:
 #>      WS1: Anna
-#>      WEB1: Shop, runs as WEB1$, SPN HTTP/WEB1.contoso.example
-#>      DB1: Orders, runs as svc-sql, SPN MSSQLSvc/DB1.contoso.example:1433
+#>      WEB1: Shop, runs as WEB1$, called as HTTP/WEB1.contoso.example
+#>      DB1: Orders, runs as svc-sql, called as MSSQLSvc/DB1.contoso.example:1433
 #>
 #>    Question: Nobody has set up delegation. Anna opens the site from her desk. What happens?
 #>      a) Orders sees Anna.

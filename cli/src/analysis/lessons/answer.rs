@@ -119,7 +119,7 @@ impl LessonRun {
         SimulatedQuestion {
             result,
             file: path.to_owned(),
-            timeline: shown.into_iter().map(|record| TimelineEntry::from_record(estate, record)).collect(),
+            timeline: shown.into_iter().flat_map(|record| facts::timeline_of(estate, record)).collect(),
             setup: facts::setup_from_scenario(&self.scenario, &self.run.trace, client),
             title: self.scenario.title,
         }

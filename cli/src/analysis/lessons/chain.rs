@@ -29,13 +29,8 @@ pub(super) fn simulate_chain_question(
     let [route] = <[CallRoute; 1]>::try_from(all_routes(estate)).ok()?;
     let placement = RolePlacement::from_stated_owners(estate, &route.roles());
     let outcome = simulate_chain(&route, &placement, KdcMode::Windows);
-    let timeline = narrate_chain(&route, &outcome).into_iter().map(|exchange| TimelineEntry {
-        at_ms: 0,
-        at: format!("hop {}", exchange.hop),
-        node: String::new(),
-        text: exchange.text.replace('`', ""),
-        rules: Vec::new(),
-    });
+    let timeline =
+        narrate_chain(&route, &outcome).into_iter().map(|exchange| TimelineEntry::from_exchange(&exchange));
     Some(SimulatedQuestion {
         result: outcome.verdict.name().to_owned(),
         file: path.to_owned(),
@@ -57,7 +52,7 @@ fn call_chain_setup(
     for (index, hop) in outcome.hops.iter().enumerate() {
         let endpoint = route.endpoint(index, placement);
         let account = endpoint.network_account().unwrap_or_default();
-        let spn = hop.spn.as_ref().map_or(String::new(), |spn| format!(", SPN {spn}"));
+        let spn = hop.spn.as_ref().map_or(String::new(), |spn| format!(", called as {spn}"));
         parts.push(format!("{}: {}, runs as {account}{spn}", endpoint.computer, endpoint.service.name));
     }
     for account in &estate.domain.stated {

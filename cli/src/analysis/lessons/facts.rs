@@ -1,5 +1,6 @@
 //! The parts of a run that a lesson's question shows: the setup, the actions and the result.
 
+use callboard_sim::clients::RequestVerdict;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::GroupId;
 use callboard_sim::model::resource::ResourceKind;
@@ -8,6 +9,8 @@ use callboard_sim::record::{Record, RecordKind};
 use callboard_sim::record_text;
 use callboard_sim::world::World;
 use callboard_validator::recorded::Case;
+
+use super::narration::{AuthExchange, SQL_SERVER_NAME, narrate_request};
 
 /// One event in the timeline of a lesson's question.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -25,6 +28,16 @@ pub struct TimelineEntry {
 }
 
 impl TimelineEntry {
+    pub(super) fn from_exchange(exchange: &AuthExchange) -> TimelineEntry {
+        TimelineEntry {
+            at_ms: 0,
+            at: format!("hop {}", exchange.hop),
+            node: String::new(),
+            text: exchange.text.replace('`', ""),
+            rules: Vec::new(),
+        }
+    }
+
     pub(super) fn from_record(estate: &Estate, record: &Record) -> TimelineEntry {
         // The record of a request has the node that answers, but its sentence is about the client.
         let node = match &record.what {
@@ -39,6 +52,26 @@ impl TimelineEntry {
             rules: record.rules().to_vec(),
         }
     }
+}
+
+/// Describes a record. Where Microsoft's rule for SSIS and Kerberos disagree about a request, it shows both.
+pub(super) fn timeline_of(estate: &Estate, record: &Record) -> Vec<TimelineEntry> {
+    let entry = TimelineEntry::from_record(estate, record);
+    let RecordKind::ClientAnswered { answer, way: Some(path) } = &record.what else { return vec![entry] };
+    let rule = match (answer.verdict, path.reaches_package_store()) {
+        (RequestVerdict::Allowed, false) => {
+            "Microsoft's rule does not block this request, but the logon fails:"
+        }
+        (RequestVerdict::DeniedDoubleHop, true) => {
+            "Microsoft's rule blocks this request, but the logon itself can work:"
+        }
+        _ => return vec![entry],
+    };
+
+    let verdict =
+        TimelineEntry { at: "rule".to_owned(), node: String::new(), text: rule.to_owned(), ..entry };
+    let exchanges = narrate_request(estate, answer, SQL_SERVER_NAME, path);
+    [verdict].into_iter().chain(exchanges.iter().map(TimelineEntry::from_exchange)).collect()
 }
 
 /// The setup that a lesson shows before it asks its question: what runs where, and which actions follow.

@@ -1,6 +1,7 @@
 //! Describes the authentication messages of each call to a service, for readers who are new to Kerberos.
 
 use callboard_sim::call_chain::{CallChainOutcome, CallRoute, HopProtocol};
+use callboard_sim::clients::Answer;
 use callboard_sim::delegation::forwarded_tgt::TgtWithheldReason;
 use callboard_sim::delegation::hop::ClientSettings;
 use callboard_sim::delegation::step::{HopStep, StepKind};
@@ -114,7 +115,18 @@ pub(crate) fn narrate_chain(route: &CallRoute, outcome: &CallChainOutcome) -> Ve
 /// Describes the authentication exchanges from a client through SSIS to a store. The simulation returns
 /// the exchanges of both hops in one list, and none for the first hop if that stays within one computer.
 pub(crate) fn narrate_ssis(estate: &Estate, row: &Row, path: &CredentialPath) -> Vec<AuthExchange> {
-    let client = &estate.clients[row.client];
+    let store = if matches!(row.target, StoreTarget::Msdb(_)) { SQL_SERVER_NAME } else { "File System" };
+    narrate_request(estate, &row.followed.answer, store, path)
+}
+
+/// Describes the exchanges of one request to SSIS. `callee` is the name of the store's server.
+pub(super) fn narrate_request(
+    estate: &Estate,
+    answer: &Answer,
+    callee: &str,
+    path: &CredentialPath,
+) -> Vec<AuthExchange> {
+    let client = &estate.clients[answer.client];
     // An assumed client is named after its computer.
     let name = if client.is_assumed { "User" } else { client.name.as_str() };
     let first = AuthHopDescriber {
@@ -124,9 +136,8 @@ pub(crate) fn narrate_ssis(estate: &Estate, row: &Row, path: &CredentialPath) ->
         client_name: name,
         user_account: &path.hop.client.user,
     };
-    let callee = if matches!(row.target, StoreTarget::Msdb(_)) { SQL_SERVER_NAME } else { "File System" };
     let second = AuthHopDescriber { hop_number: 2, caller: SSIS_SERVICE_LABEL, callee, ..first };
-    let is_local = client.node == row.followed.answer.node;
+    let is_local = client.node == answer.node;
     let is_first = |step: &HopStep| {
         !is_local && (step.kind <= StepKind::ClientNtlm || step.kind == StepKind::ClientForward)
     };
