@@ -3,7 +3,7 @@
 use callboard_sim::call_chain::Symptom;
 use callboard_sim::model::service_type::ServiceType;
 
-use super::chains::error::common_causes;
+use super::chains::error::{common_causes, describe_other_meaning};
 use super::checkup::Facts;
 use super::phrases::known_message::{self, GET_CLUSTER_LOGS, format_title};
 use super::{Answer, Headline, Priority, Statement};
@@ -219,6 +219,7 @@ fn add_logon_causes(answer: &mut Answer, query: &str, found: &MessageSearchResul
     {
         return;
     }
+    answer.state(LabelV1::Cause, describe_other_meaning(&error));
     let causes = common_causes(&error);
     if causes.len() > 1 && error.reason.is_none() {
         let steps = causes.into_iter().take(MAX_LOGON_CAUSES).map(|cause| StepV1::new(cause, []));

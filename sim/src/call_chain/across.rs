@@ -2,8 +2,8 @@
 //! exchanges are simulated as if Kerberos worked: a failure is then certain, and a success is not.
 
 use super::connect::{CallFailure, Connection};
-use super::fault::{ChainFault, FailureCause, NoKerberosReason, UnknownOutcomeReason};
-use super::outcome::{ChainVerdict, HopProtocol};
+use super::fault::{ChainFault, NoKerberosReason, UnknownOutcomeReason};
+use super::outcome::HopProtocol;
 use crate::delegation::referral::{Referral, TrustDoubt};
 use crate::delegation::trust::TrustPath;
 use crate::model::call::Authentication;
@@ -102,28 +102,18 @@ impl Connection<'_> {
         }
     }
 
-    pub(super) fn doubtful(&self, doubt: TrustDoubt) -> CallFailure {
-        self.unknown(UnknownOutcomeReason::AcrossTrust(doubt))
-    }
-
-    /// Turns failed delegation into an unknown result, if a TGT that may have come along would have helped.
+    /// Turns failed delegation into an unknown result, if a TGT that may have come along could help.
     pub(super) fn reconsider_with_tgt(&mut self, failure: CallFailure) -> CallFailure {
-        let is_hopeless = |cause: &FailureCause| {
-            cause.hop_index == self.hop_index
-                && matches!(
-                    cause.fault,
-                    ChainFault::NoKerberos(_)
-                        | ChainFault::WrongDecryptionKey { .. }
-                        | ChainFault::DelegationUnsupported
-                )
+        let Some(doubt) = self.doubts.may_have_tgt.filter(|_| failure.verdict.is_broken()) else {
+            return failure;
         };
-        match self.doubts.may_have_tgt {
-            Some(doubt) if failure.verdict.is_broken() && !failure.causes.iter().any(is_hopeless) => {
-                (self.outcome.authenticated_account, self.outcome.protocol) = (None, HopProtocol::Unknown);
-                let causes = self.doubtful(doubt).causes.into_iter().chain(failure.causes).collect();
-                CallFailure { verdict: ChainVerdict::Unknown, causes }
-            }
-            _ => failure,
-        }
+        let Err(mut unknown) = self.pass_doubt(UnknownOutcomeReason::AcrossTrust(doubt)) else {
+            return failure;
+        };
+
+        self.outcome.authenticated_account = None;
+        self.outcome.protocol = HopProtocol::Unknown;
+        unknown.causes.extend(failure.causes);
+        unknown
     }
 }

@@ -135,9 +135,18 @@ pub fn evaluate_chains(estate: &Estate, query: ChainQuery<'_>) -> Option<Vec<Cha
             // What was observed belongs to the present owners and domain controllers.
             if answer.is_placement_from_estate
                 && query.baseline_policy.is_none()
-                && let Some(outcome) =
+                && let Some(mut outcome) =
                     observed::contradict(&answer.route, &answer.role_placement, &answer.outcome)
             {
+                // With a message, the failure is a fact already.
+                if query.error.is_none() && answer.outcome.verdict.is_broken() {
+                    outcome = observed::fail_if_certain(
+                        &answer.route,
+                        &answer.role_placement,
+                        query.kdc_mode,
+                        outcome,
+                    );
+                }
                 all.push(ChainAnswer { outcome, fixes: Some(Vec::new()), ..answer.clone() });
                 continue;
             }

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use super::doubts::{self, ChainBranch};
 use super::endpoint::ServiceEndpoint;
 use super::fault::{ChainFault, FailureCause, UnknownOutcomeReason};
 use super::observed::unknown_from;
@@ -171,9 +172,28 @@ pub(super) fn stop_at_failed_check(
     outcome: CallChainOutcome,
 ) -> CallChainOutcome {
     let mut failure_causes = failed_checks(route, placement, &outcome);
-    let Some(first) = failure_causes.first() else { return outcome };
+    let Some(first) = failure_causes.first() else {
+        return stop_branches_at_failed_checks(route, placement, outcome);
+    };
     let mut ended = unknown_from(&outcome, first.hop_index, UnknownOutcomeReason::ErrorReported);
     ended.hops[first.hop_index].rule_ids.extend(first.fault.rules());
     failure_causes.extend(outcome.failure_causes);
     CallChainOutcome { verdict: ChainVerdict::Refused, failure_causes, ..ended }
+}
+
+/// Applies the checks of the calls behind a doubt. The chain fails if they stop every branch that would work.
+fn stop_branches_at_failed_checks(
+    route: &CallRoute,
+    placement: &RolePlacement,
+    mut outcome: CallChainOutcome,
+) -> CallChainOutcome {
+    if outcome.verdict != ChainVerdict::Unknown || route.context.checks.0.is_empty() {
+        return outcome;
+    }
+    let stop = |branch: ChainBranch| ChainBranch {
+        outcome: stop_at_failed_check(route, placement, branch.outcome),
+        ..branch
+    };
+    let branches = std::mem::take(&mut outcome.branches).into_iter().map(stop).collect();
+    doubts::merge(outcome, branches)
 }

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use super::across::SessionDoubts;
 use super::assumption::ChainAssumption;
+use super::doubts::{Behavior, Supposition};
 use super::endpoint::ServiceEndpoint;
 use super::fault::{ChainFault, FailureCause, MissingTicketReason, UnknownOutcomeReason};
 use super::logon::{Logon, Principal, PrincipalAccount, SessionCredential};
@@ -40,10 +41,17 @@ pub(super) struct Connection<'a> {
     pub(super) assumptions: Vec<ChainAssumption>,
     /// The doubts about the caller's session, and after the logon those about the target's.
     pub(super) doubts: SessionDoubts,
+    supposed: &'a [Supposition],
 }
 
 impl<'a> Connection<'a> {
-    pub(super) fn new(route: &'a CallRoute, placement: &RolePlacement, mode: KdcMode, index: usize) -> Self {
+    pub(super) fn new(
+        route: &'a CallRoute,
+        placement: &RolePlacement,
+        mode: KdcMode,
+        index: usize,
+        supposed: &'a [Supposition],
+    ) -> Self {
         let from = index.checked_sub(1).map(|before| route.endpoint(before, placement));
         let (to, call) = (route.endpoint(index, placement), &route.legs[index].call);
         let from_computer = from.map_or(route.client_computer(placement), |from| from.computer);
@@ -78,6 +86,7 @@ impl<'a> Connection<'a> {
             outcome,
             assumptions: Vec::new(),
             doubts: SessionDoubts::default(),
+            supposed,
         }
     }
 
@@ -106,7 +115,7 @@ impl<'a> Connection<'a> {
         } else if logon.principal.account == PrincipalAccount::SqlLogin {
             Err(self.refused(ChainFault::PackageNeedsWindowsLogin))
         } else if self.call.execute_as {
-            Err(self.unknown(UnknownOutcomeReason::PackageUnderExecuteAs))
+            self.pass_doubt(UnknownOutcomeReason::PackageUnderExecuteAs)
         } else {
             Ok(())
         }
@@ -210,9 +219,7 @@ impl<'a> Connection<'a> {
                 return Err(self.anonymous(ChainFault::NoDomainIdentity));
             }
             PrincipalAccount::LocalUser | PrincipalAccount::SqlLogin => {
-                self.outcome.protocol = HopProtocol::Ntlm;
-                return Err(self
-                    .unknown(UnknownOutcomeReason::NeedsMatchingLocalAccount(logon.principal.name.clone())));
+                return self.log_on_as_local_user(logon);
             }
         };
         self.outcome.protocol = HopProtocol::Kerberos;
@@ -263,7 +270,7 @@ impl<'a> Connection<'a> {
 
     fn require_existing_account(&self, account: String) -> Result<(), CallFailure> {
         if self.route.context.is_missing(&account) {
-            return Err(self.unknown(UnknownOutcomeReason::AccountNotFound(account)));
+            return self.pass_doubt(UnknownOutcomeReason::AccountNotFound(account));
         }
         Ok(())
     }
@@ -277,7 +284,7 @@ impl<'a> Connection<'a> {
         let context = &self.route.context;
         let Some(account) = account else { return Ok(()) };
         if context.directory_is_partial && !context.is_account_listed(&account) {
-            return Err(self.unknown(UnknownOutcomeReason::AccountNotImported(account)));
+            return self.pass_doubt(UnknownOutcomeReason::AccountNotImported(account));
         }
         self.require_existing_account(account)
     }
@@ -307,6 +314,17 @@ impl<'a> Connection<'a> {
 
     pub(super) fn refused(&self, fault: ChainFault) -> CallFailure {
         CallFailure { verdict: ChainVerdict::Refused, causes: vec![self.cause(fault)] }
+    }
+
+    /// Returns the behavior that this branch supposes for a doubt. Without one, the call ends as unknown.
+    pub(super) fn behavior(&self, doubt: UnknownOutcomeReason) -> Result<Behavior, CallFailure> {
+        let supposed = self.supposed.iter().find(|(known, _)| *known == doubt);
+        supposed.map(|(_, behavior)| *behavior).ok_or_else(|| self.unknown(doubt))
+    }
+
+    /// Ends the call as unknown, unless this branch goes on past the doubt.
+    pub(super) fn pass_doubt(&self, doubt: UnknownOutcomeReason) -> Result<(), CallFailure> {
+        self.behavior(doubt).map(drop)
     }
 
     pub(super) fn unknown(&self, uncertainty: UnknownOutcomeReason) -> CallFailure {

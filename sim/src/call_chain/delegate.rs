@@ -2,10 +2,12 @@
 
 use super::assumption::ChainAssumption;
 use super::connect::{CallFailure, Connection};
+use super::doubts::Behavior;
 use super::endpoint::ServiceEndpoint;
 use super::fault::{ChainFault, FailureCause, MissingTicketReason, UnknownOutcomeReason};
 use super::logon::SessionCredential;
 use super::outcome::{ChainVerdict, HopProtocol};
+use crate::delegation::account::Account;
 use crate::delegation::exchanges::ExchangeRecorder;
 use crate::delegation::hop::{self, Mechanism};
 use crate::delegation::ntlm::ANONYMOUS_LOGON;
@@ -42,32 +44,66 @@ impl Connection<'_> {
         if limit == Some(DelegationLimit::Unsupported) {
             return Err(self.anonymous(ChainFault::DelegationUnsupported));
         }
+
         let came_by_kerberos = !matches!(credential, SessionCredential::Unusable(_));
-        if came_by_kerberos && from.decrypts_in_kernel() && from.has_domain_account() {
-            return Err(self.unknown(UnknownOutcomeReason::KernelModeWithDomainAccount));
+        if !(came_by_kerberos && from.decrypts_in_kernel() && from.has_domain_account()) {
+            return self.delegate_as(from, user, credential, limit);
         }
-        let passed_on =
-            match credential {
-                SessionCredential::ForwardedTgt(tgt) => self.delegate_with_forwarded_tgt(from, tgt)?,
-                _ if from.type_info().runs_packages => {
-                    return Err(self.fall_back_to_anonymous(self.diagnose_package(from, user, credential)));
-                }
-                _ => {
-                    let result = self.delegate_constrained(from, user, credential);
-                    match (result, limit == Some(DelegationLimit::ConstrainedUndocumented)) {
-                        (Ok(_), true) => {
-                            return Err(self.unknown(UnknownOutcomeReason::UndocumentedDelegation));
+        if self.behavior(UnknownOutcomeReason::KernelModeWithDomainAccount)? == Behavior::ComputerDelegates {
+            let identity = ProcessIdentity::COMPUTER_ACCOUNT;
+            self.delegate_as(ServiceEndpoint { identity: &identity, ..from }, user, credential, limit)
+        } else {
+            self.delegate_as(from, user, &self.hand_to_pool(from, credential), limit)
+        }
+    }
+
+    /// Returns the credential that the kernel has accepted, as the account of the application pool could use it.
+    fn hand_to_pool(&self, site: ServiceEndpoint<'_>, credential: &SessionCredential) -> SessionCredential {
+        let pool = site.network_account().unwrap_or_default();
+        let may_hold_tgt = self.find_account(&pool).is_some_and(Account::is_trusted_for_delegation);
+        let for_pool =
+            |ticket: &Ticket| Ticket { target: TicketTarget::Account(pool.clone()), ..ticket.clone() };
+        match credential {
+            SessionCredential::ServiceTicket(ticket, withheld) => {
+                SessionCredential::ServiceTicket(for_pool(ticket), *withheld)
+            }
+            SessionCredential::ForwardedTgt(tgt) if !may_hold_tgt => {
+                SessionCredential::ServiceTicket(for_pool(tgt), None)
+            }
+            SessionCredential::ForwardedTgt(_)
+            | SessionCredential::Password(_)
+            | SessionCredential::Unusable(_) => credential.clone(),
+        }
+    }
+
+    /// Delegates with the rights of the account that `from` runs as.
+    fn delegate_as(
+        &mut self,
+        from: ServiceEndpoint<'_>,
+        user: &str,
+        credential: &SessionCredential,
+        limit: Option<DelegationLimit>,
+    ) -> Result<SessionCredential, CallFailure> {
+        let passed_on = match credential {
+            SessionCredential::ForwardedTgt(tgt) => self.delegate_with_forwarded_tgt(from, tgt)?,
+            _ if from.type_info().runs_packages => {
+                return Err(self.fall_back_to_anonymous(self.diagnose_package(from, user, credential)));
+            }
+            _ => {
+                let mut result = self.delegate_constrained(from, user, credential);
+                if limit == Some(DelegationLimit::ConstrainedUndocumented) {
+                    let doubt = UnknownOutcomeReason::UndocumentedDelegation;
+                    match &mut result {
+                        Ok(_) => self.pass_doubt(doubt)?,
+                        Err(failure) if failure.verdict == ChainVerdict::Anonymous => {
+                            failure.causes.push(self.cause(ChainFault::OutcomeUnknown(doubt)));
                         }
-                        (Err(mut failure), true) if failure.verdict == ChainVerdict::Anonymous => {
-                            failure.causes.push(self.cause(ChainFault::OutcomeUnknown(
-                                UnknownOutcomeReason::UndocumentedDelegation,
-                            )));
-                            return Err(failure);
-                        }
-                        (result, _) => SessionCredential::ServiceTicket(result?, None),
+                        Err(_) => {}
                     }
                 }
-            };
+                SessionCredential::ServiceTicket(result?, None)
+            }
+        };
         self.assumptions.extend(self.target.browser_spn(self.call).map(ChainAssumption::SqlBrowserReachable));
         Ok(passed_on)
     }
@@ -93,7 +129,7 @@ impl Connection<'_> {
         if let Some(doubt) =
             self.doubts.may_lack_ticket.or_else(|| self.doubt_about_referral(&tgt.client, &spn))
         {
-            return Err(self.doubtful(doubt));
+            self.pass_doubt(UnknownOutcomeReason::AcrossTrust(doubt))?;
         }
         Ok(self.forward_tgt_if_allowed(tgt, ticket, &hop::ClientSettings::new(&tgt.client)))
     }
@@ -116,19 +152,24 @@ impl Connection<'_> {
             Ok(ticket) => {
                 self.present_ticket(&attempt.requester, &ticket)?;
                 if self.target.lacks_port(self.call) && !self.target_accepts(&attempt.requester) {
-                    return Err(self.unknown(UnknownOutcomeReason::PortNotStated));
+                    self.pass_doubt(UnknownOutcomeReason::PortNotStated)?;
                 }
-                let doubt = self.doubt_about_delegated_ticket(&attempt, &ticket);
+                if let Some(doubt) = self.doubt_about_delegated_ticket(&attempt, &ticket) {
+                    self.pass_doubt(UnknownOutcomeReason::AcrossTrust(doubt))?;
+                }
                 self.doubts.may_lack_ticket = None;
-                doubt.map_or(Ok(ticket), |doubt| Err(self.doubtful(doubt)))
+                Ok(ticket)
             }
             Err(refusal) if refusal.krb_error() == Some(KrbError::KDC_ERR_ETYPE_NOSUPP) => {
                 Err(self.kdc_refusal_failure(refusal, &[&attempt.requester]))
             }
-            Err(_) if self.is_share_delegation_uncertain(&attempt, &spn) => {
-                Err(self.unknown(UnknownOutcomeReason::ConflictingFileShareDocs))
-            }
             Err(refusal) => {
+                if let Some(ticket) = self.share_ticket_of_own_account(&attempt, &spn)
+                    && self.behavior(UnknownOutcomeReason::ConflictingFileShareDocs)? == Behavior::Works
+                {
+                    self.present_ticket(&attempt.requester, &ticket)?;
+                    return Ok(ticket);
+                }
                 self.assume_for_unlisted_account(&attempt.requester, ChainAssumption::NoDelegationSettings);
                 let causes = self.diagnose_delegation(
                     &attempt,
@@ -177,7 +218,7 @@ impl Connection<'_> {
         let by_system = self.target.type_info().computer_account_requests_tickets;
         self.outcome.rule_ids.extend(by_system.then_some("chains:C-20"));
         if matches!(from.identity, ProcessIdentity::UnknownSqlAccount(_)) && !by_system {
-            return Err(self.unknown(UnknownOutcomeReason::AccountNotStated(from.service.name.clone())));
+            self.pass_doubt(UnknownOutcomeReason::AccountNotStated(from.service.name.clone()))?;
         }
         let requester = if by_system { Some(from.computer_account()) } else { from.network_account() };
         let Some(requester) = requester else {
@@ -194,16 +235,17 @@ impl Connection<'_> {
         Ok(DelegationAttempt { caller: from, requester, user, credential, user_ticket: evidence })
     }
 
-    /// Whether it is unknown if delegation to a file share works, because the service's account may use
-    /// protocol transition but the computer account may not delegate. Microsoft's page on SQL Server says
-    /// that this is enough, and KB2602377 says that it is not.
-    fn is_share_delegation_uncertain(&self, attempt: &DelegationAttempt<'_>, spn: &str) -> bool {
-        let own = attempt.caller.network_account().filter(|own| *own != attempt.requester);
-        let Some(own) = own.and_then(|own| self.find_account(&own)) else { return false };
+    /// Returns the ticket for a file share that the service's account gets by protocol transition, if the
+    /// computer account may not delegate. Microsoft's page on SQL Server says that this is enough, and
+    /// KB2602377 says that it is not.
+    fn share_ticket_of_own_account(&self, attempt: &DelegationAttempt<'_>, spn: &str) -> Option<Ticket> {
+        let own = attempt.caller.network_account().filter(|own| *own != attempt.requester)?;
+        let own = self.find_account(&own).filter(|own| own.is_trusted_to_auth())?;
+        if self.find_account(&attempt.requester).is_some_and(|one| !one.allowed_to_delegate_to.is_empty()) {
+            return None;
+        }
         let mut trial = ExchangeRecorder::new(self.exchanges.kdc);
-        own.is_trusted_to_auth()
-            && self.find_account(&attempt.requester).is_none_or(|one| one.allowed_to_delegate_to.is_empty())
-            && request_delegated_ticket(&mut trial, &own.name, attempt.user, None, spn).is_ok()
+        request_delegated_ticket(&mut trial, &own.name, attempt.user, None, spn).ok()
     }
 
     /// Falls back to an anonymous logon because of one fault of this call.

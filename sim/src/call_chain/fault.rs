@@ -18,6 +18,14 @@ pub struct FailureCause {
     pub fault: ChainFault,
 }
 
+impl FailureCause {
+    /// Whether this is an undocumented behavior or a missing fact, and no known fault.
+    #[doc(hidden)]
+    pub fn is_doubt(&self) -> bool {
+        matches!(self.fault, ChainFault::OutcomeUnknown(_))
+    }
+}
+
 /// One reason why a call does not pass on the user's identity. Accounts are given by `sAMAccountName`.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[allow(missing_docs, reason = "the comment of each variant names its fields")]
@@ -116,8 +124,11 @@ pub enum NoKerberosReason {
     OwnerDoesNotTrust { user: String, server: String },
     /// The forest of `user` does not route the SPN's DNS suffix to that of the account `server`.
     SuffixNotRouted { user: String, server: String },
-    /// No source says whether Kerberos crosses the trust, and the call was seen to use NTLM.
+    /// No source says whether Kerberos crosses the trust, and the call was seen or is supposed to use NTLM.
     NtlmSeenAcrossTrust(TrustDoubt),
+    /// The caller is a local account, for which no domain controller issues tickets.
+    #[doc(hidden)]
+    LocalAccount,
 }
 
 /// The party whose settings forbid NTLM for a call.

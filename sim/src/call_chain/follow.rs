@@ -8,6 +8,7 @@ use super::change::account_mut;
 use super::checks;
 use super::connect::{CallFailure, Connection};
 use super::defaults;
+use super::doubts::{self, Supposition};
 use super::fault::{ChainFault, FailureCause};
 use super::logon::{Logon, Principal, SessionCredential};
 use super::message;
@@ -45,11 +46,21 @@ impl CallRoute {
 
 /// Simulates a call chain as if every list of its accounts had been read in full.
 pub(super) fn follow_calls(route: &CallRoute, placement: &RolePlacement, mode: KdcMode) -> CallChainOutcome {
+    doubts::resolve(route, placement, mode, &[], follow_until_doubt(route, placement, mode, &[]))
+}
+
+/// Simulates a call chain up to its first failure, or its first doubt that is not among `supposed`.
+pub(super) fn follow_until_doubt(
+    route: &CallRoute,
+    placement: &RolePlacement,
+    mode: KdcMode,
+    supposed: &[Supposition],
+) -> CallChainOutcome {
     let mut state: Result<Logon, (usize, CallFailure)> = Ok(client_logon(route, placement));
     let mut hops = Vec::with_capacity(route.legs.len());
     let mut assumptions = domain_assumptions(route);
     for index in 0..route.legs.len() {
-        let mut connection = Connection::new(route, placement, mode, index);
+        let mut connection = Connection::new(route, placement, mode, index, supposed);
         state = state.and_then(|logon| connection.open(logon).map_err(|failure| (index, failure)));
         hops.push(connection.into_hop_outcome(&mut assumptions));
     }
@@ -61,12 +72,7 @@ pub(super) fn follow_calls(route: &CallRoute, placement: &RolePlacement, mode: K
         ),
         Err((index, failure)) => (failure.verdict, Some(index), failure.causes),
     };
-    for cause in &causes {
-        let rules = &mut hops[cause.hop_index].rule_ids;
-        rules.extend(cause.fault.rules());
-        rules.sort_unstable();
-        rules.dedup();
-    }
+
     let assumptions = assumptions.into_iter().collect();
     let mut outcome = CallChainOutcome {
         verdict,
@@ -75,7 +81,9 @@ pub(super) fn follow_calls(route: &CallRoute, placement: &RolePlacement, mode: K
         failure_causes: causes,
         error_message: None,
         assumptions,
+        branches: Vec::new(),
     };
+    outcome.cite_rules_of_causes();
     outcome.error_message = message::error_message(route, placement, &outcome);
     outcome
 }

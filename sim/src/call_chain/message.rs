@@ -1,6 +1,6 @@
 //! Chooses the error message that users see for a failing call chain, from the table of service types.
 
-use super::fault::{ChainFault, NoKerberosReason, NtlmBlocker};
+use super::fault::{ChainFault, NoKerberosReason, NtlmBlocker, UnknownOutcomeReason};
 use super::outcome::{CallChainOutcome, ChainVerdict, HopProtocol};
 use super::route::CallRoute;
 use crate::second_hop::placement::RolePlacement;
@@ -33,6 +33,7 @@ pub(super) enum Rejection {
 
 /// Returns the call at which users get an error, and which.
 pub(super) fn rejection(route: &CallRoute, outcome: &CallChainOutcome) -> Option<(usize, Rejection)> {
+    let outcome = outcome.leading_branch();
     let first = &outcome.failure_causes.first()?.fault;
     let last = &outcome.failure_causes.last()?.fault;
     let hop = outcome.stopped_at_hop.unwrap_or(route.legs.len() - 1);
@@ -54,17 +55,23 @@ pub(super) fn rejection(route: &CallRoute, outcome: &CallChainOutcome) -> Option
     );
     let rejection = match last {
         ChainFault::ShareCalledByNodeName => Rejection::ShareNotFound,
-        ChainFault::WrongDecryptionKey { .. } => Rejection::WrongKey,
+        ChainFault::WrongDecryptionKey { .. }
+        | ChainFault::OutcomeUnknown(UnknownOutcomeReason::AccountNotStated(_)) => Rejection::WrongKey,
         _ if has_no_spn && outcome.hops[hop].protocol == HopProtocol::CredSsp => Rejection::CredSspWithoutSpn,
         ChainFault::NtlmBarred(NtlmBlocker::KerberosOnlyCaller)
             if has_no_spn && (hop == 0 || has_kerberos_driver) =>
         {
             Rejection::UnknownSpn
         }
-        ChainFault::NtlmBarred(_) | ChainFault::DomainNotTrusted { .. } if !has_kerberos_driver => {
-            Rejection::NtlmRefused
-        }
+        ChainFault::NtlmBarred(_)
+        | ChainFault::DomainNotTrusted { .. }
+        | ChainFault::OutcomeUnknown(
+            UnknownOutcomeReason::TrustNotStated(_)
+            | UnknownOutcomeReason::NeedsMatchingLocalAccount(_)
+            | UnknownOutcomeReason::AccountNotFound(_),
+        ) if !has_kerberos_driver => Rejection::NtlmRefused,
         ChainFault::NotAllowedToAuthenticate { .. }
+        | ChainFault::OutcomeUnknown(UnknownOutcomeReason::RightToAuthenticate { .. })
             if !kind.is_web_site() && !kind.properties().has_sql_logins =>
         {
             Rejection::AuthenticationFirewall

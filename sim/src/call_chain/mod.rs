@@ -6,7 +6,8 @@
 //! text that this module produces is the error messages of other programs.
 //!
 //! * `defaults` tries other values for each key that the file leaves out.
-//! * `trace` finds the values that lead to a given error message.
+//! * `doubts` follows each way in which an undocumented behavior or a missing fact can turn out.
+//! * `trace` finds the values that lead to a given error message, and `masked` the faults and doubts that do.
 //! * `hazards` finds the harm that a fix can do outside the file.
 //! * `premises` finds the unread facts on which a fix depends.
 //! * `checks` applies what was measured (`[[logon-check]]`).
@@ -23,6 +24,7 @@ mod connect;
 mod defaults;
 mod delegate;
 mod diagnose;
+mod doubts;
 mod endpoint;
 mod failover;
 mod farms;
@@ -30,6 +32,7 @@ mod fault;
 mod follow;
 mod hazards;
 mod logon;
+mod masked;
 mod message;
 mod observed;
 mod outcome;
@@ -50,6 +53,8 @@ pub use change::{CallChange, ClientChange, RouteChange, ServiceChange, TrustChan
 #[doc(hidden)]
 pub use checks::CheckedCall;
 pub use defaults::{DecidingDefault, OTHER_ACCOUNT, Odds, Variant};
+#[doc(hidden)]
+pub use doubts::ChainBranch;
 pub use endpoint::ServiceEndpoint;
 pub(crate) use failover::count_broken_chains;
 pub use failover::{
@@ -61,6 +66,8 @@ pub use fault::{
 };
 pub use follow::simulate_chain;
 pub use hazards::FixHazard;
+#[doc(hidden)]
+pub use masked::UnmaskedChain;
 pub use outcome::{CallChainOutcome, ChainVerdict, HopOutcome, HopProtocol};
 #[doc(hidden)]
 pub use premises::FixPremise;

@@ -1,8 +1,10 @@
 //! Compares a simulated chain with the protocols and tickets that were observed on its calls.
 
+use super::doubts;
 use super::fault::{ChainFault, FailureCause, NoKerberosReason, UnknownOutcomeReason};
 use super::outcome::{CallChainOutcome, ChainVerdict, HopProtocol};
 use super::route::CallRoute;
+use crate::delegation::mode::KdcMode;
 use crate::model::call::Authentication;
 use crate::model::fact::{ChainFact, FactOwner};
 use crate::second_hop::placement::RolePlacement;
@@ -24,6 +26,24 @@ pub(super) fn contradict(
             .then_some((hop, UnknownOutcomeReason::OtherProtocolObserved(observed)))
     })?;
     Some(with_observed_ntlm(route, unknown_from(outcome, hop, reason)))
+}
+
+/// Returns the failure of a contradicted chain, if it fails both as it is stated and as it was observed.
+pub(super) fn fail_if_certain(
+    route: &CallRoute,
+    placement: &RolePlacement,
+    mode: KdcMode,
+    contradicted: CallChainOutcome,
+) -> CallChainOutcome {
+    let mut outcome = doubts::resolve(route, placement, mode, &[], contradicted);
+    // This setting only stands in for the unknown reason for NTLM.
+    if let Some(hop_index) = outcome.unexplained_ntlm_hop() {
+        let supposed =
+            FailureCause { hop_index, fault: ChainFault::NoKerberos(NoKerberosReason::CallerOffersOnlyNtlm) };
+        outcome.failure_causes.retain(|cause| *cause != supposed);
+        outcome.hops[hop_index].ntlm_reason = None;
+    }
+    with_observed_ntlm(route, outcome)
 }
 
 /// Shows NTLM, without the simulated tickets, for each call that was seen to use it.
@@ -68,6 +88,7 @@ pub(super) fn unknown_from(
         failure_causes: vec![FailureCause { hop_index: hop, fault }],
         error_message: None,
         assumptions: outcome.assumptions.clone(),
+        branches: Vec::new(),
     }
 }
 

@@ -1,6 +1,7 @@
 //! The result of simulating one call chain.
 
 use super::assumption::ChainAssumption;
+use super::doubts::ChainBranch;
 use super::fault::{FailureCause, NoKerberosReason};
 use crate::delegation::hop::Mechanism;
 use crate::delegation::step::HopStep;
@@ -117,9 +118,34 @@ pub struct CallChainOutcome {
     /// The default values that were assumed for facts missing from the estate, and that decide the call
     /// chain's result.
     pub assumptions: Vec<ChainAssumption>,
+    /// The results for each way in which the doubts of the chain can turn out. If all fail, the first is the one
+    /// that the other fields describe.
+    #[doc(hidden)]
+    pub branches: Vec<ChainBranch>,
 }
 
 impl CallChainOutcome {
+    /// Iterates over the causes that are no doubts.
+    #[doc(hidden)]
+    pub fn faults(&self) -> impl Iterator<Item = &FailureCause> {
+        self.failure_causes.iter().filter(|cause| !cause.is_doubt())
+    }
+
+    /// Returns the outcome without the causes that other branches have added to a certain failure.
+    pub(super) fn leading_branch(&self) -> &CallChainOutcome {
+        self.branches.first().filter(|_| self.verdict.is_broken()).map_or(self, |branch| &branch.outcome)
+    }
+
+    /// Adds the rules behind each cause to its call.
+    pub(super) fn cite_rules_of_causes(&mut self) {
+        for cause in &self.failure_causes {
+            let rules = &mut self.hops[cause.hop_index].rule_ids;
+            rules.extend(cause.fault.rules());
+            rules.sort_unstable();
+            rules.dedup();
+        }
+    }
+
     /// Returns the first hop that is refused or ends in an anonymous logon.
     pub fn failing_hop(&self) -> Option<usize> {
         self.stopped_at_hop.filter(|_| self.verdict.is_broken())

@@ -3,7 +3,10 @@
 use super::across::SessionDoubts;
 use super::assumption::ChainAssumption;
 use super::connect::{CallFailure, Connection};
-use super::fault::{ChainFault, MissingTicketReason, NoKerberosReason, NtlmBlocker, UnknownOutcomeReason};
+use super::doubts::Behavior;
+use super::fault::{
+    ChainFault, FailureCause, MissingTicketReason, NoKerberosReason, NtlmBlocker, UnknownOutcomeReason,
+};
 use super::logon::{Logon, SessionCredential};
 use super::outcome::{ChainVerdict, HopProtocol};
 use crate::delegation::directory::SpnOwner;
@@ -54,6 +57,30 @@ impl Connection<'_> {
         })
     }
 
+    /// Logs on to another computer with a local account, which needs NTLM and the password (`chains:C-02`).
+    pub(super) fn log_on_as_local_user(&mut self, logon: &Logon) -> Result<Logon, CallFailure> {
+        let fault = ChainFault::NoKerberos(NoKerberosReason::LocalAccount);
+        if !matches!(logon.credential, SessionCredential::Password(_)) {
+            return Err(
+                self.fall_back_to_anonymous(vec![FailureCause { hop_index: self.hop_index - 1, fault }])
+            );
+        }
+
+        self.outcome.protocol = HopProtocol::Ntlm;
+        // No domain controller takes part, so the domain's policy need not stop the logon.
+        if let Some(bar) = self.ntlm_blocker().filter(|bar| *bar != NtlmBlocker::DomainPolicy) {
+            let causes = vec![self.cause(fault), self.cause(ChainFault::NtlmBarred(bar))];
+            return Err(CallFailure { verdict: ChainVerdict::Refused, causes });
+        }
+        self.pass_doubt(UnknownOutcomeReason::NeedsMatchingLocalAccount(logon.principal.name.clone()))?;
+
+        Ok(logon.at_next_service(if self.offered_protocol() == Authentication::CredSsp {
+            logon.credential.clone()
+        } else {
+            SessionCredential::Unusable(MissingTicketReason::CallerUsedNtlm(NoKerberosReason::LocalAccount))
+        }))
+    }
+
     pub(super) fn log_on_with_password(
         &mut self,
         account: &str,
@@ -67,7 +94,8 @@ impl Connection<'_> {
         let Some(doubt) = self.doubt_about_referral(account, &spn) else {
             return self.log_on_with_kerberos(account, client, &spn);
         };
-        if self.was_seen_with(Authentication::Ntlm) {
+        let behavior = self.behavior(UnknownOutcomeReason::AcrossTrust(doubt));
+        if self.was_seen_with(Authentication::Ntlm) || matches!(behavior, Ok(Behavior::FallsBack)) {
             return self.log_on_with_ntlm(account, NoKerberosReason::NtlmSeenAcrossTrust(doubt));
         }
         let result = self.log_on_with_kerberos(account, client, &spn);
@@ -78,11 +106,7 @@ impl Connection<'_> {
         }
         // The caller arrives for certain only if it does with Kerberos and with NTLM.
         self.outcome.protocol = HopProtocol::Unknown;
-        if result.is_ok() == self.ntlm_blocker_for(account).is_none() {
-            result
-        } else {
-            Err(self.doubtful(doubt))
-        }
+        if result.is_ok() == self.ntlm_blocker_for(account).is_none() { result } else { behavior.and(result) }
     }
 
     fn log_on_with_kerberos(
@@ -212,8 +236,14 @@ impl Connection<'_> {
                 Some(TgtWithheldReason::StopsAtTrust)
             }
             None if stops_at_trust => {
-                self.doubts.may_have_tgt = Some(TrustDoubt::ClientIgnoresTrust);
-                Some(TgtWithheldReason::StopsAtTrust)
+                let doubt = TrustDoubt::ClientIgnoresTrust;
+                self.doubts.may_have_tgt = Some(doubt);
+                let behavior = self.behavior(UnknownOutcomeReason::AcrossTrust(doubt));
+                if matches!(behavior, Ok(Behavior::Works)) {
+                    None
+                } else {
+                    Some(TgtWithheldReason::StopsAtTrust)
+                }
             }
             reason => reason,
         };

@@ -79,9 +79,22 @@ pub struct ReportedError {
     /// The database that the message names.
     #[doc(hidden)]
     pub database: Option<String>,
+    /// The second meaning of a message that has two.
+    #[doc(hidden)]
+    pub other_symptom: Option<Symptom>,
 }
 
 impl ReportedError {
+    /// Returns the message in its second meaning, if it has one.
+    #[doc(hidden)]
+    pub fn other_meaning(&self) -> Option<ReportedError> {
+        Some(ReportedError {
+            symptom: self.other_symptom?,
+            other_symptom: Some(self.symptom),
+            ..self.clone()
+        })
+    }
+
     /// Whether the message names an account, whatever domain each is written with.
     pub fn names(&self, account: &str) -> bool {
         self.account
@@ -115,7 +128,7 @@ impl ReportedError {
     /// Returns the call at which a simulated chain gives the message for a reason that the simulation knows.
     pub(super) fn hop_in(&self, route: &CallRoute, outcome: &CallChainOutcome) -> Option<usize> {
         let mut hops = (0..route.legs.len()).filter(|hop| self.can_be_about(route, *hop));
-        hops.find(|hop| self.appears_at(route, outcome, *hop))
+        hops.find(|hop| self.appears_at(route, outcome.leading_branch(), *hop))
     }
 
     fn appears_at(&self, route: &CallRoute, outcome: &CallChainOutcome, hop: usize) -> bool {

@@ -8,8 +8,9 @@ use std::cmp::Reverse;
 use super::answer::ChainAnswer;
 use super::change::account_mut;
 use super::defaults::{Judge, Odds, Variant, try_other_values};
-use super::fault::{ChainFault, UnknownOutcomeReason};
+use super::fault::{ChainFault, FailureCause, UnknownOutcomeReason};
 use super::follow::follow_calls;
+use super::masked::{self, UnmaskedChain};
 use super::message::{Rejection, rejection};
 use super::observed;
 use super::outcome::{CallChainOutcome, ChainVerdict, HopProtocol};
@@ -39,6 +40,12 @@ pub struct ErrorTrace {
     /// The chain with computer accounts, if the simulated causes hold only for accounts that were guessed.
     #[doc(hidden)]
     pub without_guesses: Option<Box<UnguessedChain>>,
+    /// The chain without its earlier faults, if it then gives the message.
+    #[doc(hidden)]
+    pub unmasked: Option<Box<UnmaskedChain>>,
+    /// The doubts that give the message if they turn out badly, each with the call that then gives it.
+    #[doc(hidden)]
+    pub doubts: Vec<(usize, FailureCause)>,
 }
 
 /// A chain without the accounts that were guessed from an SPN. It works, or gives the message for other reasons.
@@ -157,19 +164,35 @@ pub(super) fn locate(
     }
     let best_outcome = follow_calls(best_case(answer), &answer.role_placement, mode);
     let hop = simulated_at.or(hops.first().copied())?;
+    let unmasked = masked::unmask(error, answer, mode).map(Box::new);
+    let doubts = masked::doubts_behind(error, answer);
+
     let outcome = if simulated_at.is_some() && answer.outcome.verdict != ChainVerdict::AsUser {
         answer.outcome.clone()
     } else {
         // Earlier calls have let somebody in.
         let gets_there = answer.outcome.stopped_at_hop.is_none_or(|stop| stop >= hop);
-        let start = if gets_there { &answer.outcome } else { &best_outcome };
+        let start = if gets_there {
+            &answer.outcome
+        } else {
+            unmasked.as_ref().map_or(&best_outcome, |chain| &chain.outcome)
+        };
         observed::with_observed_ntlm(
             route,
             end_with_error(start, hop, error.symptom, is_only_chain && hops.len() == 1),
         )
     };
     let without_guesses = simulated_at.and_then(|_| UnguessedChain::of(error, answer, mode));
-    Some(ErrorTrace { hops, simulated_at, outcome, best_outcome, causes: Vec::new(), without_guesses })
+    Some(ErrorTrace {
+        hops,
+        simulated_at,
+        outcome,
+        best_outcome,
+        causes: Vec::new(),
+        without_guesses,
+        unmasked,
+        doubts,
+    })
 }
 
 fn end_with_error(
@@ -333,5 +356,6 @@ fn only_uncovers_default(variant: &Variant) -> bool {
     let lacks_right =
         |fault: &ChainFault| matches!(fault, ChainFault::NotAllowedToDelegate { has_list: false, .. });
     matches!(variant.fact, ChainFact::Spns | ChainFact::AppPoolCredentials | ChainFact::KernelMode)
-        && matches!(&variant.outcome.failure_causes[..], [only] if lacks_right(&only.fault))
+        && variant.outcome.verdict.is_broken()
+        && variant.outcome.faults().all(|cause| lacks_right(&cause.fault))
 }

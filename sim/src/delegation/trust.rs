@@ -209,7 +209,7 @@ impl Trusts {
         self.position_of_name(domain).is_some()
     }
 
-    fn add_trust(&mut self, trust: Trust) {
+    pub(crate) fn add_trust(&mut self, trust: Trust) {
         let ends = [&trust.direction.trusted, &trust.direction.trusting].map(|name| self.position(name));
         if let [Some(one), Some(other)] = ends {
             (self.domains[one].has_trust, self.domains[other].has_trust) = (true, true);

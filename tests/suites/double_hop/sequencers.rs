@@ -193,7 +193,9 @@ fn they_also_end_alike_across_a_trust_wherever_a_source_settles_it() {
             IdentityAtTarget::As(name) => IdentityAtTarget::As(logon_name(&name).to_owned()),
             other => other,
         };
-        assert_eq!(arrival(&chain), expected, "seed {seed}: {chain:?}");
+        // A hop follows one of the ways in which a doubt can turn out.
+        let mut ways = [&chain].into_iter().chain(chain.branches.iter().map(|branch| &branch.outcome));
+        assert!(ways.any(|way| arrival(way) == expected), "seed {seed}: {expected:?} {chain:?}");
     }
     assert_eq!(verdicts.len(), 5);
 }

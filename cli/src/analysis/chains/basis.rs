@@ -1,6 +1,8 @@
 //! Finds the fact on which a cause of a failed logon rests.
 
-use callboard_sim::call_chain::{ChainFault, FailureCause, NoKerberosReason, NtlmBlocker};
+use callboard_sim::call_chain::{
+    ChainFault, FailureCause, NoKerberosReason, NtlmBlocker, UnknownOutcomeReason,
+};
 use callboard_sim::delegation::encryption::CipherMismatch;
 use callboard_sim::delegation::forwarded_tgt::TgtWithheldReason;
 use callboard_sim::model::fact::{ChainFact, FactOwner};
@@ -64,6 +66,43 @@ impl SimulatedChain<'_> {
                 // The logons at the server show who arrives, and with which protocol.
                 _ => of_call(ChainFact::OfferedProtocol),
             })
+        })
+    }
+
+    /// Returns the fact whose check shows whether a doubt applies, and whether the estate shows that already.
+    pub(super) fn fact_behind_doubt(self, doubt: &FailureCause) -> Option<((FactOwner, ChainFact), bool)> {
+        use UnknownOutcomeReason::*;
+
+        let ChainFault::OutcomeUnknown(reason) = &doubt.fault else { return None };
+        let route = self.call_route;
+        let leg = &route.legs[doubt.hop_index];
+        let caller = route.endpoint(doubt.hop_index.saturating_sub(1), self.role_placement);
+        let of_account = |account: &str, fact| (FactOwner::Account(account.to_owned()), fact);
+        let of_service = |service: &str, fact| (FactOwner::Service(service.to_owned()), fact);
+        let of_call = |fact| (FactOwner::Call(leg.call.index_in_file), fact);
+
+        Some(match reason {
+            KernelModeWithDomainAccount => {
+                let (owner, fact) = of_service(&caller.service.name, ChainFact::AppPoolCredentials);
+                let is_stated = route.states(&owner, fact);
+                ((owner, fact), is_stated)
+            }
+            UndocumentedDelegation | ConflictingFileShareDocs => {
+                (of_account(&caller.computer_account(), ChainFact::AllowedToDelegateTo), true)
+            }
+            AcrossTrust(_) | TrustNotStated(_) | NeedsMatchingLocalAccount(_) => {
+                (of_call(ChainFact::OfferedProtocol), true)
+            }
+            PackageUnderExecuteAs => (of_call(ChainFact::ExecuteAs), true),
+            AccountNotFound(account) => (of_account(account, ChainFact::AccountControl), true),
+            AccountNotImported(account) => (of_account(account, ChainFact::Spns), false),
+            AccountNotStated(service) => (of_service(service, ChainFact::ServiceAccount), false),
+            RightToAuthenticate { accounts, .. } => {
+                (of_account(accounts.first()?, ChainFact::AllowedToAuthenticate), false)
+            }
+            ListNotRead { account, fact } => (of_account(account, *fact), false),
+            PortNotStated => (of_service(&leg.service.name, ChainFact::Port), false),
+            OtherProtocolObserved(_) | OtherRealmObserved(_) | ErrorReported => return None,
         })
     }
 

@@ -27,8 +27,10 @@ pub(crate) struct RankedCause<'a> {
 
 /// The reason to suspect a cause.
 pub(crate) enum Evidence<'a> {
-    /// The chain gives the message as it is. A check of the fact confirms that.
+    /// The chain gives the message because of a fault or a doubt that it has. A check of the fact confirms that.
     Simulated {
+        /// The chain as it is, or without the earlier faults that mask this one.
+        chain: SimulatedChain<'a>,
         cause: FailureCause,
         owner: FactOwner,
         fact: ChainFact,
@@ -80,6 +82,11 @@ impl<'a> RankedCause<'a> {
             | Evidence::OtherAddress { .. }
             | Evidence::Message { .. } => false,
         }
+    }
+
+    /// Whether the simulation of the estate and its defaults has the cause, as a fault or as a doubt.
+    pub(crate) fn is_simulated(&self) -> bool {
+        matches!(self.evidence, Evidence::Simulated { .. })
     }
 
     /// Returns the fact that the cause is about, if it is about one.
@@ -137,7 +144,11 @@ pub(crate) fn rank_causes<'a>(
         && found.iter().all(|cause| matches!(cause.evidence, Evidence::Simulated { is_stated: true, .. }));
     let calls = reached_calls(error, answer, trace);
     found.extend(proved_rows(&calls, trace));
+    found.extend(masked_causes(answer, trace));
     if !is_certain {
+        found.extend(
+            trace.doubts.iter().filter_map(|(hop, doubt)| SimulatedChain::of(answer).rank_doubt(*hop, doubt)),
+        );
         found.extend(
             calls
                 .iter()
@@ -187,8 +198,20 @@ pub(crate) fn rank_causes<'a>(
     causes
 }
 
-pub(crate) fn has_causes(error: &ReportedError, answer: &ChainAnswer) -> bool {
-    answer.error_trace.as_ref().is_some_and(|trace| !rank_causes(error, answer, trace).is_empty())
+/// Lists the faults that give the message once the earlier ones are out of the way.
+fn masked_causes<'a>(answer: &'a ChainAnswer, trace: &'a ErrorTrace) -> Vec<RankedCause<'a>> {
+    let Some(unmasked) = &trace.unmasked else { return Vec::new() };
+    let chain = SimulatedChain {
+        call_route: &unmasked.route,
+        outcome: &unmasked.outcome,
+        ..SimulatedChain::of(answer)
+    };
+    let mut causes = chain.causes_at(unmasked.hop);
+    // A default counts only if the message cannot come from the call at which the chain stops.
+    if answer.outcome.stopped_at_hop.is_some_and(|stop| trace.hops.contains(&stop)) {
+        causes.retain(RankedCause::is_proved);
+    }
+    causes
 }
 
 /// Adds the rows that explain why a call was seen to use NTLM, and puts the other rows last.
@@ -208,13 +231,24 @@ fn add_reasons_for_ntlm<'a>(found: &mut Vec<RankedCause<'a>>, call: Situation<'a
 }
 
 /// Returns the faults that the estate states, and that would give another message.
-pub(crate) fn other_faults<'a>(answer: &'a ChainAnswer, trace: &'a ErrorTrace) -> &'a [FailureCause] {
-    // These remain once the call uses Kerberos.
-    if answer.outcome.unexplained_ntlm_hop().is_some() {
-        return &trace.best_outcome.failure_causes;
-    }
-    let fails_otherwise = trace.simulated_at.is_none() && trace.best_outcome.stopped_at_hop.is_some();
-    if fails_otherwise { &answer.outcome.failure_causes } else { &[] }
+pub(crate) fn other_faults<'a>(
+    answer: &'a ChainAnswer,
+    trace: &'a ErrorTrace,
+    listed: &[RankedCause<'_>],
+) -> Vec<&'a FailureCause> {
+    let outcome = if answer.outcome.unexplained_ntlm_hop().is_some() {
+        // These remain once the call uses Kerberos.
+        &trace.best_outcome
+    } else if trace.simulated_at.is_none() && trace.best_outcome.stopped_at_hop.is_some() {
+        &answer.outcome
+    } else {
+        return Vec::new();
+    };
+
+    let is_listed = |fault: &FailureCause| {
+        listed.iter().any(|one| matches!(&one.evidence, Evidence::Simulated { cause, .. } if cause == fault))
+    };
+    outcome.failure_causes.iter().filter(|fault| !is_listed(fault)).collect()
 }
 
 /// Lists the common causes of a message on any chain, those without a condition first.
@@ -304,6 +338,7 @@ impl<'a> SimulatedChain<'a> {
         let rank = |cause: FailureCause| {
             let (owner, fact) = self.fact_behind(&cause)?;
             let evidence = Evidence::Simulated {
+                chain: self,
                 is_stated: !self.rests_on_default(&cause),
                 service_without_account: self.assumed_user_of(&owner),
                 cause,
@@ -313,6 +348,19 @@ impl<'a> SimulatedChain<'a> {
             Some(RankedCause { hop, odds: Odds::Expected, evidence })
         };
         faults.into_iter().filter_map(rank).collect()
+    }
+
+    fn rank_doubt(self, hop: usize, doubt: &FailureCause) -> Option<RankedCause<'a>> {
+        let ((owner, fact), is_stated) = self.fact_behind_doubt(doubt)?;
+        let evidence = Evidence::Simulated {
+            chain: self,
+            cause: doubt.clone(),
+            owner,
+            fact,
+            is_stated,
+            service_without_account: None,
+        };
+        Some(RankedCause { hop, odds: Odds::Expected, evidence })
     }
 
     /// Returns the service that has this account only by default. If that guess is wrong, so is the check.

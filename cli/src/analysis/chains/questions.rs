@@ -7,6 +7,7 @@ use callboard_sim::model::logon_check::{CallEnd, CheckKind};
 use callboard_sim::model::service_type::ServiceType;
 use callboard_validator::import::ChainQuestion;
 
+use super::SimulatedChain;
 use super::causes::{Evidence, RankedCause};
 use super::reason::named_causes;
 use crate::reference::symptoms::{LogonCause, Situation};
@@ -31,7 +32,8 @@ pub(crate) fn next_question(
     causes: &[RankedCause<'_>],
     replies: &[Reply],
 ) -> Option<OpenQuestion> {
-    let about_causes = questions_about_causes(&answer.route, error, causes);
+    let mut about_causes = questions_about_causes(&answer.route, error, causes);
+    about_causes.extend(questions_about_masking_faults(answer));
     // If no question can confirm an assumed cause, facts for its fix would only distract from the check.
     let is_assumed = causes.first().is_some_and(|first| {
         !first.is_proved() && matches!(first.evidence, Evidence::Simulated { is_stated: false, .. })
@@ -47,9 +49,21 @@ pub(crate) fn next_question(
 
 /// Whether the fixes of the chain answer the message: its first cause is simulated, or is proved and cured with them.
 pub(crate) fn leads_to_fix(causes: &[RankedCause<'_>]) -> bool {
-    causes
-        .first()
-        .is_some_and(|first| first.is_proved() || matches!(first.evidence, Evidence::Simulated { .. }))
+    causes.first().is_some_and(|first| first.is_proved() || first.is_simulated())
+}
+
+/// Asks about the defaults by which the chain would stop before it gets to the message. One of them is wrong.
+fn questions_about_masking_faults(answer: &ChainAnswer) -> Vec<ChainQuestion> {
+    let Some(trace) = &answer.error_trace else { return Vec::new() };
+    if answer.outcome.failing_hop().is_none_or(|stop| stop >= trace.hops[0]) {
+        return Vec::new();
+    }
+    let chain = SimulatedChain::of(answer);
+    let assumed = answer.outcome.faults().filter(|cause| chain.rests_on_default(cause));
+    assumed
+        .filter_map(|cause| chain.fact_behind(cause))
+        .filter_map(|(owner, fact)| source_of(&answer.route, &owner, fact))
+        .collect()
 }
 
 fn questions_about_fix(answer: &ChainAnswer) -> Vec<ChainQuestion> {
@@ -119,10 +133,8 @@ fn casts_doubt(cause: &RankedCause<'_>) -> bool {
     match &cause.evidence {
         Evidence::OtherAddress { .. } => true,
         Evidence::OtherValue { variant, .. } => variant.fact == ChainFact::CredentialGuard,
-        Evidence::Simulated { .. }
-        | Evidence::OtherAccount { .. }
-        | Evidence::Row { .. }
-        | Evidence::Message { .. } => false,
+        Evidence::Simulated { cause, .. } => cause.is_doubt(),
+        Evidence::OtherAccount { .. } | Evidence::Row { .. } | Evidence::Message { .. } => false,
     }
 }
 

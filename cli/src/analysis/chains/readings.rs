@@ -1,8 +1,9 @@
-//! Lists the logon errors in a pasted text, which often has several messages.
+//! Lists the logon errors in a pasted text, which often has several messages, and chooses the one to explain.
 
-use callboard_sim::call_chain::{ReportedError, Symptom};
+use callboard_sim::call_chain::{ChainAnswer, ReportedError, Symptom};
 use callboard_sim::model::service_type::ServiceType;
 
+use super::causes::rank_causes;
 use crate::reference::messages::find::search_messages;
 use crate::reference::messages::logon::recognize;
 
@@ -37,4 +38,31 @@ pub(crate) fn logon_errors_in(text: &str) -> Vec<ReportedError> {
 /// Analysis Services refuses an anonymous caller by closing the connection, which says less than any other error.
 fn is_dropped_connection(error: &ReportedError) -> bool {
     error.symptom == Symptom::Anonymous && error.targets == [ServiceType::AnalysisServices]
+}
+
+/// How well a chain supports one meaning of a message. An earlier field counts more.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct Support {
+    is_proved: bool,
+    /// Whether the chain gives the message as it is.
+    gives_message: bool,
+    has_simulated_cause: bool,
+    /// False for a double hop on a chain of one call.
+    fits_layout: bool,
+}
+
+/// Returns the best support that any chain has for an error; `None` if none has a cause of it.
+pub(crate) fn support(error: &ReportedError, chains: &[ChainAnswer]) -> Option<Support> {
+    let of_chain = |answer: &ChainAnswer| {
+        let trace = answer.error_trace.as_ref()?;
+        let causes = rank_causes(error, answer, trace);
+        let first = causes.first()?;
+        Some(Support {
+            is_proved: first.is_proved(),
+            gives_message: trace.simulated_at.is_some(),
+            has_simulated_cause: first.is_simulated(),
+            fits_layout: error.symptom != Symptom::Anonymous || trace.hops != [0],
+        })
+    };
+    chains.iter().filter_map(of_chain).max()
 }

@@ -72,6 +72,7 @@ fn the_likeliest_cause_comes_first_and_a_stated_one_stands_alone() {
             is_over_tcp: false,
             reason: None,
             database: None,
+            other_symptom: None,
         };
         let chain = simulate(calls, Some(&error));
         let causes = rank_causes(&error, &chain, chain.error_trace.as_ref().expect("the message fits"));

@@ -23,7 +23,10 @@ use crate::text::powershell::string_literal_for_console as literal;
 
 impl CallChainDescriber<'_> {
     pub(super) fn describe_cause(self, cause: &FailureCause) -> StepV1 {
-        let clause = self.describe_fault(cause, self.hedge(cause));
+        let mut clause = self.describe_fault(cause);
+        if cause.is_doubt() && self.outcome.verdict.is_broken() && !self.outcome.branches.is_empty() {
+            clause += " (the chain fails either way)";
+        }
         match self.settling_command(cause) {
             Some(command) => StepV1::new(format!("{clause}; to check"), [CommandV1::on_server(command)]),
             None => StepV1::new(clause, []),
@@ -31,7 +34,7 @@ impl CallChainDescriber<'_> {
     }
 
     /// Returns the command that shows the fact behind an unknown result.
-    fn settling_command(self, cause: &FailureCause) -> Option<String> {
+    pub(super) fn settling_command(self, cause: &FailureCause) -> Option<String> {
         let ChainFault::OutcomeUnknown(reason) = &cause.fault else { return None };
         match reason {
             UnknownOutcomeReason::TrustNotStated(_) => Some("Get-ADTrust -Filter *".to_owned()),
@@ -65,8 +68,9 @@ impl CallChainDescriber<'_> {
         Some(self.no_kerberos_reason(hop, reason) + self.hedge(&cause))
     }
 
-    /// Describes a cause. `hedge` follows the statement that may rest on a default.
-    fn describe_fault(self, cause: &FailureCause, hedge: &str) -> String {
+    /// Describes a cause, and marks the statement in it that rests on a default.
+    pub(super) fn describe_fault(self, cause: &FailureCause) -> String {
+        let hedge = self.hedge(cause);
         let FailureCause { hop_index: hop, fault } = cause;
         let (from, to) = (self.caller_as_subject(*hop), self.display_callee(*hop));
         let about = |account: &str, predicate: &str| {
@@ -270,6 +274,12 @@ impl CallChainDescriber<'_> {
                 self.domain_of(user),
                 self.domain_of(server)
             ),
+            NoKerberosReason::LocalAccount => "a local account gets no tickets".to_owned(),
+            NoKerberosReason::NtlmSeenAcrossTrust(_)
+                if self.call_route.legs[hop].call.observed_authentication.is_none() =>
+            {
+                "the call may get no ticket across the trust".to_owned()
+            }
             NoKerberosReason::NtlmSeenAcrossTrust(TrustDoubt::ShortHostName) => {
                 format!("the short name in {spn} was seen to get no ticket across the forest trust")
             }
@@ -299,6 +309,9 @@ impl CallChainDescriber<'_> {
     fn describe_withheld_tgt(self, account: &str, reason: Option<TgtWithheldReason>) -> String {
         let reason = match reason {
             Some(TgtWithheldReason::CredentialGuard) => "Credential Guard keeps the user's TGT on the client",
+            Some(TgtWithheldReason::NeverForwards) if self.call_route.client.credentials.credential_guard => {
+                "the client program does not send the user's TGT, and Credential Guard would not let it"
+            }
             Some(TgtWithheldReason::NeverForwards) => "the client program does not send the user's TGT",
             Some(TgtWithheldReason::LevelBelowDelegate) => "the client program does not allow delegation",
             Some(TgtWithheldReason::NotForwardable) => "the user's TGT is not forwardable",
@@ -325,7 +338,8 @@ impl CallChainDescriber<'_> {
                 .to_owned(),
             UnknownOutcomeReason::KernelModeWithDomainAccount => format!(
                 "{from} runs as a domain account, and kernel mode decrypts tickets as the computer; \
-                 Microsoft does not document which of the two delegates"
+                 Microsoft does not document which of the two delegates{}",
+                self.describe_failing_branch(hop).unwrap_or_default()
             ),
             UnknownOutcomeReason::ConflictingFileShareDocs => format!(
                 "only the account of {from} may delegate to the share, with any protocol; Microsoft's pages \
@@ -403,6 +417,16 @@ impl CallChainDescriber<'_> {
                 self.display_account(account)
             ),
         }
+    }
+
+    /// Says what is wrong in the branch of an unknown result that fails at a call.
+    fn describe_failing_branch(self, hop: usize) -> Option<String> {
+        if self.outcome.verdict.is_broken() {
+            return None;
+        }
+        let failing = self.outcome.branches.iter().filter(|branch| branch.outcome.failing_hop() == Some(hop));
+        let fault = failing.flat_map(|branch| branch.outcome.faults()).next()?;
+        Some(format!(", and {}", self.describe_fault(fault)))
     }
 
     fn domain_of(self, account: &str) -> String {

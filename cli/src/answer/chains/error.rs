@@ -1,6 +1,6 @@
 //! Words the causes of a message on one chain: those that the simulation gives, and the rows of the table.
 
-use callboard_sim::call_chain::{ChainAnswer, Odds, ReportedError};
+use callboard_sim::call_chain::{ChainAnswer, Odds, ReportedError, Symptom};
 use callboard_sim::delegation::trust::logon_name;
 use callboard_sim::model::call::short_host_name;
 use callboard_sim::model::fact::{ChainFact, FactOwner};
@@ -23,19 +23,22 @@ use crate::text::powershell::string_literal_for_console as literal;
 pub(super) fn describe_ranked_cause(answer: &ChainAnswer, ranked: &RankedCause<'_>) -> ErrorCauseV1 {
     let chain = CallChainDescriber::of(answer);
     match &ranked.evidence {
-        Evidence::Simulated { cause, owner, fact, is_stated, service_without_account } => {
-            let mut text = chain.describe_cause(cause).text;
+        Evidence::Simulated { chain: simulated, cause, owner, fact, is_stated, service_without_account } => {
+            let chain =
+                CallChainDescriber { call_route: simulated.call_route, outcome: simulated.outcome, ..chain };
+            let mut text = chain.describe_fault(cause);
             if let Some(service) = service_without_account {
                 text += &format!(
                     "; you gave no service account, so callboard assumes that {}",
                     describe_assumed_account(service)
                 );
             }
-            ErrorCauseV1 {
-                is_stated: *is_stated,
-                kind: CauseKind::Simulated,
-                ..chain.cause_from_fact(owner, *fact, ranked, text)
+            let mut described = chain.cause_from_fact(owner, *fact, ranked, text);
+            if let Some(command) = chain.settling_command(cause).filter(|_| *is_stated) {
+                described.command = command;
+                described.run_on = None;
             }
+            ErrorCauseV1 { is_stated: *is_stated, kind: CauseKind::Simulated, ..described }
         }
         Evidence::OtherValue { variant, earlier_ntlm_hop, fix } => {
             let tried = CallChainDescriber { call_route: &variant.route, outcome: &variant.outcome, ..chain };
@@ -189,6 +192,16 @@ pub(crate) fn common_causes(error: &ReportedError) -> Vec<String> {
         only => format!("{only}: {}", fill(row.text, &general)),
     };
     common_rows(error.symptom).into_iter().map(describe).collect()
+}
+
+/// Words the second meaning of a message, for `hop` and `explain` alike.
+pub(crate) fn describe_other_meaning(error: &ReportedError) -> Option<String> {
+    const MEANINGS: [(Symptom, &str); 2] = [
+        (Symptom::Anonymous, "a server in the middle cannot pass on the user's credentials (double hop)"),
+        (Symptom::WrongKey, "the SPN is on the wrong account, so the service cannot decrypt the ticket"),
+    ];
+    let (_, meaning) = MEANINGS.iter().find(|(symptom, _)| Some(*symptom) == error.other_symptom)?;
+    Some(format!("this message can also mean that {meaning}"))
 }
 
 /// Replaces each `{placeholder}` in one pass, so that a name which looks like one stays as it is.

@@ -51,9 +51,9 @@ pub(crate) fn with_error(
     let mut chain = from_answer(estate, answer);
     let Some(trace) = &answer.error_trace else { return chain };
     let wording = CallChainDescriber::of(answer);
-    let others: Vec<StepV1> =
-        other_faults(answer, trace).iter().map(|cause| wording.describe_cause(cause)).collect();
     let ranked = rank_causes(reported, answer, trace);
+    let others: Vec<StepV1> =
+        other_faults(answer, trace, &ranked).into_iter().map(|cause| wording.describe_cause(cause)).collect();
     let causes = Vec::from_iter(ranked.iter().map(|cause| describe_ranked_cause(answer, cause)));
     let error = ChainErrorV1 {
         hops: trace.hops.iter().map(|hop| hop + 1).collect(),
@@ -68,9 +68,9 @@ pub(crate) fn with_error(
         chain.after_failover = as_stated.after_failover;
     }
     // A fix for faults that are only assumed says nothing to a message with another cause.
-    let has_proved_fault =
-        answer.outcome.failure_causes.iter().any(|cause| !wording.simulated().rests_on_default(cause));
-    if error.simulated || has_proved_fault && leads_to_fix(&ranked) {
+    let has_proved_fault = answer.outcome.faults().any(|cause| !wording.simulated().rests_on_default(cause));
+    let is_simulated = error.simulated || ranked.first().is_some_and(RankedCause::is_simulated);
+    if is_simulated || has_proved_fault && leads_to_fix(&ranked) {
         add_fixes(&mut chain, estate, answer, &ranked);
     }
     chain.clauses.other_faults = others;
@@ -256,6 +256,7 @@ fn from_outcome(estate: &Estate, wording: CallChainDescriber<'_>) -> ChainV1 {
             .filter_map(|cause| wording.simulated().row_of(cause))
             .map(|(row, call)| describe_row(row, &call))
             .collect(),
+        has_doubt: outcome.failure_causes.iter().any(FailureCause::is_doubt),
         ..ChainClauses::default()
     };
     let chain = ChainV1 {

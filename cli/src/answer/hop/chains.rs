@@ -179,7 +179,12 @@ fn advice_without_fix(chain: &ChainV1) -> Option<Statement> {
             "select a chain with --client and --target: callboard looks for fixes for at most {MAX_FIX_SEARCHES} chains"
         )));
     }
-    let advice = "try another layout in the file, such as both servers in one domain: callboard found no \
-                  change to accounts, names or trusts that fixes this chain";
+    let advice = if chain.clauses.has_doubt {
+        "settle the open point among the causes, update the file, and run this again: callboard found no \
+         change that is certain to fix this chain"
+    } else {
+        "try another layout in the file, such as both servers in one domain: callboard found no \
+         change to accounts, names or trusts that fixes this chain"
+    };
     chain.arrival.is_broken().then(|| Statement::to_do(advice))
 }

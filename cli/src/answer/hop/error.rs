@@ -6,6 +6,7 @@ use callboard_validator::import::site_of_check;
 use super::statements;
 use crate::answer::chains::checks::place;
 use crate::answer::chains::describe_owner_nodes;
+use crate::answer::chains::error::describe_other_meaning;
 use crate::answer::chains::wording::{display_server, service_on_server};
 use crate::answer::{Answer, Headline, Priority, Prominence, Statement};
 use crate::json::advice::AdviceV1;
@@ -30,7 +31,10 @@ pub(crate) struct FollowUp {
 /// Lists the chains that the message can be about, beginning with the one that explains it best.
 pub(crate) fn rank_by_error(chains: &[ChainV1]) -> Vec<(&ChainV1, &ChainErrorV1)> {
     let mut meant: Vec<_> = chains.iter().filter_map(|chain| Some((chain, chain.error.as_ref()?))).collect();
-    meant.sort_by_key(|(chain, error)| (!error.simulated, error.causes.is_empty(), chain.after_failover));
+    meant.sort_by_key(|(chain, error)| {
+        let is_in_file = error.causes.first().is_some_and(|first| first.kind == CauseKind::Simulated);
+        (!error.simulated, !is_in_file, error.causes.is_empty(), chain.after_failover)
+    });
     meant
 }
 
@@ -49,6 +53,9 @@ pub(crate) fn error_answer(
         Some((chain, error)) => {
             let mut answer = causes_answer(file, chain, error, reported.symptom, follow_up);
             answer.add_all(step_for_product(chain, message));
+            if !error.causes.first().is_some_and(|first| first.is_stated) {
+                answer.state(LabelV1::Note, describe_other_meaning(reported));
+            }
             let others =
                 meant.iter().filter(|(other, _)| other.path != chain.path && !other.after_failover).count();
             if others > 0 {

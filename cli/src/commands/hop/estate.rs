@@ -18,8 +18,7 @@ use clap::ValueEnum;
 use super::KdcOption;
 use super::domain_change::DomainChange;
 use super::selection::HopFilter;
-use crate::analysis::chains::causes::has_causes;
-use crate::analysis::chains::readings::logon_errors_in;
+use crate::analysis::chains::readings::{logon_errors_in, support};
 use crate::analysis::store_access;
 use crate::answer::hop::error::FollowUp;
 use crate::answer::hop::package_stores;
@@ -150,6 +149,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let filter = HopFilter::new(&estate, has_stores, &args.clients, &args.targets)?;
     let (error, mut chains) =
         first_that_fits(&errors, |error| simulate_chains(&estate, &filter, args, baseline, error, &name))?;
+    let error = error.as_ref();
     answers.set_aside_other_servers(&chains);
     // A message that no chain can produce is taken for one from the SSIS service.
     let ssis_message =
@@ -257,19 +257,27 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
 }
 
 /// Simulates the chains with the first error that has a cause on one of them, or else with the best match.
+/// Of two meanings of one message, the one with more support in the estate counts.
 fn first_that_fits(
     errors: &[ReportedError],
     simulate: impl Fn(Option<&ReportedError>) -> Result<Vec<ChainAnswer>, Error>,
-) -> Result<(Option<&ReportedError>, Vec<ChainAnswer>), Error> {
-    if errors.len() > 1 {
+) -> Result<(Option<ReportedError>, Vec<ChainAnswer>), Error> {
+    if errors.len() > 1 || errors.iter().any(|error| error.other_symptom.is_some()) {
         for error in errors {
             let chains = simulate(Some(error))?;
-            if chains.iter().any(|chain| has_causes(error, chain)) {
-                return Ok((Some(error), chains));
+            let own_support = support(error, &chains);
+            if let Some(other) = error.other_meaning() {
+                let other_chains = simulate(Some(&other))?;
+                if support(&other, &other_chains) > own_support {
+                    return Ok((Some(other), other_chains));
+                }
+            }
+            if own_support.is_some() {
+                return Ok((Some(error.clone()), chains));
             }
         }
     }
-    Ok((errors.first(), simulate(errors.first())?))
+    Ok((errors.first().cloned(), simulate(errors.first())?))
 }
 
 /// Leaves out the clients that were added on each node, because they are not in the estate.

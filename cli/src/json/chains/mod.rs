@@ -109,6 +109,8 @@ pub(crate) struct ChainClauses {
     pub(crate) failed_checks: Vec<ErrorCauseV1>,
     /// Whether the safest fix is held back until a port is known.
     pub(crate) awaits_port: bool,
+    /// Whether an undocumented behavior or a missing fact is among the causes.
+    pub(crate) has_doubt: bool,
 }
 
 /// The clauses behind a [`ChainFixV1`].

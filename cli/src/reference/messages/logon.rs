@@ -57,7 +57,12 @@ fn report(message: &str, entries: impl Iterator<Item = &'static Entry>) -> Repor
     let mut entries = entries.peekable();
     let with_reason = entries.peek().copied().filter(|entry| entry.traits.reason.is_some());
     let with_general = entries.flat_map(|entry| [entry].into_iter().chain(entry.more_general_messages()));
-    let of_text = with_general.flat_map(|entry| entry.traits.symptoms).find(fits).copied();
+    let mut fitting = with_general.flat_map(|entry| entry.traits.symptoms).filter(fits).copied();
+    let of_text = fitting.next();
+    let second = of_text.filter(|first| !first.conditions.is_empty()).and_then(|first| {
+        fitting.next().filter(|next| next.conditions == first.conditions && next.symptom != first.symptom)
+    });
+
     let stated = match (with_reason.and_then(|entry| entry.traits.reason), of_text) {
         (Some(reason), None) => Some(reason.family),
         (Some(reason), Some(outer)) if reason.family.symptom != Symptom::Stated => {
@@ -73,6 +78,7 @@ fn report(message: &str, entries: impl Iterator<Item = &'static Entry>) -> Repor
         is_over_tcp: words.has_any(&["tcp"]),
         reason: with_reason.map(|entry| entry.id),
         database: read_database(message),
+        other_symptom: second.map(|one| one.symptom),
     }
 }
 

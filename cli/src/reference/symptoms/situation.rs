@@ -24,6 +24,7 @@ static NO_MESSAGE: ReportedError = ReportedError {
     is_over_tcp: false,
     reason: None,
     database: None,
+    other_symptom: None,
 };
 
 impl<'a> Situation<'a> {

@@ -43,7 +43,8 @@ pub(super) fn delegating_accounts(
         return BTreeSet::new();
     };
     let is_share = route.endpoint(hop, placement).type_info().computer_account_requests_tickets;
-    from.network_account().into_iter().chain(is_share.then(|| from.computer_account())).collect()
+    let may_be_computer = is_share || from.decrypts_in_kernel() && from.has_domain_account();
+    from.network_account().into_iter().chain(may_be_computer.then(|| from.computer_account())).collect()
 }
 
 /// Registers an SPN for an account, which takes it from those that have it only by default.

@@ -2,6 +2,7 @@
 
 use super::accounts::{delegating_accounts, serving_accounts};
 use crate::call_chain::change::account_mut;
+use crate::call_chain::doubts::{self, ChainBranch};
 use crate::call_chain::fault::{ChainFault, FailureCause, UnknownOutcomeReason};
 use crate::call_chain::follow::follow_calls;
 use crate::call_chain::outcome::{CallChainOutcome, ChainVerdict, HopProtocol};
@@ -11,8 +12,7 @@ use crate::delegation::mode::KdcMode;
 use crate::model::fact::{ChainFact, FactOwner};
 use crate::second_hop::placement::RolePlacement;
 
-/// Makes the outcome of a broken chain unknown, if it gets past its failing call with the entries that its unread
-/// lists may have.
+/// Makes the outcome of a broken chain unknown, if it can work with the entries that its unread lists may have.
 pub(in crate::call_chain) fn doubt_unread_lists(
     route: &CallRoute,
     placement: &RolePlacement,
@@ -22,23 +22,34 @@ pub(in crate::call_chain) fn doubt_unread_lists(
     let unread = &route.context.unread_facts;
     let Some(stop) = outcome.failing_hop().filter(|_| !unread.is_empty()) else { return outcome };
     let mut entries: Vec<_> =
-        (0..=stop).flat_map(|hop| helpful_entries(route, placement, &outcome, hop)).collect();
+        (0..route.legs.len()).flat_map(|hop| helpful_entries(route, placement, &outcome, hop)).collect();
     entries.retain(|(account, fact, _)| unread.contains(&FactOwner::Account(account.clone()), *fact));
-    let helps = |entries: &[(String, ChainFact, AccountChange)]| {
-        let mut route = route.clone();
-        entries.iter().for_each(|(account, _, change)| change.apply(account_mut(&mut route, account)));
-        follow_calls(&route, placement, mode).failing_hop().is_none_or(|hop| hop > stop)
-    };
-    let Some(needed) = (0..entries.len()).find(|last| helps(&entries[..=*last])) else { return outcome };
-    let (account, fact, _) = entries.swap_remove(needed);
-    let fault = ChainFault::OutcomeUnknown(UnknownOutcomeReason::ListNotRead { account, fact });
-    (outcome.hops[stop].authenticated_account, outcome.hops[stop].protocol) = (None, HopProtocol::Unknown);
-    CallChainOutcome {
+
+    // An entry can also do harm, so the chain is tried after each.
+    let mut completed = route.clone();
+    let mut doubt = None;
+    let mut branches = Vec::new();
+    for (account, fact, change) in entries {
+        change.apply(account_mut(&mut completed, &account));
+        let tried = follow_calls(&completed, placement, mode);
+        if tried.failing_hop().is_none_or(|hop| hop > stop) {
+            let fault = ChainFault::OutcomeUnknown(UnknownOutcomeReason::ListNotRead { account, fact });
+            doubt.get_or_insert(FailureCause { hop_index: stop, fault });
+            branches.push(ChainBranch { doubts: Vec::new(), outcome: tried });
+        }
+    }
+    let Some(doubt) = doubt else { return outcome };
+    branches.push(ChainBranch { doubts: vec![doubt.clone()], outcome: outcome.clone() });
+
+    outcome.hops[stop].authenticated_account = None;
+    outcome.hops[stop].protocol = HopProtocol::Unknown;
+    let open = CallChainOutcome {
         verdict: ChainVerdict::Unknown,
-        failure_causes: vec![FailureCause { hop_index: stop, fault }],
+        failure_causes: vec![doubt],
         error_message: None,
         ..outcome
-    }
+    };
+    doubts::merge(open, branches)
 }
 
 /// Lists the entries that could help a call, each with its account and its list.

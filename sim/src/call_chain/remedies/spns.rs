@@ -54,6 +54,7 @@ impl FailingHop<'_> {
                 vec![service_change(to, ServiceChange::AcceptNegotiate)]
             }
             NoKerberosReason::ServiceHasNoKey => vec![run_as_computer(to)],
+            NoKerberosReason::LocalAccount => return Vec::new(),
             NoKerberosReason::OwnerDoesNotTrust { user, server } => {
                 return vec![self.extend_trust(user, server)];
             }
