@@ -378,10 +378,7 @@ impl Lowering<'_, '_> {
     fn lower_dcom_access(&self, node: usize) -> Vec<Access> {
         let access = |client: usize| match &self.survey.nodes[node].dcom {
             None => Access::NotStated,
-            Some(allowed) if allowed.iter().any(|name| self.matches_client_principal(client, name)) => {
-                Access::Granted
-            }
-            Some(_) => Access::Denied,
+            Some(allowed) => self.survey.clients[client].dcom_access(allowed),
         };
         indexes_in_id_order(&self.ids.clients).into_iter().map(access).collect()
     }

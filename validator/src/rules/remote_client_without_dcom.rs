@@ -1,10 +1,13 @@
 //! SSIS020: remote users should have DCOM access to SSIS on every possible owner.
 
+use callboard_sim::model::client::Access;
+
 use crate::finding::{Findings, Grade, Severity, SkipReason, Subject};
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::server_names::split_server_name;
 use crate::survey::workstation::ASSUMED_WORKSTATION;
 use crate::survey::{ClientFacts, ResourceType, Survey, same_name};
+use crate::words::accounts::is_unresolved_sid;
 
 pub(super) static RULE: Rule = rule! {
     code: "SSIS020",
@@ -47,9 +50,19 @@ fn check_node_dcom_access(survey: &Survey, resource: usize, node: usize, finding
         );
         return;
     };
+    if let Some(client) = remote.iter().find(|client| client.dcom_access(allowed) == Access::NotStated) {
+        let sids = Vec::from_iter(allowed.iter().map(String::as_str).filter(|name| is_unresolved_sid(name)));
+        let doubt = format!(
+            "whether {} has DCOM access through the unresolved SID {}",
+            client.user,
+            sids.join(" or ")
+        );
+        findings.not_checked(&facts.name.value, SkipReason::Unknown, doubt);
+    }
+
     let mut locked_out: Vec<&str> = remote
         .iter()
-        .filter(|client| !allowed.iter().any(|name| client.matches_principal(name)))
+        .filter(|client| client.dcom_access(allowed) == Access::Denied)
         .map(|client| client.user.as_str())
         .collect();
     locked_out.sort_unstable();

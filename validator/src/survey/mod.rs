@@ -51,6 +51,7 @@ use std::ops::Deref;
 use std::sync::{Arc, OnceLock};
 
 use callboard_sim::delegation::trust::Trusts;
+use callboard_sim::model::client::Access;
 use callboard_sim::model::platform::Platform;
 use callboard_sim::model::version::{SqlVersion, SsisReleaseNames, WindowsVersion};
 
@@ -351,6 +352,18 @@ pub struct ClientFacts {
 }
 
 impl ClientFacts {
+    /// Decides whether a DCOM access list admits the user. A SID that was not resolved to a name may be one of the
+    /// user's groups, so it proves no denial.
+    pub(crate) fn dcom_access(&self, allowed: &[String]) -> Access {
+        if allowed.iter().any(|name| self.matches_principal(name)) {
+            Access::Granted
+        } else if allowed.iter().any(|name| accounts::is_unresolved_sid(name)) {
+            Access::NotStated
+        } else {
+            Access::Denied
+        }
+    }
+
     /// Whether an access list entry matches the client's user or one of the user's groups.
     pub fn matches_principal(&self, name: &str) -> bool {
         accounts::acl_entry_covers_account(name, &self.user)

@@ -147,6 +147,11 @@ pub(crate) fn is_of_windows_itself(entry: &str) -> bool {
     is_for_apps || ["TrustedInstaller", "CREATOR OWNER"].iter().any(|own| same_name(name, own))
 }
 
+/// Whether an access list entry is the SID of an account whose name was not looked up.
+pub(crate) fn is_unresolved_sid(entry: &str) -> bool {
+    entry.trim().to_ascii_uppercase().starts_with("S-1-5-21-")
+}
+
 /// Whether an access list entry names this account, or a group that it belongs to implicitly, such as
 /// `Everyone`.
 pub fn acl_entry_covers_account(entry: &str, account: &str) -> bool {
