@@ -70,10 +70,6 @@ fn separate_servers(survey: &Survey, entry: EntryPoint, presumed: Option<usize>)
     let mut servers = Vec::from_iter(presumed.map(|sql| SeparateServer::clustered(survey, sql)));
     for configuration in survey.ssis_configurations() {
         for folder in &configuration.msdb_folders {
-            // SSIS015 corrects a typo in the only folder, so a second finding would describe a server that is none.
-            if folder.resolved.mistake.is_some() && configuration.msdb_folders.len() == 1 {
-                continue;
-            }
             servers.extend(entry.nodes_with(configuration).find_map(|node| {
                 let msdb = folder.resolved.msdb.on(node);
                 let when = survey.double_hop_to_msdb(entry, node, msdb)?;
@@ -101,8 +97,8 @@ fn check_clustered_ssis(survey: &Survey, resource: usize, findings: &mut Finding
     let ssis = &survey.resources[resource].name;
     let intended = survey.sql_server_for_ssis(resource);
     let is_in_role = |sql: &usize| survey.shares_group(*sql, resource);
-    let servers =
-        separate_servers(survey, EntryPoint::Resource(resource), intended.filter(|sql| !is_in_role(sql)));
+    let presumed = intended.filter(|sql| !is_in_role(sql) && !survey.has_chosen_server(Some(resource)));
+    let servers = separate_servers(survey, EntryPoint::Resource(resource), presumed);
     if servers.is_empty() {
         let why = "it is in the role of its SQL Server, or serves none";
         findings.not_checked(&ssis.value, SkipReason::NotApplicable, why);

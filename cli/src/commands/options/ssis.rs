@@ -122,9 +122,9 @@ pub(crate) fn check_network_name(name: &str) -> Result<(), Error> {
 /// Says what the user must decide or fetch.
 pub(crate) fn explain_obstacle(obstacle: Obstacle) -> Error {
     let text = match obstacle {
-        Obstacle::Instance(roles) if roles.is_empty() => "the estate shows no SQL Server failover cluster \
-                                                          instance, so SSIS needs a role of its own: plan \
-                                                          it with `--change ssis --ssis own-role`"
+        Obstacle::Instance(roles) if roles.is_empty() => "callboard found no failover cluster instance whose disk could hold a common package folder. SSIS needs \
+             none: Microsoft recommends it on each node, outside the cluster, which `callboard hop` checks. To \
+             cluster it anyway, use `--change ssis --ssis own-role`"
             .to_owned(),
         Obstacle::Instance(roles) => format!(
             "choose the instance with --sql-role: {}",

@@ -128,10 +128,16 @@ impl Survey {
         instances
     }
 
-    /// Whether somebody has pointed SSIS at a server that exists or may exist. Setup's dot is no such choice.
+    /// Whether somebody has pointed SSIS at a server that exists or may exist, or has left it only file system folders.
+    /// Setup's dot is no such choice.
     pub(crate) fn has_chosen_server(&self, ssis: Option<usize>) -> bool {
-        let mut folders = self.configurations_of(ssis).flat_map(|configuration| &configuration.msdb_folders);
-        folders.any(|folder| folder.resolved.mistake.is_none() && !folder.resolved.is_default_of_setup)
+        let is_chosen =
+            |folder: &MsdbFolder| folder.resolved.mistake.is_none() && !folder.resolved.is_default_of_setup;
+        self.configurations_of(ssis).any(|configuration| {
+            let has_only_files = configuration.file.folders(FolderKind::SqlServer).next().is_none()
+                && !configuration.file_folders.is_empty();
+            has_only_files || configuration.msdb_folders.iter().any(is_chosen)
+        })
     }
 
     /// Returns the network name that a service sees as its computer name. That needs `UseNetworkName` and a

@@ -170,6 +170,10 @@ impl Survey {
 
         match (name.port, self.document.resource[sql].value.tcp_port.value()) {
             (Some(written), Some(&port)) if written != port => Msdb::Absent(Absence::Port { sql, port }),
+            // Given only a host, a client connects to the default port, whichever instance listens there.
+            (None, Some(&DEFAULT_PORT)) if name.instance.is_none() => {
+                Msdb::Instance(InstanceRef::Clustered(sql))
+            }
             (None, _) if !has_right_name => Msdb::Absent(Absence::InstanceName(sql)),
             _ => Msdb::Instance(InstanceRef::Clustered(sql)),
         }
@@ -278,14 +282,8 @@ impl Survey {
     }
 
     fn find_mistake(&self, name: ServerName<'_>, msdb: &ByNode<Msdb>) -> Option<NameMistake<usize>> {
-        match msdb.same() {
-            Some(Msdb::Absent(Absence::InstanceName(sql) | Absence::Port { sql, .. })) => {
-                return Some(NameMistake::PartOf(*sql));
-            }
-            Some(Msdb::Unlisted(StoreServer::Outside, _)) => {
-                return self.mistyped_instance(name).map(NameMistake::TypoOf);
-            }
-            _ => {}
+        if let Some(Msdb::Absent(Absence::InstanceName(sql) | Absence::Port { sql, .. })) = msdb.same() {
+            return Some(NameMistake::PartOf(*sql));
         }
 
         // `N2\TOOLS` is no attempt at a failover cluster instance if N1 has an instance TOOLS.

@@ -21,8 +21,15 @@ impl Survey {
             (0..self.nodes.len()).filter(|node| self.find_stand_alone_instance(*node, wanted).is_some());
         let stand_alone = nodes.map(|node| (self.nodes[node].name.value.as_str(), Some(wanted)));
 
-        let (host, instance) =
-            most_similar(name.short_host(), clustered.chain(listeners).chain(stand_alone))?;
+        // `SQL2\HR` beside `SQL1\SALES` is how people name a second server.
+        let number = |host: &str| String::from_iter(host.chars().filter(char::is_ascii_digit));
+        let may_be_meant = |(host, instance): &(&str, Option<&str>)| {
+            number(host) == number(name.short_host())
+                || instance.map_or(name.instance.is_none(), |own| folded(own) == folded(wanted))
+        };
+        let known = clustered.chain(listeners).chain(stand_alone).filter(may_be_meant);
+
+        let (host, instance) = most_similar(name.short_host(), known)?;
         Some(instance.map_or(host.to_owned(), |instance| server_name_of(host, instance)))
     }
 
@@ -31,13 +38,6 @@ impl Survey {
         let names =
             self.resources_of_type(ResourceType::NetworkName).filter_map(|name| self.host_name_of(name));
         most_similar(host, names.map(|name| (name, ()))).map(|(name, ())| name.to_owned())
-    }
-
-    /// Returns the failover cluster instance whose network name `name` evidently mistypes.
-    pub(super) fn mistyped_instance(&self, name: ServerName<'_>) -> Option<usize> {
-        let written = folded(name.short_host());
-        let found = self.sql_servers().iter().find(|(_, host, _)| is_typo(&written, &folded(host)));
-        found.filter(|_| !self.is_in_other_domain(name.host)).map(|(sql, ..)| *sql)
     }
 
     fn network_names_beside(&self, kind: ResourceType) -> impl Iterator<Item = &str> {
@@ -58,22 +58,4 @@ fn most_similar<'a, T>(written: &str, known: impl Iterator<Item = (&'a str, T)>)
         .filter(|(edits, _)| *edits <= limit)
         .min_by_key(|(edits, _)| *edits)
         .map(|(_, one)| one)
-}
-
-/// Whether a name differs from `own` by an inner letter that is dropped, doubled, or swapped with its neighbor.
-///
-/// `salesql` is a typo of `salessql`. `salessql2` and `sqlb` beside `sqla` are how people name a second server.
-fn is_typo(written: &str, own: &str) -> bool {
-    let [written, own] = [written, own].map(|name| Vec::from_iter(name.chars()));
-    let common = written.iter().zip(&own).take_while(|(a, b)| a == b).count();
-    let Some(previous) = own[..common].last() else { return false };
-
-    match (&written[common..], &own[common..]) {
-        (rest @ [_, ..], [dropped, own_rest @ ..]) if rest == own_rest => dropped.is_alphabetic(),
-        ([added, rest @ ..], own_rest) if rest == own_rest => added == previous && added.is_alphabetic(),
-        ([a, b, rest @ ..], [c, d, own_rest @ ..]) => {
-            (a, b, rest) == (d, c, own_rest) && a.is_alphabetic() && b.is_alphabetic()
-        }
-        _ => false,
-    }
 }
