@@ -1,5 +1,7 @@
 //! SSIS023: two resources for the same SSIS service must not share a possible owner.
 
+use std::collections::BTreeSet;
+
 use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::{Survey, same_name};
@@ -54,11 +56,26 @@ fn report_shared_service(survey: &Survey, first: usize, second: usize, findings:
         [first, second].iter().all(|resource| restarts_without_failover(survey, *resource));
     let finding = findings.report(&b.name.value, b.name.place, message);
     finding
-        .help("keep one SSIS resource, or give each its own possible owners")
+        .help(if can_be_separated(survey, [first, second]) {
+            "keep one SSIS resource, or give each two possible owners of its own"
+        } else {
+            "keep one SSIS resource, and list the folders of both in its configuration file"
+        })
         .add_related(a.name.place, "the other one");
     if never_fails_over {
         finding.severity(Severity::Warning);
     }
+}
+
+/// Returns whether the roles of two resources can each keep two nodes without sharing one, and so still fail over.
+fn can_be_separated(survey: &Survey, resources: [usize; 2]) -> bool {
+    let [Some(one), Some(other)] = resources.map(|resource| survey.resources[resource].group) else {
+        return false;
+    };
+    let owners = [one, other].map(|role| survey.possible_owners_of_role(role));
+    let all = BTreeSet::from_iter(owners.iter().flat_map(|own| own.iter()));
+
+    one != other && owners.iter().all(|own| own.len() >= 2) && all.len() >= 4
 }
 
 /// Returns whether a resource has RestartAction 1, so that its failures never move the role.

@@ -7,7 +7,7 @@ use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{GroupId, ResourceId};
 use callboard_sim::verdict::availability::{FailoverObstacle, GroupOutageCause};
 use callboard_sim::verdict::diagnosis::{Consequence, Damage, Obstacle};
-use callboard_sim::verdict::{HarmedObject, OfflineCause};
+use callboard_sim::verdict::{HarmedObject, OfflineCause, ResourceFailure};
 use callboard_sim::world::reason::Reason;
 use callboard_validator::finding::{Finding, Severity};
 use callboard_validator::rule::{Implication, RuleEffect};
@@ -152,6 +152,10 @@ impl<'a> Suspect<'a> {
     }
 
     pub(crate) fn fit(&self, estate: &Estate, effect: &Symptom) -> Fit {
+        if self.shares_service_with(estate, effect) {
+            return Fit::Exact;
+        }
+
         let fit = match effect {
             Symptom::Harm(_, harm) => self.fit_to_harm(estate, harm),
             Symptom::BrokenPromise(breach) => breach
@@ -197,17 +201,16 @@ impl<'a> Suspect<'a> {
         }
     }
 
+    /// Of two resources for one SSIS service, the one that comes second fails, whichever the finding names.
+    fn shares_service_with(&self, estate: &Estate, effect: &Symptom) -> bool {
+        self.symptom.finding().is_some_and(|one| one.implies(Implication::SharedService))
+            && failed_start(effect).is_some_and(|failure| estate.intended_config(failure.resource).is_some())
+    }
+
     /// A start ends at its first flaw, which is then the one that the simulation ran into.
     fn is_behind_other_flaw(&self, effect: &Symptom) -> bool {
-        use OfflineCause::{FailoverThresholdReached, KeepsFailing, ResourcesFailed};
-        let (Symptom::UnfitTarget(target), Symptom::Harm(_, harm)) = (self.symptom, effect) else {
-            return false;
-        };
-        let Damage::Outage(Some(
-            ResourcesFailed { failure, .. }
-            | KeepsFailing { failure, .. }
-            | FailoverThresholdReached { failure, .. },
-        )) = &harm.damage
+        let (Symptom::UnfitTarget(target), Symptom::Harm(..), Some(failure)) =
+            (self.symptom, effect, failed_start(effect))
         else {
             return false;
         };
@@ -295,6 +298,24 @@ impl<'a> Suspect<'a> {
                 | OfflineCause::DerivedFromFinalState(_),
             ) => false,
         }
+    }
+}
+
+/// Returns the failure of a resource that a simulation ran into.
+fn failed_start(effect: &Symptom) -> Option<&ResourceFailure> {
+    use OfflineCause::{FailoverThresholdReached, KeepsFailing, ResourcesFailed};
+    if let Symptom::Harm(_, Consequence { damage: Damage::Outage(Some(cause)), .. }) = effect
+        && let ResourcesFailed { failure, .. }
+        | KeepsFailing { failure, .. }
+        | FailoverThresholdReached { failure, .. } = cause
+    {
+        Some(failure)
+    } else if let Symptom::UnfitTarget(target) = effect
+        && let Obstacle::ResourceFails(failure) = &target.obstacle
+    {
+        Some(failure)
+    } else {
+        None
     }
 }
 
