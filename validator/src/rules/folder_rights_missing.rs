@@ -93,14 +93,14 @@ fn report_missing_rights(
     findings.report(&folder.path.value, folder.path.place, message).severity(severity).help(help);
 }
 
-/// Notes that a user can save packages but not open them. Microsoft's procedure omits Read (`tension:T9`), so
+/// Warns that a user can save packages but not open them. Microsoft's procedure omits Read (`tension:T9`), so
 /// this is never an error.
 fn report_missing_read_right(folder: &FolderFacts, user: &str, findings: &mut Findings<'_>) {
     let message =
         format!("`{user}` can list and save packages in `{}`, but cannot open them", folder.path.value);
     findings
         .report(&folder.path.value, folder.path.place, message)
-        .severity(Severity::Info)
+        .severity(Severity::Warning)
         .help("grant Read too, although Microsoft's procedure does not mention it");
 }
 
