@@ -1,11 +1,14 @@
 //! The answer of `validate`.
 
+mod ssis_entries;
+
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 use callboard_validator::files::BUILT_IN_FILE_PREFIX;
 use callboard_validator::finding::{Finding, Report, Severity, SkipReason};
 
+use self::ssis_entries::Entry;
 use super::checkup::ExaminedFile;
 use super::model::fetch::Source;
 use super::{Answer, Headline, Priority, Prominence, Statement, Unknown, checkup};
@@ -228,11 +231,19 @@ fn headline(reports: &[Report], problems: Option<&ProblemsV1>, files: &str) -> H
 
 /// Shows each finding with its fix. Beside errors or warnings, notes are only counted.
 fn show_findings(answer: &mut Answer, reports: &[Report], examined: &[Option<ExaminedFile>]) {
+    let file_of = |report: &Report| {
+        reports.iter().zip(examined).find(|(own, _)| std::ptr::eq(*own, report))?.1.as_ref()
+    };
     let listed = listed_findings(reports);
     let has_worse = listed.iter().any(|one| one.finding.severity > Severity::Info);
+    let entries = ssis_entries::arrange(listed, |one| {
+        file_of(one.report).is_some_and(|file| file.has_ssis_remedy_for(one.finding))
+    });
+
     let mut lines = Vec::new();
     let mut previous = ((LabelV1::Note, ""), Vec::new());
-    for ListedFinding { file_location, finding, report, omitted_findings_summary } in listed {
+    for Entry { listed, other_codes, leaves_fix_to_next } in entries {
+        let ListedFinding { file_location, finding, report, omitted_findings_summary } = listed;
         let label = match finding.severity {
             Severity::Error => LabelV1::Error,
             Severity::Warning => LabelV1::Warning,
@@ -243,13 +254,11 @@ fn show_findings(answer: &mut Answer, reports: &[Report], examined: &[Option<Exa
             if has_worse && label == LabelV1::Note { Prominence::Verbose } else { Prominence::Normal };
         // A fix means nothing without its finding, so it stays beside it in the sentences too.
         let say = |label, text: &str| Statement::verbatim(label, text).weighing(weight).without_advice();
-        let file = reports.iter().zip(examined).find(|(own, _)| std::ptr::eq(*own, report));
-        let fixes =
-            file.and_then(|(_, file)| file.as_ref()).map_or_else(Vec::new, |file| file.fixes_of(finding));
+        let fixes = file_of(report).map_or_else(Vec::new, |file| file.fixes_of(finding));
         let advice = match &finding.acknowledged {
             Some(reason) => vec![say(LabelV1::Accepted, reason)],
             // The answer lists each accepted cause with its reason.
-            None if finding.accepted.is_some() => Vec::new(),
+            None if finding.accepted.is_some() || leaves_fix_to_next => Vec::new(),
             None if fixes.is_empty() => {
                 Vec::from_iter(finding.help.as_ref().map(|help| say(LabelV1::Fix, help)))
             }
@@ -260,7 +269,12 @@ fn show_findings(answer: &mut Answer, reports: &[Report], examined: &[Option<Exa
         if label == LabelV1::Note && previous.0 == (label, finding.code) && previous.1 == advice {
             lines.truncate(lines.len() - advice.len());
         }
-        lines.push(say(label, &format!("{} {file_location}: {}", finding.code, finding.message)));
+        let also = if other_codes.is_empty() {
+            String::new()
+        } else {
+            format!(" (also {})", other_codes.join(", "))
+        };
+        lines.push(say(label, &format!("{} {file_location}: {}{also}", finding.code, finding.message)));
         lines.extend(omitted_findings_summary.map(|more| say(label, &more)));
         lines.extend(advice.iter().cloned());
         previous = ((label, finding.code), advice);

@@ -15,7 +15,9 @@ use callboard_validator::words::names::same_name;
 use super::phrases::wording::format_nodes;
 use super::phrases::{risks, validation};
 use super::simulation::AssessedRun;
-use super::simulation::ssis_service::{describe_msdbs_left_behind, describe_ssis};
+use super::simulation::ssis_service::{
+    describe_msdbs_left_behind, describe_ssis, describe_unread_checkpoints,
+};
 use super::{Answer, Priority, Statement, checkup};
 use crate::analysis::checkup::Checkup;
 use crate::analysis::checkup::attribution::RunHarms;
@@ -77,6 +79,9 @@ pub(crate) fn what_if_answer(
     let workstation = super::phrases::packages::describe_assumed_workstation(estate);
     answer.state(LabelV1::Assumed, workstation.clone().filter(|_| !clauses.is_empty()));
     answer.assumed.extend(workstation);
+    let checkpoints = describe_unread_checkpoints(estate, &outcome.before, &outcome.run.last);
+    answer.state(LabelV1::Assumed, checkpoints.clone());
+    answer.assumed.extend(checkpoints);
     let state =
         |own: Vec<String>| own.into_iter().map(|clause| Statement::new(LabelV1::Effect, clause)).collect();
     answer.add_first(MAX_SSIS_SERVICES, clauses.into_iter().map(state).collect());

@@ -189,6 +189,10 @@ pub struct ProblemV1 {
     #[doc(hidden)]
     #[serde(skip)]
     pub incomplete_replica: Option<String>,
+    /// Whether `fix` has the ordered steps that correct all mistakes of SSIS.
+    #[doc(hidden)]
+    #[serde(skip)]
+    pub is_ssis_remedy: bool,
 }
 
 /// The kind of a remedy.

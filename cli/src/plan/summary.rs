@@ -71,7 +71,7 @@ impl<'a> ChangeSummary<'a> {
             purpose: &plan.purpose,
             downtime,
             duration: to_sentence(&plan.describe_total_time()),
-            rollback: plan.way_back_lines(),
+            rollback: [plan.way_back_lines(), plan.after_rollback.clone()].concat(),
             unsafe_stops: describe_unsafe_stops(plan),
             rights: describe_rights(plan),
             follow_ups,

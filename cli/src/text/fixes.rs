@@ -13,9 +13,6 @@ use callboard_sim::model::platform::Platform;
 use callboard_sim::model::resource::ResourceKind;
 use callboard_sim::model::server_object::ServerObjectKind;
 use callboard_validator::finding::Finding;
-use callboard_validator::rule::Implication;
-use callboard_validator::rules::by_code;
-use callboard_validator::suggestion::{Edit, EstateEdit};
 
 use super::count_with_noun;
 use super::phrases::{display_host, join_list, quoted_name};
@@ -55,11 +52,7 @@ pub(crate) fn describe(estate: &Estate, fix: &Fix) -> String {
 
 /// Returns the clauses for some fixes. Those that do the same to several resources share one.
 pub(crate) fn describe_all(names: &dyn Names, fixes: &[Fix]) -> Vec<String> {
-    // The advice on differing paths includes the checkpoint, at the right moment.
-    let code_of = |fix: &Fix| if let Fix::Suggestion(one) = fix { Some(one.code) } else { None };
-    let included = Vec::from_iter(fixes.iter().filter_map(|fix| by_code(code_of(fix)?)?.fixed_with));
-    let own = fixes.iter().filter(|fix| code_of(fix).is_none_or(|code| !included.contains(&code)));
-    distinct(own.map(|fix| describe_among(names, fix, fixes)))
+    distinct(fixes.iter().map(|fix| describe_among(names, fix, fixes)))
 }
 
 /// Returns the clauses for fixes on a cluster that still runs: first the precautions, and then the fixes.
@@ -179,6 +172,10 @@ fn describe_among(names: &dyn Names, fix: &Fix, all: &[Fix]) -> String {
         Fix::RemoveFlaw(_, flaw) => (flaw.kind.info().fix)(&quoted_name(&flaw.subject), &node(&flaw.node)),
         Fix::Repair(repair) => describe_repair(names, repair, fix.safety(estate)),
         Fix::Provide(need) => describe_provision(names, *need),
+        Fix::SsisEntries(ssis) => format!(
+            "with {} offline and its checkpoint removed, point every node to the shared configuration file",
+            names.resource_name(*ssis)
+        ),
     }
 }
 
@@ -257,18 +254,7 @@ fn is_half_upgraded(estate: &Estate, role: GroupId) -> bool {
 
 /// Words the automatic fix of a finding.
 pub(crate) fn describe_suggestion(finding: &Finding) -> String {
-    match (&finding.suggestion[..], &finding.help) {
-        // One edit corrects every such value of the resource, and the help names only one.
-        _ if finding.implies(Implication::VersionSkew) => {
-            "use the service name, registry key and paths of the installed SSIS version".to_owned()
-        }
-        // A simulated fix needs no condition, unlike the help of the rule.
-        ([Edit::Estate(EstateEdit::Checkpoint { resource, key })], _) => {
-            format!("give {} a registry checkpoint for `{key}`", quoted_name(resource))
-        }
-        (_, Some(help)) => help.replace('`', "\""),
-        (_, None) => format!("correct {}", finding.code),
-    }
+    finding.help.as_ref().map_or_else(|| format!("correct {}", finding.code), |help| help.replace('`', "\""))
 }
 
 pub(crate) fn side_effects(estate: &Estate, fixes: &[Fix]) -> Vec<String> {

@@ -112,17 +112,17 @@ pub enum NameMistake<I> {
     NoInstance,
     /// Nothing answers, but the host or the instance name belongs to this instance.
     PartOf(I),
-    /// The name is outside the estate, and one slip of the keyboard away from this instance.
+    /// The name resembles this instance. No model has this variant, because a spelling proves no mistake.
     TypoOf(I),
 }
 
 impl<I: Copy + PartialEq> NameMistake<I> {
-    /// Whether a fix may replace the name with `instance`. A typo in a further folder may be a real server.
-    pub fn may_become(self, instance: I, is_only_msdb_folder: bool) -> bool {
+    /// Whether a fix may replace the name with `instance`.
+    pub fn may_become(self, instance: I) -> bool {
         match self {
             NameMistake::NoInstance => true,
             NameMistake::PartOf(meant) => meant == instance,
-            NameMistake::TypoOf(meant) => meant == instance && is_only_msdb_folder,
+            NameMistake::TypoOf(_) => false,
         }
     }
 }

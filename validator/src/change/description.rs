@@ -122,6 +122,8 @@ pub(super) struct CheckpointDescription {
     pub(super) key: String,
     /// The registry values that the checkpoint has saved. `None` means the current ones on the owner node.
     pub(super) saved_values: Option<Registry>,
+    /// Whether the estate states the saved values. Otherwise a simulation assumes them.
+    pub(super) is_stated: bool,
 }
 
 /// An editable estate, with its registry exports and files. Clones share unchanged parts.
@@ -138,6 +140,7 @@ pub struct ClusterDescription {
     pub(super) file_bytes: BTreeMap<String, Arc<[u8]>>,
     pub(super) has_earlier_defaults: bool,
     pub(super) has_earlier_store_moves: bool,
+    pub(super) trusts_checkpoints: bool,
     pub(super) takes_unread_as_absent: bool,
     pub(super) forbids_shortcuts: bool,
 }
@@ -180,6 +183,7 @@ impl ClusterDescription {
                 resource: survey.resources[checkpoint.resource?].name.value.clone(),
                 key: checkpoint.key.value.clone(),
                 saved_values: registry(stated[checkpoint.position?][Key::CheckpointCopy].clone()),
+                is_stated: checkpoint.copy.is_some(),
             });
         }
         for kind in Kind::NAMED.into_iter().chain([Kind::Cluster, Kind::Quorum]) {

@@ -55,17 +55,6 @@ impl ClusterDescription {
         for file in corrected(&report, is_wanted) {
             files.0.insert(file.name, encode(&file.after, file.encoding));
         }
-        let mut next = ClusterDescription::read(&files, ESTATE_FILE)?.with_shortcuts(!self.forbids_shortcuts);
-        // A resource that has failed for its service name does not start by itself once that is right.
-        for name in self
-            .names(Kind::Resource)
-            .iter()
-            .filter(|name| self.text_value(name, Key::ResourceState) == Some("Failed"))
-        {
-            if next.value(name, Key::ServiceName) != self.value(name, Key::ServiceName) {
-                next.set_value(name, Key::ResourceState, Json::Null);
-            }
-        }
-        Some(next)
+        Some(ClusterDescription::read(&files, ESTATE_FILE)?.with_shortcuts(!self.forbids_shortcuts))
     }
 }

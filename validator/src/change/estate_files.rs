@@ -9,6 +9,7 @@ use std::sync::Arc;
 
 use serde_json::{Value as Json, json};
 
+use super::description::CheckpointDescription;
 use super::description::{AVAILABLE_STORAGE, ClusterDescription, Kind};
 use super::object::{
     ClusterObject, FolderOrigin, ObjectMetadata, json_table, list_as_strings, list_items, text_or_empty,
@@ -105,6 +106,7 @@ impl ClusterDescription {
             file_bytes: _,
             has_earlier_defaults: _,
             has_earlier_store_moves: _,
+            trusts_checkpoints: _,
             takes_unread_as_absent: _,
             forbids_shortcuts: _,
         } = self;
@@ -218,11 +220,16 @@ impl EstateWriter<'_> {
 
     fn write_checkpoints(&mut self) {
         let description = self.description;
-        for (resource, key, copy) in description.checkpoints() {
+        for CheckpointDescription { resource, key, saved_values, is_stated } in &description.checkpoints {
             let owner = description.text_value(description.role_of(resource), Key::OwnerNode);
             let owner_values =
                 owner.map(|node| description.registry(node).map(|all| all.subtree(key)).unwrap_or_default());
-            let copy = copy.filter(|copy| owner_values.is_none_or(|values| !values.has_same_values(copy)));
+            // The checkpoint of a resource that is not online can differ from the owner, so even equal values tell something.
+            let state = description.text_value(resource, Key::ResourceState);
+            let is_news = *is_stated && state.is_some_and(|state| !state.eq_ignore_ascii_case("Online"));
+            let copy = saved_values
+                .as_ref()
+                .filter(|copy| is_news || owner_values.is_none_or(|values| !values.has_same_values(copy)));
             let copy =
                 copy.map(|copy| self.add_file("reg", encode(&copy.to_reg_syntax(), Encoding::Utf16Le)));
             let keys = [

@@ -93,6 +93,7 @@ impl ClusterDescription {
             Fix::RemoveFlaw(id, flaw) => self.without_flaw(resource(id), node(&flaw.node), flaw),
             Fix::Repair(Repair::GrantSystem { server, .. }) if !has_read_permissions(estate, server) => None,
             Fix::Repair(repair) => Some(self.with_fault_of(estate, repair, false)),
+            Fix::SsisEntries(id) => self.with_ssis_entries(estate, *id),
             Fix::Provide(_) => None,
             Fix::NodeAndDiskMajority => self.with_value("", Key::QuorumType, json!("NodeAndDiskMajority")),
         }

@@ -136,6 +136,7 @@ impl LiveCluster {
                 resource,
                 key: key.to_owned(),
                 saved_values: None,
+                is_stated: false,
             }),
             (Some(at), false) => drop(next.checkpoints.remove(at)),
             (None, false) => return Err(Reason::KeyNotRegistered.into()),

@@ -122,9 +122,6 @@ pub struct Finding {
     /// The work that the automatic fix leaves to a person, and without which it does harm.
     #[doc(hidden)]
     pub manual_step: Option<String>,
-    /// Whether `help` ends with the restart that makes SSIS read its configuration again.
-    #[doc(hidden)]
-    pub advises_restart: bool,
     /// The wrong facts that it reports; empty if its rule and object say it all. Read them with `causes`.
     #[doc(hidden)]
     pub stated_causes: Vec<CauseId>,
@@ -199,7 +196,6 @@ impl Finding {
             acknowledged: None,
             suggestion: Vec::new(),
             manual_step: None,
-            advises_restart: false,
             stated_causes: Vec::new(),
             flaw: None,
             stated_parts: Vec::new(),
@@ -311,12 +307,6 @@ impl Finding {
     pub fn help(&mut self, help: impl Into<String>) -> &mut Self {
         self.help = Some(help.into());
         self
-    }
-
-    /// Sets advice that includes a restart of SSIS.
-    pub(crate) fn help_with_restart(&mut self, help: impl Into<String>) -> &mut Self {
-        self.advises_restart = true;
-        self.help(help)
     }
 
     /// Adds a related source location with a label. Locations past a fixed limit are dropped.

@@ -68,6 +68,6 @@ fn check_readers(survey: &Survey, findings: &mut Findings<'_>) {
         findings
             .report(&file.path.value, file.path.place, format!("{} {rest}", quoted_list(accounts.iter())))
             .severity(severity)
-            .help_with_restart("grant the account Read on the file, then restart the SSIS service");
+            .help("grant the account Read on the file, then restart the SSIS service");
     }
 }

@@ -61,9 +61,10 @@ fn check_configuration_path(
     let facts = &survey.resources[resource];
     let (path, place) = (&found.value.data, found.value.place);
     let correct_path = survey.only_configuration_file(resource);
-    let entry_phrase = correct_path.map_or("the registry entry to it".to_owned(), |correct_path| {
-        format!("the registry entry to `{correct_path}`")
-    });
+    let advice = format!(
+        "copy the file to a shared disk of the role; then, {}",
+        survey.how_to_set_entry(resource, correct_path)
+    );
     match survey.path_kind(path) {
         PathKind::Local => {
             let message = format!(
@@ -72,7 +73,7 @@ fn check_configuration_path(
             );
             findings
                 .report(&facts.name.value, place, message)
-                .help(format!("copy the file to a shared disk of the role, and point {entry_phrase}"))
+                .help(advice)
                 .suggest(correct_path.map(|correct_path| Edit::registry_data(place, correct_path)));
         }
         PathKind::Disk(disk) if !survey.shares_group(disk, resource) => {
@@ -84,7 +85,7 @@ fn check_configuration_path(
             );
             findings
                 .report(&facts.name.value, place, message)
-                .help("copy the file to a disk in the role of SSIS, and point the registry entry to it")
+                .help(advice)
                 .add_related(disk.name.place, "the disk");
         }
         PathKind::Unc if survey.node_of_share(path).is_some() => {
@@ -93,7 +94,7 @@ fn check_configuration_path(
             );
             findings
                 .report(&facts.name.value, place, message)
-                .help(format!("copy the file to a shared disk of the role, and point {entry_phrase}"))
+                .help(advice)
                 .suggest(correct_path.map(|correct_path| Edit::registry_data(place, correct_path)));
         }
         PathKind::Unc => {

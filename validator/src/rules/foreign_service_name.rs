@@ -2,6 +2,7 @@
 
 use callboard_sim::model::version::ssis_versions_of_service;
 
+use super::version_skew::remark_if_from_page;
 use crate::finding::suggestion::Edit;
 use crate::finding::{Findings, Grade, Severity, SkipReason};
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
@@ -19,8 +20,8 @@ pub(super) static RULE: Rule = rule! {
     harm: HarmDemonstration::Scenario("scenarios/ssis/installation/s16-words-of-another-release.toml"),
     checks: &[Check::Estate(check_ssis_service_name)],
     effect: NoStart,
-    // These check the service that the resource names.
-    hides: ["SSIS023", "SSIS035"],
+    // It checks the service that the resource names.
+    hides: ["SSIS023"],
     needs: [("service-name", SameResource)],
 };
 
@@ -48,8 +49,10 @@ fn check_ssis_service_name(survey: &Survey, findings: &mut Findings<'_>) {
             continue;
         }
         let message = format!(
-            "the SSIS resource has the service name `{}`, but the service of this version is `{}`",
-            name.value, profile.service_name
+            "the SSIS resource has the service name `{}`, but the service of this version is `{}`{}",
+            name.value,
+            profile.service_name,
+            remark_if_from_page(name.value)
         );
         let of_other = ssis_versions_of_service(name.value).next();
         let whose = of_other.map_or(String::new(), |version| {

@@ -56,7 +56,7 @@ fn check_registry_copies(survey: &Survey, findings: &mut Findings<'_>) {
             );
             findings
                 .report(name, empty.key.place, message)
-                .help("remove the checkpoint, set the path on every node, and add the checkpoint again");
+                .help(survey.how_to_set_entry(resource, survey.only_configuration_file(resource)));
         } else if let Some(copy) = survey.checkpointed_path_value(resource, version) {
             compare_with_checkpoint(survey, resource, copy, &values, findings);
         } else if let Some(reference) = baseline_configuration_path(survey, resource, &values) {
@@ -97,7 +97,7 @@ fn compare_with_checkpoint(
         );
         findings
             .report(resource, found.value.place, message)
-            .help("remove the checkpoint, set the path on every node, and add the checkpoint again")
+            .help(survey.how_to_set_entry(ssis, correct_path))
             .suggest(path_correction_edit(found.value, correct_path))
             .suggest(path_correction_edit(copy, correct_path))
             .add_related(copy.place, "the registry checkpoint");
@@ -127,6 +127,7 @@ fn compare_node_paths(
 ) {
     let resource = &survey.resources[ssis].name;
     let owner = survey.resources[ssis].group.and_then(|group| survey.groups[group].owner);
+    let of_owner = survey.how_to_set_entry(ssis, survey.only_configuration_file(ssis));
     let has_other_ssis_path = |node| {
         survey
             .intended_version(ssis)
@@ -139,17 +140,10 @@ fn compare_node_paths(
     {
         let name = &survey.nodes[*node].name;
         let (severity, help) = match (replicated, Some(*node) == owner) {
-            (true, true) => (
-                Severity::Error,
-                "remove the checkpoint, which has this node's value; set the path, and add the checkpoint again",
-            ),
+            (_, true) => (Severity::Error, of_owner.as_str()),
             (true, false) => (
                 Severity::Warning,
                 "set the same path on this node, although the checkpoint restores it at the next failover",
-            ),
-            (false, true) => (
-                Severity::Error,
-                "stop SSIS, set the shared path on every node, add a registry checkpoint, and start SSIS",
             ),
             (false, false) => {
                 (Severity::Error, "set the same path on every node, and add a registry checkpoint")

@@ -3,6 +3,7 @@
 
 use callboard_sim::model::version::SSIS_RELEASE_NAMES;
 
+use super::version_skew::remark_if_from_page;
 use crate::artefact::registry_export::RegistryExport;
 use crate::finding::suggestion::Edit;
 use crate::finding::{Finding, Findings, Grade, Severity, SkipReason, Subject};
@@ -45,19 +46,25 @@ fn check_configuration_entry(survey: &Survey, findings: &mut Findings<'_>) {
         let values = survey.configuration_path_values(resource, version);
         let correct_path = survey.only_configuration_file(resource);
         let unchanged = values.iter().all(|found| is_default_or_blank(&found.value.data));
+        let advice = survey.how_to_set_entry(resource, correct_path);
+        let key = version.ssis_names().configuration_key;
+        let elsewhere: Vec<_> =
+            owners.iter().flat_map(|node| survey.misplaced_path_values(*node, key)).collect();
+        let edited = elsewhere.iter().find(|(value, _)| {
+            !is_default_or_blank(&value.data) && !remark_if_from_page(&value.key).is_empty()
+        });
+        let remark = edited.map_or(String::new(), |(value, _)| {
+            format!("; the path was set in the key of SQL Server 2008{}", remark_if_from_page(&value.key))
+        });
+
         match values.first() {
             None => {
-                let key = version.ssis_names().configuration_key;
                 let message = format!(
                     "no node has the registry entry `{key}`, so SSIS loads each node's local configuration \
-                     file"
+                     file{remark}"
                 );
-                let elsewhere: Vec<_> =
-                    owners.iter().flat_map(|node| survey.misplaced_path_values(*node, key)).collect();
                 let place = elsewhere.first().map_or(name.place, |(value, _)| value.place);
-                let finding = findings.report(&name.value, place, message);
-                finding
-                    .help(format!("set the entry to {} on every node", describe_correct_path(correct_path)));
+                let finding = findings.report(&name.value, place, message).help(advice);
                 for (value, label) in elsewhere {
                     finding.add_related(value.place, label);
                 }
@@ -72,17 +79,14 @@ fn check_configuration_entry(survey: &Survey, findings: &mut Findings<'_>) {
                         found.value.data
                     ),
                 };
-                let finding = findings.report(&name.value, found.value.place, message);
-                finding
-                    .help(format!("set the entry to {} on every node", describe_correct_path(correct_path)));
+                let finding = findings.report(&name.value, found.value.place, message + &remark).help(advice);
                 suggest_correct_path(finding, &values, correct_path);
             }
             Some(_) => {
                 for found in values.iter().filter(|found| !is_default_or_blank(&found.value.data)) {
                     if let Some(finding) = check_configuration_path(survey, found, findings) {
-                        if let Some(correct_path) = correct_path {
-                            finding.help(format!("set the entry to `{correct_path}`"));
-                        }
+                        let hint = finding.help.take().filter(|_| correct_path.is_none());
+                        finding.help(hint.map_or(advice.clone(), |hint| format!("{hint}; then, {advice}")));
                         suggest_correct_path(finding, &values, correct_path);
                     }
                 }
@@ -95,13 +99,6 @@ fn check_configuration_entry(survey: &Survey, findings: &mut Findings<'_>) {
 /// file on the local node.
 fn is_default_or_blank(path: &str) -> bool {
     path.trim().is_empty() || Survey::release_of_default_file(path).is_some()
-}
-
-/// Describes the correct configuration path for a help text, naming it if it is known.
-fn describe_correct_path(correct_path: Option<&str>) -> String {
-    correct_path.map_or("the full path of the file on the shared disk".to_owned(), |correct_path| {
-        format!("`{correct_path}`")
-    })
 }
 
 /// Adds suggested edits to a finding, which correct the path of the SSIS configuration file on every node

@@ -178,9 +178,6 @@ pub enum Implication {
     /// SSIS must pass a client's credentials on to another server.
     #[doc(hidden)]
     SecondHop,
-    /// A resource has values of another SSIS version, which one edit corrects together.
-    #[doc(hidden)]
-    VersionSkew,
     /// A failover leaves something behind. A report words such warnings first.
     #[doc(hidden)]
     LeftBehind,

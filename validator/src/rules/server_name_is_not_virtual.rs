@@ -138,8 +138,7 @@ impl FileCheck<'_> {
 
         // Beside a folder for that instance, `N1\TOOLS` means another one, which a typed estate may have left out.
         let means_another = lists_instance(self.configuration, meant) && folder.resolved.has_instance_name();
-        let is_only_folder = self.configuration.msdb_folders.len() == 1;
-        (mistake.may_become(meant, is_only_folder) && !means_another).then_some(meant)
+        (mistake.may_become(meant) && !means_another).then_some(meant)
     }
 
     fn report_fault(&self, folder: &MsdbFolder, fault: &NameFault<'_>, findings: &mut Findings<'_>) {
@@ -168,7 +167,9 @@ impl FileCheck<'_> {
     ) {
         let wanted = self.survey.server_name_of(sql);
         let fact = match fault {
-            Some(fault @ NameFault::Absent { .. }) => fault.describe(self.survey, self.configuration, folder),
+            Some(fault @ (NameFault::Absent { .. } | NameFault::Similar(_))) => {
+                fault.describe(self.survey, self.configuration, folder)
+            }
             _ => format!("`ServerName` `{}` is not the SQL Server that SSIS serves", folder.written.value),
         };
         let finding = self.report(folder, &[], format!("{fact}; expected `{wanted}`"), findings);
@@ -180,10 +181,7 @@ impl FileCheck<'_> {
         let addition = format!("add a folder whose `ServerName` is `{wanted}`");
         let restart = self.configuration.restart_advice();
         finding
-            .help_with_restart(format!(
-                "{addition}, then {restart}; keep `{}` if it has packages",
-                folder.written.value
-            ))
+            .help(format!("{addition}, then {restart}; keep `{}` if it has packages", folder.written.value))
             .suggest(Edit::add_folder(
                 folder.start_tag,
                 FolderKind::SqlServer,
@@ -209,10 +207,7 @@ impl FileCheck<'_> {
         // The place of an empty element includes its tags.
         let has_text = !folder.written.value.trim().is_empty();
         finding
-            .help_with_restart(format!(
-                "set `ServerName` to `{wanted}`, then {}",
-                self.configuration.restart_advice()
-            ))
+            .help(format!("set `ServerName` to `{wanted}`, then {}", self.configuration.restart_advice()))
             .suggest(has_text.then(|| Edit::element_text(folder.written.place, &wanted)));
     }
 

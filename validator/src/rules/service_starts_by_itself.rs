@@ -5,6 +5,8 @@ use callboard_sim::impact::cause::CauseId;
 use crate::finding::suggestion::{Edit, EstateTable};
 use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
+use crate::survey::paths::PathKind;
+use crate::survey::unknown::EstateTableRef;
 use crate::survey::{Survey, same_name};
 
 pub(super) static RULE: Rule = rule! {
@@ -26,6 +28,10 @@ pub(super) static RULE: Rule = rule! {
 
 fn check_ssis_startup_type(survey: &Survey, findings: &mut Findings<'_>) {
     for resource in survey.ssis_resources() {
+        let is_on_disk = |path: &str| matches!(survey.path_kind(path), PathKind::Disk(_));
+        let needs_disk = survey.only_configuration_file(resource).is_some()
+            || survey.configured_paths(resource).iter().any(|(_, path)| is_on_disk(path));
+
         for (index, service) in survey.installations_on_due_owners(resource) {
             let node = index;
             let start_type = &survey.document.node[node].value.service[service].value.start_type;
@@ -39,6 +45,12 @@ fn check_ssis_startup_type(survey: &Survey, findings: &mut Findings<'_>) {
                 Some(stated) if same_name(stated, "Disabled") => {
                     (Severity::Error, "is Disabled, so the cluster cannot start it there (event 1041)")
                 }
+                // The simulation takes Setup's value, and then shows its harm.
+                None if needs_disk && !survey.is_unknown(EstateTableRef::Node(index), "service") => (
+                    Severity::Warning,
+                    "is assumed to be Setup's Automatic, because `start-type` is missing; SSIS then starts at \
+                     boot without its configuration file",
+                ),
                 None => (Severity::Info, "is not in the file; setup sets it to Automatic"),
                 Some(_) => continue,
             };

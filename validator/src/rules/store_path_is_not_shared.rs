@@ -135,7 +135,7 @@ fn check_configuration(survey: &Survey, configuration: &ResolvedConfiguration, f
             let all = configuration.file.configuration.as_ref().map_or(&[][..], |file| &file.folders);
             let title = unused_folder_name("File System", all);
             finding.message += &format!(", and the role's own folder `{path}` is not listed");
-            finding.help_with_restart(format!(
+            finding.help(format!(
                 "add a folder whose `StorePath` is `{path}`, then {}",
                 configuration.restart_advice()
             ));
@@ -153,7 +153,7 @@ fn check_configuration(survey: &Survey, configuration: &ResolvedConfiguration, f
             Some(copy) => format!("{copy}, set `StorePath` to that folder"),
             None => format!("set `StorePath` to `{path}`"),
         };
-        finding.help_with_restart(format!("{edit}, then {}", configuration.restart_advice()));
+        finding.help(format!("{edit}, then {}", configuration.restart_advice()));
         finding.suggest(Edit::element_text(written.place, &path)).manual_step = copy;
     }
 }
@@ -193,7 +193,7 @@ fn advise_person(finding: &mut Finding, configuration: &ResolvedConfiguration, f
         }
         _ => "set `StorePath` to the full path of an existing folder, or remove the entry".to_owned(),
     };
-    finding.help_with_restart(format!("{edit}, then {}", configuration.restart_advice()));
+    finding.help(format!("{edit}, then {}", configuration.restart_advice()));
 }
 
 /// The existing folder `Packages` on the disks of the SSIS role.

@@ -20,7 +20,7 @@ pub(super) static RULE: Rule = rule! {
     harm: HarmDemonstration::Scenario("scenarios/ssis/installation/s16-words-of-another-release.toml"),
     checks: &[Check::Estate(check_release_consistency)],
     effect: WrongConfiguration,
-    implies: [VersionSkew, ShowsAtFailover],
+    implies: [ShowsAtFailover],
 };
 
 fn check_release_consistency(survey: &Survey, findings: &mut Findings<'_>) {
@@ -42,9 +42,10 @@ fn check_release_consistency(survey: &Survey, findings: &mut Findings<'_>) {
                 keys::classify_checkpoint_key(&checkpoint.key.value, profile.configuration_key)
             {
                 let message = format!(
-                    "the checkpoint key `{}` belongs to SQL Server {other}, but {}",
+                    "the checkpoint key `{}` belongs to SQL Server {other}, but {}{}",
                     checkpoint.key.value,
-                    describe_expected_release(survey, profile, sql)
+                    describe_expected_release(survey, profile, sql),
+                    remark_if_from_page(&checkpoint.key.value)
                 );
                 let finding = findings
                     .report(name, checkpoint.key.place, message)
@@ -84,7 +85,7 @@ fn check_release_consistency(survey: &Survey, findings: &mut Findings<'_>) {
                 findings
                     .report(name, found.value.place, message)
                     .on(node)
-                    .help("set the entry to the configuration file on the shared disk");
+                    .help(survey.how_to_set_entry(resource, survey.only_configuration_file(resource)));
             }
         }
     }
@@ -97,6 +98,14 @@ fn describe_expected_release(survey: &Survey, profile: SsisNameProfile, sql: Sql
         Some(_) => format!("the estate sets `profile = \"{}\"`", profile.name),
         None => format!("the estate has {sql}"),
     }
+}
+
+/// Returns the end of a message about a wrong service name or key, if Microsoft's procedure prescribes that value.
+pub(super) fn remark_if_from_page(value: &str) -> &'static str {
+    let of_page =
+        [SqlVersion::Sql2005.ssis_names().service_name, SqlVersion::Sql2008.ssis_names().configuration_key];
+    let is_from_page = of_page.iter().any(|own| same_name(own, &keys::collapse_backslashes(value)));
+    if is_from_page { "; Microsoft's page is out of date here" } else { "" }
 }
 
 fn help_for_other_release(expected: &str, other: SqlVersion) -> String {

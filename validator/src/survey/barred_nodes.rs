@@ -66,10 +66,20 @@ impl Survey {
         facts.owners.iter().copied().chain(barred.filter(|node| !facts.owners.contains(node))).collect()
     }
 
-    /// Returns (node index, service index) for each of these nodes that has the service of the resource.
+    /// Returns (node index, service index) for each of these nodes that has the service of the resource. For SSIS,
+    /// that is the service which the resource should name.
     pub(crate) fn installations_on_due_owners(&self, resource: usize) -> Vec<(usize, usize)> {
-        let Some(name) = self.service_name(resource) else { return Vec::new() };
+        let named = self.service_name(resource).map(|name| name.value.as_str());
+        let intended = || {
+            self.is_ssis(resource)
+                .then(|| Some(self.intended_version(resource)?.ssis_names().service_name))?
+        };
+        let Some(name) = named.filter(|name| !self.installations_of(name).is_empty()).or_else(intended)
+        else {
+            return Vec::new();
+        };
+
         let owners = self.due_owners(resource);
-        self.installations_of(name.value).iter().filter(|(node, _)| owners.contains(node)).copied().collect()
+        self.installations_of(name).iter().filter(|(node, _)| owners.contains(node)).copied().collect()
     }
 }

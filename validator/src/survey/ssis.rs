@@ -263,7 +263,7 @@ impl Survey {
     }
 
     /// Returns the SQL Server whose msdb an SSIS resource should serve: the stated one, the one in its role,
-    /// the first that its configuration names, or else the only one unless the configuration names another server.
+    /// the first that its configuration names, or else the only one unless the configuration names another or none.
     pub fn sql_server_for_ssis(&self, ssis: usize) -> Option<usize> {
         let servers = self.sql_servers();
         if let Some(intended) =
@@ -434,6 +434,15 @@ impl Survey {
         };
         let has_none = self.checkpointed_path_value(ssis, version).is_none();
         self.checkpoints_of(ssis).find(covering).filter(|_| has_none)
+    }
+
+    /// Says how to point SSIS to a file by hand, in an order in which no checkpoint reverts the edit (`wsfc:W-CHK-09`).
+    pub(crate) fn how_to_set_entry(&self, ssis: usize, path: Option<&str>) -> String {
+        let path = path.map_or("the full path of the shared file".to_owned(), |path| format!("`{path}`"));
+        let removal = if self.checkpoints_of(ssis).next().is_some() { "remove its checkpoint, " } else { "" };
+        format!(
+            "with SSIS offline, {removal}set the entry to {path} on every node, add a checkpoint, and bring SSIS online"
+        )
     }
 
     /// Iterates over the registry checkpoints of a resource.

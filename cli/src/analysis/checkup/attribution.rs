@@ -19,7 +19,6 @@ use callboard_sim::verdict::{
 };
 use callboard_sim::world::reason::Reason;
 use callboard_sim::world::{Machine, World};
-use callboard_validator::finding::Severity;
 use callboard_validator::rule::{Implication, RuleEffect};
 
 use super::{Problem, Symptom, WrongSetting, is_primary};
@@ -226,11 +225,8 @@ impl Names<'_> {
             Symptom::Finding(finding) if finding.implies(Implication::NoPossibleOwner) => Vec::from_iter(
                 role_of_finding(self.0, finding).map(|role| self.outage(role, Mechanism::NoPossibleOwner)),
             ),
-            // An error in the files of SSIS can leave it misconfigured on every node, which no fault shows.
-            Symptom::Finding(finding)
-                if finding.severity == Severity::Error
-                    && finding.effect() == RuleEffect::WrongConfiguration =>
-            {
+            // SSIS can be misconfigured on every node, or only after a failback, which no single fault shows.
+            Symptom::Finding(finding) if finding.effect() == RuleEffect::WrongConfiguration => {
                 self.0.intended.iter().map(|ssis| self.wrong_configuration(ssis.resource)).collect()
             }
             Symptom::Setting(setting) => self.of_setting(*setting),

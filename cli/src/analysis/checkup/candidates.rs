@@ -8,12 +8,13 @@ use callboard_sim::model::availability_group::{AvailabilityGroup, ReplicaInstanc
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::flaw::{FlawEffect, FlawKind};
 use callboard_sim::model::group::Priority;
-use callboard_sim::model::ids::{GroupId, NodeId, NodeSet, ReplicaId};
+use callboard_sim::model::ids::{GroupId, NodeId, NodeSet, ReplicaId, ResourceId};
 use callboard_sim::model::service::StartType;
 use callboard_sim::model::verb::Action;
 use callboard_sim::verdict::diagnosis::{Consequence, Damage, UnfitTarget, lost_nodes};
 use callboard_sim::verdict::{HarmedObject, OfflineCause};
 use callboard_validator::change::Key;
+use callboard_validator::change::ssis::repair::{Correction, correction_of};
 use callboard_validator::finding::{Finding, Severity, Subject};
 use callboard_validator::rule::RuleEffect;
 use callboard_validator::suggestion::{Edit, EstateEdit, EstateValue};
@@ -86,8 +87,9 @@ pub(super) fn corrections<'a>(estate: &Estate, symptoms: impl IntoIterator<Item 
 }
 
 fn for_finding(estate: &Estate, finding: &Finding) -> Vec<Fix> {
-    let Some(role) = role_of_finding(estate, finding).filter(|_| finding.suggestion.is_empty()) else {
-        return Vec::from_iter(suggestion(estate, finding));
+    let suggested = suggestion(estate, finding);
+    let Some(role) = role_of_finding(estate, finding).filter(|_| suggested.is_none()) else {
+        return Vec::from_iter(suggested);
     };
     if finding.effect() == RuleEffect::FailoverThreshold {
         return vec![Fix::raise_threshold(estate, role, 0)];
@@ -120,6 +122,12 @@ fn for_finding(estate: &Estate, finding: &Finding) -> Vec<Fix> {
 }
 
 fn suggestion(estate: &Estate, finding: &Finding) -> Option<Fix> {
+    if correction_of(finding.code) == Some(Correction::Entries)
+        && let Some(ssis) = ssis_of_finding(estate, finding)
+    {
+        return Some(Fix::SsisEntries(ssis));
+    }
+
     let edit_of_file = || {
         Fix::Suggestion(Box::new(Suggestion {
             code: finding.code,
@@ -139,6 +147,14 @@ fn suggestion(estate: &Estate, finding: &Finding) -> Option<Fix> {
     };
     (!finding.suggestion.is_empty())
         .then(|| suggested_start_type(estate, finding).unwrap_or_else(edit_of_file))
+}
+
+/// Returns the SSIS resource that a finding names, or else the only one.
+fn ssis_of_finding(estate: &Estate, finding: &Finding) -> Option<ResourceId> {
+    let mut all = estate.intended.iter().map(|ssis| ssis.resource);
+    all.find(|id| {
+        estate.intended.len() == 1 || finding.name_of(Subject::Resource) == Some(&estate.resources[*id].name)
+    })
 }
 
 /// Returns whether an edit lets the failure of a resource move its role.
@@ -168,7 +184,10 @@ fn suggested_start_type(estate: &Estate, finding: &Finding) -> Option<Fix> {
 /// Returns the automatic fixes of all errors and warnings about an object.
 fn suggestions_about(exam: &Exam, victim: HarmedObject) -> Vec<Fix> {
     let is_about = |finding: &&Finding| {
-        finding.severity > Severity::Info && victim_of_finding(&exam.estate, finding) == Some(victim)
+        // The procedure has corrected the registry entries, if that is possible and needed.
+        finding.severity > Severity::Info
+            && correction_of(finding.code) != Some(Correction::Entries)
+            && victim_of_finding(&exam.estate, finding) == Some(victim)
     };
     exam.findings.iter().filter(is_about).filter_map(|finding| suggestion(&exam.estate, finding)).collect()
 }

@@ -6,6 +6,8 @@ use std::sync::atomic::AtomicBool;
 use callboard_sim::impact::readiness::Objection;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{NodeId, NodeSet};
+use callboard_sim::model::ssis::IntendedConfig;
+use callboard_sim::model::storage::Volume;
 use callboard_sim::model::verb::Action;
 use callboard_sim::placement::possible_owners;
 use callboard_sim::verdict::HarmedObject;
@@ -58,7 +60,7 @@ impl Exam {
         let settings = settings::find(&estate, &diagnosis, intent, &findings);
         let serious = findings.iter().filter(|finding| {
             is_symptom(&estate, &diagnosis, finding)
-                || spoils_start_of_ssis(&estate, &diagnosis, &findings, finding)
+                || spoils_start_of_ssis(&estate, finding)
                 || is_behind_owners(&estate, &settings, finding)
                 || !intent.accepts_refusals && refuses_on_some_nodes(&estate, &settings, &findings, finding)
         });
@@ -161,33 +163,15 @@ fn is_symptom(estate: &Estate, diagnosis: &Diagnosis, finding: &Finding) -> bool
     is_problem(finding) || is_unrefuted(estate, diagnosis, finding)
 }
 
-/// Returns whether a warning says that SSIS starts too early or twice, and a failover shows harm or does not get that far.
-fn spoils_start_of_ssis(
-    estate: &Estate,
-    diagnosis: &Diagnosis,
-    findings: &[Finding],
-    finding: &Finding,
-) -> bool {
-    if finding.severity != Severity::Warning
-        || !(finding.implies(Implication::StartsAtBoot) || finding.implies(Implication::SharedService))
-    {
-        return false;
-    }
-    if findings.iter().any(|one| one.effect() == RuleEffect::ServiceNotRun) {
-        return true;
-    }
-    estate.intended.iter().map(|ssis| estate.resources[ssis.resource].group).any(|role| {
-        diagnosis
-            .losses
-            .iter()
-            .flat_map(|loss| loss.mistakes())
-            .any(|harm| harm.victim == HarmedObject::Role(role))
-            || diagnosis.unfit_targets.iter().any(|target| target.role == role)
-            || diagnosis
-                .defects
-                .iter()
-                .any(|one| Symptom::Defect(one.clone()).victim(estate) == Some(HarmedObject::Role(role)))
-    })
+/// Returns whether a warning says that SSIS starts twice, or before its disk. No single failure need show that: the
+/// active node does harm only after its restart and a failback.
+fn spoils_start_of_ssis(estate: &Estate, finding: &Finding) -> bool {
+    let needs_disk = |ssis: &IntendedConfig| {
+        ssis.configuration_file.is_none_or(|file| estate.files[file].volume != Volume::Share)
+    };
+    finding.severity == Severity::Warning
+        && (finding.implies(Implication::SharedService)
+            || finding.implies(Implication::StartsAtBoot) && estate.intended.iter().any(needs_disk))
 }
 
 /// Returns whether a warning says that a role has nowhere to go, and an unread fact keeps the simulation from

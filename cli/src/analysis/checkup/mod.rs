@@ -2,6 +2,7 @@
 //!
 //! `exam` lists the `symptom`s of one estate, `candidates` is the table of the fixes that may cure a
 //! symptom, `search` keeps those that do in a simulation, and `problem` joins the symptoms of one problem.
+//! `ssis_remedy` corrects the mistakes in the SSIS procedure together, before that search.
 //! `repairs` adds the edits for what is broken now, and `repetitions` marks the problems that only repeat that.
 //! `settings` and `effects` trace outages to wrong facts, and `causes` lists and compares those facts.
 //! `accepted` takes the causes that the owner has accepted off the list, and `acknowledged` finds what a whole rule covers.
@@ -24,6 +25,7 @@ mod repetitions;
 mod search;
 mod settings;
 pub(crate) mod ssis_plan;
+pub(crate) mod ssis_remedy;
 mod symptom;
 mod takeover;
 mod unfinished;
@@ -144,6 +146,7 @@ impl Checkup {
         repetitions::mark_shared_fixes(&mut checkup.problems, &checkup.exam.estate);
         unfinished::mark(&mut checkup.problems, &checkup.exam.estate);
         if let Some(stated) = &stated {
+            ssis_remedy::share(&mut checkup.problems, &checkup.exam.estate, stated);
             checkup.try_ssis_plan(stated, stop);
         }
         checkup
@@ -222,4 +225,23 @@ impl Checkup {
             lost.into_iter().map(|symptom| Problem::new(&first.estate, vec![symptom], Remedy::NotFound)),
         );
     }
+}
+
+/// Makes each of some fixes that is possible; `None` if none is. A fix can come before the one that makes it possible.
+fn apply_fixes(stated: &ClusterDescription, estate: &Estate, fixes: &[Fix]) -> Option<ClusterDescription> {
+    let mut waiting = Vec::new();
+    for fix in fixes {
+        if !waiting.contains(&fix) {
+            waiting.push(fix);
+        }
+    }
+
+    let mut edited: Option<ClusterDescription> = None;
+    while let Some((at, next)) = (waiting.iter().enumerate())
+        .find_map(|(at, fix)| Some((at, edited.as_ref().unwrap_or(stated).with_fix(estate, fix)?)))
+    {
+        waiting.remove(at);
+        edited = Some(next);
+    }
+    edited
 }

@@ -2,6 +2,7 @@
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 use callboard_sim::impact::cause::{CauseId, CauseKind};
 use callboard_sim::model::estate::Estate;
@@ -15,6 +16,7 @@ use callboard_validator::rules::{by_code, is_runtime_state_rule};
 
 use super::effects::{Fit, Suspect, best_fit};
 use super::settings::of_replica;
+use super::ssis_remedy::SsisRemedy;
 use super::symptom::is_about_gap;
 use super::{Exam, Fix, Remedy, Symptom};
 use crate::text::phrases::natural_key;
@@ -28,6 +30,8 @@ pub(crate) struct Problem {
     is_broken_now: bool,
     /// Whether the plan of `--change ssis` would end it, although the fix plan does not.
     pub(crate) is_ended_by_ssis_plan: bool,
+    /// The fixes of SSIS, if they end it.
+    pub(crate) ssis_remedy: Option<Arc<SsisRemedy>>,
     /// Whether something that is broken now says the same, so that answers leave it out.
     pub(crate) is_repetition: bool,
     /// The position of the problem that stands for all which one fix ends, if they are several. It can be this one.
@@ -46,6 +50,7 @@ impl Problem {
             remedy,
             is_broken_now,
             is_ended_by_ssis_plan: false,
+            ssis_remedy: None,
             is_repetition: false,
             shared_fix: None,
             outlasts_plan: false,

@@ -1,7 +1,9 @@
 //! Adds to the cures of the search the repairs of what is broken now, and the harmless part of a decision.
 
+use std::cell::LazyCell;
 use std::sync::atomic::AtomicBool;
 
+use callboard_sim::decisions::ssis::effective_config;
 use callboard_sim::impact::shared_objects::Gaps;
 use callboard_sim::live::SETTLE_TIMEOUT;
 use callboard_sim::model::estate::Estate;
@@ -67,9 +69,14 @@ fn was_taken_offline(estate: &Estate, resource: ResourceId) -> bool {
 fn for_role(estate: &Estate, role: GroupId, offline: &[ResourceId]) -> Vec<Fix> {
     let group = &estate.groups[role];
     let members = || group.resources.iter().map(|id| &estate.resources[*id]);
-    let mut failed = members().filter(|one| one.starts_failed).peekable();
+    let mut failed =
+        group.resources.iter().copied().filter(|id| estate.resources[*id].starts_failed).peekable();
     let is_explained = if failed.peek().is_some() {
-        failed.all(|one| one.start_blocker(group.owner_node).is_some())
+        let owner = group.owner_node;
+        failed.all(|id| {
+            estate.resources[id].start_blocker(owner).is_some()
+                || Fix::of_service(estate, id, owner).is_some()
+        })
     } else {
         members().any(|one| one.starts_online) && offline.iter().all(|id| was_taken_offline(estate, *id))
     };
@@ -85,14 +92,20 @@ fn for_role(estate: &Estate, role: GroupId, offline: &[ResourceId]) -> Vec<Fix> 
     group.resources.iter().copied().filter(|id| is_explained && is_due(id)).map(Fix::BringOnline).collect()
 }
 
-/// Returns whether a plan could bring a resource online where it is.
+/// Returns whether a plan could bring a resource online where it is, and with the right configuration.
 fn can_start(cluster: &LiveCluster, name: &str) -> bool {
     let state = Setting::State(name.to_owned());
     let mut started = cluster.clone();
     let is_accepted = started.write(&state, &Value::ONLINE).is_ok();
     started.simulate(|simulation| simulation.settle(SETTLE_TIMEOUT));
     let role = cluster.description().role_of(name);
+    let loaded = started
+        .resource(name)
+        .ok()
+        .and_then(|id| effective_config(started.estate(), started.simulation().world(), id));
+
     is_accepted
+        && loaded.is_none_or(|one| !one.is_wrong())
         && cluster.is_known(&Setting::Dependencies(name.to_owned()))
         && started.read(&state) == Value::ONLINE
         && started.owner(role) == cluster.owner(role)
@@ -113,6 +126,17 @@ fn repaired(
     }
     let next = edits.iter().try_fold(from.clone(), |next, edit| next.with_fix(estate, edit))?;
     defect.replica().is_none_or(|id| !next.gets_no_data(estate, id)).then_some(next)
+}
+
+/// Returns whether the repair of a defect works by itself. It is simulated after the cures of all other problems.
+fn reach_of(estate: &Estate, stated: &ClusterDescription, edits: &[Fix]) -> Reach {
+    let uncured = LazyCell::new(|| LiveCluster::new(stated.clone(), ClusterDescription::default()));
+    let starts = |id: &ResourceId| {
+        uncured.as_ref().is_ok_and(|cluster| can_start(cluster, &estate.resources[*id].name))
+    };
+
+    let needs_cures = edits.iter().any(|edit| matches!(edit, Fix::BringOnline(id) if !starts(id)));
+    if needs_cures { Reach::Together } else { Reach::Alone }
 }
 
 fn is_same_fault(one: &Defect, other: &Defect) -> bool {
@@ -143,7 +167,10 @@ impl Checkup {
             let is_gone =
                 left.as_ref().is_some_and(|left| !left.iter().any(|one| is_same_fault(one, &defect)));
             let edits = if is_gone { self.edits_against(&defect) } else { Vec::new() };
-            let remedy = if edits.is_empty() { Remedy::NotFound } else { planned(edits, Reach::Alone) };
+            let reach = stated
+                .filter(|_| !edits.is_empty())
+                .map(|stated| reach_of(&self.exam.estate, stated, &edits));
+            let remedy = reach.map_or(Remedy::NotFound, |reach| planned(edits, reach));
             self.problems.push(Problem::new(&self.exam.estate, vec![Symptom::Defect(defect)], remedy));
         }
     }
@@ -176,19 +203,19 @@ impl Checkup {
                 left = exam.diagnosis.defects.clone();
                 let gone = kind.iter().filter(|defect| !left.iter().any(|one| is_same_fault(one, defect)));
                 let edits = Vec::from_iter(gone.flat_map(|defect| candidate(&self.exam.estate, defect)));
-                self.plan_for_effects(&edits, &exam);
+                self.plan_for_effects(stated, &edits, &exam);
             }
         }
         Some(left)
     }
 
     /// Gives a repair to the problems without a cure that it has ended too.
-    fn plan_for_effects(&mut self, edits: &[Fix], after: &Exam) {
+    fn plan_for_effects(&mut self, stated: &ClusterDescription, edits: &[Fix], after: &Exam) {
         for problem in self.problems.iter_mut().filter(|one| !matches!(one.remedy, Remedy::Change(_))) {
             if !edits.is_empty()
                 && problem.symptoms.iter().all(|one| self.exam.shows(one) && !after.shows(one))
             {
-                problem.remedy = planned(edits.to_vec(), Reach::Alone);
+                problem.remedy = planned(edits.to_vec(), reach_of(&self.exam.estate, stated, edits));
             }
         }
     }

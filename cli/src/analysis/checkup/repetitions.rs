@@ -80,7 +80,7 @@ pub(super) fn mark_shared_fixes(problems: &mut [Problem], estate: &Estate) {
     }
 }
 
-/// Returns whether a mistake is why a service runs with the wrong configuration now.
+/// Returns whether a mistake without a simulated fix is why a service runs with the wrong configuration now.
 fn misconfigures(estate: &Estate, mistake: &Problem, broken: &Problem) -> bool {
     let Symptom::Defect(Defect::WrongConfiguration(service, _)) = *broken.lead() else { return false };
     let is_wrong_start = |one: &Symptom| matches!(one, Symptom::Harm(_, harm) if matches!(harm.damage, Damage::WrongConfiguration(own, ..) if own == service));
@@ -88,7 +88,7 @@ fn misconfigures(estate: &Estate, mistake: &Problem, broken: &Problem) -> bool {
     let mut causes = mistake.symptoms.iter().flat_map(|one| one.causes(estate));
     mistake.shared_fix.or(broken.shared_fix).is_none()
         && mistake.symptoms.iter().any(is_wrong_start)
-        && mistake.fixes().iter().all(|fix| broken.fixes().contains(fix))
-        && mistake.fixes().is_empty() == broken.fixes().is_empty()
+        && mistake.fixes().is_empty()
+        && broken.fixes().is_empty()
         && causes.any(|cause| cause.server.is_empty() || same_name(&cause.server, owner))
 }

@@ -14,6 +14,7 @@ use super::batches::{self, Split, agree};
 use super::candidates::{candidates, corrections};
 use super::effects::{Fit, Suspect};
 use super::problem::{Draft, find_overlaps, join};
+use super::ssis_remedy::{Corrected, add_ended_symptoms, correct_procedure};
 use super::{Checkup, Cure, Exam, Fix, Problem, Reach, Remedy, Symptom};
 
 /// The work budget for all candidates, each of which costs nodes times resources.
@@ -54,6 +55,9 @@ impl<'a> Search<'a> {
     }
 
     pub(super) fn run(mut self) -> Checkup {
+        self.correct_ssis();
+        let corrected = self.cured.len();
+
         // One cure can open the way for another, so the search repeats until it finds nothing.
         loop {
             let before = self.cured.len();
@@ -67,7 +71,7 @@ impl<'a> Search<'a> {
                 break;
             }
         }
-        self.drop_needless_cures();
+        self.drop_needless_cures(corrected);
         let is_changed = !self.cured.is_empty();
         let drafts = join(&self.stated.1, std::mem::take(&mut self.cured), &self.current.1.symptoms);
         let overlaps = find_overlaps(&self.stated.1.estate, &drafts);
@@ -81,6 +85,22 @@ impl<'a> Search<'a> {
         }
         self.try_together(&mut problems, &overlaps);
         Checkup { exam: self.stated.1, problems, fixed: is_changed.then_some(self.current.0) }
+    }
+
+    fn correct_ssis(&mut self) {
+        let (stated, before) = &self.stated;
+        let Some(Corrected { description, report, mut drafts }) = correct_procedure(stated, before) else {
+            return;
+        };
+        let Some(estate) = report.estate else { return };
+
+        let known = Known { is_quick: self.is_quick, ..Known::default() };
+        let after = Exam::new(*estate, report.findings, known, self.stop);
+        if !after.is_worse_than(before) {
+            add_ended_symptoms(&mut drafts, before, &after);
+            self.cured = drafts;
+            self.current = (description, after);
+        }
     }
 
     fn cure(&mut self, batch: &[&Symptom]) -> Result<(), Split> {
@@ -311,15 +331,15 @@ impl<'a> Search<'a> {
         examine(edited?, self.is_quick, self.stop)
     }
 
-    /// Drops each cure that a later one for the same object has made needless.
-    fn drop_needless_cures(&mut self) {
+    /// Drops each cure that a later one for the same object has made needless, except for the first `kept`.
+    fn drop_needless_cures(&mut self, kept: usize) {
         let estate = &self.stated.1.estate;
         // Nothing but its own correction removes a fact that the takeover grid knows.
         let is_doubtful = |at: &usize| {
             let mut causes = self.cured[*at].symptoms.iter().flat_map(|one| one.causes(estate));
             causes.all(|cause| matches!(cause.kind, CauseKind::Rule(_)))
         };
-        let doubtful = Vec::from_iter((0..self.cured.len()).rev().filter(is_doubtful));
+        let doubtful = Vec::from_iter((kept..self.cured.len()).rev().filter(is_doubtful));
         for wave in batches::waves(estate, doubtful.iter().map(|at| &self.cured[*at].symptoms[0])) {
             let wave = wave.into_iter().map(|at| doubtful[at]).collect();
             batches::for_each(wave, self.stated.1.estate.allows_shortcuts, |batch| {

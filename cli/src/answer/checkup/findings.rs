@@ -1,14 +1,13 @@
 //! Gives a finding the fix of the problem that it shows. A rule sees one fact, and not why the cluster has it.
 
 use callboard_validator::finding::{Finding, Severity, how_to_accept};
-use callboard_validator::rule::Implication;
+use callboard_validator::rule::{Implication, RuleEffect};
 
-use super::statements::side_effects;
+use super::statements::{side_effects, steps};
 use super::{describe_problem, describe_problems, is_collected};
 use crate::analysis::checkup::{Checkup, Fix, Problem, Symptom, WrongSetting};
 use crate::answer::Statement;
 use crate::json::checkup::{ProblemV1, ProblemsV1};
-use crate::json::parts::{CommandV1, LabelV1};
 
 /// What the checkup of an estate adds to its findings.
 pub(crate) struct ExaminedFile {
@@ -49,7 +48,9 @@ impl ExaminedFile {
         }
         let examined = ExaminedFile { problems: describe_problems(checkup), causes };
         for finding in findings {
-            let mut steps = Vec::from_iter(examined.problems_behind(finding).flat_map(|one| one.fix.clone()));
+            let mut fixes = Vec::from_iter(examined.problems_behind(finding).map(|one| one.fix.clone()));
+            fixes.dedup();
+            let mut steps = fixes.concat();
             steps.dedup();
             if !steps.is_empty() {
                 finding.help = Some(steps.join("; then "));
@@ -60,14 +61,12 @@ impl ExaminedFile {
 
     /// Returns nothing if the help of the rule is the fix.
     pub(crate) fn fixes_of(&self, finding: &Finding) -> Vec<Statement> {
-        let state = |one: &ProblemV1| {
-            Statement::new(LabelV1::Fix, one.fix.join("; then "))
-                .advising(one.fix.clone())
-                .with_commands(one.command.iter().map(CommandV1::on_server))
-                .with_remarks(side_effects(one))
-                .without_advice()
-        };
+        let state = |one: &ProblemV1| steps("", one).with_remarks(side_effects(one)).without_advice();
         self.problems_behind(finding).map(state).collect()
+    }
+
+    pub(crate) fn has_ssis_remedy_for(&self, finding: &Finding) -> bool {
+        self.problems_behind(finding).any(|one| one.is_ssis_remedy)
     }
 
     fn problems_behind<'a>(&'a self, finding: &'a Finding) -> impl Iterator<Item = &'a ProblemV1> {
@@ -81,5 +80,7 @@ impl ExaminedFile {
 
 fn knows_more_than_rule(problem: &Problem) -> bool {
     matches!(problem.lead(), Symptom::Defect(_))
+        || problem.ssis_remedy.is_some()
+        || problem.lead().finding().is_some_and(|one| one.effect() == RuleEffect::Offline)
         || problem.fixes().iter().any(|fix| !matches!(fix, Fix::Suggestion(_)))
 }

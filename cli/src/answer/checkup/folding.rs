@@ -2,7 +2,7 @@
 
 use callboard_sim::verdict::diagnosis::Defect;
 
-use super::{fold_problems, join_problem, statements};
+use super::{fold_problems, join_problem, ssis, statements};
 use crate::analysis::checkup::{Checkup, Problem, Symptom};
 use crate::json::checkup::{FoldedProblemsV1, ProblemV1};
 
@@ -12,13 +12,12 @@ struct Entry {
     shared_fix: Option<usize>,
     /// Whether only the problem that shares its fix knows the wrong setting.
     lacks_cause: bool,
-    /// Whether the advice of a rule already includes the restart of SSIS.
-    advises_restart: bool,
     words: ProblemV1,
 }
 
 /// Returns `None` if that would change nothing.
-pub(super) fn fold(Checkup { exam, problems, .. }: &Checkup) -> Option<FoldedProblemsV1> {
+pub(super) fn fold(checkup: &Checkup) -> Option<FoldedProblemsV1> {
+    let Checkup { exam, problems, .. } = checkup;
     let may_be_joined = |one: &Problem| one.is_repetition || one.shared_fix.is_some();
     if exam.estate.availability_groups.len() <= 1 && !problems.iter().any(may_be_joined) {
         return None;
@@ -31,11 +30,6 @@ pub(super) fn fold(Checkup { exam, problems, .. }: &Checkup) -> Option<FoldedPro
         is_broken_now: one.is_broken_now(),
         shared_fix: one.shared_fix,
         lacks_cause: matches!(one.lead(), Symptom::Defect(Defect::WrongConfiguration(..))),
-        advises_restart: one
-            .symptoms
-            .iter()
-            .filter_map(Symptom::finding)
-            .any(|finding| finding.advises_restart),
         words,
     };
     let mut entries: Vec<Entry> = Vec::new();
@@ -44,7 +38,11 @@ pub(super) fn fold(Checkup { exam, problems, .. }: &Checkup) -> Option<FoldedPro
             .iter_mut()
             .find(|known| entry.shared_fix.is_some() && known.shared_fix == entry.shared_fix)
         {
-            Some(known) if known.lacks_cause => explain(&mut known.words, entry),
+            Some(known) if known.words.is_ssis_remedy => {}
+            None if entry.words.is_ssis_remedy => {
+                entries.extend(ssis::describe_entry(checkup).map(|words| Entry { words, ..entry }));
+            }
+            Some(known) if known.lacks_cause => explain(&mut known.words, entry.words),
             Some(known) => absorb(&mut known.words, entry.words),
             None => entries.push(entry),
         }
@@ -57,11 +55,7 @@ pub(super) fn fold(Checkup { exam, problems, .. }: &Checkup) -> Option<FoldedPro
 }
 
 /// Gives a wrong configuration the cause and the fix of the mistake behind it.
-fn explain(broken: &mut ProblemV1, Entry { words: mut mistake, advises_restart, .. }: Entry) {
-    // The service reads its configuration only when it starts.
-    if !advises_restart {
-        mistake.fix.push("restart SSIS".to_owned());
-    }
+fn explain(broken: &mut ProblemV1, mistake: ProblemV1) {
     *broken = ProblemV1 { summary: std::mem::take(&mut broken.summary), ..mistake };
     broken.text = join_problem(broken);
     broken.advice = statements::fix(broken).to_sentence();

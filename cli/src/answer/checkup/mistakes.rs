@@ -105,7 +105,7 @@ fn says_more_than_simulation(fact: &Symptom) -> bool {
 }
 
 /// Returns the clause for what a symptom states; `None` for one that can only be an effect.
-fn describe_fact(estate: &Naming<'_>, symptom: &Symptom) -> Option<String> {
+pub(super) fn describe_fact(estate: &Naming<'_>, symptom: &Symptom) -> Option<String> {
     Some(match symptom {
         Symptom::Finding(finding) => estate.finding(finding),
         Symptom::UnfitTarget(target) => describe_unfitness(estate, target),

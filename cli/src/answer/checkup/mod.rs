@@ -17,6 +17,8 @@ pub(crate) mod outages;
 mod remedies;
 mod run;
 mod selection;
+pub(crate) mod ssis;
+mod ssis_steps;
 mod statements;
 
 use std::collections::BTreeSet;
@@ -155,6 +157,7 @@ fn word_problem(exam: &Exam, estate: &Naming<'_>, problem: &Problem) -> ProblemV
             remedies::describe(&estate.anew(), problem, &mut described);
         }
     }
+    ssis::postpone_start(exam, problem, &mut described);
     remedies::add_ssis_plan(&exam.estate, problem, &mut described);
     add_premise(exam, problem, &mut described);
     let codes: BTreeSet<&str> = problem.findings(exam).map(|finding| finding.code).collect();

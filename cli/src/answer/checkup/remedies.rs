@@ -13,6 +13,8 @@ use callboard_validator::rules::RULES;
 
 use super::defects::HOP_ADVICE;
 use super::naming::Naming;
+use super::ssis_steps;
+use crate::analysis::checkup::ssis_remedy::SsisRemedy;
 use crate::analysis::checkup::{Cure, Problem, Reach, Remedy, Symptom, for_gaps};
 use crate::answer::phrases::packages::{describe_how_to_serve, ssis_layout};
 use crate::answer::phrases::validation::help_clause;
@@ -34,13 +36,20 @@ pub(super) fn describe(estate: &Naming<'_>, problem: &Problem, described: &mut P
     };
     match &problem.remedy {
         Remedy::Change(cure) | Remedy::Decision(cure) => {
-            describe_fixes(estate, &cure.edits, described);
+            describe_fixes(
+                estate,
+                problem.ssis_remedy.as_ref().map_or(&cure.edits, |all| &all.fixes),
+                described,
+            );
             if problem.meets_accepted_cause {
                 let harm = "the role then fails over to a node on which an accepted cause breaks it; for an unused \
                             login or job, set `needed = false` in the estate file";
                 described.price.push(harm.to_owned());
             }
             described.result = Some(describe_result(estate, problem.lead(), cure));
+            if let Some(remedy) = &problem.ssis_remedy {
+                use_steps_of_plan(estate, remedy, described);
+            }
         }
         Remedy::Witness => {
             let verb = if estate.cluster.witness.is_some() { "replace the witness with" } else { "add" };
@@ -68,6 +77,19 @@ pub(super) fn describe(estate: &Naming<'_>, problem: &Problem, described: &mut P
             described.fix =
                 vec!["fix the others and run this again: the search for fixes reached its limit".to_owned()];
         }
+    }
+}
+
+/// The fixes of SSIS work only in a certain order, and with a restart.
+fn use_steps_of_plan(estate: &Estate, remedy: &SsisRemedy, described: &mut ProblemV1) {
+    described.is_ssis_remedy = true;
+    match ssis_steps::describe(estate, remedy) {
+        Some(steps) if steps.len() == 1 && described.command.is_some() => {}
+        Some(steps) => {
+            described.fix.clone_from(steps);
+            described.command = None;
+        }
+        None => described.result = None,
     }
 }
 
@@ -242,6 +264,6 @@ fn describe_open_question(estate: &Naming<'_>, problem: &Problem) -> String {
         _ => None,
     });
     of_harm.or(help).unwrap_or_else(|| {
-        "no setting was found that fixes it; `callboard what-if` shows the cause".to_owned()
+        "no setting was found that fixes it; compare the nodes, and review the warnings that you have accepted".to_owned()
     })
 }

@@ -86,8 +86,17 @@ pub(crate) fn add_to_run(
             && problem.lead().role(&checkup.exam.estate).is_some_and(|role| offline_roles.contains(&role))
     };
 
+    let ssis_label = label_of_ssis_mistakes(checkup, harms);
+
     for (at, problem) in checkup.problems.iter().enumerate() {
-        match harms.involvement(&checkup.exam.estate, problem) {
+        let involvement = harms.involvement(&checkup.exam.estate, problem);
+        if ssis_label.is_some() && problem.ssis_remedy.is_some() && !problem.is_broken_now() {
+            let caused = if let Involvement::Cause(caused) = &involvement { &caused[..] } else { &[] };
+            let words = describe_problem(&checkup.exam, problem);
+            withdraw_shallower(answer, problem, &words, caused);
+            continue;
+        }
+        match involvement {
             Involvement::Complication | Involvement::AlreadyBroken | Involvement::Unrelated
                 if problem.is_repetition => {}
             Involvement::Cause(caused) => {
@@ -113,6 +122,9 @@ pub(crate) fn add_to_run(
     let has_more = unrelated > 0 || !warnings.is_empty();
     answer.add_first(MAX_LISTED, worded.state(checkup, Presentation::Cause, causes));
     answer.add_first(MAX_LISTED, warnings);
+    if let Some(label) = ssis_label {
+        super::ssis::add_remedy(answer, path, checkup, label);
+    }
     if unrelated > 0 {
         let count = count_with_noun(unrelated, "unrelated problem");
         answer.state(LabelV1::Note, [format!("the cluster has {count}; `callboard report` lists all")]);
@@ -127,6 +139,21 @@ pub(crate) fn add_to_run(
         );
     }
     answer.problems = Some(worded.all.clone());
+}
+
+/// Returns the label for the mistakes of SSIS; `None` if none of them concerns the run.
+fn label_of_ssis_mistakes(checkup: &Checkup, harms: &RunHarms) -> Option<LabelV1> {
+    let estate = &checkup.exam.estate;
+    let own =
+        checkup.problems.iter().filter(|one| one.ssis_remedy.is_some() && !harms.is_beside(estate, one));
+    let parts = Vec::from_iter(own.map(|one| harms.involvement(estate, one)));
+
+    let is_cause = parts.iter().any(|part| matches!(part, Involvement::Cause(_)));
+    parts.iter().any(|part| *part != Involvement::Unrelated).then_some(if is_cause {
+        LabelV1::Cause
+    } else {
+        LabelV1::Warning
+    })
 }
 
 /// Takes back what the run alone says about these harms, where the problem has a deeper cause or a tried fix.

@@ -8,6 +8,9 @@ use crate::json::parts::{CommandV1, LabelV1};
 
 pub(super) const BROKEN_NOW: &str = "broken now: ";
 
+const MAX_SSIS_MISTAKES: usize = 8;
+const MAX_STEPS_IN_ONE_LINE: usize = 3;
+
 /// How much of a problem an answer needs, given what else it says.
 #[derive(Clone, Copy)]
 pub(crate) enum Form {
@@ -102,7 +105,9 @@ fn in_full(lead: &str, one: &ProblemV1) -> Vec<Statement> {
 fn with_further_causes(first: Statement, one: &ProblemV1) -> Statement {
     let further =
         Vec::from_iter(one.further_causes.iter().filter(|cause| Some(*cause) != one.cause.as_ref()).cloned());
-    let (listed, rest) = further.split_at(further.len().min(MAX_LISTED - 1));
+    // The mistakes of SSIS share their fix, but are not alike.
+    let limit = if one.is_ssis_remedy { MAX_SSIS_MISTAKES } else { MAX_LISTED - 1 };
+    let (listed, rest) = further.split_at(further.len().min(limit));
     let count = (!rest.is_empty()).then(|| format!("and {} more like it", rest.len()));
     let model = one.cause.as_ref().unwrap_or(&one.summary);
     first
@@ -151,9 +156,7 @@ pub(super) fn fix(one: &ProblemV1) -> Statement {
         return Statement::verbatim(LabelV1::Fix, &one.advice);
     }
     let lead = if one.remedy == RemedyV1::Decision { "manual step: " } else { "" };
-    let fix = Statement::new(LabelV1::Fix, format!("{lead}{}", one.fix.join("; then ")))
-        .advising(one.fix.clone())
-        .with_commands(one.command.iter().map(CommandV1::on_server))
+    let fix = steps(lead, one)
         .with_remarks(one.result.iter().map(|result| format!("{result} (simulated)")))
         .with_remarks(side_effects(one));
     match one.remedy {
@@ -164,6 +167,17 @@ pub(super) fn fix(one: &ProblemV1) -> Statement {
             fix.not_simulated().with_advice(AdviceV1::default()).claiming_next(Priority::Advice)
         }
     }
+}
+
+/// Returns the steps of a fix, with their command.
+pub(super) fn steps(lead: &str, one: &ProblemV1) -> Statement {
+    let statement = if one.is_ssis_remedy && one.fix.len() > MAX_STEPS_IN_ONE_LINE {
+        let numbered = (1..).zip(&one.fix).map(|(number, step)| format!("{number}. {step}"));
+        Statement::new(LabelV1::Fix, format!("{lead}correct SSIS in this order")).with_remarks(numbered)
+    } else {
+        Statement::new(LabelV1::Fix, format!("{lead}{}", one.fix.join("; then ")))
+    };
+    statement.advising(one.fix.clone()).with_commands(one.command.iter().map(CommandV1::on_server))
 }
 
 pub(super) fn side_effects(one: &ProblemV1) -> impl Iterator<Item = String> {

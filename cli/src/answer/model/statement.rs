@@ -19,6 +19,8 @@ pub(crate) enum Subject {
     Outage(String),
     /// The configuration that a service loads.
     Configuration(String),
+    /// The setup of SSIS on all nodes.
+    SsisSetup,
     /// A login, a job or the like that a replica lacks.
     ServerObject {
         server: String,

@@ -9,7 +9,7 @@ use callboard_validator::change::ssis::Layout;
 
 use super::wording::format_node;
 use crate::analysis::checkup::ssis_plan::present_layout;
-use crate::answer::Statement;
+use crate::answer::{Statement, Subject};
 use crate::json::parts::CommandV1;
 use crate::text::phrases::quote_argument;
 
@@ -93,7 +93,11 @@ pub(crate) fn ssis_layout(estate: &Estate) -> Option<&'static str> {
 pub(crate) fn advise_ssis_plan(path: &str, estate: &Estate) -> Option<Statement> {
     let layout = ssis_layout(estate)?;
     let plan = CommandV1::callboard(format!("plan {} --change ssis --ssis {layout}", quote_argument(path)));
-    Some(Statement::to_do("plan the same SSIS configuration for every node").with_commands([plan]))
+    Some(
+        Statement::to_do("plan the same SSIS configuration for every node")
+            .with_commands([plan])
+            .about(Subject::SsisSetup),
+    )
 }
 
 /// Says how a person makes a store available on a node that does not serve it.

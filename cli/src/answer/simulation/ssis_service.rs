@@ -4,15 +4,18 @@ use std::collections::BTreeSet;
 
 use callboard_sim::clients::RequestVerdict;
 use callboard_sim::model::estate::Estate;
-use callboard_sim::model::ids::StoreId;
+use callboard_sim::model::ids::{CheckpointId, ResourceId, StoreId};
+use callboard_sim::model::resource::Resource;
+use callboard_sim::model::states::ResourceState;
 use callboard_sim::model::verb::StoreName;
 use callboard_sim::record_text::source_text;
 use callboard_sim::second_hop::target::StoreTarget;
 use callboard_sim::ssis::EffectiveConfig;
+use callboard_sim::world::World;
 
 use crate::analysis::ssis_after_run::{PackageRequest, SsisAfterRun, Substitute};
 use crate::answer::phrases::packages::describe_folder;
-use crate::text::phrases::join_list;
+use crate::text::phrases::{join_list, quoted_name};
 
 const MAX_FOLDERS: usize = 8;
 
@@ -46,6 +49,27 @@ pub(crate) fn describe_ssis(estate: &Estate, service: &SsisAfterRun) -> Option<V
     }
     // Good news fits on one line.
     Some(if failed.is_empty() { vec![clauses.join("; ")] } else { clauses })
+}
+
+/// Names the assumption behind each start of an offline SSIS whose checkpoint the estate does not state.
+pub(crate) fn describe_unread_checkpoints(estate: &Estate, before: &World, after: &World) -> Vec<String> {
+    let is_unread =
+        |id: &CheckpointId| estate.checkpoints[*id].copy.is_none() && before.checkpoints[*id].is_some();
+    let is_started = |id: &ResourceId| {
+        !estate.resources[*id].starts_online && after.resources[*id].state == ResourceState::Online
+    };
+    let started =
+        estate.intended.iter().map(|ssis| ssis.resource).filter(is_started).map(|id| &estate.resources[id]);
+
+    let describe = |ssis: &Resource| {
+        let owner = &estate.cluster.nodes[estate.groups[ssis.group].owner_node].name;
+        format!(
+            "the checkpoint of {} holds the registry entry that {owner} has now; if the entry was edited while SSIS \
+             was offline, the start reverts it",
+            quoted_name(&ssis.name)
+        )
+    };
+    started.filter(|ssis| ssis.checkpoints.iter().any(is_unread)).map(describe).collect()
 }
 
 fn describe_failure(estate: &Estate, request: &PackageRequest) -> String {

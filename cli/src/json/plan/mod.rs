@@ -60,6 +60,9 @@ pub(crate) struct PlanV1 {
     pub(crate) preparations: Vec<String>,
     /// Remaining manual work that no step covers.
     pub(crate) not_included: Vec<String>,
+    /// The manual work that follows a rollback.
+    #[serde(skip)]
+    pub(crate) after_rollback: Vec<String>,
     /// The four tasks of Microsoft's procedure for clustering SSIS, if the plan makes SSIS a cluster
     /// resource.
     pub(crate) phases: Vec<ProcedurePhaseV1>,
@@ -381,6 +384,10 @@ pub(crate) struct PlanInputsV1 {
     /// on another node. Plans that were approved without it keep their steps.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(crate) copies_from_all_nodes: bool,
+    /// Whether a stale or unread checkpoint is renewed before an offline SSIS starts. Plans that were approved without it
+    /// keep their steps.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) renews_checkpoints: bool,
     /// What `--change ssis` has set up in the desired estate. Missing in every other plan.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) ssis: Option<SsisChangeV1>,

@@ -126,6 +126,7 @@ pub(crate) fn render_checklist(plan: &PlanV1) -> String {
     let dcom = if plan.sets_up_ssis { format!("\n\n{DCOM_INSTRUCTIONS}") } else { String::new() };
     section("Not included", bullet_list("[ ] ", summary.follow_ups.clone()) + &dcom);
     section("Rollback steps", steps::backward(plan, &summary));
+    section("After a rollback", bullet_list("[ ] ", plan.after_rollback.clone()));
     blocks.join("\n\n") + "\n"
 }
 

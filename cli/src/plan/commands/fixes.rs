@@ -68,6 +68,7 @@ pub(crate) fn fix_call(estate: &Estate, fix: &Fix) -> Option<(String, String)> {
         }
         Fix::RemoveFlaw(..)
         | Fix::Suggestion(_)
+        | Fix::SsisEntries(_)
         | Fix::ResetOwners(_)
         | Fix::Install(..)
         | Fix::NodeAndDiskMajority

@@ -104,8 +104,13 @@ impl PlanV1 {
                 .iter()
                 .flat_map(|lost| procedure::describe_checkpoint_order_effects(plan, lost))
                 .collect(),
-            not_included: [manual_follow_ups(plan), ssis.map(SsisChangeV1::follow_ups).unwrap_or_default()]
-                .concat(),
+            not_included: [
+                manual_follow_ups(plan),
+                ssis.map(SsisChangeV1::follow_ups).unwrap_or_default(),
+                packages::follow_ups(plan),
+            ]
+            .concat(),
+            after_rollback: packages::after_rollback(plan),
             phases: procedure::assign_ssis_procedure_phases(plan, &mut steps),
             now: "No step is done.".to_owned(),
             not_on: setting_changes(plan)

@@ -83,6 +83,7 @@ impl PlanInputsV1 {
             keeps_unread: false,
             copies_packages: false,
             copies_from_all_nodes: false,
+            renews_checkpoints: false,
             makes_repairs: false,
             ssis: None,
             decisions: DecisionsV1::default(),
@@ -100,6 +101,7 @@ impl PlanInputsV1 {
             keeps_unread: true,
             copies_packages: desired.has_ssis(),
             copies_from_all_nodes: desired.has_ssis(),
+            renews_checkpoints: desired.has_ssis(),
             ..PlanInputsV1::for_patch_night(&current.without_unneeded_secrets(desired))
         }
     }
@@ -134,6 +136,7 @@ impl PlanInputsV1 {
         let description = estate
             .to_cluster_description()?
             .with_earlier_store_moves(!self.copies_from_all_nodes)
+            .with_trusted_checkpoints(!self.renews_checkpoints)
             .with_unread_as_absent(self.desired.is_some() && !self.keeps_unread);
         let is_earlier = self.desired.is_some() && !self.has_defaults_of_2022;
         Ok(if is_earlier { description.with_earlier_defaults() } else { description })

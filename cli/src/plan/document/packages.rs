@@ -1,7 +1,7 @@
 //! What any plan that stops or moves SSIS asks of other people.
 
 use callboard_sim::model::resource::ResourceKind;
-use callboard_validator::change::LiveCluster;
+use callboard_validator::change::{LiveCluster, Setting, Value};
 use callboard_validator::words::names::same_name;
 
 use super::{join_with_and, procedure};
@@ -10,18 +10,60 @@ use crate::plan::planner::differences::packages::describe_sources;
 use crate::plan::planner::step::SettingChange;
 use crate::text::phrases::singular_or_plural;
 
+fn concerns_ssis(plan: &Plan) -> bool {
+    !plan.steps.is_empty()
+        && [&plan.initial_cluster, &plan.final_cluster].iter().any(|one| one.description().has_ssis())
+}
+
 pub(super) fn preparations(plan: &Plan) -> Vec<String> {
-    if plan.steps.is_empty()
-        || ![&plan.initial_cluster, &plan.final_cluster].iter().any(|one| one.description().has_ssis())
-    {
+    if !concerns_ssis(plan) {
         return Vec::new();
     }
+
     // One task for each kind of people: those who run the jobs, the domain, and the owners of the packages.
-    let of_jobs = Vec::from_iter(running_packages(plan).into_iter().chain(job_steps(plan)));
-    let mut all = Vec::from_iter((!of_jobs.is_empty()).then(|| of_jobs.join(" ")));
+    let mut all = Vec::from_iter(running_packages(plan));
+    all.extend(trusted_checkpoints(plan));
     all.extend(computer_objects(plan));
     all.extend(lost_rights(plan));
     all
+}
+
+/// Returns what those who run the jobs do after the last step.
+pub(super) fn follow_ups(plan: &Plan) -> Vec<String> {
+    if !concerns_ssis(plan) {
+        return Vec::new();
+    }
+
+    let resumption = running_packages(plan).map(|_| "At the end, resume the SSIS jobs.".to_owned());
+    job_steps(plan).into_iter().chain(resumption).collect()
+}
+
+pub(super) fn after_rollback(plan: &Plan) -> Vec<String> {
+    if !concerns_ssis(plan) {
+        return Vec::new();
+    }
+
+    let restoration =
+        job_steps(plan).map(|_| "After a rollback, restore any job steps that you have changed.");
+    let resumption = running_packages(plan).map(|_| "After a rollback, resume the SSIS jobs.");
+    restoration.into_iter().chain(resumption).map(str::to_owned).collect()
+}
+
+/// Asks to check each unread checkpoint with which a step starts SSIS, as in the stored plans of earlier versions.
+fn trusted_checkpoints(plan: &Plan) -> impl Iterator<Item = String> {
+    let start = &plan.initial_cluster;
+    let trusted = start.description().checkpoints().filter(|(resource, key, _)| {
+        let checkpoint = Setting::Checkpoint { resource: (*resource).to_owned(), key: (*key).to_owned() };
+        start.has_unread_checkpoint(resource, key)
+            && plan.changed_settings.iter().all(|changed| changed.identity() != checkpoint.identity())
+            && plan.final_cluster.read(&Setting::State((*resource).to_owned())) == Value::ONLINE
+    });
+    trusted.map(|(resource, ..)| {
+        format!(
+            "Check the ServiceConfigFile entry before and after {resource} comes online: its checkpoint was not \
+             read, and reverts any edit that was made offline."
+        )
+    })
 }
 
 /// Whether a change stops a service that has `StopExecutingPackagesOnShutdown`.

@@ -21,6 +21,7 @@ const SCRIPT_GROUP: &str = "In Management Studio, Script Availability Group as C
 const SCRIPT_OBJECT: &str = "Script the object in Management Studio, or export it with dbatools.";
 const BACK_UP_SYSTEM_DATABASES: &str = "Back up master and msdb.";
 const LIST_PARAMETERS: &str = "Get-ClusterParameter lists the private properties of a resource.";
+const SAVE_CHECKPOINT: &str = "No cmdlet shows them, so note the entry that each node has.";
 const NOTE_SERVICE: &str = "Note the account and the settings of the service.";
 
 /// How a change is taken back.
@@ -69,6 +70,15 @@ impl Rollback {
                 vec![format!("the settings of {service} on {node}")],
                 NOTE_SERVICE,
             ),
+            Setting::Checkpoint { resource, key }
+                if is_removed && plan.initial_cluster.has_unread_checkpoint(resource, key) =>
+            {
+                partial(
+                    "add it again",
+                    vec![format!("the unread values in the checkpoint of {resource}")],
+                    SAVE_CHECKPOINT,
+                )
+            }
             Setting::Node(_) if is_added => complete("evict it"),
             Setting::Node(_) if (from, to) == (&Value::UP, &Value::PAUSED) => complete("resume it"),
             Setting::Node(_) if (from, to) == (&Value::PAUSED, &Value::UP) => complete("drain it again"),

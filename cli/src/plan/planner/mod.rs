@@ -29,6 +29,7 @@ mod open_work;
 pub(crate) mod order;
 pub(crate) mod other_source;
 pub(crate) mod position;
+pub(crate) mod preview;
 pub(crate) mod protection;
 pub(crate) mod recheck;
 pub(crate) mod rehearsal;

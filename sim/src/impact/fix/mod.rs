@@ -52,6 +52,8 @@ pub enum Fix {
     Repair(Repair),
     /// Something that a person must choose first, so that it cannot be simulated.
     Provide(Need),
+    /// Points every possible owner of SSIS, and its checkpoint, to the shared configuration file.
+    SsisEntries(ResourceId),
 }
 
 /// The automatic fix of a finding, which edits a file.

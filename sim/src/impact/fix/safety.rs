@@ -100,6 +100,7 @@ impl Fix {
             | Fix::AutoStart(_)
             | Fix::DynamicQuorum
             | Fix::NodeAndDiskMajority
+            | Fix::SsisEntries(_)
             | Fix::BringOnline(_) => None,
         }
     }

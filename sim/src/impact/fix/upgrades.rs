@@ -80,8 +80,8 @@ impl UpgradingFailover {
             }
             // Every failover needs quorum, and a node that accepts the role.
             Fix::Vote(_) | Fix::DynamicQuorum | Fix::NodeAndDiskMajority | Fix::RelaxAntiAffinity => true,
-            // A role fails over whether or not its logins and jobs are there.
-            Fix::Supply(_) | Fix::Replace(_) => false,
+            // A role fails over whether or not its logins, jobs and packages are there.
+            Fix::Supply(_) | Fix::Replace(_) | Fix::SsisEntries(_) => false,
             // A person still has to choose what to provide, and where.
             Fix::Provide(_) => false,
         };

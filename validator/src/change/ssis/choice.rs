@@ -179,7 +179,7 @@ fn choose_instance<'a>(cluster: &'a LiveCluster, request: Request<'_>) -> Result
     chosen.ok_or_else(|| Obstacle::Instance(all.iter().map(|one| one.role.to_owned()).collect()))
 }
 
-fn installed_versions(estate: &Estate) -> BTreeSet<SqlVersion> {
+pub(super) fn installed_versions(estate: &Estate) -> BTreeSet<SqlVersion> {
     estate
         .services
         .iter()

@@ -60,6 +60,30 @@ pub(super) fn folders(text: &str) -> Vec<Folder> {
     read.into_iter().flat_map(|file| file.folders).filter(|folder| folder.location.is_some()).collect()
 }
 
+/// A `ServerName` or `StorePath` that a new version of a file has.
+pub struct FolderEdit {
+    pub element: &'static str,
+    /// The former location; `None` for a new folder.
+    pub old: Option<String>,
+    pub new: String,
+}
+
+/// Lists the folders that are new or lead elsewhere; none if the service would reject the old file.
+pub fn folder_edits(old: &str, new: &str) -> Vec<FolderEdit> {
+    let before = folders(old);
+    let edits = folders(new).into_iter().filter(|_| !before.is_empty()).filter_map(|folder| {
+        let mut namesakes =
+            before.iter().filter(|one| one.kind == folder.kind && name_of(one) == name_of(&folder));
+        let is_changed = namesakes.clone().all(|one| location_of(one) != location_of(&folder));
+        is_changed.then(|| FolderEdit {
+            element: folder.kind.location_element(),
+            old: namesakes.next().map(|one| location_of(one).to_owned()),
+            new: location_of(&folder).to_owned(),
+        })
+    });
+    edits.collect()
+}
+
 /// Changes the location of a folder. The places of the folders after it are out of date afterwards.
 pub(super) fn set_location(text: &mut String, folder: &Folder, location: &str) {
     let Some(old) = &folder.location else { return };

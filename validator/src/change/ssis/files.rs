@@ -6,11 +6,11 @@ use serde_json::{Value as Json, json};
 
 use super::choice::{Choice, disk_with};
 use super::configuration::{self, add_folder, folders, location_of, name_of, set_location, usual_name};
+use super::merge::{add_local_folders, add_shared_stores};
 use super::{Disk, Layout, Obstacle, default_account, package_folder, shared_configuration};
 use crate::artefact::service_configuration::{Folder, FolderKind};
 use crate::change::object::{find_or_insert_table, list_items, text_or_empty};
-use crate::change::{ClusterDescription, Key, Kind, RegistryData, Setting, TextFile, Value, Volume};
-use crate::survey::Survey;
+use crate::change::{ClusterDescription, Key, Kind, Setting, TextFile, Value, Volume};
 use crate::survey::paths::{canonical, has_drive, is_in_cluster_storage, unc_host};
 use crate::words::names::same_name;
 
@@ -26,21 +26,27 @@ impl Choice<'_> {
         );
         nodes.sort_by_key(|node| self.node_of_instance() != Some(node));
         nodes.iter().for_each(|node| self.set_start_type(desired, node));
-        let common = self.adapt(self.configuration_of_today(&nodes)?, desired, role);
+        let today = self.configuration_of_today(&nodes)?;
+
         for node in &nodes {
             let path = self.wanted_path(node, desired, role);
-            let own = self.read_file(node, &path, self.layout == Layout::NotClustered)?;
-            let is_in_use = self.layout == Layout::NotClustered && self.resource.is_none();
-            let file = own
-                .filter(|_| is_in_use)
-                .map_or_else(|| common.clone(), |own| self.adapt(own, desired, role));
+            let file = match self.read_file(node, &path, self.layout == Layout::NotClustered)? {
+                // The local file of a node is idle while SSIS is clustered, so the shared one takes its place.
+                Some(idle) if self.layout == Layout::NotClustered && self.resource.is_some() => {
+                    self.merged(today.clone(), &idle)
+                }
+                Some(existing) => self.merged(existing, &today),
+                None => today.clone(),
+            };
+            let file = self.adapt(file, desired, role);
+
             self.add_package_folders(desired, &file, &nodes);
             desired.put_file(&self.volume_of(node, &path), &path, file);
             self.let_service_read(desired, node, &path)?;
             if canonical(&self.named_path(node)) != canonical(&path)
-                || self.layout != Layout::NotClustered && self.registry_entry(node).is_none()
+                || self.layout != Layout::NotClustered && desired.ssis_entry(node, self.version).is_none()
             {
-                self.set_registry_entry(desired, node, path);
+                desired.set_ssis_entry(node, self.version, &path);
             }
         }
         Ok(())
@@ -72,29 +78,9 @@ impl Choice<'_> {
             .map_or_else(|| default_account(self.version), |account| account.to_string())
     }
 
-    fn registry_entry(&self, node: &str) -> Option<&RegistryData> {
-        let registry = self.cluster.description().registry(node)?;
-        Survey::configuration_path_entries(self.version)
-            .iter()
-            .find_map(|(key, name)| registry.get(key, name))
-    }
-
-    /// Sets the default value of the key, which the checkpoint covers, and the other form of the entry if it exists.
-    fn set_registry_entry(&self, desired: &mut ClusterDescription, node: &str, path: String) {
-        let (registry, data) =
-            (desired.registry_mut(node), RegistryData { kind: RegistryData::STRING, text: path });
-        for (key, name) in Survey::configuration_path_entries(self.version) {
-            if name.is_empty() || registry.get(&key, &name).is_some() {
-                registry.set_value(&key, &name, Some(data.clone()));
-            }
-        }
-    }
-
     /// Returns the path of the file that the service of a node tries to read today.
     fn named_path(&self, node: &str) -> String {
-        let named =
-            self.registry_entry(node).map(|entry| entry.text.clone()).filter(|path| !path.trim().is_empty());
-        named.unwrap_or_else(|| self.cluster.description().file_of_setup(node, self.version))
+        self.cluster.description().named_configuration(node, self.version)
     }
 
     /// Returns the path of the file that the clustered service is meant to read today.
@@ -174,27 +160,32 @@ impl Choice<'_> {
             || paths.any(|path| !usual.iter().any(|one| one == path.trim()))
     }
 
-    /// Returns the shared file, or else the first node's with the folders that only other nodes have.
+    /// Returns a file with the folders that somebody has added to another one.
+    fn merged(&self, mut file: TextFile, other: &TextFile) -> TextFile {
+        if !configuration::is_unedited(&other.text) {
+            add_shared_stores(&mut file.text, &other.text, self.cluster.estate());
+            add_local_folders(&mut file.text, &other.text, self.cluster.estate());
+        }
+        file
+    }
+
+    /// Returns the shared file, or else the first node's, with the stores of every other file that a node names.
     fn configuration_of_today(&self, nodes: &[&str]) -> Result<TextFile, Obstacle> {
         if let Some((path, node)) = self.shared_path().zip(nodes.first())
             && let Some(shared) = self.read_file(node, path, true)?
         {
-            return Ok(shared);
+            // A file that SSIS rejects serves no store.
+            let named =
+                nodes.iter().filter_map(|node| self.read_file(node, &self.named_path(node), false).ok()?);
+            return Ok(named.fold(shared, |shared, other| self.merged(shared, &other)));
         }
+
         let mut merged: Option<TextFile> = None;
         for node in nodes {
             let Some(file) = self.read_file(node, &self.named_path(node), true)? else { continue };
-            let own = folders(&file.text);
-            let text = &mut merged.get_or_insert(file).text;
-            let known = folders(text);
-            for folder in own.iter().filter(|folder| {
-                !known.iter().any(|other| {
-                    same_name(name_of(other), name_of(folder))
-                        || same_name(location_of(other), location_of(folder))
-                })
-            }) {
-                add_folder(text, folder.kind, name_of(folder), location_of(folder));
-            }
+            let text = &mut merged.get_or_insert_with(|| file.clone()).text;
+            add_shared_stores(text, &file.text, self.cluster.estate());
+            add_local_folders(text, &file.text, self.cluster.estate());
         }
         Ok(merged.unwrap_or_else(|| TextFile { text: configuration::of_setup(), is_utf16: false }))
     }

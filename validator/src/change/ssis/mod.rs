@@ -1,9 +1,13 @@
 //! Microsoft's procedure for SSIS, applied to a real cluster: from any layout to any other.
 
+mod checkpoint;
 mod choice;
 pub mod configuration;
+mod entry;
 mod files;
+mod merge;
 mod moves;
+pub mod repair;
 mod resources;
 mod rights;
 mod servers;

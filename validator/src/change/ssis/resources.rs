@@ -310,6 +310,7 @@ impl Choice<'_> {
                 resource: ssis.to_owned(),
                 key: key.to_owned(),
                 saved_values: None,
+                is_stated: false,
             }),
         }
     }

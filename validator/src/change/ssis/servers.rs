@@ -2,10 +2,12 @@
 
 use std::collections::BTreeMap;
 
+use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::ResourceId;
 use callboard_sim::model::service::ServiceKind;
 use callboard_sim::model::ssis::{FolderStore, NameMistake};
 
+use super::Layout;
 use super::choice::Choice;
 use super::configuration::{
     add_folder, folders, location_of, name_of, of_setup, remove_folder, set_location, usual_name,
@@ -21,6 +23,13 @@ struct MsdbFolder<'a> {
 }
 
 impl MsdbFolder<'_> {
+    /// Whether both names lead to the same instance from every node, however they are spelled.
+    fn has_server_of(&self, other: &MsdbFolder<'_>) -> bool {
+        matches!((self.store, other.store),
+        (FolderStore::SqlServer { on_node: own, .. }, FolderStore::SqlServer { on_node, .. })
+            if own.iter().eq(on_node.iter()))
+    }
+
     fn is_from_setup(&self) -> bool {
         folders(&of_setup()).iter().any(|own| location_of(own) == location_of(&self.folder).trim())
     }
@@ -29,7 +38,7 @@ impl MsdbFolder<'_> {
 impl Choice<'_> {
     /// Makes a file name the instance. Without any SQL Server, Setup's folder for msdb could only give an error.
     pub(super) fn set_server(&self, text: &mut String) {
-        let all = self.msdb_folders(text);
+        let all = msdb_folders(text, self.cluster.estate());
         let Some(sql) = self.instance else {
             if !self.has_engine() {
                 all.iter()
@@ -50,13 +59,24 @@ impl Choice<'_> {
         }
 
         let title = usual_name(FolderKind::SqlServer);
-        let replaceable = all
-            .iter()
-            .filter(|one| one.mistake.is_some_and(|mistake| mistake.may_become(sql.id, all.len() == 1)));
+        let replaceable =
+            all.iter().filter(|one| one.mistake.is_some_and(|mistake| mistake.may_become(sql.id)));
         match replaceable.min_by_key(|one| !same_name(name_of(&one.folder), title)) {
             Some(one) => set_location(text, &one.folder, &sql.server_name()),
+            None if self.works_without_instance(all.is_empty()) => {}
             None => add_folder(text, FolderKind::SqlServer, title, &sql.server_name()),
         }
+    }
+
+    /// Whether SSIS keeps its layout, and was set up there without the msdb of the instance.
+    fn works_without_instance(&self, has_no_msdb: bool) -> bool {
+        let intended = self.resource.and_then(|ssis| self.cluster.estate().intended_config(ssis));
+        self.request.sql_role.is_none()
+            && match self.layout {
+                Layout::SameRole => false,
+                Layout::OwnRole => self.own_role.is_some() && intended.is_some_and(|one| one.sql.is_none()),
+                Layout::NotClustered => intended.is_none() && has_no_msdb,
+            }
     }
 
     fn has_engine(&self) -> bool {
@@ -64,23 +84,30 @@ impl Choice<'_> {
         estate.services.iter().any(|one| matches!(one.kind, ServiceKind::SqlServer { .. }))
             || estate.resources.iter().any(|one| one.is_availability_group())
     }
+}
 
-    /// Looks the folders of a file up in the model, which has those of every file of the cluster and those of Setup.
-    fn msdb_folders(&self, text: &str) -> Vec<MsdbFolder<'_>> {
-        let estate = self.cluster.estate();
-        let mut known = BTreeMap::new();
-        for folder in estate.contents.ids().flat_map(|content| &estate.configuration(content).folders) {
-            if let FolderStore::SqlServer { server_name, mistake, .. } = &folder.store {
-                known.insert(server_name.as_str(), (&folder.store, *mistake));
-            }
+/// Lists the msdb folders of `other` that are no certain mistake, and whose server `text` lacks.
+pub(super) fn unlisted_servers(text: &str, other: &str, estate: &Estate) -> Vec<Folder> {
+    let listed = msdb_folders(text, estate);
+    let mut all = msdb_folders(other, estate);
+    all.retain(|one| one.mistake.is_none() && !listed.iter().any(|known| known.has_server_of(one)));
+    all.into_iter().map(|one| one.folder).collect()
+}
+
+/// Looks the folders of a file up in the model, which has those of every file of the cluster and those of Setup.
+fn msdb_folders<'a>(text: &str, estate: &'a Estate) -> Vec<MsdbFolder<'a>> {
+    let mut known = BTreeMap::new();
+    for folder in estate.contents.ids().flat_map(|content| &estate.configuration(content).folders) {
+        if let FolderStore::SqlServer { server_name, mistake, .. } = &folder.store {
+            known.insert(server_name.as_str(), (&folder.store, *mistake));
         }
-
-        let written = folders(text).into_iter().filter(|folder| folder.kind == FolderKind::SqlServer);
-        written
-            .filter_map(|folder| {
-                let (store, mistake) = *known.get(location_of(&folder).trim())?;
-                Some(MsdbFolder { folder, store, mistake })
-            })
-            .collect()
     }
+
+    let written = folders(text).into_iter().filter(|folder| folder.kind == FolderKind::SqlServer);
+    written
+        .filter_map(|folder| {
+            let (store, mistake) = *known.get(location_of(&folder).trim())?;
+            Some(MsdbFolder { folder, store, mistake })
+        })
+        .collect()
 }

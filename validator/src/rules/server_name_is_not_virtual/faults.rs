@@ -91,13 +91,7 @@ impl NameFault<'_> {
 
     /// Whether the fault ends when the folder gets the plain name of the instance that it means.
     pub(super) fn is_cured_by_network_name(&self) -> bool {
-        matches!(
-            self,
-            NameFault::Absent { .. }
-                | NameFault::Similar(_)
-                | NameFault::NeedsNetworkName
-                | NameFault::Address
-        )
+        matches!(self, NameFault::Absent { .. } | NameFault::NeedsNetworkName | NameFault::Address)
     }
 
     pub(super) fn severity(

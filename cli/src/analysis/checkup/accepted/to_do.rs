@@ -16,7 +16,9 @@ use super::Review;
 use crate::analysis::checkup::candidates::corrections;
 use crate::analysis::checkup::causes::Cause;
 use crate::analysis::checkup::effects::Suspect;
-use crate::analysis::checkup::{Checkup, Exam, Fix, Problem, Reach, Remedy, Symptom, repairs, repetitions};
+use crate::analysis::checkup::{
+    Checkup, Exam, Fix, Problem, Reach, Remedy, Symptom, apply_fixes, repairs, repetitions, ssis_remedy,
+};
 
 impl Review {
     /// Returns the checkup as a to-do list, without what is accepted. Tables and verdicts need the whole checkup.
@@ -35,6 +37,9 @@ impl Review {
         // A problem that has stood for others may be gone from the list.
         repetitions::mark(&mut problems, &exam.estate);
         repetitions::mark_shared_fixes(&mut problems, &exam.estate);
+        if let Some(remedy) = checkup.problems.iter().find_map(|one| one.ssis_remedy.as_ref()) {
+            ssis_remedy::share(&mut problems, &exam.estate, &remedy.stated);
+        }
         Cow::Owned(Checkup { exam, problems, fixed: None })
     }
 
@@ -197,23 +202,7 @@ fn apply(
     before: &Exam,
     stop: &AtomicBool,
 ) -> Option<(ClusterDescription, Exam)> {
-    let mut waiting = Vec::new();
-    for edit in edits {
-        if !waiting.contains(&edit) {
-            waiting.push(edit);
-        }
-    }
-
-    // The problems are sorted by importance, so an edit can come before the one that makes it possible.
-    let mut edited: Option<ClusterDescription> = None;
-    while let Some((at, next)) = (waiting.iter().enumerate())
-        .find_map(|(at, edit)| Some((at, edited.as_ref().unwrap_or(stated).with_fix(estate, edit)?)))
-    {
-        waiting.remove(at);
-        edited = Some(next);
-    }
-
-    let edited = edited?;
+    let edited = apply_fixes(stated, estate, edits)?;
     let report = edited.report();
     let after = Exam::new(*report.estate?, report.findings, Known::default(), stop);
     (!after.is_worse_than(before)).then_some((edited, after))

@@ -562,7 +562,10 @@ pub(super) fn checkpoint_tasks(differences: &Differences, stopped: &[String]) ->
                             && machines::node_owns_resource(&differences.current, node, name)
                 )
             });
-        if is_removed || is_renewed {
+        if is_removed
+            || is_renewed
+            || differences.current.must_renew_checkpoint(&differences.desired, name, key)
+        {
             tasks.push(
                 Task::new(format!("Remove the registry checkpoint of {name}"))
                     .with_write(setting(name, key), Value::None)

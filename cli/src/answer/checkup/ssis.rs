@@ -1,0 +1,92 @@
+//! Presents all mistakes in the SSIS procedure as one entry with one fix.
+
+use callboard_sim::verdict::diagnosis::Defect;
+use callboard_validator::finding::{Finding, Severity};
+use callboard_validator::rule::{Implication, RuleEffect};
+
+use super::naming::Naming;
+use super::{describe_problem, join_problem, mistakes, statements};
+use crate::analysis::checkup::{Checkup, Exam, Problem, Remedy, Symptom};
+use crate::answer::{Answer, Priority, Statement, Subject};
+use crate::json::checkup::ProblemV1;
+use crate::json::parts::LabelV1;
+
+fn members(checkup: &Checkup) -> impl Iterator<Item = &Problem> {
+    checkup.problems.iter().filter(|one| one.ssis_remedy.is_some())
+}
+
+/// Words the worst problem that the remedy for SSIS ends, with the mistakes of all. `None` without such a remedy.
+pub(super) fn describe_entry(checkup: &Checkup) -> Option<ProblemV1> {
+    let mut entry = describe_problem(&checkup.exam, members(checkup).next()?);
+    let mut mistakes = list_mistakes(checkup);
+    if let Symptom::Defect(defect) = members(checkup).next()?.lead() {
+        let cause = mistakes.iter().find(|(fact, _)| fact.finding().is_some_and(|one| explains(one, defect)));
+        entry.cause = cause.map(|(_, clause)| clause.clone()).or(entry.cause);
+    }
+
+    mistakes.retain(|(_, clause)| {
+        *clause != entry.summary
+            && entry.cause.as_ref() != Some(clause)
+            && !entry.further_causes.contains(clause)
+    });
+    entry.further_causes.extend(mistakes.into_iter().map(|(_, clause)| format!("also: {clause}")));
+    for other in members(checkup).skip(1).map(|one| describe_problem(&checkup.exam, one)) {
+        entry.breaks_promise |= other.breaks_promise;
+        entry.has_own_finding |= other.has_own_finding;
+        entry.outlasts_plan |= other.outlasts_plan;
+        entry.findings.extend(other.findings);
+    }
+
+    entry.findings.sort();
+    entry.findings.dedup();
+    entry.text = join_problem(&entry);
+    Some(entry)
+}
+
+/// Lists the wrong facts with their clauses, errors first.
+fn list_mistakes(checkup: &Checkup) -> Vec<(&Symptom, String)> {
+    let estate = &checkup.exam.estate;
+    let facts = members(checkup).flat_map(|one| one.facts(estate)).map(|(_, fact)| fact);
+    let mut facts = Vec::from_iter(facts.filter(|fact| fact.unserved().is_none()));
+    facts.sort_by_key(|fact| fact.finding().is_none_or(|one| one.severity != Severity::Error));
+
+    let naming = Naming::own(estate);
+    facts.into_iter().filter_map(|fact| Some((fact, mistakes::describe_fact(&naming, fact)?))).collect()
+}
+
+fn explains(finding: &Finding, defect: &Defect) -> bool {
+    let is_misconfigured = matches!(defect, Defect::WrongConfiguration(..));
+    finding.effect() == if is_misconfigured { RuleEffect::WrongConfiguration } else { RuleEffect::NoStart }
+        && !finding.implies(Implication::ShowsAtFailover)
+}
+
+/// Adds the mistakes of SSIS and their remedy to the answer to another question, in place of its own advice on them.
+pub(crate) fn add_remedy(answer: &mut Answer, path: &str, checkup: &Checkup, label: LabelV1) {
+    let Some(entry) = describe_entry(checkup) else { return };
+    answer.withdraw(LabelV1::ToDo, &Subject::SsisSetup);
+
+    let mut clauses = list_mistakes(checkup).into_iter().map(|(_, clause)| clause);
+    let mistakes = clauses.next().map(|first| Statement::new(label, first).with_remarks(clauses));
+    answer.add_group(mistakes.into_iter().chain([statements::fix(&entry)]).collect());
+    if entry.is_planned() {
+        statements::suggest_fix_plan(answer, Priority::Fix, path);
+    }
+}
+
+/// Replaces the advice for an offline SSIS that no plan may start, because it would fail or load the wrong file.
+pub(super) fn postpone_start(exam: &Exam, problem: &Problem, described: &mut ProblemV1) {
+    let is_offline = match problem.lead() {
+        Symptom::Defect(Defect::Offline(_, resources)) => {
+            resources.iter().all(|one| exam.estate.intended_config(*one).is_some())
+        }
+        lead => lead.finding().is_some_and(|one| one.effect() == RuleEffect::Offline),
+    };
+    let spoils_start =
+        |one: &Finding| one.severity == Severity::Error && one.effect() == RuleEffect::WrongConfiguration;
+
+    if is_offline && matches!(problem.remedy, Remedy::NotFound) && exam.findings.iter().any(spoils_start) {
+        described.fix =
+            vec!["correct the other errors of SSIS first, and only then bring it online".to_owned()];
+        described.command = None;
+    }
+}

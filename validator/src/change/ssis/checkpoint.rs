@@ -1,0 +1,72 @@
+//! Decides whether the checkpoint of an offline SSIS must be renewed before SSIS starts.
+//!
+//! A checkpoint follows the registry only while its resource is online, and overwrites it at the next start
+//! (`wsfc:W-CHK-03`). No cmdlet shows what it has saved.
+
+use callboard_sim::decisions::ssis::effective_config;
+use callboard_sim::model::registry::is_at_or_below;
+use callboard_sim::model::version::SSIS_RELEASE_NAMES;
+
+use super::entry::find_entry;
+use crate::change::description::CheckpointDescription;
+use crate::change::{ClusterDescription, LiveCluster, Setting, Value};
+use crate::survey::paths::unc_host;
+use crate::words::names::same_name;
+
+impl ClusterDescription {
+    /// Makes plans start SSIS without renewing its checkpoint, as versions before 0.2.6 did, whose stored plans must
+    /// keep their commands.
+    #[doc(hidden)]
+    pub fn with_trusted_checkpoints(self, trusts_checkpoints: bool) -> ClusterDescription {
+        ClusterDescription { trusts_checkpoints, ..self }
+    }
+}
+
+#[doc(hidden)]
+impl LiveCluster {
+    /// Whether a checkpoint of an offline SSIS can hold other values than the registry, and the estate lacks them.
+    pub fn has_unread_checkpoint(&self, resource: &str, key: &str) -> bool {
+        self.checkpoint_of_offline_ssis(resource, key).is_some_and(|checkpoint| !checkpoint.is_stated)
+    }
+
+    /// Whether a change starts SSIS with a checkpoint that is stale or unread.
+    ///
+    /// A renewal saves the entry of the owner node. Unless that is known to be right by then, the checkpoint stays,
+    /// because it may hold the only right value.
+    pub fn must_renew_checkpoint(&self, desired: &LiveCluster, resource: &str, key: &str) -> bool {
+        let Some(checkpoint) = self.checkpoint_of_offline_ssis(resource, key) else { return false };
+        let owner = self.owner(self.description.role_of(resource));
+        let Some(wanted) =
+            owner.and_then(|node| desired.description.registry(node)).map(|all| all.subtree(key))
+        else {
+            return false;
+        };
+
+        let is_current = checkpoint.is_stated
+            && checkpoint.saved_values.iter().any(|saved| saved.has_same_values(&wanted));
+        let mut entries =
+            SSIS_RELEASE_NAMES.iter().filter_map(|release| find_entry(&wanted, release.version));
+        let names_shared_file = entries.any(|entry| {
+            super::choice::disk_with(desired, &entry.text).is_some() || unc_host(&entry.text).is_some()
+        });
+        let loaded = desired
+            .resource(resource)
+            .ok()
+            .and_then(|id| effective_config(desired.estate(), desired.simulation.world(), id));
+
+        !self.description.trusts_checkpoints
+            && !is_current
+            && names_shared_file
+            && loaded.is_some_and(|one| !one.is_wrong())
+    }
+
+    fn checkpoint_of_offline_ssis(&self, resource: &str, key: &str) -> Option<&CheckpointDescription> {
+        self.estate().intended_config(self.resource(resource).ok()?)?;
+        let is_offline = self.read(&Setting::State(resource.to_owned())) != Value::ONLINE;
+        let has_entry =
+            SSIS_RELEASE_NAMES.iter().any(|release| is_at_or_below(release.configuration_key, key));
+
+        let mut all = self.description.checkpoints.iter().filter(|_| is_offline && has_entry);
+        all.find(|one| same_name(&one.resource, resource) && same_name(&one.key, key))
+    }
+}

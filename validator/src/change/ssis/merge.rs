@@ -1,0 +1,62 @@
+//! Carries the package stores of one configuration file over to the file that takes its place.
+
+use callboard_sim::model::estate::Estate;
+use callboard_sim::model::storage::{StoreKind, Volume};
+
+use super::configuration::{add_folder, folders, location_of, name_of, set_location};
+use super::servers::unlisted_servers;
+use crate::artefact::service_configuration::{Folder, FolderKind};
+use crate::survey::paths::{canonical, is_in_cluster_storage, unc_host};
+use crate::words::names::same_name;
+
+/// Adds the stores of `other` that work or may work, except for local folders, whose packages a plan copies.
+///
+/// A display name identifies nothing: the folder "MSDB" can name another instance in each file.
+pub(super) fn add_shared_stores(text: &mut String, other: &str, estate: &Estate) {
+    for folder in unlisted_servers(text, other, estate) {
+        add_folder(text, folder.kind, name_of(&folder), location_of(&folder));
+    }
+
+    for folder in file_folders(other).filter(|folder| is_shared(folder, estate)) {
+        if lists_path(text, &folder) {
+            continue;
+        }
+        // The packages of a local folder move to a shared disk anyway, and users know this one by the same name.
+        let is_on_disk = unc_host(location_of(&folder).trim()).is_none();
+        match find_namesake(text, &folder).filter(|own| is_on_disk && !is_shared(own, estate)) {
+            Some(local) => set_location(text, &local, location_of(&folder)),
+            None => add_folder(text, folder.kind, name_of(&folder), location_of(&folder)),
+        }
+    }
+}
+
+/// Adds the local folders of `other`, unless a folder with the same name or path gets their packages.
+pub(super) fn add_local_folders(text: &mut String, other: &str, estate: &Estate) {
+    for folder in file_folders(other).filter(|folder| !is_shared(folder, estate)) {
+        if !lists_path(text, &folder) && find_namesake(text, &folder).is_none() {
+            add_folder(text, folder.kind, name_of(&folder), location_of(&folder));
+        }
+    }
+}
+
+fn file_folders(text: &str) -> impl Iterator<Item = Folder> + use<> {
+    folders(text).into_iter().filter(|folder| folder.kind == FolderKind::FileSystem)
+}
+
+fn lists_path(text: &str, folder: &Folder) -> bool {
+    file_folders(text).any(|own| canonical(location_of(&own)) == canonical(location_of(folder)))
+}
+
+fn find_namesake(text: &str, folder: &Folder) -> Option<Folder> {
+    file_folders(text).find(|own| same_name(name_of(own), name_of(folder)))
+}
+
+/// Whether a `StorePath` leads to the same packages from every node.
+fn is_shared(folder: &Folder, estate: &Estate) -> bool {
+    let written = location_of(folder).trim();
+    let is_on_disk = estate.stores.iter().any(|store| {
+        matches!(&store.kind, StoreKind::Folder { volume: Volume::Disk(_), path, .. }
+            if canonical(path) == canonical(written))
+    });
+    is_on_disk || unc_host(written).is_some() || is_in_cluster_storage(written)
+}

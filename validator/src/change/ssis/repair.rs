@@ -1,0 +1,143 @@
+//! Corrects the steps of the procedure that went wrong, and leaves the rest of a cluster as it is.
+
+use callboard_sim::model::estate::Estate;
+use callboard_sim::model::ids::{NodeId, ResourceId};
+use callboard_sim::model::registry::is_at_or_below;
+use callboard_sim::model::storage;
+use callboard_sim::model::version::{SqlVersion, ssis_versions_of_service};
+
+use super::choice::installed_versions;
+use super::configuration::is_unedited;
+use super::entry::find_entry;
+use super::merge::add_shared_stores;
+use crate::change::{ClusterDescription, Key, RegistryData, Setting, TextFile, Value, Volume};
+use crate::survey::Survey;
+use crate::survey::paths::canonical;
+
+/// The way in which the finding of a rule is corrected.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Correction {
+    /// One value is wrong, and the rule knows the right one.
+    Value,
+    /// The registry entries of all possible owners are corrected together with the saved one.
+    Entries,
+}
+
+/// The rules that check the steps of the procedure, in the order of their correction.
+///
+/// The service comes first, because its version decides which key counts. The entries precede the checkpoint, which
+/// saves them. The file precedes the dependencies, because it says which disks SSIS needs.
+pub const CORRECTIONS: [(&str, Correction); 14] = [
+    ("SSIS004", Correction::Value),
+    ("SSIS009", Correction::Value),
+    ("SSIS035", Correction::Value),
+    ("SSIS021", Correction::Value),
+    ("SSIS012", Correction::Entries),
+    ("SSIS017", Correction::Entries),
+    ("SSIS018", Correction::Entries),
+    ("SSIS022", Correction::Value),
+    ("SSIS011", Correction::Value),
+    ("SSIS010", Correction::Value),
+    ("SSIS015", Correction::Value),
+    ("SSIS016", Correction::Value),
+    ("SSIS006", Correction::Value),
+    ("SSIS007", Correction::Value),
+];
+
+/// Looks a rule up in [`CORRECTIONS`].
+pub fn correction_of(rule: &str) -> Option<Correction> {
+    CORRECTIONS.iter().find(|(code, _)| *code == rule).map(|(_, correction)| *correction)
+}
+
+impl ClusterDescription {
+    /// Points every possible owner and the checkpoint of SSIS to its shared file.
+    ///
+    /// Returns `None` if that file is not known, or if only passive nodes still have Setup's entry, which a checkpoint
+    /// replaces at the next failover.
+    pub(in crate::change) fn with_ssis_entries(
+        &self,
+        estate: &Estate,
+        ssis: ResourceId,
+    ) -> Option<ClusterDescription> {
+        let resource = &estate.resources[ssis];
+        let owner = estate.groups[resource.group].owner_node;
+        let version = self.ssis_version_of(estate, &resource.name)?;
+        let path = &estate.files[estate.intended_config(ssis)?.configuration_file?].path;
+        let (volume, mut shared) = self.find_configuration(estate, owner, path)?;
+        let name = |node: NodeId| estate.cluster.nodes[node].name.as_str();
+
+        let is_right = |entry: Option<&RegistryData>| entry.is_some_and(|entry| names_file(entry, path));
+        let mut wrong = Vec::from_iter(resource.possible_owners.iter());
+        wrong.retain(|node| {
+            estate.cluster.nodes[*node].registry_known
+                && !is_right(self.ssis_entry(name(*node), version))
+                && (*node == owner || !self.serves_other_ssis(estate, ssis, name(*node), version))
+        });
+
+        let mut next = self.clone();
+        let mut was_stale = false;
+        let key = version.ssis_names().configuration_key;
+        for checkpoint in &mut next.checkpoints {
+            if checkpoint.resource == resource.name && is_at_or_below(key, &checkpoint.key) {
+                was_stale |= checkpoint
+                    .saved_values
+                    .take()
+                    .is_some_and(|saved| !is_right(find_entry(&saved, version)));
+            }
+        }
+        let can_wait = |node: &NodeId| {
+            *node != owner
+                && Survey::release_of_default_file(&self.named_configuration(name(*node), version)).is_some()
+        };
+        if !was_stale && wrong.iter().all(can_wait) {
+            return None;
+        }
+
+        for node in wrong {
+            let in_use = self.named_configuration(name(node), version);
+            if let Some((_, old)) = self.find_configuration(estate, node, &in_use)
+                && (node == owner || !is_unedited(&old.text))
+            {
+                add_shared_stores(&mut shared.text, &old.text, estate);
+            }
+            next.set_ssis_entry(name(node), version, path);
+        }
+        next.put_file(&volume, path, shared);
+        Some(next)
+    }
+
+    /// Returns the version that a resource runs; `None` while its service name is wrong.
+    fn ssis_version_of(&self, estate: &Estate, resource: &str) -> Option<SqlVersion> {
+        let installed = installed_versions(estate);
+        ssis_versions_of_service(self.text_value(resource, Key::ServiceName)?)
+            .find(|version| installed.contains(version) || estate.sql_server == Some(*version))
+    }
+
+    /// Whether the entry of a node names the file of another SSIS resource.
+    fn serves_other_ssis(&self, estate: &Estate, ssis: ResourceId, node: &str, version: SqlVersion) -> bool {
+        let others = estate.intended.iter().filter(|other| other.resource != ssis);
+        let mut files = others.filter_map(|other| other.configuration_file);
+        self.ssis_entry(node, version)
+            .is_some_and(|entry| files.any(|file| names_file(entry, &estate.files[file].path)))
+    }
+
+    /// Finds the file that a path names on a node, if it is on a disk and was read.
+    fn find_configuration(&self, estate: &Estate, node: NodeId, path: &str) -> Option<(Volume, TextFile)> {
+        let file = estate.files.iter().find(|file| canonical(&file.path) == canonical(path))?;
+        let volume = match file.volume {
+            storage::Volume::Local(_) => Volume::Local(estate.cluster.nodes[node].name.clone()),
+            storage::Volume::Disk(disk) => Volume::Disk(estate.resources[disk].name.clone()),
+            storage::Volume::Share => return None,
+        };
+
+        let value = self.file_or_folder_value(&Setting::File(volume.clone(), path.to_owned()))?;
+        if let Value::File(content) = value { Some((volume, content)) } else { None }
+    }
+}
+
+/// SSIS takes the entry literally, so it must be a string without blanks around it.
+fn names_file(entry: &RegistryData, path: &str) -> bool {
+    [RegistryData::STRING, RegistryData::EXPAND_STRING].contains(&entry.kind)
+        && entry.text.trim() == entry.text
+        && canonical(&entry.text) == canonical(path)
+}
