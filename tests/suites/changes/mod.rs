@@ -27,6 +27,7 @@ mod scenario_laws;
 mod serve;
 mod serve_sql;
 mod ssis_layouts;
+mod ssis_slips;
 mod ssis_trips;
 mod state_laws;
 mod upgrades;
