@@ -59,6 +59,8 @@ function Skip-Repaired([hashtable[]]$Settings) {
 
 function Select-PastRepair([int[]]$Points) {
     # Of the points that fit, keeps those with the fewest repairs ahead, so that nothing is restarted for them.
+    # A checkpoint would revert a repair.
+    if (-not $Undo -and $Points[-1] -lt $Changes.Count -and $Changes.What -like 'Registry check*') { return $Points }
     $last = $Changes | Where-Object { $_.IsRepaired -and $_.Number -le $Points[-1] } | Select-Object -Last 1
     $Points | Where-Object { $_ -ge [int]$last.Number }
 }

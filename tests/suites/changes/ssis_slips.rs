@@ -5,6 +5,7 @@ use callboard_tests::fresh;
 use callboard_tests::manual::Manual;
 use callboard_tests::served::run_script_or_skip;
 use callboard_tests::tables::assert_holds;
+use serde_json::Value as Json;
 
 #[test]
 fn the_page_followed_to_the_letter_is_repaired() {
@@ -31,6 +32,127 @@ fn files_of_guide(edit: impl Fn(&str) -> String) -> TestFolder {
         block.file().into_iter().for_each(|name| files.write(name, &block.text));
     }
     files
+}
+
+/// Corrects the estate of the guide, which leaves Setup's registry entry and an offline SSIS.
+fn with_right_values(estate: &str) -> String {
+    estate
+        .replace("\"MsDtsServer\"", "\"MsDtsServer130\"")
+        .replace(r"\100\", r"\130\")
+        .replace("Automatic", "Manual")
+}
+
+/// Writes a cluster whose only fault is that SSIS is offline, with some replacements. `ssis.reg` has Setup's entry.
+fn offline_cluster(edits: &[(&str, &str)]) -> TestFolder {
+    let files = files_of_guide(|estate| {
+        edits.iter().fold(with_right_values(estate).replace("ssis.reg", "right.reg"), |text, (old, new)| {
+            assert!(text.contains(old), "{old}");
+            text.replace(old, new)
+        })
+    });
+    files.write("right.reg", &files.read("ssis.reg").replace(r"\100\", r"\130\"));
+    files
+}
+
+const ONLINE: (&str, &str) = (", state = \"Offline\"", "");
+
+fn ready_plan(files: &TestFolder, arguments: &str) -> Json {
+    let said = files.run(&format!("plan @current.toml {arguments} --format json"));
+    assert_eq!(said.code, 0, "{}", files.run(&format!("plan @current.toml {arguments}")).out + &said.err);
+    said.out.parse().unwrap()
+}
+
+fn first_words_of_steps(plan: &Json) -> Vec<&str> {
+    let steps = plan["steps"].as_array().unwrap().iter();
+    steps.map(|step| step["title"].as_str().unwrap().split(' ').next().unwrap()).collect()
+}
+
+#[test]
+fn only_a_stale_or_unread_checkpoint_is_renewed() {
+    let renewal = ["Remove", "Add", "Bring"];
+    for (copy, steps) in
+        [("", &renewal[..]), ("copy = 'ssis.reg',", &renewal), ("copy = 'right.reg',", &["Bring"])]
+    {
+        let files = offline_cluster(&[("key =", &format!("{copy} key ="))]);
+        if copy.contains("ssis") {
+            files.write("ssis.reg", files.read("ssis.reg").rsplit_once('[').unwrap().0);
+        }
+        let plan = ready_plan(&files, "--change fix");
+        assert_eq!(first_words_of_steps(&plan), steps, "{copy}");
+
+        assert_eq!(plan["preparations"].to_string().contains("cannot restore: the unread"), copy.is_empty());
+        let said = files.run("what-if @current.toml online SSIS").out;
+        assert_eq!(said.contains("holds the registry entry that N1 has now"), copy.is_empty(), "{said}");
+    }
+}
+
+#[test]
+fn an_unread_entry_is_not_saved_over_the_checkpoint() {
+    let files = offline_cluster(&[("registry = \"right.reg\",", "")]);
+    let said = files.run("plan @current.toml --change fix").out;
+    assert!(!said.contains("Remove the") && said.contains("its checkpoint was not read"), "{said}");
+}
+
+#[test]
+fn a_wrong_service_name_is_one_entry_in_the_text() {
+    let files = offline_cluster(&[("service-name = \"MsDtsServer130", "service-name = \"MsDtsServer")]);
+    let said = files.run("validate @current.toml --only SSIS009,SSIS019,SSIS022").out;
+    assert_eq!((said.matches("current.toml:").count(), said.matches("\nFix ").count()), (1, 1), "{said}");
+    assert!(said.contains("Microsoft's page is out of date"), "{said}");
+
+    let json: Json = files.run("validate @current.toml --format json").out.parse().unwrap();
+    assert_eq!(json["summary"]["error"], 3);
+}
+
+#[test]
+fn a_plan_keeps_the_stores_of_each_file_that_it_replaces() {
+    let own_file = r"registry = 'ssis.reg', file = [{ from = 'local.xml', path = 'C:\Program Files\Microsoft SQL Server\130\DTS\Binn\MsDtsSrvr.ini.xml' }]";
+    let files =
+        offline_cluster(&[ONLINE, ("\"N1\", registry = \"right.reg\"", &format!("'N1', {own_file}"))]);
+    files.write("local.xml", &files.read("MsDtsSrvr.ini.xml").replace("SALESSQL", "DWHOST"));
+
+    for change in ["fix", "ssis --ssis same-role", "ssis --ssis not-clustered"] {
+        let plan = ready_plan(&files, &format!("--change {change}"));
+        let mut texts = plan["origin"]["desired"].as_object().unwrap().values().filter_map(Json::as_str);
+        assert!(texts.any(|text| text.contains(">SALESSQL<") && text.contains(">DWHOST<")), "{change}");
+    }
+}
+
+#[test]
+fn the_checklist_copies_from_each_node_and_resumes_the_jobs_both_ways() {
+    let said = files_of_guide(str::to_owned).run("plan @current.toml --change fix --format checklist").out;
+    let (forward, back) = said.split_once("## Steps").unwrap().1.split_once("## Rollback steps").unwrap();
+    assert!(forward.contains("Packages on N1 and N2"), "{forward}");
+    assert!(forward.contains("resume the SSIS jobs") && back.contains("resume the SSIS jobs"), "{said}");
+}
+
+#[test]
+fn an_unresolved_sid_is_no_denial() {
+    for (entry, is_denied) in [("S-1-5-21-1-2-3-1001", false), (r"CORP\Others", true)] {
+        let client = "client = [{ name = 'PC', computer = 'PC', user = 'CORP\\kim' }]\ncheckpoint =";
+        let access = format!("dcom-access = ['{entry}'], registry =");
+        let files = offline_cluster(&[ONLINE, ("registry =", &access), ("checkpoint =", client)]);
+        assert_eq!(files.run("hop @current.toml --fail-on broken").code == 1, is_denied);
+        assert_eq!(files.run("validate @current.toml --show skipped").out.contains(entry), !is_denied);
+    }
+}
+
+#[test]
+fn a_second_server_with_its_own_number_and_instance_gets_no_suggestion() {
+    let files = offline_cluster(&[ONLINE]);
+    let sound = files.read("MsDtsSrvr.ini.xml");
+    for (server, is_similar) in [("SALESQL", true), ("SALESSQL2", true), (r"SALESSQL2\HR", false)] {
+        files.write("MsDtsSrvr.ini.xml", &sound.replace("SALESSQL", server));
+        let said = files.run("validate @current.toml").out;
+        assert!(said.contains("add a folder") && said.contains("looks like") == is_similar, "{said}");
+    }
+}
+
+#[test]
+fn two_resources_on_two_nodes_are_not_told_to_part() {
+    let said =
+        callboard_tests::callboard(&["validate", "shipped:two-services-one-node", "--only", "SSIS023"]).out;
+    assert!(said.contains("keep one SSIS resource") && !said.contains("possible owners"), "{said}");
 }
 
 /// Lets a script call the program as a user does, and stops it at an exit code other than 0.
@@ -82,12 +204,7 @@ fn an_export_of_the_procedure_is_repaired_before_and_after_its_last_step() {
 #[test]
 #[ignore = "long: in .ci/full"]
 fn the_script_renews_a_checkpoint_that_has_missed_an_edit() {
-    let files = files_of_guide(|estate| {
-        estate
-            .replace("\"MsDtsServer\"", "\"MsDtsServer130\"")
-            .replace(r"\100\", r"\130\")
-            .replace("Automatic", "Manual")
-    });
+    let files = files_of_guide(with_right_values);
     let edit = r"Invoke-Command -ComputerName N1, N2 {
         $key = 'HKLM:\SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS\ServiceConfigFile'
         Set-ItemProperty -LiteralPath $key -Name '(default)' -Value 'P:\MsDtsSrvr.ini.xml'

@@ -140,7 +140,7 @@ pub struct ClusterDescription {
     pub(super) file_bytes: BTreeMap<String, Arc<[u8]>>,
     pub(super) has_earlier_defaults: bool,
     pub(super) has_earlier_store_moves: bool,
-    pub(super) trusts_checkpoints: bool,
+    pub(super) has_earlier_ssis_start: bool,
     pub(super) takes_unread_as_absent: bool,
     pub(super) forbids_shortcuts: bool,
 }

@@ -106,7 +106,7 @@ impl ClusterDescription {
             file_bytes: _,
             has_earlier_defaults: _,
             has_earlier_store_moves: _,
-            trusts_checkpoints: _,
+            has_earlier_ssis_start: _,
             takes_unread_as_absent: _,
             forbids_shortcuts: _,
         } = self;

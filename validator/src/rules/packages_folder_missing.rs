@@ -145,6 +145,6 @@ fn missing_folder_help(survey: &Survey, disk: usize, path: &str) -> String {
     if there.is_empty() {
         create
     } else {
-        format!("{create}, or set `StorePath` to an existing folder ({there})")
+        format!("{create}, or set `StorePath` to an existing folder ({there}) and restart SSIS")
     }
 }

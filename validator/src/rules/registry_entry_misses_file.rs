@@ -149,7 +149,7 @@ fn check_configuration_path<'f>(
             "the ServiceConfigFile entry on `{node}` names the missing file `{path}`, so SSIS uses its \
              defaults (event 272)"
         );
-        (message, "copy the file there, or correct the path".to_owned())
+        (message, "put the file on a shared disk of the role".to_owned())
     } else if !file_name(path).eq_ignore_ascii_case("MsDtsSrvr.ini.xml") {
         let message =
             format!("the configuration file is named `{}`, not `MsDtsSrvr.ini.xml`", file_name(path));

@@ -73,6 +73,7 @@ pub(crate) struct RunHarms {
     roles: BTreeSet<String>,
     /// The roles that the run acts on or interrupts; `None` if it concerns the whole cluster.
     scope: Option<BTreeSet<String>>,
+    interrupted: BTreeSet<String>,
 }
 
 impl RunHarms {
@@ -85,7 +86,8 @@ impl RunHarms {
         if let Some(worse) = chance.and_then(|chance| chance.harmful_outcome_effects.as_ref()) {
             outcomes.push((worse, end));
         }
-        let mut harms = RunHarms { keys: Vec::new(), roles: BTreeSet::new(), scope: None };
+        let mut harms =
+            RunHarms { keys: Vec::new(), roles: BTreeSet::new(), scope: None, interrupted: BTreeSet::new() };
         for (effects, end) in outcomes {
             let objects = effects.harmed_objects(estate);
             let stops = objects.contains(&HarmedObject::Cluster);
@@ -123,7 +125,12 @@ impl RunHarms {
         let asked = targets.iter().map(|one| if let Object::Group(role) = one { Some(role) } else { None });
         let scope: Option<BTreeSet<String>> =
             asked.chain(interrupted.iter().map(Some)).map(|role| Some(names.role(*role?))).collect();
-        RunHarms { scope: scope.filter(|_| !targets.is_empty()), ..self }
+        let interrupted = interrupted.iter().map(|role| names.role(*role)).collect();
+        RunHarms { scope: scope.filter(|_| !targets.is_empty()), interrupted, ..self }
+    }
+
+    pub(crate) fn interrupts(&self, role: &str) -> bool {
+        self.interrupted.contains(role)
     }
 
     /// Returns true if the run does no harm, and the problem shows only in roles that the run leaves alone.

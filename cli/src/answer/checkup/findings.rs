@@ -81,6 +81,7 @@ impl ExaminedFile {
 fn knows_more_than_rule(problem: &Problem) -> bool {
     matches!(problem.lead(), Symptom::Defect(_))
         || problem.ssis_remedy.is_some()
+        || problem.is_ended_by_ssis_plan
         || problem.lead().finding().is_some_and(|one| one.effect() == RuleEffect::Offline)
         || problem.fixes().iter().any(|fix| !matches!(fix, Fix::Suggestion(_)))
 }

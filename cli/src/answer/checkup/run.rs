@@ -146,14 +146,13 @@ fn label_of_ssis_mistakes(checkup: &Checkup, harms: &RunHarms) -> Option<LabelV1
     let estate = &checkup.exam.estate;
     let own =
         checkup.problems.iter().filter(|one| one.ssis_remedy.is_some() && !harms.is_beside(estate, one));
-    let parts = Vec::from_iter(own.map(|one| harms.involvement(estate, one)));
+    let parts = Vec::from_iter(own.clone().map(|one| harms.involvement(estate, one)));
+    let moves_ssis =
+        own.filter_map(|one| one.lead().role(estate)).any(|role| harms.interrupts(&estate.groups[role].name));
 
     let is_cause = parts.iter().any(|part| matches!(part, Involvement::Cause(_)));
-    parts.iter().any(|part| *part != Involvement::Unrelated).then_some(if is_cause {
-        LabelV1::Cause
-    } else {
-        LabelV1::Warning
-    })
+    let is_relevant = moves_ssis || parts.iter().any(|part| *part != Involvement::Unrelated);
+    is_relevant.then_some(if is_cause { LabelV1::Cause } else { LabelV1::Warning })
 }
 
 /// Takes back what the run alone says about these harms, where the problem has a deeper cause or a tried fix.
@@ -168,7 +167,8 @@ fn withdraw_shallower(answer: &mut Answer, problem: &Problem, words: &ProblemV1,
         if words.cause.is_some() {
             answer.withdraw(LabelV1::Cause, &subject);
         }
-        if words.result.is_some() {
+        // For a wrong configuration, the run knows only where to look.
+        if words.result.is_some() || words.has_own_finding && matches!(subject, Subject::Configuration(_)) {
             answer.withdraw(LabelV1::Fix, &subject);
         }
     }

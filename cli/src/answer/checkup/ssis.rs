@@ -17,18 +17,15 @@ fn members(checkup: &Checkup) -> impl Iterator<Item = &Problem> {
 
 /// Words the worst problem that the remedy for SSIS ends, with the mistakes of all. `None` without such a remedy.
 pub(super) fn describe_entry(checkup: &Checkup) -> Option<ProblemV1> {
-    let mut entry = describe_problem(&checkup.exam, members(checkup).next()?);
-    let mut mistakes = list_mistakes(checkup);
-    if let Symptom::Defect(defect) = members(checkup).next()?.lead() {
+    let first = members(checkup).next()?;
+    let mut entry = describe_problem(&checkup.exam, first);
+    let mut mistakes = list_mistakes(&checkup.exam, members(checkup).skip(1));
+    if let Symptom::Defect(defect) = first.lead() {
         let cause = mistakes.iter().find(|(fact, _)| fact.finding().is_some_and(|one| explains(one, defect)));
         entry.cause = cause.map(|(_, clause)| clause.clone()).or(entry.cause);
     }
 
-    mistakes.retain(|(_, clause)| {
-        *clause != entry.summary
-            && entry.cause.as_ref() != Some(clause)
-            && !entry.further_causes.contains(clause)
-    });
+    mistakes.retain(|(_, clause)| entry.cause.as_ref() != Some(clause));
     entry.further_causes.extend(mistakes.into_iter().map(|(_, clause)| format!("also: {clause}")));
     for other in members(checkup).skip(1).map(|one| describe_problem(&checkup.exam, one)) {
         entry.breaks_promise |= other.breaks_promise;
@@ -44,9 +41,9 @@ pub(super) fn describe_entry(checkup: &Checkup) -> Option<ProblemV1> {
 }
 
 /// Lists the wrong facts with their clauses, errors first.
-fn list_mistakes(checkup: &Checkup) -> Vec<(&Symptom, String)> {
-    let estate = &checkup.exam.estate;
-    let facts = members(checkup).flat_map(|one| one.facts(estate)).map(|(_, fact)| fact);
+fn list_mistakes<'a>(exam: &Exam, problems: impl Iterator<Item = &'a Problem>) -> Vec<(&'a Symptom, String)> {
+    let estate = &exam.estate;
+    let facts = problems.flat_map(|one| one.facts(estate)).map(|(_, fact)| fact);
     let mut facts = Vec::from_iter(facts.filter(|fact| fact.unserved().is_none()));
     facts.sort_by_key(|fact| fact.finding().is_none_or(|one| one.severity != Severity::Error));
 
@@ -65,7 +62,7 @@ pub(crate) fn add_remedy(answer: &mut Answer, path: &str, checkup: &Checkup, lab
     let Some(entry) = describe_entry(checkup) else { return };
     answer.withdraw(LabelV1::ToDo, &Subject::SsisSetup);
 
-    let mut clauses = list_mistakes(checkup).into_iter().map(|(_, clause)| clause);
+    let mut clauses = list_mistakes(&checkup.exam, members(checkup)).into_iter().map(|(_, clause)| clause);
     let mistakes = clauses.next().map(|first| Statement::new(label, first).with_remarks(clauses));
     answer.add_group(mistakes.into_iter().chain([statements::fix(&entry)]).collect());
     if entry.is_planned() {
@@ -85,8 +82,9 @@ pub(super) fn postpone_start(exam: &Exam, problem: &Problem, described: &mut Pro
         |one: &Finding| one.severity == Severity::Error && one.effect() == RuleEffect::WrongConfiguration;
 
     if is_offline && matches!(problem.remedy, Remedy::NotFound) && exam.findings.iter().any(spoils_start) {
-        described.fix =
-            vec!["correct the other errors of SSIS first, and only then bring it online".to_owned()];
+        described.fix = vec![
+            "correct the other errors of SSIS first, and check again before you bring it online".to_owned(),
+        ];
         described.command = None;
     }
 }

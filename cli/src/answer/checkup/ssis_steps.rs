@@ -62,8 +62,11 @@ fn describe_step(step: &PlanStep, start: &LiveCluster) -> Work {
     let mut letters = step.title.chars();
     let title =
         String::from_iter(letters.next().map(|first| first.to_ascii_lowercase()).into_iter().chain(letters));
+    let first = &step.changes[0];
+    let creates_resource = matches!(first.setting, Setting::Resource(_)) && first.from == Value::None;
     let change = step.last_change();
     let clause = match &change.setting {
+        _ if creates_resource => format!("{title}, as a Generic Service with its former settings"),
         Setting::Checkpoint { key, .. } if change.to == Value::PRESENT => format!("{title} for `{key}`"),
         Setting::Checkpoint { resource, key } if start.has_unread_checkpoint(resource, key) => {
             format!("{title}, which may hold an old path")

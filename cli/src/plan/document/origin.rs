@@ -136,7 +136,7 @@ impl PlanInputsV1 {
         let description = estate
             .to_cluster_description()?
             .with_earlier_store_moves(!self.copies_from_all_nodes)
-            .with_trusted_checkpoints(!self.renews_checkpoints)
+            .with_earlier_ssis_start(!self.renews_checkpoints)
             .with_unread_as_absent(self.desired.is_some() && !self.keeps_unread);
         let is_earlier = self.desired.is_some() && !self.has_defaults_of_2022;
         Ok(if is_earlier { description.with_earlier_defaults() } else { description })

@@ -14,11 +14,11 @@ use crate::survey::paths::unc_host;
 use crate::words::names::same_name;
 
 impl ClusterDescription {
-    /// Makes plans start SSIS without renewing its checkpoint, as versions before 0.2.6 did, whose stored plans must
-    /// keep their commands.
+    /// Makes plans start an offline SSIS as versions before 0.2.6 did, whose stored plans must keep their commands. Those
+    /// versions trusted its checkpoint, and overlooked the packages on passive nodes if its service name was wrong.
     #[doc(hidden)]
-    pub fn with_trusted_checkpoints(self, trusts_checkpoints: bool) -> ClusterDescription {
-        ClusterDescription { trusts_checkpoints, ..self }
+    pub fn with_earlier_ssis_start(self, has_earlier_ssis_start: bool) -> ClusterDescription {
+        ClusterDescription { has_earlier_ssis_start, ..self }
     }
 }
 
@@ -54,7 +54,7 @@ impl LiveCluster {
             .ok()
             .and_then(|id| effective_config(desired.estate(), desired.simulation.world(), id));
 
-        !self.description.trusts_checkpoints
+        !self.description.has_earlier_ssis_start
             && !is_current
             && names_shared_file
             && loaded.is_some_and(|one| !one.is_wrong())

@@ -176,7 +176,7 @@ impl LiveCluster {
         for resource in estate.intended.iter().map(|ssis| ssis.resource) {
             let owner = self.simulation.world().owner_of(estate, resource);
             let passive_nodes = estate.cluster.nodes.ids().filter(|node| *node != owner);
-            for service in passive_nodes.filter_map(|node| estate.service_of(resource, node)) {
+            for service in passive_nodes.filter_map(|node| self.meant_service(resource, node)) {
                 let loaded = self.configuration_after_failover(resource, service);
                 listed.extend(estate.configuration(loaded.content).folders.iter().map(|one| (service, one)));
             }
@@ -185,6 +185,16 @@ impl LiveCluster {
         let mut folders = self.locate_folders(listed);
         folders.retain(|one| matches!(one.folder.volume, Some(Volume::Local(_))));
         folders
+    }
+
+    /// Returns the service that an SSIS resource runs on a node, or would run with the right service name.
+    fn meant_service(&self, resource: ResourceId, node: NodeId) -> Option<ServiceId> {
+        let estate = self.estate();
+        let is_misnamed = estate.cluster.nodes.ids().all(|any| estate.service_of(resource, any).is_none());
+        if is_misnamed && !self.description.has_earlier_ssis_start {
+            return estate.services.ids().find(|id| estate.is_ssis(*id) && estate.services[*id].node == node);
+        }
+        estate.service_of(resource, node)
     }
 
     /// Returns the configuration that the service of a passive node loads when it gets the SSIS resource.
