@@ -58,7 +58,7 @@ impl<'a> FailingCalls<'a> {
         }
         self.mask(estate, route, node);
         if let Some(first) = outcome.first_hop_to_repair().or(outcome.failing_hop()) {
-            let hops = outcome.failure_causes.iter().map(|cause| cause.hop_index).chain([first]);
+            let hops = outcome.faults().map(|cause| cause.hop_index).chain([first]);
             self.all.extend(hops.map(|hop| identify(estate, route, hop, node)));
         }
         false
