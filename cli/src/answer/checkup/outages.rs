@@ -31,7 +31,7 @@ pub(crate) fn for_headline(estate: &Estate, outages: &[&Defect]) -> String {
     format!("; however, {}{rest}", named.join(", and "))
 }
 
-fn describe_briefly(estate: &Estate, outage: &Defect) -> String {
+pub(crate) fn describe_briefly(estate: &Estate, outage: &Defect) -> String {
     if let Defect::Offline(role, _) = outage
         && !is_commit_blocked(estate, outage)
     {

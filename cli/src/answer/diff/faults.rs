@@ -221,7 +221,9 @@ fn describe_problems(
     let describe = |cause: &Cause<'_>, text: String| {
         let change = match (direction, cause.part) {
             (Direction::New(_), Part::Gap(_)) if cause.is_broken_now => ", which is now the primary",
-            (Direction::New(_), _) if own.problems[&cause.id] => ", which is worse than before",
+            (Direction::New(_), _) if own.problems[&cause.id] && cause.harm.is_none() => {
+                ", which is worse than before"
+            }
             (Direction::New(_), Part::Gap(_)) => ", which is now a failover target",
             (Direction::New(_) | Direction::Fixed(_), _) => "",
         };

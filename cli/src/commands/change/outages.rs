@@ -5,12 +5,13 @@ use callboard_sim::verdict::diagnosis::find_defects;
 
 use super::retest::RunState;
 use super::stored::LoadedPlan;
-use crate::answer::checkup::outages::{describe_assumed_recoveries, describe_defects, for_headline};
+use crate::answer::checkup::outages::{
+    describe_assumed_recoveries, describe_briefly, describe_defects, for_headline,
+};
 use crate::answer::{Priority, Statement};
 use crate::json::parts::{CommandV1, LabelV1};
 use crate::plan::outages::{self, Hold, Onset};
 use crate::plan::planner::position::Position;
-use crate::text::phrases::quoted_name;
 
 /// What the outages in an export mean for the remaining steps.
 #[derive(Default)]
@@ -57,18 +58,13 @@ impl LoadedPlan {
         }
 
         let holds = new.iter().filter(|_| self.run_state != RunState::Unguarded).filter_map(|outage| {
-            Some((
-                outages::hold(plan, &self.regenerated_json, position.done, export, outage)?,
-                outage.role(export)?,
-            ))
+            Some((outages::hold(plan, &self.regenerated_json, position.done, export, outage)?, *outage))
         });
-        match holds.min() {
-            Some((Hold::Now(step), role)) => {
-                let role = quoted_name(&export.groups[role].name);
-                check.refusal = Some(format!(
-                    "role {role} has an outage that the approved plan does not show, \
-                     and step {step} would disrupt it further"
-                ));
+        match holds.min_by_key(|(hold, _)| *hold) {
+            Some((Hold::Now(step), outage)) => {
+                let words = describe_briefly(export, outage);
+                check.refusal =
+                    Some(format!("step {step} would disrupt a role that has a new outage: {words}"));
             }
             Some((Hold::Later(step), _)) => check.remarks.push(
                 Statement::next(

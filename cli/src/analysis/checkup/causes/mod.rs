@@ -125,7 +125,14 @@ impl Checkup {
         for (effect, origins) in traces {
             causes.add_effect(effect, &origins);
         }
-        causes.all.sort_by_key(|cause| (!cause.is_broken_now, cause.problem));
+
+        // A setting that causes an outage takes the place of that outage.
+        let Causes { all, of_problem, .. } = &mut causes;
+        all.sort_by_cached_key(|cause| {
+            let first =
+                cause.is_broken_now.then(|| of_problem.iter().position(|ids| ids.contains(&cause.id)));
+            (!cause.is_broken_now, first, cause.problem)
+        });
         causes
     }
 }
