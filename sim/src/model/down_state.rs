@@ -12,7 +12,6 @@ pub enum DownState {
     ServerDown,
     Quarantined,
     Isolated,
-    Joining,
     ClusterServiceStopped,
     /// SQL Server has answered there, without a connection to the cluster.
     OutOfCluster,
@@ -31,7 +30,6 @@ impl DownState {
         let reported = own.find_map(|state| match state.kind {
             WarningKind::Quarantined => Some(DownState::Quarantined),
             WarningKind::Isolated => Some(DownState::Isolated),
-            WarningKind::Joining => Some(DownState::Joining),
             WarningKind::Down
             | WarningKind::Disconnected
             | WarningKind::Suspended
@@ -59,7 +57,6 @@ impl DownState {
             DownState::ServerDown => "is down",
             DownState::Quarantined => "is quarantined",
             DownState::Isolated => "is isolated from the cluster",
-            DownState::Joining => "is still joining the cluster",
             DownState::ClusterServiceStopped => "runs, but its Cluster service is stopped",
             DownState::OutOfCluster => "runs, but the cluster lists it as Down",
         }

@@ -36,7 +36,6 @@ pub enum WarningKind {
     Disconnected,
     Suspended,
     Isolated,
-    Joining,
     /// The replica is disconnected, and the account that it shares with the primary has no CONNECT permission.
     NoConnectGrant,
 }
@@ -48,7 +47,6 @@ impl WarningKind {
         ("disconnected", Self::Disconnected),
         ("suspended", Self::Suspended),
         ("isolated", Self::Isolated),
-        ("joining", Self::Joining),
         ("no-connect-grant", Self::NoConnectGrant),
     ];
 

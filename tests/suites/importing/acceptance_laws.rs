@@ -139,6 +139,63 @@ fn no_accepted_fault_changes_another_fault_or_a_simulation() {
     check_pairs(usize::MAX, PARTNERS);
 }
 
+/// Returns the facts of some entries.
+fn facts_of(entries: &str) -> Vec<Json> {
+    let file: Json = toml::from_str(entries).unwrap();
+    items(&file["accept"]).iter().map(|entry| entry["fact"].clone()).collect()
+}
+
+/// Accepts each fault, and adds each of `partners` others that have another cause on the same server.
+fn check_second_faults(partners: usize) {
+    let mut all = Fault::of(&Layout::THREE_NODES);
+    all.retain(|fault| !fault.has_no_patch);
+    let listed = Vec::from_iter(all.iter().map(|fault| (fault, entries_for(fault))));
+
+    let mut tried = 0;
+    let mut hidden = Vec::new();
+    for (seed, (accepted, entries)) in (SEED..).zip(&listed) {
+        let known = facts_of(entries);
+        let is_beside = |fact: &Json| {
+            !known.contains(fact)
+                && known.iter().any(|own| own["server"].is_string() && own["server"] == fact["server"])
+        };
+        let others = listed
+            .iter()
+            .filter(|(other, own)| other.layout == accepted.layout && facts_of(own).iter().any(is_beside));
+
+        for (other, _) in sample(seed, others.collect(), partners) {
+            let pair = [*accepted, *other];
+            let files = TestFolder::between(
+                &cluster(&pair, &[&accepted.patch]),
+                &cluster(&pair, &[&accepted.patch, &other.patch]),
+            );
+            files.write(FILE, &entries_of(&files, "current.toml").concat());
+            tried += 1;
+
+            // A node that is down shows no lag, for example. The report must then list the cause as masked.
+            if files.run("validate @desired.toml --fail-on warning,problem").code == 0
+                && !is_masked(&files, other)
+            {
+                hidden.push(format!("{} hides {}", accepted.name, other.name));
+            }
+        }
+    }
+    assert!(tried > 0 && hidden.is_empty(), "of {tried} pairs:\n{}", hidden.join("\n"));
+}
+
+/// Returns whether the report of `desired.toml` says that it cannot show a fault.
+fn is_masked(files: &TestFolder, fault: &Fault) -> bool {
+    let entries = entries_for(fault);
+    let report = ask(files, "report @desired.toml");
+    items(&report["clusters"][0]["masked"]).iter().any(|fact| has_entry(&entries, fact))
+}
+
+#[test]
+#[ignore = "long: in .ci/full"]
+fn a_second_fault_on_the_server_of_an_accepted_one_is_reported() {
+    check_second_faults(PARTNERS);
+}
+
 /// Lists what is wrong once all printed entries of `current.toml` are accepted.
 fn check_formats(files: &TestFolder) -> Vec<String> {
     let entries = entries_of(files, "current.toml");

@@ -70,7 +70,7 @@ pub(super) fn report_unhealthy_states(inventory: &Inventory, notes: &mut Notes) 
                 let state_text = reason
                     .map_or_else(|| state.to_owned(), |reason| format!("{reason} (Down in the estate)"));
                 let text = format!("{noun} `{}` is {state_text}", object.names.join("` in `"));
-                let warned = [WarningKind::Quarantined, WarningKind::Isolated, WarningKind::Joining]
+                let warned = [WarningKind::Quarantined, WarningKind::Isolated]
                     .into_iter()
                     .find(|one| one.name().eq_ignore_ascii_case(reason.unwrap_or(state)));
                 notes

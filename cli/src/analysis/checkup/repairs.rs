@@ -12,6 +12,7 @@ use callboard_sim::model::resource::ResourceKind;
 use callboard_sim::verdict::diagnosis::{Damage, Defect, IncompleteReplica, Known, find_defects};
 use callboard_validator::change::{ClusterDescription, LiveCluster, Repair, Setting, Value};
 
+use super::causes::is_disconnected_without_reason;
 use super::{Checkup, Cure, Exam, Fix, Problem, Reach, Remedy, Symptom};
 
 /// Returns whether a defect can have a repair that needs no other cure first.
@@ -50,6 +51,10 @@ fn for_replica(estate: &Estate, replica: ReplicaId) -> Vec<Fix> {
     let Some(group) = estate.availability_group(estate.replicas[replica].availability_group) else {
         return Vec::new();
     };
+    // Resuming its databases would not connect the replica.
+    if is_disconnected_without_reason(estate, replica) {
+        return Vec::new();
+    }
     let pair = [group.initial_primary, replica];
     let of_endpoints =
         estate.resources[group.resource].flaws.iter().filter(|flaw| flaw.kind.stops_reconnect());

@@ -10,6 +10,7 @@ use callboard_sim::model::stall::Stall;
 use callboard_sim::verdict::diagnosis::{Damage, Defect};
 use callboard_validator::words::names::same_name;
 
+use super::causes::is_disconnected_without_reason;
 use super::{Fix, Problem, Remedy, Symptom};
 
 /// A server or group that is down covers its replicas, and any defect covers a finding that its own repair clears.
@@ -26,8 +27,9 @@ pub(super) fn mark(problems: &mut [Problem], estate: &Estate) {
         problem.is_repetition = if let Symptom::Defect(Defect::ReplicaWithoutData(id)) = *problem.lead() {
             // Any other fault of its own would outlast the start of the server or the group.
             let mut stalls = estate.stalls(id);
-            let repeats_primary =
-                matches!(stalls[..], [Stall::UnusableOnPrimary(_)]) && has_unusable_database();
+            let repeats_primary = matches!(stalls[..], [Stall::UnusableOnPrimary(_)])
+                && !is_disconnected_without_reason(estate, id)
+                && has_unusable_database();
             stalls
                 .retain(|stall| !matches!(stall, Stall::SuspendedOnPrimary(_) | Stall::UnusableOnPrimary(_)));
             repeats_primary

@@ -18,7 +18,9 @@ use callboard_validator::words::names::same_name;
 use super::full_logs;
 use super::naming::Naming;
 use super::remedies;
-use crate::analysis::checkup::causes::{failed_beside, failed_providers};
+use crate::analysis::checkup::causes::{
+    excess_redo, failed_beside, failed_providers, is_disconnected_without_reason,
+};
 use crate::answer::phrases::wording::{
     describe_wrong_configuration, format_node, format_resource, format_resources, format_role,
 };
@@ -65,10 +67,8 @@ pub(super) fn describe(estate: &Naming<'_>, defect: &Defect, problem: &mut Probl
         problem
             .further_causes
             .extend(failed.map(|one| format!("{} has failed", format_resource(estate, one))));
-        add_start_obstacles(estate, named, problem);
-    }
-    if let Defect::Offline(..) = defect {
         problem.command = Some("Get-ClusterLog -TimeSpan 60".to_owned());
+        add_start_obstacles(estate, named, problem);
     } else if let Defect::LogFull(primary, log) = defect {
         problem.cause = full_logs::describe_waits(&log.waits(&estate.replicas[*primary].health));
     } else if let Defect::LogNearlyFull(primary, held) = defect {
@@ -99,6 +99,7 @@ fn add_start_obstacles(estate: &Estate, offline: &[ResourceId], problem: &mut Pr
         matches!(flaw.kind, FlawKind::VirtualServerNameStale | FlawKind::VirtualServerNameEmpty)
     });
     if let Some(flaw) = wrong_name {
+        problem.command = None;
         problem.further_causes.push(describe_flaw(estate, flaw));
         steps.extend([describe_fix(estate, flaw), "bring the role online".to_owned()]);
     }
@@ -115,6 +116,10 @@ fn add_replica_causes(estate: &Naming<'_>, defect: &Defect, problem: &mut Proble
         steps = stalls::precautions(estate, id);
         let is_out_of_cluster = estate.stalls(id).contains(&Stall::ServerDown)
             && stalls::down_state(estate, id) != DownState::ServerDown;
+        if is_disconnected_without_reason(estate, id) {
+            clauses.push("it is DISCONNECTED".to_owned());
+            steps.push(stalls::describe(estate, id, Stall::Disconnected(""), false).fix);
+        }
         for stall in estate.stalls(id) {
             let cause = stalls::describe(estate, id, stall, estate.is_own());
             // The summary has the databases that were not joined.
@@ -143,6 +148,11 @@ fn add_replica_causes(estate: &Naming<'_>, defect: &Defect, problem: &mut Proble
         problem.cause = clauses.next().or(problem.cause.take());
     }
     problem.further_causes.extend(clauses);
+    if let Defect::ReplicaFarBehind(id) = *defect
+        && let Some(redo) = excess_redo(estate, id).filter(|redo| Some(*redo) != estate.excess_backlog(id))
+    {
+        problem.further_causes.push(format!("it also {}", stalls::describe_excess(estate, redo)));
+    }
     if !steps.is_empty() {
         problem.fix = steps;
     }
@@ -320,7 +330,7 @@ fn advise_on_node(estate: &Estate, id: NodeId) -> String {
             "look in the System log of {node} for why its Cluster service stopped, check that it is not \
              disabled, and run Start-ClusterNode"
         ),
-        DownState::Isolated | DownState::Joining | DownState::OutOfCluster => {
+        DownState::Isolated | DownState::OutOfCluster => {
             format!("check that the Cluster service runs on {node}, and reaches the other nodes on port 3343")
         }
     }

@@ -14,7 +14,7 @@ use crate::model::object::Object;
 use crate::model::resource::ResourceKind;
 use crate::model::scenario::Scenario;
 use crate::model::server_object::{Cost, ServerObjectKind};
-use crate::model::stall::Stall;
+use crate::model::stall::{Excess, Stall};
 use crate::model::unknown::UnknownFact;
 use crate::verdict::availability::SYNCHRONIZATION_STATE_KEY;
 use crate::verdict::lacks_quorum;
@@ -208,7 +208,7 @@ pub fn find_defects(estate: &Estate) -> Vec<Defect> {
     let witness = estate.cluster.witness.map(|witness| witness.resource);
     all.extend(witness.filter(|one| !estate.resources[*one].starts_online).map(Defect::WitnessOffline));
     for view in AvailabilityGroupView::all(estate, &world) {
-        all.extend(view.secondaries().filter_map(|replica| replica_defect(view, replica)));
+        all.extend(view.secondaries().flat_map(|replica| replica_defects(view, replica)));
     }
     let broken = estate.links().filter(|(_, link)| link.is_at_fault());
     all.extend(broken.map(|(group, link)| Defect::BrokenLink(group, link.clone())));
@@ -280,16 +280,23 @@ fn idle_agents(estate: &Estate, world: &World, role: GroupId) -> impl Iterator<I
     })
 }
 
-fn replica_defect(view: AvailabilityGroupView<'_>, replica: ReplicaId) -> Option<Defect> {
-    let stated = &view.estate.replicas[replica];
-    match stated.synchronization_state {
-        SynchronizationState::NotSynchronizing => Some(Defect::ReplicaWithoutData(replica)),
-        SynchronizationState::Synchronizing if view.is_synchronous(replica) => {
+/// Log that has not arrived and log that has not been redone are two defects, each with its own fix.
+fn replica_defects(view: AvailabilityGroupView<'_>, replica: ReplicaId) -> Vec<Defect> {
+    let state = view.estate.replicas[replica].synchronization_state;
+    if state == SynchronizationState::NotSynchronizing {
+        return vec![Defect::ReplicaWithoutData(replica)];
+    }
+
+    let redo = impact::readiness::long_redo(view, replica).map(|_| Defect::LongRedo(replica));
+    let lag = match view.estate.excess_backlog(replica) {
+        _ if state == SynchronizationState::Synchronizing && view.is_synchronous(replica) => {
             Some(Defect::ReplicaBehind(replica))
         }
-        _ if impact::readiness::long_redo(view, replica).is_some() => Some(Defect::LongRedo(replica)),
-        _ => view.estate.excess_backlog(replica).map(|_| Defect::ReplicaFarBehind(replica)),
-    }
+        Some(Excess::RedoLag(_) | Excess::RedoTime(_)) if redo.is_some() => None,
+        Some(_) => Some(Defect::ReplicaFarBehind(replica)),
+        None => None,
+    };
+    lag.into_iter().chain(redo).collect()
 }
 
 /// Returns the estate with its nodes, witness and replicas repaired; `None` if they need no repair. Roles

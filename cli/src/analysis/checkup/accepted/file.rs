@@ -138,7 +138,7 @@ fn parse_entry(table: &Spanned<DeValue<'_>>, location: Location) -> Result<Entry
     Ok(Entry {
         cluster: entry.required("cluster")?,
         fact: id.of(&name("object")?).on(&name("server")?).about(&name("item")?),
-        stage: entry.parse("stage", "stopped, disabled, missing or damaged", Stage::named)?,
+        stage: entry.parse("stage", "a stage that `report -v` prints, such as stopped", Stage::named)?,
         level: entry.parse("severity", "warning, problem or broken-now", Level::named)?,
         terms: Acceptance {
             reason: Vec::from_iter(entry.required("reason")?.split_whitespace()).join(" "),

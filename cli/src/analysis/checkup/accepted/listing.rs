@@ -4,15 +4,16 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use callboard_sim::impact::Gap;
 use callboard_sim::impact::cause::{CauseId, CauseKind};
+use callboard_sim::model::estate::Estate;
 use callboard_sim::model::flaw::FlawKind;
 use callboard_sim::model::server_object::Cost;
-use callboard_validator::finding::{Finding, Severity};
+use callboard_validator::finding::{Finding, Severity, Subject};
 use callboard_validator::rule::{Check, Implication};
 use callboard_validator::rules::by_code;
 
 use super::{Level, Rejection};
 use crate::analysis::checkup::causes::{Causes, Stage};
-use crate::analysis::checkup::{Checkup, Symptom};
+use crate::analysis::checkup::{Checkup, Symptom, is_primary};
 
 /// One cause of a problem or a warning.
 pub(crate) struct ListedCause {
@@ -61,7 +62,11 @@ impl Listing {
                 }
                 self.causes.push(ListedCause {
                     level: Level::Warning,
-                    stage: stages.get(&part.cause).copied().or(finding.flaw.and_then(Stage::of_flaw)),
+                    stage: stages
+                        .get(&part.cause)
+                        .copied()
+                        .or(finding.flaw.and_then(Stage::of_flaw))
+                        .or_else(|| stage_of_disabled_job(estate, finding, &part.cause)),
                     warning: Some((finding.code, part.message)),
                     obstacle: obstacle_of(part.cause.kind),
                     id: part.cause,
@@ -69,6 +74,18 @@ impl Listing {
             }
         }
     }
+}
+
+/// A job that is switched after each failover is one cause on whichever replica, but must run on the primary.
+fn stage_of_disabled_job(estate: &Estate, finding: &Finding, cause: &CauseId) -> Option<Stage> {
+    let name = finding.name_of(Subject::ServerObject).filter(|_| matches!(cause.kind, CauseKind::Rule(_)))?;
+    let disabled_on = estate
+        .replicas
+        .ids()
+        .filter(|id| Gap::find(estate, *id, Cost::ManualStep).iter().any(|gap| gap.name == *name));
+    disabled_on
+        .map(|id| if is_primary(estate, id) { Stage::DisabledOnPrimary } else { Stage::Disabled })
+        .max()
 }
 
 fn list_problems(checkup: &Checkup, causes: &Causes<'_>) -> Vec<ListedCause> {

@@ -159,13 +159,14 @@ impl Review {
 /// Says why an entry does not cover the cause that it names; `None` if it does.
 fn find_rejection(entry: &Entry, cause: &ListedCause, acceptances: &Acceptances) -> Option<Rejection> {
     let Acceptances { cluster, today, .. } = acceptances;
+    let covers = |stage| entry.stage.map_or(!Stage::is_required_for(&cause.id), |own| own.covers(stage));
     if cluster.is_ambiguous && !cluster.has_name_and_node(&entry.cluster) {
         Some(Rejection::AmbiguousCluster)
     } else if cause.obstacle.is_some() {
         cause.obstacle
     } else if let Some(until) = entry.terms.until.filter(|until| Some(*until) < *today) {
         Some(Rejection::Expired(until))
-    } else if let Some(stage) = cause.stage.filter(|stage| Some(*stage) > entry.stage) {
+    } else if let Some(stage) = cause.stage.filter(|stage| !covers(*stage)) {
         Some(if entry.stage.is_some() { Rejection::WorseStage(stage) } else { Rejection::NoStage(stage) })
     } else if entry.level.is_some_and(|covered| cause.level > covered) {
         Some(Rejection::WorseLevel(cause.level))

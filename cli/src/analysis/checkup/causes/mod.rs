@@ -2,7 +2,8 @@
 //!
 //! `states` has the causes of what is broken now, `calls` those of authentication, and `masks` what they would hide.
 //! An `observation` adds the warnings and `objections`. `comparison` decides what is new or fixed between two, with
-//! the `stage` of each cause and the `evidence` of each `check`. `keys` has the keys of stored reports.
+//! the `stage` of each cause and the `evidence` of each `check`. `removals` finds the objects that have gone.
+//! `keys` has the keys of stored reports.
 
 pub(crate) mod calls;
 mod check;
@@ -33,8 +34,8 @@ pub(crate) use self::comparison::{CauseSnapshot, CauseStatus, Change, State, Wei
 pub(crate) use self::evidence::Evidence;
 pub(crate) use self::objections::{PlacedObjection, find_twin};
 pub(crate) use self::observation::{Observation, Selection};
-pub(crate) use self::stage::Stage;
-pub(crate) use self::states::{failed_beside, failed_providers};
+pub(crate) use self::stage::{Stage, excess_redo};
+pub(crate) use self::states::{failed_beside, failed_providers, is_disconnected_without_reason};
 use super::effects::{self, Fit, Suspect};
 use super::{Checkup, Exam, Symptom};
 use crate::analysis::findings::flaws_of_finding;

@@ -10,6 +10,7 @@ use callboard_sim::model::flaw::FlawKind;
 use callboard_sim::model::ids::{GroupId, NodeId, ReplicaId, ResourceId};
 use callboard_sim::model::resource::ResourceKind;
 use callboard_sim::model::stall::Stall;
+use callboard_sim::model::unknown::WarningKind;
 use callboard_sim::verdict::HarmedObject;
 use callboard_sim::verdict::diagnosis::Defect;
 use callboard_validator::finding::{Severity, Subject};
@@ -229,9 +230,12 @@ fn of_replica_without_data<'a>(
     }));
     let stalls = estate.stalls(id);
     let is_down = stalls.contains(&Stall::ServerDown);
-    let is_disconnected = !is_down && stalls.iter().any(|stall| stall.is_disconnection());
+    let is_disconnected = !is_down && stalls.iter().any(|stall| stall.is_disconnection())
+        || is_disconnected_without_reason(estate, id);
     let mut origins = Vec::from_iter(stalls.iter().flat_map(|stall| facts_behind(estate, id, *stall)));
-    if let [Stall::UnusableOnPrimary(primary)] = stalls[..] {
+    if let [Stall::UnusableOnPrimary(primary)] = stalls[..]
+        && !is_disconnected
+    {
         let databases = estate.replicas[primary].health.unusable_databases.iter();
         origins.extend(databases.map(|(name, _)| of_unusable_database(estate, primary, name)));
     }
@@ -242,10 +246,38 @@ fn of_replica_without_data<'a>(
                 .filter(|one| one.server == whole.server),
         );
     }
-    if all.is_empty() || is_disconnected {
+
+    // Neither another database nor a stopped endpoint explains these, so accepting one must not cover them.
+    let has_own_fault = stalls.iter().any(|stall| {
+        matches!(
+            stall,
+            Stall::SecondPrimary
+                | Stall::InstanceStopped
+                | Stall::UnfitEndpoint(..)
+                | Stall::SuspendedOnPrimary(_)
+        )
+    });
+    let is_explained_by_databases = !all.is_empty() && !is_disconnected;
+    if has_own_fault && !is_down {
+        all.push(Trace { id: whole.clone(), part: Part::Whole, origins: Vec::new() });
+    }
+    if !is_explained_by_databases {
         all.push(Trace { id: whole, part: Part::Whole, origins });
     }
     all
+}
+
+/// Returns whether a secondary was DISCONNECTED, and none of its stalls says why.
+pub(crate) fn is_disconnected_without_reason(estate: &Estate, id: ReplicaId) -> bool {
+    let replica = &estate.replicas[id];
+    let group = &estate.resources[replica.availability_group].name;
+    let mut states = estate.import_warnings.iter().filter_map(|warning| warning.state.as_ref());
+    let is_disconnected = states.any(|state| {
+        state.kind == WarningKind::Disconnected
+            && same_name(&state.object, &replica.server_name)
+            && state.availability_group.as_ref().is_some_and(|name| same_name(name, group))
+    });
+    is_disconnected && !estate.stalls(id).iter().any(|stall| stall.is_disconnection())
 }
 
 /// Lists the facts of a stall that are causes of their own.
