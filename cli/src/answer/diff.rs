@@ -7,12 +7,14 @@ use callboard_sim::model::time::Millis;
 use callboard_validator::words::names::same_name;
 
 use self::faults::FaultClauses;
+use super::checkup::describe_removal;
 use super::phrases::actions::describe_action;
 use super::phrases::data_loss;
 use super::phrases::wording::{format_access_verdict, simulation_disclaimer, spell_out_states};
 use super::simulation::uncertainty;
 use super::{Answer, Headline, Statement, broken_chains};
 use crate::analysis::checkup::causes::Weight;
+use crate::analysis::difference::NO_COPY_LEFT;
 use crate::analysis::difference::causes::CauseChanges;
 use crate::analysis::difference::comparison::UnmatchedItemKind;
 use crate::analysis::difference::estates::{NO_FAULT, all_faults};
@@ -50,7 +52,17 @@ pub(crate) fn diff_answer(
     let clauses = causes.map(|causes| FaultClauses::of(diff, causes)).unwrap_or_default();
     let redo = causes.map(|causes| describe_redo(&diff.b, causes)).unwrap_or_default();
     let mut results = list_results(diff, summary, &clauses, redo);
-    answer.head(headline(diff, verdict, results.remove(0)));
+    let gone = causes.iter().flat_map(|causes| &causes.gone);
+    let mut removals = gone.map(|one| format!("in {}, {}", diff.b, describe_removal(one)));
+    if verdict == DiffVerdict::Neither
+        && let Some(first) = removals.next()
+    {
+        answer.head(Headline::new(ToneV1::Caution, "DIFFERENT").saying(first));
+    } else {
+        answer.head(headline(diff, verdict, results.remove(0)));
+    }
+    answer.state_first(MAX_LISTED_CHANGED_SETTINGS, LabelV1::Warning, removals);
+
     if answer.tone() == ToneV1::Unknown {
         results = clauses.despite_doubt;
     }
@@ -70,6 +82,9 @@ pub(crate) fn diff_answer(
         answer.add(Statement::to_do("check the rows marked worse before you make this change"));
     } else if answer.tone() == ToneV1::Unknown && causes.is_some_and(CauseChanges::knows_less) {
         answer.add(Statement::to_do(format!("collect the missing facts for {}, and compare again", diff.b)));
+    }
+    if causes.is_some_and(|causes| !causes.gone.is_empty()) {
+        answer.add(Statement::to_do("check that each removal was intended"));
     }
     if causes.is_some() && matches!(verdict, DiffVerdict::Better) {
         answer.suggest(
@@ -423,6 +438,7 @@ fn change_table_row(row: &ChangeRow, case: &str) -> Vec<String> {
         ComparedValue::OutageTime(None) => "stays offline".to_owned(),
         ComparedValue::OutageTime(Some(Millis::ZERO)) => "no outage".to_owned(),
         ComparedValue::OutageTime(Some(length)) => format!("offline {}", display_duration(*length)),
+        ComparedValue::DataLoss(NO_COPY_LEFT) => "no copy left".to_owned(),
         ComparedValue::DataLoss(loss) => data_loss::data_loss_label(*loss),
         ComparedValue::ClientVerdict(verdict) => format_access_verdict(verdict),
     });

@@ -9,6 +9,7 @@ use callboard_validator::settings::ChangedSetting;
 use schemars::JsonSchema;
 use serde::Serialize;
 
+use crate::analysis::difference::NO_COPY_LEFT;
 use crate::analysis::difference::chains::CallChainDifference;
 use crate::analysis::difference::compare::{Change, Difference, Outage};
 use crate::analysis::difference::comparison::Comparison;
@@ -181,6 +182,7 @@ impl DiffV1 {
 /// Formats a data loss, such as `possible (4000 ms)`.
 fn format_data_loss(loss: DataLoss) -> String {
     match loss {
+        NO_COPY_LEFT => format!("{} (no copy left)", loss.name()),
         DataLoss::Possible { estimate: Some(lag) } => format!("{} ({} ms)", loss.name(), lag.0),
         _ => loss.name().to_owned(),
     }

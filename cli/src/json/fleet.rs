@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 use super::accepted::{AcceptanceV1, AcceptancesV1};
 use super::checkup::StatusV1;
 use super::parts::LineV1;
-use crate::analysis::checkup::causes::kind_named;
+use crate::analysis::checkup::causes::{ClusterObject, kind_named};
 
 /// The result for one cluster, or for files that could not be read and belong to no known cluster.
 #[derive(Clone, Serialize, Deserialize, JsonSchema)]
@@ -40,6 +40,13 @@ pub(crate) struct ClusterRowV1 {
     /// any. Older reports lack this table.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) unread_checks: Option<BTreeMap<String, Vec<String>>>,
+    /// Its roles, availability groups, replicas, listeners and databases, with those of an earlier report that were
+    /// not read again. Reports before 0.2.6 lack this list.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(crate) objects: Vec<ClusterObject>,
+    /// The objects of the earlier report that have been removed. They do not count for `--fail-on`.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(crate) gone: Vec<ClusterObject>,
     /// The reasons why the result is incomplete. Their keys begin with `missing`, `stale`, `unreadable` or
     /// `undecided`.
     pub(crate) unknown: Vec<ClusterCauseV1>,
@@ -90,8 +97,7 @@ pub(crate) struct ClusterCauseV1 {
     /// Whether it is new only to the reports, because the earlier one did not read its facts.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(crate) was_not_checked: bool,
-    /// For a database, service or server object: `stopped`, `disabled`, `missing` or `damaged`. A cause is new again
-    /// when it moves on in this list.
+    /// The state of its object, such as `stopped`, `missing` or `disconnected`. A cause is new again at a worse stage.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) stage: Option<String>,
     /// The cause as a clause, whose wording may change.
@@ -151,6 +157,8 @@ pub(crate) enum CauseStateV1 {
     NotChecked,
     /// Its facts were read again, and it is gone.
     Fixed,
+    /// It no longer shows, but its database, replica, listener or role has been removed.
+    Removed,
 }
 
 /// One kind of facts from one server.

@@ -48,3 +48,21 @@ replica_with_startup() {
     take scenarios/estates/two-data-centers.toml
     sed "/^name = \"N2\"$/a service = [{ name = \"MSSQLSERVER\", start-type = \"$1\" }]" two-data-centers.toml > estate.toml
 }
+
+# Writes sales.toml, whose log of 1000 MB cannot grow: `sales_with_log USED_MB WAIT`.
+sales_with_log() {
+    modes='availability-mode = "SYNCHRONOUS_COMMIT", failover-mode = "AUTOMATIC"'
+    log="{ database-name = 'Orders', size-mb = 1000, growth-mb = 0, used-mb = $1, mb-per-day = 2400 }"
+    cat > sales.toml <<END
+name = "CLU1"
+windows-server = "2022"
+sql-server = "2022"
+node = [{ name = "N1" }, { name = "N2" }, { name = "N3" }]
+group = [{ name = "Sales", owner-node = "N1" }]
+resource = [{ name = "Sales", type = "SQL Server Availability Group", group = "Sales", databases = ["Orders"], log-file = [$log] }]
+replica = [
+  { availability-group = "Sales", replica-server-name = "N1", $modes, log-reuse-waits = ["$2"] },
+  { availability-group = "Sales", replica-server-name = "N2", $modes },
+]
+END
+}

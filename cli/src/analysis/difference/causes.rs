@@ -12,7 +12,9 @@ use callboard_validator::rule::Implication;
 use callboard_validator::words::names::folded;
 
 use super::knowledge::Knowledge;
-use crate::analysis::checkup::causes::{Change, Observation, Selection, State, Weight, compare};
+use crate::analysis::checkup::causes::{
+    Change, ClusterObject, Inventory, Observation, Presence, Selection, State, Weight, compare,
+};
 use crate::analysis::findings::role_of_finding;
 
 /// One of two estates, with what only it shows.
@@ -33,11 +35,27 @@ pub(crate) struct CauseChanges {
     pub(crate) uncovered: BTreeSet<String>,
     /// Each clustered MSDTC that SQL Server may use in the first estate, and can't in the second.
     pub(crate) lost_coordinators: Vec<LostCoordinator>,
+    /// The objects that the second estate is known to lack. Their faults are not among the fixed ones.
+    pub(crate) gone: Vec<ClusterObject>,
+    /// Whether the second estate lacks objects that it may not have read.
+    pub(crate) has_unread_objects: bool,
 }
 
 impl CauseChanges {
     pub(crate) fn between(earlier: Observation, later: Observation) -> CauseChanges {
-        let changes = compare(&earlier.faults, &later.faults);
+        let inventory = Inventory::of(later.estate());
+        let missing = inventory.missing(&Inventory::of(earlier.estate()).objects);
+        let has_unread_objects = missing.iter().any(|(_, presence)| *presence == Presence::NotRead);
+        let gone = Vec::from_iter(
+            missing.into_iter().filter(|(_, presence)| *presence == Presence::Gone).map(|(one, _)| one),
+        );
+
+        let mut changes = compare(&earlier.faults, &later.faults);
+        changes.retain(|change| {
+            change.state != State::Fixed
+                || !gone.iter().any(|one| inventory.may_have_gone_with(one, &change.id))
+        });
+
         let ended = |selects: fn(&Change) -> bool| {
             earlier
                 .select(&changes.iter().filter(|one| selects(one)).map(|one| (&one.id, one.later)).collect())
@@ -62,7 +80,7 @@ impl CauseChanges {
             knowledge: known_later,
             observation: later,
         };
-        CauseChanges { before, after, uncovered, lost_coordinators }
+        CauseChanges { before, after, uncovered, lost_coordinators, gone, has_unread_objects }
     }
 
     /// Lists the resources of each SQL Server role that lacks a dependency on its disks in one estate. It would wrongly

@@ -21,6 +21,10 @@ pub(crate) use lasting_changes::lasting_changes;
 use std::collections::{BTreeMap, BTreeSet};
 
 use callboard_sim::model::availability_group::DataLoss;
+use callboard_sim::model::time::Millis;
+
+/// The data at risk when every replica of a group is lost: all of it.
+pub(crate) const NO_COPY_LEFT: DataLoss = DataLoss::Possible { estimate: Some(Millis(u64::MAX)) };
 
 /// The state at the end of a run, keyed by name so that different estates can be compared.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]

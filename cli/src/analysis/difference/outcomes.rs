@@ -8,6 +8,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use callboard_sim::clients::RequestVerdict;
+use callboard_sim::decisions::availability::AvailabilityGroupView;
 use callboard_sim::model::availability_group::DataLoss;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{IdVec, NodeId, ResourceId};
@@ -21,11 +22,11 @@ use callboard_sim::ssis::{self, EffectiveConfig};
 use callboard_sim::sweep::interchangeable::like_faults::{LikeFault, LikeFaults};
 use callboard_sim::verdict::availability::worst_data_loss;
 use callboard_sim::verdict::trial::{Budget, Coverage, Harm, Pace, Trial};
-use callboard_sim::world::World;
+use callboard_sim::world::{Machine, World};
 use callboard_validator::words::names::same_name;
 
 use super::compare::common_entries;
-use super::{EndState, FinalResourceState};
+use super::{EndState, FinalResourceState, NO_COPY_LEFT};
 
 /// Maximum number of simulations per fault, each with other random choices, such as a role's new owner node.
 const MAX_OUTCOMES_PER_FAULT: usize = 512;
@@ -142,6 +143,18 @@ pub(super) fn end_of_run(estate: &Estate, run: &Run) -> IndexedEndState {
     let mut end = IndexedEndState { resources: resources.collect(), client_verdicts: BTreeMap::new() };
     for (group, loss) in worst_data_loss(estate, run) {
         end.resources[group].data_loss = loss;
+    }
+    for view in AvailabilityGroupView::all(estate, world) {
+        // A replica that is only cut off still has its copy.
+        let is_off = |node| world.nodes[node].machine == Machine::Off;
+        if view
+            .group
+            .replicas
+            .iter()
+            .all(|id| estate.replica_nodes(*id).iter().all(is_off) && !view.has_node_left(*id))
+        {
+            end.resources[view.group.resource].data_loss = NO_COPY_LEFT;
+        }
     }
     for outage in &run.outages {
         let sum = &mut end.resources[outage.resource].outage_time;

@@ -1,4 +1,4 @@
-//! Discounts results that differ only because what is down already cannot fail.
+//! Discounts results that differ only because what is down already, or has gone, cannot fail.
 
 use callboard_sim::impact::cause::CauseKind;
 use callboard_sim::model::estate::Estate;
@@ -15,11 +15,16 @@ use crate::analysis::checkup::Symptom;
 /// differ in that direction with everything running too.
 pub(crate) fn summarize_beyond_states(
     comparison: &Comparison,
-    CauseChanges { before: fixed, after: new, .. }: &CauseChanges,
+    causes @ CauseChanges { before: fixed, after: new, .. }: &CauseChanges,
     ignored: &[String],
     summarize: impl Fn(&Comparison) -> ComparisonSummary,
 ) -> ComparisonSummary {
     let mut summary = summarize(comparison);
+    // A failover is faster without a listener, and loses less without a lagging replica.
+    if !causes.gone.is_empty() && !causes.has_repair() {
+        summary.discount(ChangeDirection::Better);
+    }
+
     // No simulated case depends on a login or a job.
     let is_unchanged = |side: &Side| side.own.problems.keys().all(|id| matches!(id.kind, CauseKind::Gap(_)));
     let (changed, direction) = match (is_unchanged(fixed), is_unchanged(new)) {

@@ -6,6 +6,7 @@ use callboard_sim::clients::RequestVerdict;
 use callboard_sim::model::availability_group::DataLoss;
 use callboard_sim::model::time::Millis;
 
+use super::NO_COPY_LEFT;
 use super::compare::Difference;
 use super::comparison::{Comparison, UnmatchedItemKind};
 use super::estates::NO_FAULT;
@@ -246,6 +247,7 @@ fn change_rows(
 /// that differs only as two measurements do.
 fn data_loss_kind(losses: &[DataLoss; 2]) -> DifferenceKind {
     let is_comparable = match losses {
+        _ if losses.contains(&NO_COPY_LEFT) => true,
         [DataLoss::Possible { estimate: a }, DataLoss::Possible { estimate: b }] => {
             a.zip(*b).is_some_and(|(a, b)| a.0.abs_diff(b.0) > LAG_TOLERANCE.0.max(a.0.min(b.0) / 10))
         }

@@ -56,7 +56,7 @@ impl DiffVerdict {
 
 impl CauseChanges {
     /// The end of a lesser objection counts only if none as grave has come.
-    fn has_repair(&self) -> bool {
+    pub(super) fn has_repair(&self) -> bool {
         let fixed = &self.before.own;
         fixed.has_harm()
             || fixed
@@ -69,6 +69,7 @@ impl CauseChanges {
     pub(crate) fn knows_less(&self) -> bool {
         // A finding also ends when the collector could not read the part that showed it.
         self.before.knowledge.has_more_facts()
+            || self.has_unread_objects
             || self.before.unread_in_other.has_harm()
             || self.has_repair() && !self.after.knowledge.import_warnings.is_empty()
     }

@@ -6,7 +6,7 @@ use callboard_sim::verdict::diagnosis::Defect;
 use super::defects::summarize;
 use super::naming::{self, Naming};
 use super::{describe_problem, word_problem};
-use crate::analysis::checkup::causes::{Cause, Part};
+use crate::analysis::checkup::causes::{Cause, ClusterObject, Part};
 use crate::analysis::checkup::{Checkup, Exam, Problem, Remedy, Symptom, WrongSetting};
 use crate::answer::broken_chains::describe_call;
 use crate::answer::model::unquote;
@@ -15,7 +15,7 @@ use crate::json::checkup::ProblemV1;
 use crate::json::fleet::ClusterCauseV1;
 use crate::json::parts::LineV1;
 use crate::text::fixes::{Names, name_replica};
-use crate::text::phrases::display_host;
+use crate::text::phrases::{display_host, quoted_name};
 use crate::text::side_effects::describe_gaps;
 use crate::text::takeover::describe_flaw;
 
@@ -127,6 +127,17 @@ fn describe_database(estate: &Naming<'_>, id: ReplicaId, name: &str) -> String {
 
 fn describe_alone(exam: &Exam, estate: &Naming<'_>, symptom: Symptom) -> ProblemV1 {
     word_problem(exam, estate, &Problem::new(&exam.estate, vec![symptom], Remedy::NotSought))
+}
+
+pub(crate) fn describe_removal(object: &ClusterObject) -> String {
+    let noun = object.noun();
+    let subject = if object.name.is_empty() {
+        format!("the {noun}")
+    } else {
+        format!("{noun} {}", quoted_name(&object.name))
+    };
+    let place = if object.group.is_empty() { "the cluster".to_owned() } else { quoted_name(&object.group) };
+    format!("{subject} is gone from {place}")
 }
 
 /// Returns the first reason why the result for a cluster is in doubt.

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use callboard_sim::impact::cause::CauseKind;
 use callboard_validator::words::names::folded;
 
+use crate::answer::checkup::describe_removal;
 use crate::answer::model::unquote;
 use crate::json::checkup::StatusV1;
 use crate::json::fleet::{CauseStateV1, ClusterCauseV1, ClusterRowV1};
@@ -56,6 +57,7 @@ pub(crate) fn since(cluster: &ClusterRowV1) -> String {
     match (cause.state, &cause.first_seen) {
         (CauseStateV1::New, _) => "new".to_owned(),
         (CauseStateV1::Fixed, _) => "fixed".to_owned(),
+        (CauseStateV1::Removed, _) => String::new(),
         (_, Some(time)) => day(Some(time)),
         (_, None) => "earlier".to_owned(),
     }
@@ -75,7 +77,7 @@ pub(crate) fn why(cluster: &ClusterRowV1) -> String {
         Some(CauseStateV1::Fixed) => format!("was: {}", first_of(causes)),
         Some(CauseStateV1::NotChecked) => format!("not confirmed as fixed: {}", first_of(causes)),
         Some(CauseStateV1::New | CauseStateV1::Same) => first_of(causes),
-        None => Vec::from_iter(reservations(cluster)).join("; "),
+        Some(CauseStateV1::Removed) | None => Vec::from_iter(reservations(cluster)).join("; "),
     }
 }
 
@@ -84,6 +86,10 @@ fn reservations(cluster: &ClusterRowV1) -> impl Iterator<Item = String> {
     let accepted = cluster.acceptances.as_ref().map_or(0, |all| all.causes.len());
     let kinds = join_list(cluster.not_compared.clone(), "and");
     let clauses = [
+        cluster
+            .gone
+            .first()
+            .map(|first| with_count(&unquote(&describe_removal(first)), cluster.gone.len() - 1)),
         (accepted > 0).then(|| format!("{accepted} accepted")),
         (cluster.warnings > 0).then(|| format!("{} to review", count_with_noun(cluster.warnings, "warning"))),
         cluster.lacks_comparison.then(|| format!("{kinds} were not checked on all replicas")),

@@ -18,6 +18,7 @@ use crate::text::phrases::{display_host, join_list, quote_argument, singular_or_
 const MAX_LISTED: usize = 2;
 /// The most causes under acknowledged rules that get a line.
 const MAX_ACKNOWLEDGED: usize = 5;
+const MAX_REMOVALS: usize = 5;
 
 pub(crate) struct Fleet<'a> {
     /// Never empty, and the worst first.
@@ -63,6 +64,7 @@ impl Fleet<'_> {
             LabelV1::Unknown,
             unknown.iter().map(|(one, name)| describe_unknown(one, name)),
         );
+        self.add_removals(&mut answer, &labels);
         self.add_decisions(&mut answer, &labels);
         self.add_witnesses(&mut answer);
         self.add_shared_notes(&mut answer);
@@ -144,6 +146,20 @@ impl Fleet<'_> {
         }
         let since = self.earlier.map(|earlier| format!("since {}: ", earlier.file)).unwrap_or_default();
         headline.saying(since + &clause)
+    }
+
+    /// Names what has gone. It may be intended, so it changes no verdict.
+    fn add_removals(&self, answer: &mut Answer, labels: &[String]) {
+        let mut clauses = Vec::new();
+        for (cluster, name) in self.clusters.iter().zip(labels) {
+            clauses.extend(
+                cluster.gone.iter().map(|one| format!("in {name}, {}", checkup::describe_removal(one))),
+            );
+        }
+        if !clauses.is_empty() {
+            answer.extend_headline(&format!("; {} to review", count_with_noun(clauses.len(), "removal")));
+            answer.state_first(MAX_REMOVALS, LabelV1::Warning, clauses);
+        }
     }
 
     /// Names what the owners have accepted, and what their acknowledged rules cover.
@@ -334,7 +350,7 @@ fn describe_new(cluster: &ClusterRowV1, name: &str) -> Vec<Statement> {
 
 fn describe_unknown(cluster: &ClusterRowV1, name: &str) -> String {
     let mut clause = format!("{name}: {}", cells::first_of(&cluster.unknown));
-    let open: Vec<_> = cluster.open_causes().filter(|cause| cause.state != CauseStateV1::Fixed).collect();
+    let open: Vec<_> = cluster.open_causes().filter(|cause| cause.state < CauseStateV1::Fixed).collect();
     if cluster.status == StatusV1::Unknown && !open.is_empty() {
         clause += &format!("; its last known problem is that {}", cells::first_of(open));
     }

@@ -8,7 +8,7 @@ use callboard_sim::impact::cause::CauseId;
 use super::older_reports::{self, OlderReport};
 use super::row::Row;
 use crate::analysis::checkup::causes::{
-    self, CauseSnapshot, CauseStatus, Check, Evidence, Stage, State, Weight, keys,
+    self, CauseSnapshot, CauseStatus, Check, ClusterObject, Evidence, Presence, Stage, State, Weight, keys,
 };
 use crate::json::fleet::{CauseFactV1, CauseStateV1, ClusterCauseV1, ClusterRowV1};
 
@@ -47,8 +47,13 @@ pub(super) fn compare(row: &mut Row, before: &ClusterRowV1) {
         row.json.unread_checks.clone_from(&before.unread_checks);
     }
     let mut earlier = to_faults(before, restore_evidence(before, &row.json));
+    if before.objects.is_empty() {
+        // Reports before 0.2.6 called every suspension `stopped`.
+        let stopped = earlier.shown.values_mut().filter(|one| one.stage == Some(Stage::Stopped));
+        stopped.for_each(|one| one.stage = Some(Stage::SuspendedBySystem));
+    }
     let later = to_faults(&row.json, row.evidence.clone());
-    let open = Vec::from_iter(before.causes.iter().filter(|cause| cause.state != CauseStateV1::Fixed));
+    let open = Vec::from_iter(before.causes.iter().filter(|cause| cause.state < CauseStateV1::Fixed));
     // An older report gives only a part of an identity, which is enough to ask whether its cause is gone.
     let partial = open.iter().filter_map(|old| Some((older_reports::identify(old)?, to_fault(old))));
     earlier.unconfirmed.extend(partial.filter(|(id, _)| !later.shown.contains_key(id)));
@@ -83,6 +88,8 @@ pub(super) fn compare(row: &mut Row, before: &ClusterRowV1) {
         }
         taken.extend(signs.keys.iter().cloned());
     }
+
+    let missing = compare_objects(row, before);
     for old in &open {
         let id = match old.id() {
             Some(id) if later.shown.contains_key(&id) => continue,
@@ -91,7 +98,14 @@ pub(super) fn compare(row: &mut Row, before: &ClusterRowV1) {
             None => older_reports::identify(old),
         };
         let is_fixed = row.json.unknown.is_empty() && state_of(id.as_ref()) == Some(State::Fixed);
-        let state = if is_fixed { CauseStateV1::Fixed } else { CauseStateV1::NotChecked };
+        let lost = missing
+            .iter()
+            .find(|(one, _)| id.as_ref().is_some_and(|id| row.inventory.may_have_gone_with(one, id)));
+        let state = match lost.map(|(_, presence)| presence) {
+            None if is_fixed => CauseStateV1::Fixed,
+            Some(Presence::Gone) if is_fixed => CauseStateV1::Removed,
+            None | Some(Presence::Gone | Presence::NotRead) => CauseStateV1::NotChecked,
+        };
         row.json.causes.push(ClusterCauseV1 {
             state,
             may_have_been_masked: false,
@@ -100,6 +114,27 @@ pub(super) fn compare(row: &mut Row, before: &ClusterRowV1) {
         });
     }
     row.json.causes.sort_by_key(|cause| cause.state);
+}
+
+/// Records the objects that have gone, keeps those that were not read for the next report, and returns both.
+fn compare_objects(row: &mut Row, before: &ClusterRowV1) -> Vec<(ClusterObject, Presence)> {
+    if row.excludes_result_of(before) {
+        return Vec::new();
+    }
+    let mut earlier = before.objects.clone();
+    if earlier.is_empty() {
+        let open = before.causes.iter().filter(|cause| cause.state < CauseStateV1::Fixed);
+        earlier = ClusterObject::named_by(open.filter_map(ClusterCauseV1::id));
+    }
+
+    let missing = row.inventory.missing(&earlier);
+    for (object, presence) in &missing {
+        match presence {
+            Presence::Gone => row.json.gone.push(object.clone()),
+            Presence::NotRead => row.json.objects.push(object.clone()),
+        }
+    }
+    missing
 }
 
 /// Leaves each key to the cause that had it first.

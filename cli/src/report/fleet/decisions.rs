@@ -103,7 +103,7 @@ fn reopen(row: &mut ClusterRowV1, earlier: &ClusterRowV1) {
         let Some(old) = id.as_ref().and_then(|id| decided.get(id)) else { continue };
         let has_broken = cause.broken_now && !old.broken_now;
         match cause.state {
-            CauseStateV1::Fixed => cause.accepted = None,
+            CauseStateV1::Fixed | CauseStateV1::Removed => cause.accepted = None,
             CauseStateV1::Same if !is_decided(cause) => cause.state = CauseStateV1::New,
             // An entry without `severity` does not say which state its author had seen, but the earlier report does.
             CauseStateV1::New if has_broken && cause.accepted.is_some() && cause.accepted == old.accepted => {

@@ -15,8 +15,8 @@ use jiff::Timestamp;
 
 use super::older_reports::Signs;
 use crate::analysis::checkup::accepted::Acceptances;
-use crate::analysis::checkup::causes::Evidence;
 use crate::analysis::checkup::causes::calls::FailingCalls;
+use crate::analysis::checkup::causes::{Evidence, Inventory};
 use crate::analysis::checkup::{Checkup, Exam};
 use crate::answer::Statement;
 use crate::answer::broken_chains::describe_call;
@@ -34,6 +34,7 @@ use crate::json::parts::{LineV1, PartsV1, ToneV1};
 pub(crate) struct Row {
     pub(crate) json: ClusterRowV1,
     pub(super) evidence: Evidence,
+    pub(super) inventory: Inventory,
     /// How an older report would show each cause.
     pub(super) signs: BTreeMap<CauseId, Signs>,
     /// The folded names of the nodes and replicas; `None` if the cluster could not be read.
@@ -73,6 +74,8 @@ impl Row {
             acceptances: None,
             masked: None,
             unread_checks: None,
+            objects: Vec::new(),
+            gone: Vec::new(),
             stored_texts: Vec::new(),
             unknown: Vec::new(),
             readings: Vec::new(),
@@ -86,6 +89,7 @@ impl Row {
         Row {
             json,
             evidence: Evidence::default(),
+            inventory: Inventory::default(),
             signs: BTreeMap::new(),
             servers: None,
             instances: ClusterInstances::default(),
@@ -109,6 +113,8 @@ impl Row {
             .find(|name| !name.is_empty() && *name != crate::report::DEFAULT_ESTATE_NAME);
         let mut row = Row::unread(stated.cloned().unwrap_or_default());
         row.evidence = Evidence::of(&checkup.exam);
+        row.inventory = Inventory::of(estate);
+        row.json.objects.clone_from(&row.inventory.objects);
         let unread = row.json.unread_checks.insert(BTreeMap::new());
         for one in row.evidence.checks_to_store() {
             unread.entry(one.check.keyword().to_owned()).or_default().push(one.place.clone());

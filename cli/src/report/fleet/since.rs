@@ -171,8 +171,16 @@ fn carry_readings(row: &mut Row, before: &ClusterRowV1) {
     let is_excluded = |old: &ClusterReadingV1| {
         is_narrowed && (!is_file(old) || row.instances.excluded.contains(&folded(&old.server)))
     };
+    // A node can stay in the cluster without a replica. It then has no result, but still has its export.
+    let former_hosts = row.inventory.former_hosts(&before.objects);
+    let is_of_former_replica = |old: &ClusterReadingV1| {
+        former_hosts.contains(&folded(&old.server)) && ![EXPORT, "service"].contains(&old.part.as_str())
+    };
     let is_missing = |old: &&ClusterReadingV1| {
-        find_reading(&row.json, old).is_none() && !has_left(&old.server) && !is_excluded(old)
+        find_reading(&row.json, old).is_none()
+            && !has_left(&old.server)
+            && !is_excluded(old)
+            && !is_of_former_replica(old)
     };
     let missing: Vec<&ClusterReadingV1> = before.readings.iter().filter(is_missing).collect();
     // Without the file of one server, the lists of the others are not compared either.

@@ -41,7 +41,8 @@ impl AvailabilityGroupView<'_> {
     }
 
     /// Returns whether a node with the data of a replica is on, and has a network.
-    pub(crate) fn has_node_left(self, replica: ReplicaId) -> bool {
+    #[doc(hidden)]
+    pub fn has_node_left(self, replica: ReplicaId) -> bool {
         let mut nodes = self.estate.replica_nodes(replica);
         // A recovery can add a node to the possible owners.
         if let ReplicaInstance::Clustered(instance) = self.estate.replicas[replica].instance {

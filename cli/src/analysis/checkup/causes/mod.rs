@@ -14,6 +14,7 @@ mod lingering;
 mod masks;
 mod objections;
 mod observation;
+mod removals;
 mod stage;
 mod states;
 
@@ -34,6 +35,7 @@ pub(crate) use self::comparison::{CauseSnapshot, CauseStatus, Change, State, Wei
 pub(crate) use self::evidence::Evidence;
 pub(crate) use self::objections::{PlacedObjection, find_twin};
 pub(crate) use self::observation::{Observation, Selection};
+pub(crate) use self::removals::{ClusterObject, Inventory, Presence};
 pub(crate) use self::stage::{Stage, excess_redo};
 pub(crate) use self::states::{failed_beside, failed_providers, is_disconnected_without_reason};
 use super::effects::{self, Fit, Suspect};
