@@ -1,5 +1,6 @@
 //! The answers of `what-if`, `diff` and `compare`.
 
+mod already_broken;
 mod answers;
 mod availability_answers;
 mod compare;
@@ -18,4 +19,5 @@ mod takeover;
 mod takeover_laws;
 mod verdict_laws;
 mod waits;
+mod what_has_gone;
 mod what_if;

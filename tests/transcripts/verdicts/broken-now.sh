@@ -1,0 +1,38 @@
+## A log is a problem from 95% if a backup will not free it, and an outage when it is full
+for case in '940 REPLICATION' '950 REPLICATION' '990 LOG_BACKUP' '1002 LOG_BACKUP'; do
+    sales_with_log $case
+    callboard report sales.toml | labelled Verdict Problem Cause Fix
+done
+#> NOTHING TO FIX  CLU1 survives the loss of any one server; review 1 warning
+#> BROKEN NOW  CLU1 has 1 active problem
+#> Problem      broken now: the log of Orders on N1 is nearly full and cannot be truncated (50 MB left, or about 30 min of writes)
+#> Cause        the log waits for REPLICATION
+#> Fix          start the Log Reader Agent or the CDC capture job, and take a log backup; to gain time, enlarge the log of Orders (not simulated)
+#> NOTHING TO FIX  CLU1 survives the loss of any one server; review 1 warning
+#> BROKEN NOW  CLU1 has 1 active problem
+#> Problem      broken now: the log of Orders on N1 is full and cannot grow, so writes fail (error 9002)
+#> Cause        the log waits for LOG_BACKUP
+#> Fix          take a log backup; to allow writes at once, enlarge the log of Orders (not simulated)
+
+## A sweep names a present outage in line 1
+sales_with_log 1000 LOG_BACKUP
+callboard sweep sales.toml | labelled Verdict Warning
+#> WEAK POINTS  1 of 32 single faults would leave a role offline; other outages recover automatically within 71.5 s; however, the log of Orders is already full
+#> Warning  already broken: the log of Orders on N1 is full and cannot grow, so writes fail (error 9002), because the log waits for LOG_BACKUP
+
+## A job whose name lacks the user's word is a possibility
+sales_with_log 10 LOG_BACKUP
+echo 'server-object = [{ kind = "job", name = "Load warehouse", availability-group = "Sales", missing-on = ["N1"], needed = true }]' >> sales.toml
+callboard explain 'the monthly job does not run after failover' sales.toml | labelled Verdict Unknown
+#> NO CAUSE FOUND  your files do not show why jobs or features fail on the other replica
+#> Unknown      job "Load warehouse" is missing on N1; that may be the job you mean
+
+## A quarantined node is not a server that is down, and keeps its key
+sales_with_log 10 LOG_BACKUP
+sed -i 's/{ name = "N3" }/{ name = "N3", state = "Down" }/' sales.toml
+echo 'import-warning = [{ source = "now.json", text = "N3 is Quarantined", kind = "quarantined", object = "N3" }]' >> sales.toml
+callboard report sales.toml | labelled Problem Fix
+callboard report sales.toml --format json | grep '"key": "node-'
+#> Problem      broken now: server N3 is quarantined
+#> Fix          find out in cluster.log why N3 kept leaving the cluster, then end its quarantine with Start-ClusterNode -ClearQuarantine (not simulated)
+#>           "key": "node-down/n3",
