@@ -44,10 +44,10 @@ resource = [
 END
 sed "s/group = 'Available Storage'/group = 'DB'/; s/\['SQLV'\]/['SQLV', 'Data']/" bad.toml > good.toml
 callboard diff bad.toml good.toml | labelled Verdict Result Note
-#> BETTER  good.toml is better at a failover; it corrects this in bad.toml: SQL depends on no disk, and disks with volumes outside its role do not move with it: Data (CLU027)
+#> BETTER  this problem is fixed in good.toml: SQL depends on no disk, and disks with volumes outside its role do not move with it: Data (CLU027)
 #> Note     not compared, because one file lacks the dependency on the disks: Data, IP, SQL and SQLV
 callboard diff good.toml bad.toml --format brief | head -1
-#> Worse: bad.toml is worse at a failover: "SQL" depends on no disk, and disks with volumes outside its role do not move with it: Data (CLU027).
+#> Worse: new in bad.toml: "SQL" depends on no disk, and disks with volumes outside its role do not move with it: Data (CLU027).
 sed "s/, { name = 'N3' }//" bad.toml > two-nodes.toml
 callboard diff bad.toml two-nodes.toml | labelled Verdict Result Note
 #> PARTLY WORSE  two-nodes.toml is better than bad.toml in 1 of 25 simulated cases, and worse in 6
@@ -69,7 +69,7 @@ resource = [{ name = 'Till', type = 'Generic Service', group = 'Shop', service-n
 END
 sed 's/n2.reg/n1.reg/' bad.toml > good.toml
 callboard diff good.toml bad.toml | without_next
-#> WORSE  bad.toml is worse at a failover: the registry value Port is 1 on N1 but 2 on N2, and no checkpoint of Till covers it (CLU029)
+#> WORSE  new in bad.toml: the registry value Port is 1 on N1 but 2 on N2, and no checkpoint of Till covers it (CLU029)
 
 ## A role whose resources were not read is named when it loses its node or moves
 cat > estate.toml <<'END'

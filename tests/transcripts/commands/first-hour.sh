@@ -157,7 +157,7 @@ sed '/^replica-server-name = "N2"/a synchronization-state = "NOT SYNCHRONIZING"'
 printf '[[server-object]]\nkind = "job"\nname = "Nightly"\navailability-group = "Sales"\nmissing-on = ["N2"]\n' >> b.toml
 callboard diff a.toml b.toml | labelled Verdict Change
 
-#> WORSE  Sales on N2 has an obstacle only in b.toml: the replica is not synchronized
+#> WORSE  new in b.toml: replica N2 of Sales is not synchronizing
 #> Change   replica Sales AG N2: synchronization-state = not set -> NOT SYNCHRONIZING
 #>          job Nightly of "Sales": now missing or different on a replica
 ## `diff` names a wrong mode once, and finds no "no outage" in a witness that has failed

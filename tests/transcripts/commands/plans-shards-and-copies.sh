@@ -32,7 +32,7 @@ callboard plan now.toml desired.toml --format checklist
 #> - The plan introduces the error CLU016: Network Name \`SHOP\` cannot come online, because it depends on no IP Address.
 #> [exit 1]
 callboard plan now.toml desired.toml --override 'agreed with Pat' --format brief | head -1
-#> yes-if: 1 step, no outage, takes about 1 s, can be rolled back
+#> yes-if: 1 step, no outage, takes about 1 s, can be rolled back; however, SHOP of role Shop is already offline
 
 ## A check list has no commands to undo a step that has no way back
 callboard plan shipped:m3 --change patch --format checklist | sed -n '/^## Rollback.*step/,$p' | grep -v '^$' | head -11
@@ -76,7 +76,7 @@ promise = [{ resource = 'Data', is = 'Offline', after = 'any-losses' }]
 END
 sed 's/threshold = 1/threshold = 2/' now.toml > desired.toml
 callboard plan now.toml desired.toml | labelled Verdict Unknown
-#> UNKNOWN  whether the plan is safe: 1 step, no outage, takes about 1 s, can be rolled back
+#> UNKNOWN  whether the plan is safe: 1 step, no outage, takes about 1 s, can be rolled back; however, Data of role Shop is already offline
 #> Unknown  whether this objective is met in every case: Data is Offline eventually after losing nodes; run `callboard sweep` on the desired estate
 
 ## Steps that an export shows as done are reported as done already

@@ -62,7 +62,7 @@ resource = [
 END
 sed "s/, depends-on = .*\]//; /Disk S/s/group = 'Data'/group = 'Available Storage'/; s/^group = \[/&{ name = 'Available Storage' }, /" a.toml > b.toml
 callboard diff a.toml b.toml --show differences | without_basis
-#> WORSE  b.toml is worse at a failover: SQL depends on no disk, and disks with volumes outside its role do not move with it: Disk S (CLU027)
+#> WORSE  new in b.toml: SQL depends on no disk, and disks with volumes outside its role do not move with it: Disk S (CLU027)
 #>
 #> Change   resource Disk S: group = Data -> Available Storage
 #>          resource SQL: depends-on = Disk S -> not set
@@ -115,6 +115,6 @@ volumes = ["L:"]
 END
 sed "s/svc-sql2/svc-sql1/; s/\"L:\"/'E:\\\\Log'/" a.toml > b.toml
 callboard diff a.toml b.toml | labelled Verdict Result
-#> PARTLY WORSE  b.toml is worse at a failover: Log is mounted at "E:\Log" on Root, but does not depend on it, so its path can be missing while it is online (CLU037)
-#> Result   Sales on N2 has an obstacle only in a.toml: authentication through the role breaks at a failover
+#> PARTLY WORSE  new in b.toml: Log is mounted at "E:\Log" on Root, but does not depend on it, so its path can be missing while it is online (CLU037)
+#> Result   this problem is fixed in b.toml: Sales on N2 had an obstacle: authentication through the role breaks at a failover
 #>          this problem is fixed in b.toml: authentication fails at the hop from Anna to Orders after a failover to N2

@@ -127,7 +127,7 @@ END
 callboard what-if estate.toml service-kill S | without_next
 #> NO  something stops working if S crashes
 #> Problem  the cluster refuses `service-kill`, because the service is not running
-#> Warning  S is already offline
+#> Warning  broken now: S of role G is offline
 #>          in addition: the service Feed of S is not installed on N1 (CLU021)
 #> Note     the cluster has 1 unrelated problem; `callboard report` lists all
 

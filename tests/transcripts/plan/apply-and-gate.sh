@@ -224,8 +224,8 @@ gate broken.toml '[cluster]\nfix-quorum = 1'
 sed 's/^databases.*/&\nrequired-synchronized-secondaries-to-commit = 1/' now.toml > strict.toml
 approve strict.toml
 gate strict.toml 'synchronization-state = "NOT SYNCHRONIZING"'
-#> Warning  new since the plan: replica N2 of Sales is not synchronizing
-#>          new since the plan: role Sales is Online, but cannot commit, because each commit needs more synchronized secondaries (1) than a failure leaves
+#> Warning  new since the plan: role Sales is Online, but cannot commit, because each commit needs more synchronized secondaries (1) than a failure leaves
+#>          new since the plan: replica N2 of Sales is not synchronizing
 
 ## A replica that the plan has taken down is not new
 take scenarios/estates/replica-pair.toml

@@ -169,7 +169,7 @@ resource = [
 END
 sed 's/192.0.2.2/0.0.0.0/; s/192.0.2.4/192.0.2.3/; s/192.0.2.5//' now.toml > new.toml
 callboard plan now.toml new.toml | head -n 1
-#> READY  5 steps, with an outage, takes about 7 s, can be rolled back
+#> READY  5 steps, with an outage, takes about 7 s, can be rolled back; however, Emptied and Spare of role G are already offline
 
 ## SQL Server may lose one disk with a warning, and all only with an override
 cat > now.toml <<'END'

@@ -15,7 +15,7 @@ compare() {
 }
 compare suspended.toml unjoined.toml
 #> Warning  new since the plan: database Orders is not joined on replica N2 of Sales
-#> WORSE  a problem is worse in unjoined.toml: database Orders is not joined on replica N2 of Sales
+#> WORSE  new in unjoined.toml: database Orders is not joined on replica N2 of Sales, which is worse than before
 #> Problem  new in prod.toml: replica N2 of Sales has not joined Orders
 #> Cause    database Orders is not joined on replica N2 of Sales
 #> [exit 1]
@@ -48,8 +48,8 @@ sed 's/server-name = "N2"/&, endpoint-certificate = "expired"/' now.toml | gate
 #> Fix it and export again, or make a new plan from this export.
 #> [exit 2]
 without_login N1 | gate
-#> GO  the export matches the plan; next is step 1 of 1: Set replica N2 of Sales to automatic failover
-#> Warning  new since the plan: login "app" is missing on N1
+#> GO  the export matches the plan; next is step 1 of 1: Set replica N2 of Sales to automatic failover; however, login "app" is already locked out
+#> Warning  new since the plan: clients are locked out of replica N1 of Sales, because login "app" is missing on N1
 
 ## A plan that is stale for one reason still names another new problem
 group_estate 2019 > now.toml
@@ -58,8 +58,8 @@ sed 's/{ name = "N1"/&, state = "Paused"/; s/server-name = "N1"/&, suspect-datab
 callboard gate plan.json --approved "$hash" --current today.toml
 #> No go. The cluster has changed since the plan was made.
 #> Node N1: should be Up, is Paused
-#> Warning: new since the plan: server N1 is paused, so no role can fail over to it.
 #> Warning: new since the plan: "Sales" has a database that clients cannot use: database "Orders" is suspect or awaits recovery on "N1" (CLU079).
+#> Warning: new since the plan: server N1 is paused, so no role can fail over to it.
 #> [exit 2]
 
 ## A failover is not taken for a finished patch, and a half-finished one goes on

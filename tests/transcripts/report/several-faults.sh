@@ -13,7 +13,7 @@ callboard diff both.toml second-node.toml | labelled Verdict Caution
 #> Fix      create the folder "T:\TempDB" on SQL2, with full control for the SQL Server service:
 #>            Invoke-Command -ComputerName 'SQL2' { New-Item -ItemType Directory -Path 'T:\TempDB'; icacls.exe 'T:\TempDB' /grant:r 'NT SERVICE\MSSQLSERVER:(OI)(CI)(F)' }
 #>          this clears the warning; a failover needs the other fixes too (simulated)
-#> BETTER  Ledger on SQL2 has an obstacle only in both.toml: the node is not a possible owner of every resource
+#> BETTER  this problem is fixed in second-node.toml: Ledger on SQL2 had an obstacle: the node is not a possible owner of every resource
 
 ## A fix claims no failover while a fault without a simulated fix remains
 take scenarios/estates/replica-pair.toml
@@ -39,7 +39,7 @@ callboard plan moved.toml --change fix | labelled Verdict
 #> Problem  new in Replica pair: Sales is Online on N2, but not working
 #> Cause    login "shop_app" is missing on N2
 #> [exit 1]
-#> READY  1 step, no outage, can be rolled back
+#> READY  1 step, no outage, can be rolled back; however, login "shop_app" is already locked out
 
 ## A planned failover makes no fault new or fixed
 take scenarios/estates/replica-pair.toml
@@ -131,11 +131,11 @@ changes server-is-dot.toml two.toml
 changes two.toml unclosed.toml
 changes unclosed.toml two.toml
 #> WORSE  since week.json: of 1 cluster, 1 has a new problem; 1 is still broken
-#> Problem  new in K2: SSIS comes back on N2 with the wrong configuration if N1 fails
+#> Problem  new in K2: SSIS runs with the wrong configuration: its configuration file points to a different server or folder
 #> Cause    ServerName N1 is the node N1, which does not move with SQL Server; expected SQLV1 (SSIS015)
 #> [exit 1]
 #> WORSE  since week.json: of 1 cluster, 1 has a new problem
-#> Problem  new in K2: SSIS comes back on N2 with the wrong configuration if N1 fails
+#> Problem  new in K2: SSIS runs with the wrong configuration: it can't read its configuration file and uses defaults
 #> Cause    "<ServerName>" is not closed (SSIS021)
 #> [exit 1]
 #> BETTER  since week.json: of 1 cluster, 1 has improved; 1 is still broken
@@ -180,9 +180,9 @@ pair 's/{ name = "N2" }/{ name = "N2", state = "Down" }, { name = "N3" }/'
 sed 's/, state = "Down"//' e.toml > up.toml
 sed 's/name = "Disk",/& online-time = "90s",/' up.toml > slow.toml
 for files in 'e.toml up.toml' 'up.toml e.toml' 'e.toml slow.toml'; do callboard diff $files | labelled Verdict; done
-#> BETTER  only in e.toml, no role can move to N2: the node is down
-#> WORSE  only in e.toml, no role can move to N2: the node is down
-#> PARTLY WORSE  only in e.toml, no role can move to N2: the node is down
+#> BETTER  this problem is fixed in up.toml: no role can move to N2, because the node is down
+#> WORSE  new in e.toml: no role can move to N2, because the node is down
+#> PARTLY WORSE  slow.toml changes the result in 11 of 31 simulated cases: 6 worse, 2 better and 3 mixed
 
 ## A failover threshold of 0 is worse in diff, although the group did not fail over before
 pair 's/AUTOMATIC/MANUAL/'

@@ -49,7 +49,7 @@ resource = [
 rates = { mttf = { fixed = '200d' }, mttr = { fixed = '4h' } }
 END
 callboard sample estate.toml --runs 1 | head -1
-#> SAMPLED  an estimated 4 h 1 min of downtime a year for Mail, Print or Web: 99.954 % available
+#> SAMPLED  an estimated 4 h 1 min of downtime a year for Mail, Print or Web: 99.954 % available; however, Modem of role Fax is already offline
 sed -i "s/, state = 'Offline'//" estate.toml
 callboard sample estate.toml --runs 1 | head -1
 #> SAMPLED  an estimated 4 h 1 min of downtime a year in which at least one role is offline: 99.954 % available
@@ -63,9 +63,9 @@ resource = [{ name = 'Modem', type = 'Generic Application', group = 'Fax', state
 rates = { mttf = { fixed = '200d' }, mttr = { fixed = '4h' } }
 END
 callboard sample estate.toml --runs 1 | without_next
-#> SAMPLED  an estimated 365 days of downtime a year for Fax: 0.0 % available
+#> SAMPLED  an estimated 365 days of downtime a year for Fax: 0.0 % available; however, Modem of role Fax is already offline
 #> Outage   about 1.0 outages a year, with a median of 365 days; the longest in 1.0 simulated years lasted 365 days
-#> Note     Warning: "Modem" is already offline.
+#> Note     Warning: already broken: "Modem" of role "Fax" is offline.
 #> WHAT FAILS                  SHARE OF DOWNTIME  OUTAGES A YEAR  AVERAGE LENGTH
 #> not working from the start  100 %              1.0             365 days
 
@@ -97,7 +97,7 @@ state = 'Offline'
 failure = [{ do = 'node-power-off', target = 'N1', mttf = { fixed = '292d' }, mttr = { fixed = '1h' } }]
 END
 callboard sample k2.toml --runs 1 --of SSIS,'Old loader' --any | grep 'downtime a year\|wrong configuration'
-#> SAMPLED  an estimated 73 days of downtime a year for SSIS and "Old loader" at once: 80.0 % available
+#> SAMPLED  an estimated 73 days of downtime a year for SSIS and "Old loader" at once: 80.0 % available; however, "Old loader" of role SQLG is already offline
 #> Note     for 73 days a year, SSIS is online with the wrong configuration, which counts as downtime
 
 ## A failure that costs no time is no outage

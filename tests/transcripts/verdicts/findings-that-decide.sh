@@ -95,7 +95,7 @@ callboard what-if estate.toml offline Coord | grep transactions
 callboard plan estate.toml without.toml | grep transactions
 callboard diff estate.toml without.toml | grep transactions
 #> Warning  Without "MSDTC", distributed transactions of "SQL Server" may fail (8501) until SQL Server restarts and finds another MSDTC.
-#> WORSE  without MSDTC, distributed transactions of "SQL Server" may fail (8501) until SQL Server restarts and finds another MSDTC
+#> WORSE  new in without.toml: without MSDTC, distributed transactions of "SQL Server" may fail (8501) until SQL Server restarts and finds another MSDTC
 callboard what-if estate.toml move Coord | grep -c transactions
 #> 0
 add resource '{ name = "Own", type = "DTC", group = "Sales", depends-on = ["SQLV1", "Data"] }'

@@ -9,8 +9,8 @@ callboard what-if contoso.toml move Documents to SQL1 | labelled Verdict
 take scenarios/estates/k2.toml scenarios/estates/k2
 sed -i 's/service-name = "MsDtsServer130"/service-name = "MsDtsServer"/' k2.toml
 callboard what-if k2.toml lose N1 | labelled Verdict Warning Note
-#> YES, IF  nothing else fails, the cluster survives when N1 loses power; however, SSIS is offline before and after
-#> Warning  SSIS is already offline
+#> YES, IF  nothing else fails, the cluster survives when N1 loses power; however, SSIS of role SQLG is already offline
+#> Warning  broken now: SSIS of role SQLG is offline
 #>          in addition: the SSIS resource has the service name MsDtsServer, but the service of this version is MsDtsServer130 (SSIS009)
 ## Ordered downtime keeps its verdict, and the first line states it if it is long.
 callboard what-if shipped:ssis-same-role offline SQLG then online SQLG at=72h | labelled Verdict
