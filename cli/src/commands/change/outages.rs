@@ -50,7 +50,7 @@ impl LoadedPlan {
             ..OutageCheck::default()
         };
         for clause in describe_defects(export, &old) {
-            check.remarks.push(Statement::new(LabelV1::Warning, format!("still broken: {clause}")));
+            check.remarks.push(Statement::new(LabelV1::Note, format!("still broken: {clause}")));
         }
         if !plan.is_fix && position.done < plan.steps.len() {
             let assumed = describe_assumed_recoveries(export, &old, outages::state_of(&plan.final_cluster));
