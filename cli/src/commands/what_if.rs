@@ -323,7 +323,7 @@ fn is_patch_of_all_nodes(requested: &RequestedAction) -> bool {
 }
 
 /// Examines the estate as it is stated. The report of a what-if is of the estate after its steps.
-fn check_up(name: &str, io: &Io<'_>) -> Option<Checkup> {
+pub(super) fn check_up(name: &str, io: &Io<'_>) -> Option<Checkup> {
     let report = check::estate(io.files.as_ref(), name);
     let describe = || ClusterDescription::read(io.files.as_ref(), name);
     Checkup::unasked(report.estate.as_deref()?, &report.findings, describe, &io.stop)

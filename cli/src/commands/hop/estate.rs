@@ -12,7 +12,8 @@ use callboard_sim::delegation::policy::DomainPolicy;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::second_hop::seats::with_client_on_each_node;
 use callboard_sim::second_hop::table::{MAX_ROWS, Row};
-use callboard_validator::finding::Report;
+use callboard_validator::change::ssis::repair::correction_of;
+use callboard_validator::finding::{Report, Severity};
 use clap::ValueEnum;
 
 use super::KdcOption;
@@ -27,6 +28,7 @@ use crate::answer::{self, Answer};
 use crate::commands::accepted::Accepted;
 use crate::commands::options::view::{AnswerFormat, VerbosityOptions, set_show_values};
 use crate::commands::read_estate_cluster_optional;
+use crate::commands::what_if::check_up;
 use crate::disk::{STANDARD_INPUT, portable_file_name};
 use crate::error::Error;
 use crate::exit::Exit;
@@ -191,6 +193,9 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         }
         let mut answer = package_stores::package_store_access_answer(&name, &estate, (&rows, &hops), effect);
         answer.state(LabelV1::Assumed, describe_assumed_users(&estate));
+        if !hops.hops.iter().all(package_stores::is_access_allowed) {
+            add_ssis_remedy(&mut answer, &name, &estate, &report, io);
+        }
         if let Some(message) = ssis_message {
             answer = answer::hop::ssis_error::with_message(
                 (&name, &estate),
@@ -367,6 +372,19 @@ fn add_estate_problems(answer: &mut Answer, name: &str, estate: &Estate, report:
         answer::checkup::existing_problems::add_problems_of_estate(answer, name, estate, report);
     } else {
         answer::checkup::existing_problems::add_errors_of_estate(answer, name, estate, report);
+    }
+}
+
+/// Adds the steps that correct SSIS. The cluster is examined only if there may be something to correct.
+fn add_ssis_remedy(answer: &mut Answer, name: &str, estate: &Estate, report: &Report, io: &Io<'_>) {
+    let has_slip =
+        report.findings.iter().any(|one| one.severity > Severity::Info && correction_of(one.code).is_some());
+    let is_offline = estate.intended.iter().any(|ssis| !estate.resources[ssis.resource].starts_online);
+
+    if (has_slip || is_offline)
+        && let Some(checkup) = check_up(name, io)
+    {
+        answer::checkup::ssis::add_remedy(answer, name, &checkup, LabelV1::Cause);
     }
 }
 
