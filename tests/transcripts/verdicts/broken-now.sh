@@ -36,3 +36,14 @@ callboard report sales.toml --format json | grep '"key": "node-'
 #> Problem      broken now: server N3 is quarantined
 #> Fix          find out in cluster.log why N3 kept leaving the cluster, then end its quarantine with Start-ClusterNode -ClearQuarantine (not simulated)
 #>           "key": "node-down/n3",
+
+## SSIS that waits for a failed disk is not blamed on a missing start, and explain names it before general advice
+take scenarios/estates/k2.toml scenarios/estates/k2
+sed -i -E '/^name = "Disk S"/a state = "Failed"
+/^name = "(SSIS|SQL Server|SQL Server Agent)"/a state = "Offline"' k2.toml
+callboard explain ssis-no-connection k2.toml | labelled Cause
+callboard explain slow-failover k2.toml | head -n 3
+#> Cause        "SQL Server" and SSIS of role SQLG are offline; "Disk S" has failed
+#> NO CAUSE FOUND  your files do not show why a failover or a recovery takes long
+#>
+#> Warning      broken now: "SQL Server" and SSIS of role SQLG are offline; "Disk S" has failed

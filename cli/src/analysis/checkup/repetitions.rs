@@ -10,7 +10,7 @@ use callboard_sim::model::stall::Stall;
 use callboard_sim::verdict::diagnosis::{Damage, Defect};
 use callboard_validator::words::names::same_name;
 
-use super::causes::is_disconnected_without_reason;
+use super::causes::{is_disconnected_without_reason, repeats_failed_provider};
 use super::{Fix, Problem, Remedy, Symptom};
 
 /// A server or group that is down covers its replicas, and any defect covers a finding that its own repair clears.
@@ -38,8 +38,9 @@ pub(super) fn mark(problems: &mut [Problem], estate: &Estate) {
         } else if problem.lead().finding().is_some_and(|one| one.flaw == Some(FlawKind::DatabaseSuspect)) {
             has_unusable_database()
         } else {
-            matches!(problem.lead(), Symptom::Finding(_))
-                && repairs(problem).is_some_and(|own| own.iter().all(|one| of_defects.contains(one)))
+            problem.lead().finding().is_some_and(|one| repeats_failed_provider(estate, one))
+                || matches!(problem.lead(), Symptom::Finding(_))
+                    && repairs(problem).is_some_and(|own| own.iter().all(|one| of_defects.contains(one)))
         };
     }
 }

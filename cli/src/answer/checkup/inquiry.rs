@@ -14,7 +14,7 @@ use crate::answer::phrases::headroom;
 use crate::answer::phrases::links;
 use crate::answer::phrases::validation::help_clause;
 use crate::answer::phrases::wording::format_node;
-use crate::answer::{Answer, Priority, Statement};
+use crate::answer::{Answer, Priority, Prominence, Statement};
 use crate::json::parts::{CommandV1, LabelV1};
 use crate::json::symptom::JudgedCauseV1;
 use crate::reference::complaints::{RoleKind, UsualCause};
@@ -146,7 +146,10 @@ impl Facts<'_> {
         let problems = Vec::from_iter(present.into_iter().map(|(problem, _)| problem));
         let clauses =
             fold_problems(exam, &problems, |_, words| format!("{}{}", statements::BROKEN_NOW, words.text));
-        answer.state_first(MAX_LISTED, if is_found { LabelV1::Warning } else { LabelV1::Problem }, clauses);
+        // Under the label Problem, the general cause and fix below would read as theirs.
+        let weight = if is_found { Prominence::Normal } else { Prominence::Alarm };
+        let warn = |clause| vec![Statement::new(LabelV1::Warning, clause).weighing(weight)];
+        answer.add_first(MAX_LISTED, clauses.into_iter().map(warn).collect());
         if !is_found {
             let report = CommandV1::callboard(format!("report {}", quote_argument(self.path)));
             answer.add(Statement::to_do("see the fixes for what is broken now").with_commands([report]));

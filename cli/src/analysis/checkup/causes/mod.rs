@@ -37,7 +37,9 @@ pub(crate) use self::objections::{PlacedObjection, find_twin};
 pub(crate) use self::observation::{Observation, Selection};
 pub(crate) use self::removals::{ClusterObject, Inventory, Presence};
 pub(crate) use self::stage::{Stage, excess_redo};
-pub(crate) use self::states::{failed_beside, failed_providers, is_disconnected_without_reason};
+pub(crate) use self::states::{
+    failed_beside, failed_providers, is_disconnected_without_reason, repeats_failed_provider,
+};
 use super::effects::{self, Fit, Suspect};
 use super::{Checkup, Exam, Symptom};
 use crate::analysis::findings::flaws_of_finding;

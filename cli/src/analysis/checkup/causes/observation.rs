@@ -11,7 +11,7 @@ use callboard_sim::model::server_object::Cost;
 use callboard_validator::finding::{Finding, Severity};
 use callboard_validator::rule::Implication;
 
-use super::{CauseSnapshot, CauseStatus, Evidence, PlacedObjection, Stage, Weight};
+use super::{CauseSnapshot, CauseStatus, Evidence, PlacedObjection, Stage, Weight, repeats_failed_provider};
 use crate::analysis::checkup::Checkup;
 
 /// The faults of a cluster, with what shows each of them.
@@ -133,7 +133,10 @@ impl Observation {
             for id in &ids {
                 self.raise(id, weight);
             }
-            if is_harmful && finding.acknowledged.is_none() {
+            if is_harmful
+                && finding.acknowledged.is_none()
+                && !repeats_failed_provider(self.estate(), finding)
+            {
                 self.signs.push(Sign { ids, weight, source: Source::Finding(at) });
             }
         }

@@ -13,13 +13,14 @@ use callboard_sim::model::stall::Stall;
 use callboard_sim::model::unknown::WarningKind;
 use callboard_sim::verdict::HarmedObject;
 use callboard_sim::verdict::diagnosis::Defect;
-use callboard_validator::finding::{Severity, Subject};
+use callboard_validator::finding::{Finding, Severity, Subject};
 use callboard_validator::rule::{Implication, RuleEffect};
 use callboard_validator::rules::by_code;
 use callboard_validator::words::names::same_name;
 
 use super::{Part, Trace};
-use crate::analysis::checkup::effects::{Suspect, clustered_primary, wrong_configuration};
+use crate::analysis::checkup::Symptom;
+use crate::analysis::checkup::effects::{Suspect, clustered_primary, identify, wrong_configuration};
 use crate::analysis::checkup::settings::of_replica;
 
 pub(super) fn trace<'a>(estate: &'a Estate, suspects: &[Suspect<'_>], defect: &Defect) -> Vec<Trace<'a>> {
@@ -171,6 +172,16 @@ pub(crate) fn failed_providers(estate: &Estate, resource: ResourceId) -> Vec<Res
     failed
         .extend(volumes.map(|(_, volume)| *volume).filter(|volume| estate.resources[*volume].starts_failed));
     failed
+}
+
+/// Returns whether a finding says that nobody has started a service which in fact waits for a failed resource.
+pub(crate) fn repeats_failed_provider(estate: &Estate, finding: &Finding) -> bool {
+    let resource = estate.resources.find(|one| finding.name_of(Subject::Resource) == Some(&one.name));
+    if resource.is_none_or(|id| failed_providers(estate, id).is_empty()) {
+        return false;
+    }
+    let symptom = Symptom::Finding(finding.clone());
+    symptom.is_effect(estate) && identify(estate, &symptom).is_some_and(|id| id.kind == CauseKind::Offline)
 }
 
 fn providers(estate: &Estate, resource: ResourceId) -> BTreeSet<ResourceId> {

@@ -12,12 +12,15 @@ use callboard_validator::words::names::same_name;
 
 use super::{Fact, Inquiry, Proof, role_of_group};
 use crate::analysis::checkup::Symptom;
+use crate::analysis::checkup::causes::repeats_failed_provider;
 use crate::analysis::findings::role_of_finding;
 use crate::reference::complaints::UsualCause;
 
 impl Inquiry<'_> {
     pub(super) fn find_faults(&self, cause: &UsualCause) -> Vec<Proof<'_>> {
-        let findings = Vec::from_iter(self.checkup.exam.findings.iter().filter(|one| reports(one, cause)));
+        let mut findings =
+            Vec::from_iter(self.checkup.exam.findings.iter().filter(|one| reports(one, cause)));
+        findings.retain(|one| !repeats_failed_provider(self.estate, one));
         let stated = BTreeSet::from_iter(findings.iter().flat_map(|one| one.causes().into_owned()));
         let mut proofs = Vec::from_iter(findings.into_iter().map(|one| self.prove_by_finding(one)));
         for kind in &cause.faults {
