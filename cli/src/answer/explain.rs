@@ -5,16 +5,19 @@ use callboard_sim::model::estate::Estate;
 use callboard_sim::model::expectation::Subject;
 use callboard_sim::model::ids::GroupId;
 use callboard_sim::model::time::Millis;
+use callboard_sim::verdict::diagnosis::find_defects;
 use callboard_sim::verdict::{
     Assessment, CommandFailureCause, RoleTakeover, RunEffects, SettingInfluence, UnknownSetting,
     unknown_settings_for_state,
 };
 
 use super::Priority;
+use super::checkup::outages::add_defects;
 use super::phrases::wording::{self, simulation_disclaimer, spell_out_states};
 use super::phrases::{failure_causes, unknown};
 use super::simulation::uncertainty;
 use super::{Answer, Headline, Statement};
+use crate::analysis::outages;
 use crate::json::answer::{AnswerV1, TableV1};
 use crate::json::parts::{LabelV1, ToneV1};
 use crate::json::placement::{NodeEvaluationV1, PlacementV1};
@@ -73,7 +76,10 @@ pub(crate) fn placement_answer(
         LabelV1::Note,
         format!("before that, {} is {}", quoted_name(&result.group), spell_out_states(&result.state)),
     ));
-    if has_caveat {
+    let defects = find_defects(estate);
+    let present = outages::select(estate, &defects, &[role].into());
+    add_defects(&mut answer, estate, present.iter().copied());
+    if has_caveat || !present.is_empty() {
         answer.suggest(
             Priority::Look,
             "see the problems and their fixes",

@@ -1,24 +1,27 @@
 ## A log is a problem from 95% if a backup will not free it, and an outage when it is full
 for case in '940 REPLICATION' '950 REPLICATION' '990 LOG_BACKUP' '1002 LOG_BACKUP'; do
     sales_with_log $case
-    callboard report sales.toml | labelled Verdict Problem Cause Fix
+    callboard report sales.toml | labelled Verdict Problem Cause Fix Risk
 done
 #> NOTHING TO FIX  CLU1 survives the loss of any one server; review 1 warning
+#> Risk         in Orders, the log waits for REPLICATION now; if that lasts, writes stop after about 36 min
 #> BROKEN NOW  CLU1 has 1 active problem
 #> Problem      broken now: the log of Orders on N1 is nearly full and cannot be truncated (50 MB left, or about 30 min of writes)
 #> Cause        the log waits for REPLICATION
-#> Fix          start the Log Reader Agent or the CDC capture job, and take a log backup; to gain time, enlarge the log of Orders (not simulated)
+#> Fix          start the Log Reader Agent or the CDC capture job, or remove leftover replication; then take a log backup; to gain time, enlarge the log of Orders (not simulated)
 #> NOTHING TO FIX  CLU1 survives the loss of any one server; review 1 warning
 #> BROKEN NOW  CLU1 has 1 active problem
 #> Problem      broken now: the log of Orders on N1 is full and cannot grow, so writes fail (error 9002)
 #> Cause        the log waits for LOG_BACKUP
 #> Fix          take a log backup; to allow writes at once, enlarge the log of Orders (not simulated)
 
-## A sweep names a present outage in line 1
+## A sweep and a placement name a present outage
 sales_with_log 1000 LOG_BACKUP
 callboard sweep sales.toml | labelled Verdict Warning
+callboard explain placement sales.toml Sales | labelled Warning
 #> WEAK POINTS  1 of 32 single faults would leave a role offline; other outages recover automatically within 71.5 s; however, the log of Orders is already full
 #> Warning  already broken: the log of Orders on N1 is full and cannot grow, so writes fail (error 9002), because the log waits for LOG_BACKUP
+#> Warning  broken now: the log of Orders on N1 is full and cannot grow, so writes fail (error 9002), because the log waits for LOG_BACKUP
 
 ## A job whose name lacks the user's word is a possibility
 sales_with_log 10 LOG_BACKUP
@@ -47,3 +50,9 @@ callboard explain slow-failover k2.toml | head -n 3
 #> NO CAUSE FOUND  your files do not show why a failover or a recovery takes long
 #>
 #> Warning      broken now: "SQL Server" and SSIS of role SQLG are offline; "Disk S" has failed
+
+## A role with an outage is not said to stay online
+sales_with_log 1000 LOG_BACKUP
+sed -i 's/^group = ./&{ name = "Files", owner-node = "N3" }, /; s/^resource = ./&{ name = "F", type = "Physical Disk", group = "Files" }, /' sales.toml
+callboard what-if sales.toml lose N3 | labelled Outage
+#> Outage   Files is offline for about 30 s, N3 -> N1

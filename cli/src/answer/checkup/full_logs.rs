@@ -1,7 +1,10 @@
 //! Words what holds a full or nearly full log, and how to release it.
 
-use callboard_sim::impact::headroom::{FullLog, NearlyFullLog, describe_size};
+use callboard_sim::impact::headroom::{FullLog, GrowingLogs, Headroom, NearlyFullLog, describe_size};
+use callboard_sim::model::assumptions::Assumption;
 use callboard_sim::model::availability_group::Replica;
+use callboard_sim::model::estate::Estate;
+use callboard_sim::verdict::diagnosis::Defect;
 
 use crate::text::phrases::{display_host, join_list, quoted_name};
 
@@ -10,7 +13,10 @@ const CATCH_UP: &str = "let the secondaries catch up, and take a log backup";
 /// The step that ends each value of `log_reuse_wait_desc`.
 const RELEASES: [(&str, &str); 5] = [
     ("LOG_BACKUP", "take a log backup"),
-    ("REPLICATION", "start the Log Reader Agent or the CDC capture job, and take a log backup"),
+    (
+        "REPLICATION",
+        "start the Log Reader Agent or the CDC capture job, or remove leftover replication; then take a log backup",
+    ),
     ("AVAILABILITY_REPLICA", CATCH_UP),
     ("ACTIVE_TRANSACTION", "end the transaction that DBCC OPENTRAN shows, and take a log backup"),
     ("ACTIVE_BACKUP_OR_RESTORE", "let the running backup finish, and take a log backup"),
@@ -51,4 +57,35 @@ pub(super) fn advise_on_held(primary: &Replica, held: &NearlyFullLog) -> String 
     let waits = held.lasting_waits(&primary.health);
     let step = if waits.is_empty() { CATCH_UP } else { release(&waits) };
     format!("{step}; to gain time, {}", held.log.limit.describe_fix(quoted_name))
+}
+
+/// Describes the logs that are held now and will fill within hours, but have too much room to be a defect yet.
+pub(super) fn describe_filling(estate: &Estate, defects: &[Defect]) -> Vec<String> {
+    let tolerable = estate.assumptions.time(Assumption::TolerableAbsence);
+    let mut clauses = Vec::new();
+    for group in &estate.availability_groups {
+        let primary = &estate.replicas[group.initial_primary];
+        if primary.health.log_reuse_waits.is_empty() {
+            continue;
+        }
+
+        let is_listed = |name: &str| defects.iter().any(|one| one.database() == Some(name));
+        for database in group.logs.read.iter().map(|log| &log.database).filter(|name| !is_listed(name)) {
+            let only = Some([database.to_lowercase()].into());
+            let logs = GrowingLogs { logs: &group.logs, disks: &primary.health.disk_space, only };
+            let Some(headroom) = Headroom::estimate(&[logs]) else { continue };
+            let Some(deadline) = headroom.shorter_than(tolerable).next() else { continue };
+
+            let log = FullLog { database: database.clone(), limit: deadline.limit.clone() };
+            let held = NearlyFullLog { log, room: headroom.room, time_left: Some(deadline.time) };
+            clauses.extend(describe_waits(&held.lasting_waits(&primary.health)).map(|waits| {
+                format!(
+                    "in {}, {waits} now; if that lasts, writes stop after {}",
+                    display_host(database),
+                    headroom.describe_time(deadline.time)
+                )
+            }));
+        }
+    }
+    clauses
 }

@@ -102,6 +102,11 @@ pub(crate) fn add_reservations(answer: &mut Answer, checkup: &Checkup) {
     let passive =
         |role| possible_owners(estate, role).difference(NodeSet::of(estate.groups[role].owner_node));
     answer.add_all(takeover::unchecked_starts(estate, passive));
+    answer.state_first(
+        MAX_LISTED,
+        LabelV1::Risk,
+        full_logs::describe_filling(estate, &checkup.exam.diagnosis.defects),
+    );
     answer.state(LabelV1::Risk, defects::describe_held_log(estate, &checkup.exam.diagnosis.defects));
     answer.state_first(
         MAX_LISTED,

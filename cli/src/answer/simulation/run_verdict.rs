@@ -146,7 +146,10 @@ impl AssessedRun<'_> {
         let runs =
             |role: &_| impact::services(estate, *role).iter().any(|one| self.run.last.serving(estate, *one));
         let used = estate.groups.ids().filter(|role| !estate.groups[*role].is_available_storage);
-        let spared: Vec<_> = used.filter(|role| !hit.contains(role)).filter(runs).collect();
+        let outages = self.defects.iter().filter(|one| one.is_outage(&self.scenario.estate));
+        let broken = BTreeSet::from_iter(outages.filter_map(|one| one.role(&self.scenario.estate)));
+        let spared: Vec<_> =
+            used.filter(|role| !hit.contains(role) && !broken.contains(role)).filter(runs).collect();
         match spared[..] {
             [] => String::new(),
             [only] => format!("; {} stays online", format_role(estate, only)),

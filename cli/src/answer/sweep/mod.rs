@@ -8,6 +8,7 @@ use callboard_sim::model::time::Millis;
 use callboard_sim::model::time::SimTime;
 use callboard_sim::model::verb::Action;
 use callboard_sim::promise;
+use callboard_sim::verdict::diagnosis::find_defects;
 use callboard_sim::verdict::{lacks_quorum, roles_without_resources};
 use callboard_validator::finding::Report;
 use callboard_validator::written;
@@ -186,6 +187,7 @@ fn headline(
         Headline::new(ToneV1::Caution, "INCOMPLETE")
     } else if has(FaultEffect::OfflineUntilRepaired)
         || has(FaultEffect::WrongConfiguration)
+        || has_role_with_outage(&sweep.vocabulary.estate)
         || !sweep.chains.broken_chains.is_empty()
         || !existing_problems::describe_incomplete_replicas(&sweep.vocabulary.estate).is_empty()
     {
@@ -194,6 +196,10 @@ fn headline(
         // Whether the cluster survives is the verdict of `report`, which knows more than the roles.
         Headline::new(ToneV1::Neutral, "SWEPT")
     }
+}
+
+fn has_role_with_outage(estate: &Estate) -> bool {
+    find_defects(estate).iter().any(|one| one.is_outage(estate) && one.role(estate).is_some())
 }
 
 /// Returns the `callboard what-if` command line that simulates one fault of a sweep.
