@@ -89,7 +89,10 @@ fn only_a_stale_or_unread_checkpoint_is_renewed() {
 #[test]
 fn an_unread_entry_is_not_saved_over_the_checkpoint() {
     let files = offline_cluster(&[("registry = \"right.reg\",", "")]);
-    let said = files.run("plan @current.toml --change fix").out;
+    assert!(files.run("validate @current.toml").out.contains("check the ServiceConfigFile entry"));
+
+    files.write("desired.toml", &files.read("current.toml").replace(ONLINE.0, ONLINE.1));
+    let said = files.run("plan @current.toml @desired.toml").out;
     assert!(!said.contains("Remove the") && said.contains("its checkpoint was not read"), "{said}");
 }
 
@@ -165,7 +168,8 @@ fn slow_the_guide_ends_with_a_passing_scenario() {
     assert_eq!(files.run("run @failback.toml").code, 1);
     assert_eq!(files.run("plan @etl.toml --change fix --scenarios @failback.toml -o @fix.json").code, 0);
 
-    let commands = guide().blocks.into_iter().find(|block| block.kind() == "powershell").unwrap();
+    let commands =
+        guide().blocks.into_iter().find(|block| block.text.contains("--backend powershell")).unwrap();
     run_script_or_skip(&files, &format!("{CALLBOARD}\n{}", commands.text));
 }
 

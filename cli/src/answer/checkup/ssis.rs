@@ -70,7 +70,7 @@ pub(crate) fn add_remedy(answer: &mut Answer, path: &str, checkup: &Checkup, lab
     }
 }
 
-/// Replaces the advice for an offline SSIS that no plan may start, because it would fail or load the wrong file.
+/// Replaces the advice for an offline SSIS that no plan may start, because it may fail or load the wrong file.
 pub(super) fn postpone_start(exam: &Exam, problem: &Problem, described: &mut ProblemV1) {
     let is_offline = match problem.lead() {
         Symptom::Defect(Defect::Offline(_, resources)) => {
@@ -81,10 +81,22 @@ pub(super) fn postpone_start(exam: &Exam, problem: &Problem, described: &mut Pro
     let spoils_start =
         |one: &Finding| one.severity == Severity::Error && one.effect() == RuleEffect::WrongConfiguration;
 
-    if is_offline && matches!(problem.remedy, Remedy::NotFound) && exam.findings.iter().any(spoils_start) {
-        described.fix = vec![
-            "correct the other errors of SSIS first, and check again before you bring it online".to_owned(),
-        ];
-        described.command = None;
+    let awaits_start_with_checkpoint = exam.estate.intended.iter().any(|ssis| {
+        let resource = &exam.estate.resources[ssis.resource];
+        !resource.persistent_state && !resource.starts_failed && !resource.checkpoints.is_empty()
+    });
+    if !is_offline || !matches!(problem.remedy, Remedy::NotFound) {
+        return;
     }
+
+    let advice = if exam.findings.iter().any(spoils_start) {
+        "correct the other errors of SSIS first, and check again before you bring it online"
+    } else if awaits_start_with_checkpoint {
+        "check the ServiceConfigFile entry on the owner node; then remove the checkpoint of SSIS, add it again, and \
+         bring SSIS online"
+    } else {
+        return;
+    };
+    described.fix = vec![advice.to_owned()];
+    described.command = None;
 }
