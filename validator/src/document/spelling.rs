@@ -8,6 +8,7 @@ use callboard_sim::model::verb::VERBS;
 use super::keys::{Key, KeyInfo, NOT_SET_SENTINEL, StringKind, TableKind, ValueType, table_header};
 use crate::source::Located;
 use crate::syntax::tree::{Node, Tree};
+use crate::syntax::unseen;
 use crate::words::keywords::{self, Synonyms, find_keyword};
 use crate::words::{accounts, lists, names, releases, resource_types, times};
 
@@ -32,11 +33,7 @@ pub(crate) fn normalize_table(name: &str, table: &mut Tree, invisible: &mut Vec<
                 .for_each(|item| normalize_table(name, item, invisible));
         }
         Node::String(text) if !matches!(name, "title" | "text" | "reason") => {
-            // Zero-width joiners are legitimate in emoji and in Persian and Indic scripts.
-            let is_unseen =
-                |c: &char| c.is_control() || names::is_invisible(*c) && !matches!(c, '\u{200c}' | '\u{200d}');
-            return invisible
-                .extend(text.chars().find(is_unseen).map(|found| Located::new(found, table.place)));
+            return invisible.extend(unseen::find(text).map(|found| Located::new(found, table.place)));
         }
         _ => return,
     };

@@ -9,6 +9,7 @@ use crate::source::Located;
 use crate::syntax::decode::decode_with_rejected_keys;
 use crate::syntax::nearest::nearest;
 use crate::syntax::tree::{Node, Tree};
+use crate::syntax::unseen;
 use crate::words::names::folded;
 
 impl Reader<'_> {
@@ -75,14 +76,7 @@ impl Reader<'_> {
     }
 
     fn report_invisible_character(&mut self, Located { value: character, place }: Located<char>) {
-        let (kind, help) = match character.is_control() {
-            true => (
-                "control",
-                r"in double quotes, `\b`, `\n` and `\t` are escapes: put accounts and paths in single quotes",
-            ),
-            false => ("invisible", "it usually comes with pasted text: type the value again"),
-        };
-        let message = format!("this value has the {kind} character U+{:04X}", u32::from(character));
+        let (message, help) = unseen::explain(character);
         let file = self.sources.get(place.source).name.clone();
         self.report("SYN003", file, place, message).severity(Severity::Warning).help(help);
     }

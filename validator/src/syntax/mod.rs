@@ -11,6 +11,8 @@ mod mistakes;
 pub mod nearest;
 pub mod overlay;
 pub mod tree;
+#[doc(hidden)]
+pub mod unseen;
 
 use callboard_sim::model::spelling::is_printable_ascii;
 

@@ -4,11 +4,11 @@ use std::ops::Range;
 
 use callboard_sim::impact::cause::CauseId;
 use callboard_validator::finding::Acceptance;
-use callboard_validator::source::Sources;
+use callboard_validator::source::{Located, Place, Sources};
 use callboard_validator::syntax::nearest::{join_names, nearest};
+use callboard_validator::syntax::tree::{self, Node, Tree};
+use callboard_validator::syntax::unseen;
 use jiff::civil::Date;
-use toml::Spanned;
-use toml::de::{DeTable, DeValue};
 
 use crate::analysis::checkup::causes::{Stage, kind_named};
 
@@ -70,7 +70,7 @@ impl Level {
 }
 
 /// A message about some bytes of the file.
-type Mistake = Spanned<String>;
+type Mistake = Located<String>;
 
 impl AcceptedFile {
     pub(super) fn unreadable(name: String, why: &str) -> AcceptedFile {
@@ -81,58 +81,80 @@ impl AcceptedFile {
     pub(super) fn parse(name: String, text: String) -> AcceptedFile {
         let mut sources = Sources::default();
         let source = sources.add(&name, &text);
-        let locate =
-            |bytes: Range<usize>| Location { line: sources.get(source).position(bytes.start).line, bytes };
+        let locate = |place: Place| Location { line: sources.position(place).line, bytes: bytes_of(place) };
+
+        let (document, complaints) = tree::parse(source, &text);
+        if let Some(error) = complaints.into_iter().find(|complaint| complaint.code == "SYN001") {
+            let help = error.help.map(|help| format!("; {help}")).unwrap_or_default();
+            let message = format!("the file is not valid TOML, and accepts nothing: {}{help}", error.message);
+            return AcceptedFile {
+                name,
+                text,
+                entries: Vec::new(),
+                mistakes: vec![(locate(error.place), message)],
+            };
+        }
 
         let mut entries = Vec::new();
         let mut mistakes = Vec::new();
-        match DeTable::parse(&text) {
-            Ok(document) => {
-                for table in list_entries(document.get_ref()) {
-                    match table.and_then(|table| parse_entry(table, locate(table.span()))) {
-                        Ok(entry) => entries.push(entry),
-                        Err(mistake) => mistakes.push((
-                            locate(mistake.span()),
-                            format!("this entry accepts nothing: {}", mistake.get_ref()),
-                        )),
-                    }
+        for table in list_entries(&document) {
+            match table.and_then(|table| parse_entry(table, &text, locate(table.place))) {
+                Ok(entry) => entries.push(entry),
+                Err(Mistake { value, place }) => {
+                    mistakes.push((locate(place), format!("this entry accepts nothing: {value}")));
                 }
-            }
-            Err(error) => {
-                let bytes = error.span().unwrap_or_default();
-                let follows_backslash = text.get(..bytes.start).is_some_and(|before| before.ends_with('\\'));
-                let why = if follows_backslash { "write a backslash twice" } else { error.message() };
-                mistakes
-                    .push((locate(bytes), format!("the file is not valid TOML, and accepts nothing: {why}")));
             }
         }
         AcceptedFile { name, text, entries, mistakes }
     }
 }
 
+fn bytes_of(place: Place) -> Range<usize> {
+    place.start as usize..place.end as usize
+}
+
 /// Lists the `[[accept]]` tables, with a mistake in place of anything else.
-fn list_entries<'a>(document: &'a DeTable<'a>) -> Vec<Result<&'a Spanned<DeValue<'a>>, Mistake>> {
+fn list_entries(document: &Tree) -> Vec<Result<&Tree, Mistake>> {
     let mut all = Vec::new();
-    for (key, value) in document {
-        match value.get_ref().as_array().filter(|_| key.get_ref() == "accept") {
-            Some(tables) => all.extend(tables.iter().map(Ok)),
-            None => {
-                all.push(Err(Mistake::new(key.span(), "it must begin with the line [[accept]]".to_owned())));
-            }
+    let Node::Table(keys) = &document.node else { return all };
+    for (key, value) in keys {
+        if let Node::Array(tables) = &value.node
+            && key.value == "accept"
+        {
+            all.extend(tables.iter().map(Ok));
+        } else {
+            all.push(Err(Mistake::new("it must begin with the line [[accept]]".to_owned(), key.place)));
         }
     }
     all
 }
 
-fn parse_entry(table: &Spanned<DeValue<'_>>, location: Location) -> Result<Entry, Mistake> {
+/// Refuses a name such as `"CORP\report"`, which has a control character by accident.
+fn check_characters(name: &Tree, file_text: &str) -> Result<(), Mistake> {
+    // A printed entry writes such a character of a real name with its number.
+    let is_deliberate = file_text
+        .get(bytes_of(name.place))
+        .is_some_and(|raw| raw.contains(r"\U000") || raw.contains(r"\u00"));
+    let Some(character) = name.text().and_then(|text| unseen::find(text.trim())).filter(|_| !is_deliberate)
+    else {
+        return Ok(());
+    };
+    let (message, help) = unseen::explain(character);
+    Err(Mistake::new(format!("{message}; {help}"), name.place))
+}
+
+fn parse_entry(table: &Tree, file_text: &str, location: Location) -> Result<Entry, Mistake> {
     let entry = Fields::of(table, "it", &ENTRY_KEYS)?;
-    let fact = table.get_ref().get("fact").ok_or_else(|| entry.lacks("fact"))?;
+    let fact = table.get("fact").ok_or_else(|| entry.lacks("fact"))?;
+    for name in FACT_KEYS.iter().filter_map(|key| fact.get(key)).chain(table.get("cluster")) {
+        check_characters(name, file_text)?;
+    }
     let fact = Fields::of(fact, "`fact`", &FACT_KEYS)?;
 
     let kind = fact.parse("kind", "a kind of cause that `callboard report -v` prints", |word| {
         kind_named(word).or_else(|| kind_named(&word.to_uppercase()))
     })?;
-    let name = |key| fact.text(key).map(|text| text.map(Spanned::into_inner).unwrap_or_default());
+    let name = |key| fact.text(key).map(|text| text.map(|text| text.value).unwrap_or_default());
     let id = CauseId::new(kind.ok_or_else(|| fact.lacks("kind"))?);
 
     Ok(Entry {
@@ -149,49 +171,48 @@ fn parse_entry(table: &Spanned<DeValue<'_>>, location: Location) -> Result<Entry
 }
 
 /// A table that has only known keys.
-struct Fields<'a, 'i> {
-    table: &'a Spanned<DeValue<'i>>,
+struct Fields<'a> {
+    table: &'a Tree,
     /// The word for the table in a message.
     subject: &'static str,
 }
 
-impl<'a, 'i> Fields<'a, 'i> {
-    fn of(table: &'a Spanned<DeValue<'i>>, subject: &'static str, known: &[&str]) -> Result<Self, Mistake> {
+impl<'a> Fields<'a> {
+    fn of(table: &'a Tree, subject: &'static str, known: &[&str]) -> Result<Self, Mistake> {
         let all_keys = || join_names(known.iter().copied());
-        let Some(fields) = table.get_ref().as_table() else {
-            return Err(Mistake::new(table.span(), format!("{subject} must be a table of {}", all_keys())));
+        let Node::Table(fields) = &table.node else {
+            return Err(Mistake::new(format!("{subject} must be a table of {}", all_keys()), table.place));
         };
-        let Some(key) = fields.keys().find(|key| !known.contains(&&key.get_ref()[..])) else {
+        let Some((key, _)) = fields.iter().find(|(key, _)| !known.contains(&key.value.as_str())) else {
             return Ok(Fields { table, subject });
         };
 
-        let help = match nearest(key.get_ref(), known.iter().copied()) {
+        let help = match nearest(&key.value, known.iter().copied()) {
             Some(similar) => format!("did you mean `{similar}`?"),
             None => format!("the keys are {}", all_keys()),
         };
-        Err(Mistake::new(key.span(), format!("the key `{}` is unknown; {help}", key.get_ref())))
+        Err(Mistake::new(format!("the key `{}` is unknown; {help}", key.value), key.place))
     }
 
     fn lacks(&self, key: &str) -> Mistake {
-        Mistake::new(self.table.span(), format!("{} has no `{key}`", self.subject))
+        Mistake::new(format!("{} has no `{key}`", self.subject), self.table.place)
     }
 
     /// Returns the text of a key. A date needs no quotes.
-    fn text(&self, key: &str) -> Result<Option<Spanned<String>>, Mistake> {
-        let Some(value) = self.table.get_ref().get(key) else { return Ok(None) };
-        let quoted = value.get_ref().as_str().map(|text| text.trim().to_owned());
-        match quoted.or_else(|| value.get_ref().as_datetime().map(ToString::to_string)) {
-            Some(text) => Ok(Some(Spanned::new(value.span(), text))),
-            None => Err(Mistake::new(value.span(), format!("`{key}` must be one text in quotes"))),
+    fn text(&self, key: &str) -> Result<Option<Located<String>>, Mistake> {
+        let Some(value) = self.table.get(key) else { return Ok(None) };
+        match value.text() {
+            Some(text) => Ok(Some(Located::new(text.trim().to_owned(), value.place))),
+            None => Err(Mistake::new(format!("`{key}` must be one text in quotes"), value.place)),
         }
     }
 
     fn required(&self, key: &str) -> Result<String, Mistake> {
         let text = self.text(key)?.ok_or_else(|| self.lacks(key))?;
-        if text.get_ref().is_empty() {
-            return Err(Mistake::new(text.span(), format!("`{key}` is empty")));
+        if text.value.is_empty() {
+            return Err(Mistake::new(format!("`{key}` is empty"), text.place));
         }
-        Ok(text.into_inner())
+        Ok(text.value)
     }
 
     /// Parses the text of a key, ignoring case. `expected` describes the valid values.
@@ -202,7 +223,7 @@ impl<'a, 'i> Fields<'a, 'i> {
         parse: impl Fn(&str) -> Option<T>,
     ) -> Result<Option<T>, Mistake> {
         let Some(text) = self.text(key)? else { return Ok(None) };
-        let message = || format!("`{key}` must be {expected}, not `{}`", text.get_ref());
-        parse(&text.get_ref().to_lowercase()).map(Some).ok_or_else(|| Mistake::new(text.span(), message()))
+        let message = || format!("`{key}` must be {expected}, not `{}`", text.value);
+        parse(&text.value.to_lowercase()).map(Some).ok_or_else(|| Mistake::new(message(), text.place))
     }
 }
