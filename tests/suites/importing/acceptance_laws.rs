@@ -20,7 +20,7 @@ const REASON: &str = "change 4711";
 /// Returns the entries that `validate` prints for an input, ready for use.
 fn entries_of(files: &TestFolder, input: &str) -> Vec<String> {
     let printed = printed_entries(&files.run(&format!("validate @{input} --show accept")));
-    printed.iter().map(|entry| entry.replace("YYYY-MM-DD", "2099-12-31")).collect()
+    printed.iter().map(ToString::to_string).collect()
 }
 
 /// Returns the entries that a fault adds to those of its sound cluster.

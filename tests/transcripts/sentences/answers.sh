@@ -37,7 +37,7 @@ callboard report shipped:m2 -o report.html
 callboard validate shipped:k2
 #> 2 warnings in shipped:estates/k2.toml, and 3 notes.
 #> Warning: SSIS001 shipped:estates/k2.toml:123: Integration Services is clustered (resource `SSIS`), which Microsoft does not recommend
-#> Fix: run SSIS on each node outside the cluster, or accept it by adding this to the estate file: [[acknowledge]] rule = "SSIS001"
+#> Fix: run SSIS on each node outside the cluster, or acknowledge SSIS001
 #> Warning: SSIS027 shipped:estates/k2.toml:123: `SSIS` shares the network name of `SQL Server`, but one Microsoft page asks for a separate name
 #> Fix: add an IP Address and a Network Name for SSIS alone, or acknowledge SSIS027
 #> SSIS033 shipped:estates/k2.toml:14: SSIS is installed on N1, N2: each node needs a SQL Server license

@@ -29,11 +29,7 @@ fn check_ssis_is_clustered(survey: &Survey, findings: &mut Findings<'_>) {
             "Integration Services is clustered (resource `{}`), which Microsoft does not recommend",
             name.value
         );
-        let accept = if survey.is_from_export() {
-            survey.how_to_accept(RULE.code)
-        } else {
-            "accept it by adding this to the estate file: [[acknowledge]] rule = \"SSIS001\"".to_owned()
-        };
+        let accept = survey.how_to_accept(RULE.code);
         findings
             .report(&name.value, name.place, message)
             .help(format!("run SSIS on each node outside the cluster, or {accept}"));

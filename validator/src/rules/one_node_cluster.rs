@@ -16,6 +16,7 @@ pub(super) static RULE: Rule = rule! {
     harm: HarmDemonstration::None("with one node, an outage lasts until the node is repaired"),
     checks: &[Check::Estate(check_node_count)],
     effect: None,
+    implies: [QuorumLoss],
     needs: [("node", WholeEstate)],
 };
 

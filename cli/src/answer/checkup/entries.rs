@@ -1,7 +1,8 @@
 //! Writes the entries that a user can paste into `callboard-accepted.toml`.
 
 use callboard_sim::impact::cause::CauseId;
-use jiff::ToSpan;
+use jiff::tz::TimeZone;
+use jiff::{Timestamp, ToSpan};
 
 use super::accepted::describe_all_causes;
 use crate::analysis::checkup::Checkup;
@@ -28,8 +29,10 @@ pub(crate) fn offer(checkup: &Checkup, review: &Review) -> Vec<OfferedEntryV1> {
 fn write(cause: &ListedCause, acceptances: &Acceptances) -> Vec<String> {
     let is_broken = cause.level == Level::BrokenNow;
     let days = if is_broken { DAYS_WHILE_BROKEN } else { USUAL_DAYS };
-    let until = acceptances.today.map(|today| today.saturating_add(days.days()).to_string());
-    let until = until.or_else(|| is_broken.then(|| "YYYY-MM-DD".to_owned()));
+    // What is broken now needs an end date, so the clock stands in for the date that a typed estate lacks.
+    let today =
+        acceptances.today.or_else(|| is_broken.then(|| Timestamp::now().to_zoned(TimeZone::UTC).date()));
+    let until = today.map(|today| today.saturating_add(days.days()).to_string());
 
     let CauseId { kind, object, server, item } = &cause.id;
     let parts = [("kind", kind.keyword()), ("object", object), ("server", server), ("item", item)];

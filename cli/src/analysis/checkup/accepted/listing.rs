@@ -15,6 +15,9 @@ use super::{Level, Rejection};
 use crate::analysis::checkup::causes::{Causes, Stage};
 use crate::analysis::checkup::{Checkup, Symptom, is_primary};
 
+/// The rule that reports a cluster of one node.
+const ONE_NODE_RULE: &str = "CLU009";
+
 /// One cause of a problem or a warning.
 pub(crate) struct ListedCause {
     pub(crate) id: CauseId,
@@ -35,18 +38,32 @@ pub(super) struct Listing {
     /// For a warning that only shows problems, the causes of those problems. For example, CLU042 says that Sales
     /// cannot fail over, and stands for the manual failover mode of its replica N2.
     pub(super) stands_for: BTreeMap<CauseId, BTreeSet<CauseId>>,
+    /// The cause of the warning that the cluster has one node, if it has.
+    only_node: Option<CauseId>,
 }
 
 impl Listing {
     pub(super) fn of(checkup: &Checkup) -> Listing {
         let causes = checkup.causes();
+        let warning = checkup.exam.findings.iter().find(|finding| finding.code == ONE_NODE_RULE);
         let mut listing = Listing {
+            only_node: warning.and_then(|finding| finding.causes().first().cloned()),
             causes: list_problems(checkup, &causes),
             stands_for: trace_warnings(checkup, &causes),
             of_problem: causes.of_problem,
         };
+
+        if let Some(only_node) = &listing.only_node {
+            listing.stands_for.remove(only_node);
+            listing.causes.retain(|cause| cause.id.kind != CauseKind::Quorum);
+        }
         listing.add_warnings(checkup);
         listing
+    }
+
+    /// Returns the fact that an entry names to accept a cause. With one node, the loss of quorum only restates that.
+    pub(super) fn fact_behind<'a>(&'a self, cause: &'a CauseId) -> &'a CauseId {
+        self.only_node.as_ref().filter(|_| cause.kind == CauseKind::Quorum).unwrap_or(cause)
     }
 
     fn add_warnings(&mut self, checkup: &Checkup) {

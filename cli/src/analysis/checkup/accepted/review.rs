@@ -82,11 +82,11 @@ impl Review {
 
     /// Returns the entry that accepts a cause.
     pub(crate) fn entry_for(&self, cause: &CauseId) -> Option<&Entry> {
-        self.accepted.get(cause)
+        self.accepted.get(self.listing.fact_behind(cause))
     }
 
     pub(crate) fn accepts(&self, cause: &CauseId) -> bool {
-        self.accepted.contains_key(cause)
+        self.entry_for(cause).is_some()
     }
 
     pub(crate) fn accepts_nothing(&self) -> bool {
