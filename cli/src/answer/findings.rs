@@ -189,10 +189,12 @@ pub(crate) fn validation_answer(
 /// Pairs each examined file with its problems. Among several files, each problem names its own.
 fn problems_by_file<'a>(
     names: &'a [String],
-    examined: &[Option<ExaminedFile>],
+    examined: &'a [Option<ExaminedFile>],
 ) -> Vec<(&'a String, ProblemsV1)> {
     let all = names.iter().zip(examined).filter_map(|(name, file)| {
-        let mut problems = file.as_ref()?.problems.clone();
+        let file = file.as_ref()?;
+        let name = file.estate.as_ref().unwrap_or(name);
+        let mut problems = file.problems.clone();
         for problem in problems.lists_mut().flatten().filter(|_| names.len() > 1) {
             problem.summary += &format!(" (in {name})");
             problem.text += &format!(" (in {name})");

@@ -31,6 +31,44 @@ impl ClusterExports {
         Ok(failures::explain(ExportPart::import(io.files.as_ref(), &Vec::from_iter(&self.parts), &options)?))
     }
 
+    /// Says for each part why it has lost a result, or `None` if nothing is missed. `lacks_comparison` says that the
+    /// server objects of some replica were not read.
+    pub(crate) fn reasons_for_lost_results(
+        &self,
+        nodes: &[String],
+        lacks_comparison: bool,
+    ) -> Vec<Option<&str>> {
+        let silent = if self.parts.iter().all(|part| part.names.replicas.is_empty()) {
+            BTreeSet::from_iter(nodes)
+        } else {
+            silent_replicas(&Vec::from_iter(&self.parts))
+        };
+
+        let reasons = self.parts.iter().map(|part| {
+            let is_missed = silent.iter().any(|server| is_named_after(&part.file, server));
+            match &part.condition {
+                PartCondition::Unreadable(why)
+                    if part.is_export
+                        || is_missed
+                        || !part.errors().is_empty()
+                        || lacks_comparison && !is_clutter(part, self.export_files()) =>
+                {
+                    Some(why.as_str())
+                }
+                PartCondition::Damaged => Some("rows are damaged or cut off"),
+                // Notes about a server may lie beside its result.
+                PartCondition::Foreign if lacks_comparison && is_missed => Some("it is no known export"),
+                PartCondition::Foreign | PartCondition::Unreadable(_) | PartCondition::Read => None,
+            }
+        });
+        reasons.collect()
+    }
+
+    /// Iterates over the names of the files that describe the cluster by themselves.
+    pub(crate) fn export_files(&self) -> impl Iterator<Item = &str> {
+        self.parts.iter().filter(|part| part.is_export).map(|part| part.file.as_str())
+    }
+
     /// Returns the path after which the imported estate is named.
     pub(crate) fn name(&self) -> String {
         portable_file_name(self.virtual_path.as_ref().unwrap_or(&self.path))

@@ -1,16 +1,20 @@
 //! Reads `callboard-accepted.toml` for the commands that have no checkup of their own, and says where it does not apply.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::path::PathBuf;
 
 use callboard_sim::verdict::diagnosis::Known;
 use callboard_validator::check;
 use callboard_validator::files::Files;
+use callboard_validator::finding::ACCEPTED_FILE_NAME;
 
 use crate::analysis::checkup::Checkup;
+use crate::analysis::checkup::accepted::misplaced::{self, Misplacement};
 use crate::analysis::checkup::accepted::{Acceptances, Review, lookup};
 use crate::answer::checkup::accepted;
-use crate::disk::canonical_path;
+use crate::disk::{canonical_path, portable_file_name};
 use crate::error::Error;
+use crate::inputs::has_extension;
 use crate::io::Io;
 use crate::json::accepted::AcceptancesV1;
 use crate::notices::NoticeKind;
@@ -103,6 +107,27 @@ pub(super) fn warn_if_left_behind(export: &str, folder: &str, io: &mut Io<'_>) -
             NoticeKind::Warning,
             format!("{file} does not apply to {folder}; move it to a folder above both"),
         )?;
+    }
+    Ok(())
+}
+
+/// Names each file of accepted causes that lies with the inputs, and is not read.
+pub(super) fn warn_about_unused_files(inputs: &[PathBuf], io: &mut Io<'_>) -> Result<(), Error> {
+    // A wildcard lists many files of one folder, which is searched once.
+    let mut folders = BTreeSet::new();
+    let searched = inputs.iter().filter(|path| {
+        path.is_dir() || has_extension(&portable_file_name(path), &["zip"]) || folders.insert(path.parent())
+    });
+    let found = BTreeSet::from_iter(searched.flat_map(|path| misplaced::find(&portable_file_name(path), io)));
+
+    for (file, misplacement) in found {
+        let advice = match misplacement {
+            Misplacement::WrongName => format!("only a file named {ACCEPTED_FILE_NAME} accepts causes"),
+            Misplacement::InArchive => {
+                format!("to accept its causes, put it beside the archive as {ACCEPTED_FILE_NAME}")
+            }
+        };
+        io.notify(NoticeKind::Warning, format!("{file} is not used: {advice}"))?;
     }
     Ok(())
 }

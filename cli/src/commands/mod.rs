@@ -62,7 +62,16 @@ fn read_estate(name: &str, io: &mut Io<'_>) -> Result<(Estate, Report), Error> {
 /// Reads an estate in order to simulate the calls between its clients and services. The estate may have no
 /// cluster, and must then not be given to the cluster simulator.
 fn read_estate_cluster_optional(name: &str, io: &mut Io<'_>) -> Result<(Estate, Report), Error> {
-    let mut report = check::estate(io.files.as_ref(), name);
+    read_estate_as_of(name, None, io)
+}
+
+/// Like [`read_estate_cluster_optional`], without the acknowledgments that expired before `today`.
+fn read_estate_as_of(
+    name: &str,
+    today: Option<jiff::civil::Date>,
+    io: &mut Io<'_>,
+) -> Result<(Estate, Report), Error> {
+    let mut report = check::estate_as_of(io.files.as_ref(), name, today);
     report.estate = report.estate.or(report.model_without_cluster.take());
     take_estate_from_report(report, name, io)
 }

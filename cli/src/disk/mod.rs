@@ -151,6 +151,12 @@ pub(crate) fn is_accepted_file(path: &Path) -> bool {
         .is_some_and(|name| ACCEPTED_FILE_NAMES.iter().any(|known| name.eq_ignore_ascii_case(known)))
 }
 
+/// Returns whether a file has the name for accepted causes, apart from a slip such as `callboard_accepted (1).toml`.
+pub(crate) fn resembles_accepted_file(path: &Path) -> bool {
+    let name = path.file_name().unwrap_or_default().to_string_lossy().to_lowercase();
+    name.replace(|letter: char| !letter.is_alphabetic(), "").starts_with("callboardaccept")
+}
+
 /// Lists the files below a folder that have one of these extensions, sorted by path.
 ///
 /// Unreadable folders are included, so that they get reported. Dangling links are skipped, because editors
@@ -159,6 +165,7 @@ pub fn files_below(folder: &Path, extensions: &[&str]) -> Vec<PathBuf> {
     let wanted = |path: &Path| {
         let extension = path.extension().unwrap_or_default();
         extensions.iter().any(|wanted| extension.eq_ignore_ascii_case(wanted))
+            && !resembles_accepted_file(path)
     };
     files_below_where(folder, &wanted)
 }

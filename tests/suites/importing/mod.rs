@@ -19,6 +19,7 @@ mod import_laws;
 mod import_replicas;
 mod lived_in;
 mod measured_faults;
+mod only_repairs;
 mod redact;
 mod redact_laws;
 mod repair_laws;

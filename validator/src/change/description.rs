@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::{Arc, LazyLock};
 
 use callboard_sim::model::registry::is_at_or_below;
+use jiff::civil::Date;
 use serde_json::{Value as Json, json};
 
 use super::object::{
@@ -149,7 +150,14 @@ impl ClusterDescription {
     /// Loads an estate and the files that it refers to. It must be valid enough for `check::estate` to give a
     /// model.
     pub fn read(files: &dyn Files, name: &str) -> Option<ClusterDescription> {
+        ClusterDescription::read_as_of(files, name, None)
+    }
+
+    /// Like [`Self::read`], without the acknowledgments that expired before `today`.
+    #[doc(hidden)]
+    pub fn read_as_of(files: &dyn Files, name: &str, today: Option<Date>) -> Option<ClusterDescription> {
         let mut reader = Reader::new(files);
+        reader.today = today;
         let (source, mut tree) = (reader.load_text(name, None)?, reader.load_toml(name, None)?);
         let document = reader.deserialize_document::<EstateDocument>(tree.clone());
         let survey = Survey::build(document, source, &mut reader);
@@ -164,6 +172,11 @@ impl ClusterDescription {
             Some(content)
         });
         canonicalize_object_names(&mut top, &survey);
+        if let Some(Json::Array(entries)) = top.get_mut(Key::Acknowledgements.name()) {
+            let past_days =
+                Vec::from_iter(survey.expired_acknowledgments.iter().map(|entry| entry.value.until.text()));
+            entries.retain(|entry| !past_days.contains(&entry["until"].as_str()));
+        }
 
         let mut registry = |file: Json| {
             reader

@@ -1,8 +1,6 @@
 //! Handles `[[acknowledge]]` entries, by which users accept a warning with a reason and an optional expiry
 //! date.
 
-use jiff::civil::Date;
-
 use crate::document::estate::AcknowledgeDocument;
 use crate::finding::codes::SYN012;
 use crate::finding::{Finding, Severity};
@@ -15,7 +13,7 @@ use crate::survey::Survey;
 /// Reports `[[acknowledge]]` entries that name an unknown rule. Like any unknown name, this prevents a
 /// simulation.
 pub(crate) fn check_acknowledged_codes(survey: &Survey, reader: &mut Reader<'_>) {
-    for acknowledge in &survey.document.acknowledge {
+    for acknowledge in survey.document.acknowledge.iter().chain(&survey.expired_acknowledgments) {
         let rule = acknowledge.value.rule.located();
         if let Some(rule) = rule.filter(|rule| by_code(rule.value).is_none()) {
             report_unknown_name(reader, "rule", rule, RULES.iter().map(|rule| rule.code));
@@ -23,10 +21,11 @@ pub(crate) fn check_acknowledged_codes(survey: &Survey, reader: &mut Reader<'_>)
     }
 }
 
-/// Checks that acknowledgments have a rule, a reason and a valid date. Expiry is checked only if `today` is
-/// given.
-pub(crate) fn check_acknowledgments(survey: &Survey, today: Option<Date>, reader: &mut Reader<'_>) {
-    for acknowledge in &survey.document.acknowledge {
+/// Checks that acknowledgments have a rule, a reason and a valid date, and reports those that have expired.
+pub(crate) fn check_acknowledgments(survey: &Survey, reader: &mut Reader<'_>) {
+    let in_force = survey.document.acknowledge.iter().map(|entry| (entry, false));
+    let expired = survey.expired_acknowledgments.iter().map(|entry| (entry, true));
+    for (acknowledge, is_expired) in in_force.chain(expired) {
         let Some(rule) = acknowledge.value.rule.text() else {
             let help = "name the rule: `rule = \"SSIS001\"`";
             reader
@@ -40,24 +39,24 @@ pub(crate) fn check_acknowledgments(survey: &Survey, today: Option<Date>, reader
                 .report("SYN012", rule, acknowledge.place, message)
                 .help("add `reason = \"...\"` to tell the next reader why");
         }
-        check_expiry_date(acknowledge, rule, today, reader);
+        check_expiry_date(acknowledge, rule, is_expired, reader);
     }
 }
 
 fn check_expiry_date(
     acknowledge: &Located<AcknowledgeDocument>,
     rule: &str,
-    today: Option<Date>,
+    is_expired: bool,
     reader: &mut Reader<'_>,
 ) {
     let Some(written) = acknowledge.value.until.located() else { return };
-    match expiry_date(&acknowledge.value) {
+    match acknowledge.value.last_day() {
         None => {
             let message = format!("`{}` is not a date", written.value);
             let help = "write year, month and day: `until = \"2027-01-31\"`";
             reader.report("SYN003", rule, written.place, message).help(help);
         }
-        Some(until) if today.is_some_and(|today| today > until) => {
+        Some(until) if is_expired => {
             let message = format!("the acknowledgment of {rule} expired on {until}");
             let help = "fix the finding, or set a later date";
             reader.report("SYN012", rule, written.place, message).help(help);
@@ -66,18 +65,10 @@ fn check_expiry_date(
     }
 }
 
-fn expiry_date(acknowledge: &AcknowledgeDocument) -> Option<Date> {
-    acknowledge.until.text()?.trim().parse().ok()
-}
-
 /// Gives an acknowledged finding its reason, and downgrades a warning to information. Errors cannot be acknowledged.
-pub(crate) fn apply_acknowledgment(survey: &Survey, today: Option<Date>, finding: &mut Finding) {
+pub(crate) fn apply_acknowledgment(survey: &Survey, finding: &mut Finding) {
     let applies = |acknowledge: &&Located<AcknowledgeDocument>| {
-        let names_rule =
-            acknowledge.value.rule.text().is_some_and(|rule| rule.trim().eq_ignore_ascii_case(finding.code));
-        let is_expired =
-            expiry_date(&acknowledge.value).zip(today).is_some_and(|(until, today)| today > until);
-        names_rule && !is_expired
+        acknowledge.value.rule.text().is_some_and(|rule| rule.trim().eq_ignore_ascii_case(finding.code))
     };
     let Some(acknowledge) = survey.document.acknowledge.iter().find(applies) else { return };
     if finding.severity == Severity::Error {

@@ -231,16 +231,23 @@ fn load_scenario_file(files: &dyn Files, name: &str, estate: Option<&str>) -> (R
 
 /// Validates a file that must be an estate. The report includes the model if it can be simulated.
 pub fn estate(files: &dyn Files, name: &str) -> Report {
-    let mut report = check_estate_file(files, name);
+    estate_as_of(files, name, None)
+}
+
+/// Like [`estate`], without the acknowledgments that expired before `today`.
+#[doc(hidden)]
+pub fn estate_as_of(files: &dyn Files, name: &str, today: Option<Date>) -> Report {
+    let mut report = check_estate_file(files, name, today);
     // A model is simulated as it is written, so it keeps the findings that explain its behavior.
     if report.model_for_call_analysis().is_none() {
-        typos::drop_consequences(&mut report, files, |files| check_estate_file(files, name));
+        typos::drop_consequences(&mut report, files, |files| check_estate_file(files, name, today));
     }
     report
 }
 
-fn check_estate_file(files: &dyn Files, name: &str) -> Report {
+fn check_estate_file(files: &dyn Files, name: &str, today: Option<Date>) -> Report {
     let mut reader = Reader::new(files);
+    reader.today = today;
     let Some(source) = reader.load_text(name, None) else { return build_report(reader, None, None) };
     match reader.load_toml(name, None) {
         Some(tree) if is_scenario(&tree) => {
@@ -364,7 +371,7 @@ fn validate_survey(mut reader: Reader<'_>, survey: &Survey) -> Report {
 }
 
 fn run_estate_rules(survey: &Survey, reader: &mut Reader<'_>) {
-    acknowledge::check_acknowledgments(survey, reader.today, reader);
+    acknowledge::check_acknowledgments(survey, reader);
     for rule in RULES {
         for check in rule.checks {
             let mut findings =
@@ -445,11 +452,11 @@ fn build_report(
 ) -> Report {
     let mut findings = std::mem::take(&mut reader.findings).into_findings();
     findings.retain(|finding| !reader.follows_from_other_error(finding));
-    let Reader { sources, mut not_checked, today, misread, .. } = reader;
+    let Reader { sources, mut not_checked, misread, .. } = reader;
     if let Some(survey) = survey {
         unknown::skip_findings_on_unread_keys(survey, &mut findings, &mut not_checked);
         for finding in &mut findings {
-            acknowledge::apply_acknowledgment(survey, today, finding);
+            acknowledge::apply_acknowledgment(survey, finding);
         }
         acknowledge::report_unused_acknowledgments(survey, &mut findings);
     }

@@ -149,8 +149,15 @@ pub struct AcknowledgeDocument {
     /// Why you accept the warning, printed with the finding. A missing reason gets a warning (SYN012).
     pub reason: Field<String>,
     /// The expiry date as `YYYY-MM-DD`, printed with the reason and checked only with
-    /// `validate --today DATE`. An expired acknowledgment no longer applies, and gets a warning (SYN012).
+    /// `--today DATE`. An expired acknowledgment no longer applies, and gets a warning (SYN012).
     pub until: Field<String>,
+}
+
+impl AcknowledgeDocument {
+    /// Returns the date of `until`, if it is one.
+    pub(crate) fn last_day(&self) -> Option<jiff::civil::Date> {
+        self.until.text()?.trim().parse().ok()
+    }
 }
 
 /// A promise: what a client can do, or the state of a role or resource, or both. `sweep` looks for faults

@@ -28,7 +28,12 @@ impl Survey {
     /// refers to. Errors are reported to `reader`.
     pub fn build(mut document: EstateDocument, source: SourceId, reader: &mut Reader<'_>) -> Survey {
         let place = Place::new(source, 0..0);
+        let expired_acknowledgments = document
+            .acknowledge
+            .extract_if(.., |entry| entry.value.last_day().is_some_and(|last| Some(last) < reader.today))
+            .collect();
         let mut survey = Survey {
+            expired_acknowledgments,
             trusts: Arc::new(trusts::resolve(&document, reader)),
             windows: None,
             sql: None,

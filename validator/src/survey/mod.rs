@@ -55,6 +55,7 @@ use callboard_sim::model::client::Access;
 use callboard_sim::model::platform::Platform;
 use callboard_sim::model::version::{SqlVersion, SsisReleaseNames, WindowsVersion};
 
+use crate::document::estate::AcknowledgeDocument;
 use crate::document::estate::{ClientDocument, EstateDocument};
 use crate::source::{Located, Place};
 use crate::words::{accounts, names};
@@ -112,6 +113,8 @@ pub fn ssis_profile_for_release(version: SqlVersion) -> SsisNameProfile {
 pub struct Survey {
     /// The deserialized estate file.
     pub document: EstateDocument,
+    /// The acknowledgments that have expired. They are taken out of `document`, so that nothing applies them.
+    pub(crate) expired_acknowledgments: Vec<Located<AcknowledgeDocument>>,
     /// The domains that the file names or shows, and the valid trusts between them.
     pub(crate) trusts: Arc<Trusts>,
     /// The Windows Server release, if the file states a valid one.

@@ -11,6 +11,8 @@ use crate::json::checkup::{ProblemV1, ProblemsV1};
 
 /// What the checkup of an estate adds to its findings.
 pub(crate) struct ExaminedFile {
+    /// The estate that has the problems, if the file is a scenario.
+    pub(crate) estate: Option<String>,
     pub(crate) problems: ProblemsV1,
     causes: Vec<(Finding, ProblemV1)>,
 }
@@ -46,7 +48,7 @@ impl ExaminedFile {
                 causes.push((finding.clone(), words));
             }
         }
-        let examined = ExaminedFile { problems: describe_problems(checkup), causes };
+        let examined = ExaminedFile { estate: None, problems: describe_problems(checkup), causes };
         for finding in findings {
             let mut fixes = Vec::from_iter(examined.problems_behind(finding).map(|one| one.fix.clone()));
             fixes.dedup();

@@ -435,6 +435,7 @@ fn read_plan_inputs(args: &Args, io: &mut Io<'_>) -> Result<Option<PlanInputsV1>
 
 /// Reads the current estate, and takes it with the cures of its mistakes as the desired one.
 fn find_cures(args: &Args, io: &mut Io<'_>) -> Result<PlanInputsV1, Error> {
+    crate::commands::accepted::warn_about_unused_files(std::slice::from_ref(&args.current), io)?;
     let Start { name, current, estate, report, mut decisions } = read_start(args, io)?;
     let _progress = ProgressLine::start("looking for fixes", &io.progress);
     let checkup =

@@ -12,8 +12,8 @@ use jiff::civil::Date;
 use super::targets::Target;
 use crate::analysis::checkup::accepted::{Acceptances, find_namesakes, lookup};
 use crate::answer::fleet::reasons::{EXPORT, RESULT};
-use crate::cluster_exports::grouping::{ClusterExports, is_clutter, is_named_after, silent_replicas};
-use crate::commands::{read_estate_cluster_optional, sweep};
+use crate::cluster_exports::grouping::ClusterExports;
+use crate::commands::{read_estate_as_of, sweep};
 use crate::disk::{path_from_portable_name, portable_file_name};
 use crate::error::Error;
 use crate::io::Io;
@@ -230,7 +230,7 @@ fn last_name(path: &str) -> String {
 }
 
 fn report_on(name: String, options: Options, io: &mut Io<'_>) -> Result<(Row, FullReport), Error> {
-    let (estate, report) = read_estate_cluster_optional(&name, io)?;
+    let (estate, report) = read_estate_as_of(&name, options.today, io)?;
     if estate.cluster.nodes.is_empty() {
         let report = ServiceCallsReportV1::new(name, &estate, &report);
         return Ok((report.to_row(&estate), FullReport::Calls(Box::new(report))));
@@ -243,7 +243,9 @@ fn report_on(name: String, options: Options, io: &mut Io<'_>) -> Result<(Row, Fu
     });
     let examined = sweep::sweep_with_defaults(name, &estate, report, None, Some(options.threads), io)?;
     let _progress = ProgressLine::start("simulating the replays", &io.progress);
-    let describe = || ClusterDescription::read(io.files.as_ref(), &examined.fault_sweep_result.path);
+    let describe = || {
+        ClusterDescription::read_as_of(io.files.as_ref(), &examined.fault_sweep_result.path, options.today)
+    };
     let mut report = EstateReportV1::from_analysis(&examined, acceptances, describe, &io.stop);
     Ok((std::mem::take(&mut report.row), FullReport::Cluster(Box::new(report))))
 }
@@ -251,30 +253,16 @@ fn report_on(name: String, options: Options, io: &mut Io<'_>) -> Result<(Row, Fu
 /// Notes the age of each file, and those that are damaged. Returns whether the date of a file was needed.
 fn add_files(row: &mut Row, exports: &ClusterExports, skipped: &mut Vec<String>) -> bool {
     let mut is_dated_by_files = false;
-    let mut silent: Vec<String> =
-        silent_replicas(&Vec::from_iter(&exports.parts)).into_iter().cloned().collect();
-    if exports.parts.iter().all(|part| part.names.replicas.is_empty()) {
-        silent.clone_from(&row.json.nodes);
-    }
-    let results =
-        Vec::from_iter(exports.parts.iter().filter(|part| part.is_export).map(|part| part.file.as_str()));
-    for part in &exports.parts {
-        let is_missed = silent.iter().any(|server| is_named_after(&part.file, server));
+    let reasons = exports.reasons_for_lost_results(&row.json.nodes, row.json.lacks_comparison);
+    for (part, reason) in exports.parts.iter().zip(reasons) {
+        if let Some(why) = reason {
+            row.add_unreadable(&part.file, why);
+            continue;
+        }
         match &part.condition {
-            PartCondition::Unreadable(why)
-                if part.is_export
-                    || is_missed
-                    || !part.errors().is_empty()
-                    || row.json.lacks_comparison && !is_clutter(part, results.iter().copied()) =>
-            {
-                row.add_unreadable(&part.file, why);
+            PartCondition::Foreign | PartCondition::Unreadable(_) | PartCondition::Damaged => {
+                skipped.push(part.file.clone());
             }
-            PartCondition::Damaged => row.add_unreadable(&part.file, "rows are damaged or cut off"),
-            // Notes about a server may lie beside its result.
-            PartCondition::Foreign if row.json.lacks_comparison && is_missed => {
-                row.add_unreadable(&part.file, "it is no known export");
-            }
-            PartCondition::Foreign | PartCondition::Unreadable(_) => skipped.push(part.file.clone()),
             PartCondition::Read => {
                 let mut time = |stated: Option<i64>| {
                     let seconds =

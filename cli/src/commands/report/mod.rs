@@ -72,7 +72,7 @@ pub(crate) struct Args {
     /// Exit with 1 if a cluster has one of these
     #[arg(long, value_enum, value_delimiter = ',', value_name = "WHAT")]
     fail_on: Vec<ReportFailOn>,
-    /// Today's date, for the expiry of the entries in callboard-accepted.toml [default: the collection date]
+    /// Today's date, for the expiry of the entries in callboard-accepted.toml [default: the collection date] and of acknowledgments
     #[arg(long, value_name = "YYYY-MM-DD")]
     today: Option<Date>,
     /// Number of threads; the result is the same (default: one per core)
@@ -173,6 +173,7 @@ fn report_clusters(
     file: Option<PendingWrite>,
     io: &mut Io<'_>,
 ) -> Result<Exit, Error> {
+    accepted::warn_about_unused_files(paths, io)?;
     let earlier = args.since.as_ref().map(|path| EarlierReport::read(path, io)).transpose()?;
     let threads = args.threads.map_or_else(workers::core_count, usize::from);
     let Targets { all: targets, mut skipped, has_fleet, denials } = Targets::find(paths, threads, io);

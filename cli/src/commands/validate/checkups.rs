@@ -1,5 +1,7 @@
 //! Examines the estates among the validated files: for their problems, and for the causes that are accepted.
 
+use std::collections::BTreeMap;
+
 use callboard_sim::verdict::diagnosis::Known;
 use callboard_validator::change::ClusterDescription;
 use callboard_validator::check::{self, ScenarioReferences};
@@ -8,12 +10,14 @@ use callboard_validator::rules::LAPSED_ACKNOWLEDGEMENT;
 use callboard_validator::source::Place;
 use jiff::civil::Date;
 
-use super::targets::ValidationTargets;
+use super::targets::{ValidationTargets, identity_of};
 use crate::analysis::checkup::Checkup;
 use crate::analysis::checkup::accepted::{Acceptances, AcceptedFile, Review, find_namesakes, lookup};
 use crate::answer::checkup::{ExaminedFile, accepted, entries};
 use crate::commands::accepted::note_other_clusters;
+use crate::commands::options::selection::Selection;
 use crate::error::Error;
+use crate::inputs::FolderScanReader;
 use crate::io::Io;
 use crate::json::accepted::{AcceptancesV1, OfferedEntryV1};
 
@@ -27,31 +31,35 @@ pub(super) struct Wanted {
 }
 
 /// What the checkups add to the findings.
-#[derive(Default)]
-pub(super) struct Checkups {
+pub(super) struct Checkups<'a> {
+    selection: &'a Selection,
+    today: Option<Date>,
     pub(super) acceptances: Vec<AcceptancesV1>,
     pub(super) offered_entries: Vec<OfferedEntryV1>,
 }
 
-pub(super) fn is_scenario(report: &Report) -> bool {
+fn is_scenario(report: &Report) -> bool {
     report.sources.iter().next().is_some_and(|source| check::is_scenario_text(&source.text))
 }
 
+/// Returns the estate that a scenario names. Any other file is its own.
+fn estate_of(name: &str, report: &Report, targets: &ValidationTargets, io: &Io<'_>) -> String {
+    let named = || is_scenario(report).then(|| ScenarioReferences::read(io.files.as_ref(), name).estate)?;
+    targets.estates_of_scenarios.get(name).cloned().or_else(named).unwrap_or_else(|| name.to_owned())
+}
+
 /// Finds the entries for each file that describes a cluster. A scenario gets those of its estate.
-pub(super) fn read_acceptances(
-    targets: &ValidationTargets,
-    (names, reports): (&[String], &[Report]),
+fn read_acceptances(
+    estates: &[String],
+    reports: &[Report],
     today: Option<Date>,
     io: &mut Io<'_>,
 ) -> Result<Vec<Option<Acceptances>>, Error> {
-    let read = |(name, report): (&String, &Report)| {
+    let read = |(estate, report): (&String, &Report)| {
         let model = report.estate.as_deref()?;
-        let named =
-            || is_scenario(report).then(|| ScenarioReferences::read(io.files.as_ref(), name).estate)?;
-        let estate = targets.estates_of_scenarios.get(name).cloned().or_else(named).unwrap_or(name.clone());
-        lookup::has_folder(&estate).then(|| Acceptances::new(lookup::read(&estate, io), model, today))
+        lookup::has_folder(estate).then(|| Acceptances::new(lookup::read(estate, io), model, today))
     };
-    let mut all = Vec::from_iter(names.iter().zip(reports).map(read));
+    let mut all = Vec::from_iter(estates.iter().zip(reports).map(read));
 
     for at in find_namesakes(all.iter().enumerate().filter_map(|(at, one)| Some((at, one.as_ref()?)))) {
         all[at].iter_mut().for_each(|one| one.cluster.is_ambiguous = true);
@@ -60,9 +68,69 @@ pub(super) fn read_acceptances(
     Ok(all)
 }
 
-impl Checkups {
+impl<'a> Checkups<'a> {
+    pub(super) fn new(selection: &'a Selection, today: Option<Date>) -> Self {
+        Checkups { selection, today, acceptances: Vec::new(), offered_entries: Vec::new() }
+    }
+
+    /// Examines each estate once. Its problems go with its own file, or else with the first scenario that names it.
+    /// A fault that a scenario adds on purpose is no problem of its estate.
+    pub(super) fn examine_all(
+        &mut self,
+        targets: &ValidationTargets,
+        names: &[String],
+        reports: &mut [Report],
+        wanted: Wanted,
+        io: &mut Io<'_>,
+    ) -> Result<Vec<Option<ExaminedFile>>, Error> {
+        let estates = Vec::from_iter(
+            names.iter().zip(&*reports).map(|(name, report)| estate_of(name, report, targets, io)),
+        );
+        let acceptances = read_acceptances(&estates, reports, self.today, io)?;
+        let mut has_cluster = BTreeMap::from_iter(
+            names.iter().zip(&*reports).map(|(name, report)| (identity_of(name), report.estate.is_some())),
+        );
+
+        let mut examined = Vec::new();
+        for (at, acceptances) in acceptances.into_iter().enumerate() {
+            let estate = &estates[at];
+            let report = &mut reports[at];
+            let mut of_estate = None;
+            let mut own = wanted;
+            if wanted.problems && *estate != names[at] && report.estate.is_some() {
+                let is_complete = has_cluster.entry(identity_of(estate)).or_insert_with(|| {
+                    let mut alone =
+                        check::estate_as_of(&FolderScanReader(io.files.as_ref()), estate, self.today);
+                    of_estate = self.add(estate, &mut alone, acceptances.clone(), wanted, io);
+                    alone.estate.is_some()
+                });
+                // An estate that only its scenarios complete is another cluster in each of them.
+                own.problems = !*is_complete;
+            }
+
+            let of_file = self.add(&names[at], report, acceptances, own, io);
+            examined.push(of_file.or_else(|| Some(attach_to_scenario(of_estate?, estate, report))));
+        }
+        Ok(examined)
+    }
+
+    /// Examines one file, and keeps only the selected findings and their problems.
+    fn add(
+        &mut self,
+        name: &str,
+        report: &mut Report,
+        acceptances: Option<Acceptances>,
+        wanted: Wanted,
+        io: &Io<'_>,
+    ) -> Option<ExaminedFile> {
+        let mut file = self.examine(name, report, acceptances, wanted, io);
+        self.selection.apply(name, report);
+        file.iter_mut().for_each(|file| drop_deselected(file, report));
+        file
+    }
+
     /// Examines one file if the output or an acceptance needs that, and marks its accepted findings.
-    pub(super) fn add(
+    fn examine(
         &mut self,
         name: &str,
         report: &mut Report,
@@ -79,7 +147,8 @@ impl Checkups {
             return None;
         }
 
-        let describe = || lists_problems.then(|| ClusterDescription::read(io.files.as_ref(), name))?;
+        let describe =
+            || lists_problems.then(|| ClusterDescription::read_as_of(io.files.as_ref(), name, self.today))?;
         let known = Known { is_quick: true, ..Known::default() };
         let checkup = Checkup::new(estate, &report.findings, known, describe, &io.stop);
         let Some(acceptances) = acceptances else {
@@ -132,9 +201,19 @@ fn report_rejected_entries(file: &AcceptedFile, words: &AcceptancesV1, report: &
 }
 
 /// Drops the problems whose findings the user has all deselected. No filter can name a problem without a rule.
-pub(super) fn drop_deselected(file: &mut ExaminedFile, report: &Report) {
+fn drop_deselected(file: &mut ExaminedFile, report: &Report) {
     let is_selected = |code: &String| report.findings.iter().any(|finding| finding.code == code);
     for list in file.problems.lists_mut() {
         list.retain(|problem| !problem.has_own_finding || problem.findings.iter().any(is_selected));
     }
+}
+
+/// Prepares the problems of an estate to be shown beside the findings of a scenario, which may lack some of them.
+fn attach_to_scenario(mut file: ExaminedFile, estate: &str, scenario: &Report) -> ExaminedFile {
+    let is_shown = |code: &String| scenario.findings.iter().any(|finding| finding.code == code);
+    for problem in file.problems.lists_mut().flatten() {
+        problem.has_own_finding &= problem.findings.iter().any(is_shown);
+    }
+    file.estate = Some(estate.to_owned());
+    file
 }

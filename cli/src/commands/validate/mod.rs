@@ -1,6 +1,7 @@
 //! The `validate` command: checks files against the rules.
 
 mod checkups;
+mod lost_results;
 pub mod show_harm;
 pub mod suggest;
 mod targets;
@@ -110,7 +111,9 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     }
     let rules = args.selection.rules()?;
     io.cache_standard_input();
-    let targets = ValidationTargets::from_paths(&inputs::expand_path_arguments(&args.paths), io)?;
+    let paths = inputs::expand_path_arguments(&args.paths);
+    super::accepted::warn_about_unused_files(&paths, io)?;
+    let targets = ValidationTargets::from_paths(&paths, io)?;
     let progress = ProgressLine::start("checking files", &io.progress);
     let (names, mut reports, all_read) = check_targets(&targets, args.today, io.files.as_ref())?;
     drop(progress);
@@ -125,19 +128,8 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
             && args.selection.has_every_rule()
             && args.view.is_section_requested(render::entries::SECTION),
     };
-    let acceptances = checkups::read_acceptances(&targets, (&names, &reports), args.today, io)?;
-    let mut checkups = Checkups::default();
-    let mut examined = Vec::new();
-    for ((name, report), acceptances) in names.iter().zip(&mut reports).zip(acceptances) {
-        // The scenarios of a folder would each repeat the problems of their estate.
-        let is_repetition =
-            names.len() > 1 && targets.files_found_in_folders.contains(name) && checkups::is_scenario(report);
-        let wanted = Wanted { problems: wanted.problems && !is_repetition, ..wanted };
-        let mut file = checkups.add(name, report, acceptances, wanted, io);
-        args.selection.apply(name, report);
-        file.iter_mut().for_each(|file| checkups::drop_deselected(file, report));
-        examined.push(file);
-    }
+    let mut checkups = Checkups::new(&args.selection, args.today);
+    let examined = checkups.examine_all(&targets, &names, &mut reports, wanted, io)?;
 
     let fail_on = args.fail_on.iter().map(|one| one.lowest_severity()).fold(Severity::Error, Severity::min);
     let failed = reports.iter().flat_map(|report| &report.findings).any(|finding| finding.fails_at(fail_on))
@@ -237,6 +229,14 @@ fn check_targets(
             None => {
                 names.push(name.clone());
                 reports.push(found);
+            }
+        }
+    }
+    for (name, exports) in &targets.exports {
+        if let Some(at) = names.iter().position(|checked| checked == name) {
+            let lost = lost_results::of_cluster(exports, &reports[at]);
+            if !lost.is_empty() {
+                reports[at].merge(import::notes_to_report(&lost));
             }
         }
     }

@@ -5,8 +5,10 @@ use std::path::{Path, PathBuf};
 
 use callboard_validator::import::{Imported, Note};
 
-use crate::cluster_exports::{self, grouping};
-use crate::disk::{files_below, path_from_portable_name, portable_file_name};
+use super::lost_results;
+use crate::cluster_exports;
+use crate::cluster_exports::grouping::{self, ClusterExports};
+use crate::disk::{canonical_path, files_below, path_from_portable_name, portable_file_name};
 use crate::error::Error;
 use crate::inputs::{self, ResolvedPath};
 use crate::io::Io;
@@ -30,6 +32,8 @@ pub(super) struct ValidationTargets {
     pub(super) import_notes: Vec<(String, Vec<Note>)>,
     /// The estate file of each scenario that names an export or a folder.
     pub(super) estates_of_scenarios: BTreeMap<String, String>,
+    /// The files of each imported cluster, with the name of the checked file that stands for it.
+    pub(super) exports: Vec<(String, ClusterExports)>,
 }
 
 impl ValidationTargets {
@@ -40,7 +44,8 @@ impl ValidationTargets {
             if on_disk.is_dir() {
                 targets.add_folder(path, &on_disk, io)?;
             } else if let Some((name, imported)) = cluster_exports::import_if_export(path, io)? {
-                targets.add_cluster(&name, imported, io)?;
+                let estate = targets.add_cluster(&name, imported, io)?;
+                targets.add_exports_at(&on_disk, &estate, io);
             } else {
                 targets.add_files(path, true, io)?;
             }
@@ -52,14 +57,39 @@ impl ValidationTargets {
                 .estates_of_scenarios
                 .extend(resolver.resolve(name, io)?.map(|estate| (name.clone(), estate)));
         }
+
+        let mut known =
+            BTreeSet::from_iter(targets.always_checked_files.iter().map(|name| identity_of(name)));
+        for (scenario, estate) in targets.estates_of_scenarios.clone() {
+            let path = path_from_portable_name(&estate);
+            if let Some(export) = path.parent().filter(|_| !path.exists())
+                && known.insert(identity_of(&estate))
+            {
+                targets.add_exports_at(export, &scenario, io);
+            }
+        }
         Ok(targets)
     }
 
+    /// Notes the files of a folder or archive that was imported as a whole for the file `checked`.
+    fn add_exports_at(&mut self, path: &Path, checked: &str, io: &Io<'_>) {
+        if path.is_dir() || inputs::has_extension(&portable_file_name(path), &["zip"]) {
+            let found = self.find_clusters(path, io);
+            self.exports.extend(found.into_iter().map(|cluster| (checked.to_owned(), cluster)));
+        }
+    }
+
+    /// Sorts the exports at a path by cluster, and notes the lost results that belong to none.
+    fn find_clusters(&mut self, path: &Path, io: &Io<'_>) -> Vec<ClusterExports> {
+        let found = grouping::find_clusters(path, workers::core_count(), io);
+        let lost = lost_results::beside_clusters(&found);
+        self.import_notes.extend(lost.into_iter().map(|note| (note.place.clone(), vec![note])));
+        found.clusters
+    }
+
     fn add_folder(&mut self, path: &Path, folder: &Path, io: &mut Io<'_>) -> Result<(), Error> {
-        let (found, before) = (
-            grouping::find_clusters(folder, workers::core_count(), io).clusters,
-            self.always_checked_files.len() + self.config_and_registry_files.len(),
-        );
+        let found = self.find_clusters(folder, io);
+        let before = self.always_checked_files.len() + self.config_and_registry_files.len();
         if found.is_empty() || !files_below(folder, &["toml"]).is_empty() {
             self.add_files(path, found.is_empty(), io)?;
         } else {
@@ -73,8 +103,9 @@ impl ValidationTargets {
             let shares_file = cluster.parts.iter().any(|part| part.is_split);
             let name = if shares_file { cluster.name() } else { portable_file_name(&cluster.path) };
             let is_cluster = imported.as_ref().map_or(true, |one| one.counts[0] > 0);
-            if let Err(error) = imported.and_then(|imported| self.add_cluster(&name, imported, io)) {
-                skipped.push((name, is_cluster, error));
+            match imported.and_then(|imported| self.add_cluster(&name, imported, io)) {
+                Ok(estate) => self.exports.push((estate, cluster)),
+                Err(error) => skipped.push((name, is_cluster, error)),
             }
         }
         for (name, is_cluster, error) in skipped {
@@ -92,13 +123,14 @@ impl ValidationTargets {
         Ok(())
     }
 
-    fn add_cluster(&mut self, name: &str, imported: Imported, io: &mut Io<'_>) -> Result<(), Error> {
+    /// Returns the name of the imported estate.
+    fn add_cluster(&mut self, name: &str, imported: Imported, io: &mut Io<'_>) -> Result<String, Error> {
         let (estate, notes) = cluster_exports::add_estate_to_file_reader(name, imported, io)?;
         if !self.always_checked_files.contains(&estate) {
             self.import_notes.push((estate.clone(), notes.findings_not_in_estate()));
-            self.always_checked_files.push(estate);
+            self.always_checked_files.push(estate.clone());
         }
-        Ok(())
+        Ok(estate)
     }
 
     fn add_files(&mut self, path: &Path, must_find_file: bool, io: &mut Io<'_>) -> Result<(), Error> {
@@ -119,5 +151,15 @@ impl ValidationTargets {
         self.always_checked_files.extend(toml_files);
         self.config_and_registry_files.extend(artefacts);
         Ok(())
+    }
+}
+
+/// Returns the same path for each name of one estate. An imported estate is no file, but its export is.
+pub(super) fn identity_of(estate: &str) -> PathBuf {
+    match estate.rsplit_once('/') {
+        Some((export, name)) if !path_from_portable_name(estate).exists() => {
+            canonical_path(export).join(name)
+        }
+        _ => canonical_path(estate),
     }
 }

@@ -30,8 +30,16 @@ pub(crate) fn read(input: &str, io: &Io<'_>) -> Option<Arc<AcceptedFile>> {
 
 /// Returns the name of the file that applies to an input, relative if the input's name is.
 pub(crate) fn find(input: &str, io: &Io<'_>) -> Option<String> {
+    let mut files = searched_folders(input, io)
+        .into_iter()
+        .flat_map(|folder| ACCEPTED_FILE_NAMES.map(|name| folder.join(name)));
+    files.find(|file| file.exists()).map(|file| portable_file_name(&file))
+}
+
+/// Lists the folders in which the file for an input may lie, the nearest first.
+pub(super) fn searched_folders(input: &str, io: &Io<'_>) -> Vec<PathBuf> {
     if !has_folder(input) {
-        return None;
+        return Vec::new();
     }
 
     // The name of an estate that was imported in memory continues the path of its export.
@@ -46,9 +54,7 @@ pub(crate) fn find(input: &str, io: &Io<'_>) -> Option<String> {
     std::iter::successors(Some(start.to_owned()), |folder| parent_of(folder))
         .take(depth)
         .take_while(is_allowed)
-        .flat_map(|folder| ACCEPTED_FILE_NAMES.map(|name| folder.join(name)))
-        .find(|file| file.exists())
-        .map(|file| portable_file_name(&file))
+        .collect()
 }
 
 /// Returns the folder above, also where a relative path has no name for it.

@@ -7,6 +7,7 @@
 mod file;
 mod listing;
 pub(crate) mod lookup;
+pub(crate) mod misplaced;
 mod review;
 mod to_do;
 
