@@ -11,12 +11,11 @@ END
 callboard validate estate.toml --only CLU009,CLU016 --hide-acknowledged
 #> 1 ERROR  in estate.toml
 #>
-#> Problem  the whole cluster can stop if N1 fails
-#> Cause    it has no other server
-#> Fix      add a server, so that quorum survives any single failure (not simulated)
 #> Error    CLU016 estate.toml:4: Network Name `SHOP` cannot come online, because it depends on no IP Address
 #> Fix      add an IP Address of the same role to its dependencies
 #>
+#> Next     read more about the first finding:
+#>            callboard explain CLU016
 #> Only files were checked, not your cluster. More: -v
 #> [exit 1]
 

@@ -8,60 +8,60 @@ check() {
 root='DtsServiceConfiguration'
 check "<?xml version=\"1.0\" author=\"Ines\"?><$root/>"
 #> 1: the XML declaration is not valid XML 1.0
-#>   help: write `<?xml version="1.0" encoding="utf-8"?>`
+#>   help: write `<?xml version="1.0" encoding="utf-8"?>`; then restart SSIS
 check "<?xml standalone=\"1.0\"?><$root/>"
 #> 1: the XML declaration is not valid XML 1.0
-#>   help: write `<?xml version="1.0" encoding="utf-8"?>`
+#>   help: write `<?xml version="1.0" encoding="utf-8"?>`; then restart SSIS
 check "<?XML version=\"1.0\"?><$root/>"
 #> 1: `XML` is not the name of a processing instruction
-#>   help: delete the instruction: the file needs none
+#>   help: delete the instruction: the file needs none; then restart SSIS
 check "<?editor:tabs 2?><$root/>"
 #> 1: `editor:tabs` is not the name of a processing instruction
-#>   help: delete the instruction: the file needs none
+#>   help: delete the instruction: the file needs none; then restart SSIS
 check "<$root><!Folder></$root>"
 #> 26: this is not valid XML markup
-#>   help: write a `<` in text as `&lt;`
+#>   help: write a `<` in text as `&lt;`; then restart SSIS
 check "<!doctype><$root/>"
 #> 1: a document type is not supported
-#>   help: delete the `<!DOCTYPE`; the file does not need it
+#>   help: delete the `<!DOCTYPE`; the file does not need it; then restart SSIS
 check "<$root/><![CDATA[x]]>"
 #> 27: unexpected `<![CDATA[x]]>` after the root element
-#>   help: an XML file must have one root element, with only comments around it
+#>   help: an XML file must have one root element, with only comments around it; then restart SSIS
 check "x<$root/><?xml version=\"1.0\"?>"
 #> 1: unexpected `x` before the root element
-#>   help: an XML file must have one root element, with only comments around it
+#>   help: an XML file must have one root element, with only comments around it; then restart SSIS
 #> 28: the XML declaration is not at the start of the file
-#>   help: delete everything before it, including blank lines
+#>   help: delete everything before it, including blank lines; then restart SSIS
 check "<$root xmlns:a=\"urn:a\" xmlns:a=\"urn:a\"/>"
 #> 42: the attribute `xmlns:a` is given twice
-#>   help: delete one of them
+#>   help: delete one of them; then restart SSIS
 check "<$root xmlns:xmlns=\"urn:a\"/>"
 #> 26: `xmlns:xmlns` cannot be declared like this
-#>   help: delete the attribute
+#>   help: delete the attribute; then restart SSIS
 check "<$root xmlns:a=\"\"/>"
 #> 26: `xmlns:a` cannot be declared like this
-#>   help: delete the attribute
+#>   help: delete the attribute; then restart SSIS
 check "<$root xmlns:2=\"urn:a\"/>"
 #> 26: `xmlns:2` is not the name of an attribute
-#>   help: end the tag with `>`, and write attributes as `name="value"`
+#>   help: end the tag with `>`, and write attributes as `name="value"`; then restart SSIS
 check "<$root a:b:c=\"1\"/>"
 #> 26: `a:b:c` is not the name of an attribute
-#>   help: end the tag with `>`, and write attributes as `name="value"`
+#>   help: end the tag with `>`, and write attributes as `name="value"`; then restart SSIS
 check "<$root a\$b=\"1\"/>"
 #> 26: `a$b` is not the name of an attribute
-#>   help: end the tag with `>`, and write attributes as `name="value"`
+#>   help: end the tag with `>`, and write attributes as `name="value"`; then restart SSIS
 check "<$root version=101/>"
 #> 26: the attribute `version` has no value in quotes
-#>   help: write `version="..."`
+#>   help: write `version="..."`; then restart SSIS
 check "<$root note=\"a<b\"/>"
 #> 33: the value of `note` contains `<`
-#>   help: close the quote before it, or write the character itself as `&lt;`
+#>   help: close the quote before it, or write the character itself as `&lt;`; then restart SSIS
 check "<$root note=\"a&nbsp;b\"/>"
 #> 33: the entity `&nbsp;` is not supported
-#>   help: only `&amp;`, `&lt;`, `&gt;`, `&quot;`, `&apos;` and numbers such as `&#38;` are known
+#>   help: only `&amp;`, `&lt;`, `&gt;`, `&quot;`, `&apos;` and numbers such as `&#38;` are known; then restart SSIS
 check "<$root note=\"R & D; IT\"/>"
 #> 34: `&` does not start a valid reference
-#>   help: write the character itself as `&amp;`
+#>   help: write the character itself as `&amp;`; then restart SSIS
 
 ## A character that XML forbids is reported where reading reaches it, after earlier mistakes
 printf 'x<DtsServiceConfiguration>\n\001</DtsServiceConfiguration>\n' > ssis.xml
@@ -91,14 +91,14 @@ cat > ssis.xml <<'END'
 </TopLevelFolders></DtsServiceConfiguration>
 END
 callboard validate ssis.xml --format github | sed -n 's/^::\(.*\) file=ssis.xml,line=\([0-9]*\).*SSIS021[^:]*::/\2 \1: /p'
-#> 2 error: the service ignores the unknown element `<Servername>`, so the folder has no `<ServerName>`%0Ahelp: did you mean `<ServerName>`?
-#> 3 warning: the service ignores the unknown element `<name>`, so the folder has no `<Name>`%0Ahelp: did you mean `<Name>`?
-#> 4 warning: the service ignores the unknown element `<name>`%0Ahelp: did you mean `<Name>`?
-#> 5 warning: a folder has no `<Name>`%0Ahelp: add `<Name>`
-#> 5 warning: the service ignores the unknown element `<Servername>`%0Ahelp: did you mean `<ServerName>`?
-#> 6 warning: a folder has no `<Name>`%0Ahelp: add `<Name>`
-#> 6 error: `Sql` is not a folder type%0Ahelp: write `SqlServerFolder` or `FileSystemFolder`
-#> 6 warning: the service ignores the unknown element `<Servername>`%0Ahelp: did you mean `<ServerName>`?
+#> 2 error: the service ignores the unknown element `<Servername>`, so the folder has no `<ServerName>`%0Ahelp: did you mean `<ServerName>`?; then restart SSIS
+#> 3 warning: the service ignores the unknown element `<name>`, so the folder has no `<Name>`%0Ahelp: did you mean `<Name>`?; then restart SSIS
+#> 4 warning: the service ignores the unknown element `<name>`%0Ahelp: did you mean `<Name>`?; then restart SSIS
+#> 5 warning: a folder has no `<Name>`%0Ahelp: add `<Name>`; then restart SSIS
+#> 5 warning: the service ignores the unknown element `<Servername>`%0Ahelp: did you mean `<ServerName>`?; then restart SSIS
+#> 6 warning: a folder has no `<Name>`%0Ahelp: add `<Name>`; then restart SSIS
+#> 6 error: `Sql` is not a folder type%0Ahelp: write `SqlServerFolder` or `FileSystemFolder`; then restart SSIS
+#> 6 warning: the service ignores the unknown element `<Servername>`%0Ahelp: did you mean `<ServerName>`?; then restart SSIS
 
 ## A repeated setting, and a line break in a name or a path, are reported
 cat > ssis.xml <<'END'
@@ -130,15 +130,15 @@ callboard validate ssis.xml -v | grep -e '^warning\[' -e '^[0-9] |' -e '\^' -e '
 #> warning[SSIS021]: the service ignores the text `old`
 #> 1 | <DtsServiceConfiguration>old&amp;new
 #>   |                          ^^^
-#>   = help: only elements belong here: delete the text
+#>   = help: only elements belong here: delete the text; then restart SSIS
 #> warning[SSIS021]: the service ignores the text `&`
 #> 2 | <TopLevelFolders>&amp;
 #>   |                  ^^^^^
-#>   = help: only elements belong here: delete the text
+#>   = help: only elements belong here: delete the text; then restart SSIS
 #> warning[SSIS021]: the service ignores the text `\`
 #> 3 | </TopLevelFolders>\
 #>   |                   ^
-#>   = help: remove the `\` before each `<`: the example in the Microsoft documentation shows Markdown escapes that do not belong to the file
+#>   = help: remove the `\` before each `<`: the example in the Microsoft documentation shows Markdown escapes that do not belong to the file; then restart SSIS
 
 ## The reason why the service rejects its file is the error in it, and not a warning above that
 take scenarios/estates/k2.toml scenarios/estates/k2

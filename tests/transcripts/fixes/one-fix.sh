@@ -87,9 +87,9 @@ callboard report k2.toml | labelled Verdict Problem Cause Fix
 #> BROKEN NOW  K2 has 1 active problem
 #> Problem  broken now: SSIS runs with the wrong configuration: its configuration file points to a different server or folder
 #> Cause    ServerName "." means the node that runs SSIS; expected SQLV1 (SSIS015)
-#> Fix      set ServerName to SQLV1, then restart the SSIS resource
-#>          with this fix, the service comes back correctly in about 50 s (simulated)
-#> 1
+#> Fix      take SSIS offline; then change ServerName from "." to SQLV1 in S:\SSIS\MsDtsSrvr.ini.xml; then bring SSIS online
+#>          this resolves it (simulated)
+#> 0
 #> BROKEN NOW  K2 has 1 active problem
 #> Problem  broken now: SSIS runs with the wrong configuration: it can't read its configuration file and uses defaults
 #> Cause    "<DtsServiceConfiguration>" is not closed (SSIS021)

@@ -59,7 +59,7 @@ callboard what-if shipped:contoso patch SQL1
 #> Problem  "Import service" starts on SQL2 with the wrong configuration, yet shows Online
 #> Cause    "Import service" has no registry checkpoint for its configuration path, so each node can load a different file (SSIS010)
 #>          the configuration path on SQL2 is "C:\Program Files\Microsoft SQL Server\150\DTS\Binn\MsDtsSrvr.ini.xml", but on SQL1 it is "S:\SSIS\MsDtsSrvr.ini.xml" (SSIS018)
-#> Fix      give "Import service" a registry checkpoint for `SOFTWARE\Microsoft\Microsoft SQL Server\150\SSIS\ServiceConfigFile`
+#> Fix      add a registry checkpoint to Import service for `SOFTWARE\Microsoft\Microsoft SQL Server\150\SSIS\ServiceConfigFile`
 #>          with this fix, the service comes back correctly in about 50 s (simulated)
 #> Outage   Finance is offline for about 30 s, SQL1 -> SQL2; 2 roles stay online
 #> Risk     while SQL1 is unavailable, Documents and Finance would stay offline and a forced failover could lose data if SQL2 failed
@@ -78,7 +78,7 @@ callboard report shipped:contoso
 #> Problem  "Import service" comes back on SQL2 with the wrong configuration if SQL1 fails; this misses a recovery objective
 #> Cause    "Import service" has no registry checkpoint for its configuration path, so each node can load a different file (SSIS010)
 #>          the configuration path on SQL2 is "C:\Program Files\Microsoft SQL Server\150\DTS\Binn\MsDtsSrvr.ini.xml", but on SQL1 it is "S:\SSIS\MsDtsSrvr.ini.xml" (SSIS018)
-#> Fix      give "Import service" a registry checkpoint for `SOFTWARE\Microsoft\Microsoft SQL Server\150\SSIS\ServiceConfigFile`
+#> Fix      add a registry checkpoint to Import service for `SOFTWARE\Microsoft\Microsoft SQL Server\150\SSIS\ServiceConfigFile`
 #>          with this fix, the service comes back correctly in about 50 s (simulated)
 #> Data     if site "Head office" loses power (SQL1 and SQL2 together): a failover to SQL3 can lose about 4 s of data in Orders
 #> Accepted SSIS001 and SSIS027 on "Import service", because your estate file lists that under [[acknowledge]]
@@ -120,7 +120,7 @@ callboard plan shipped:contoso --change patch | sed '/^# /,/^$/d'
 #> Problem  In step 6, Import service comes online on SQL2 with a wrong configuration.
 #> Cause    "Import service" has no registry checkpoint for its configuration path, so each node can load a different file (SSIS010)
 #>          the configuration path on SQL2 is "C:\Program Files\Microsoft SQL Server\150\DTS\Binn\MsDtsSrvr.ini.xml", but on SQL1 it is "S:\SSIS\MsDtsSrvr.ini.xml" (SSIS018)
-#> Fix      give "Import service" a registry checkpoint for `SOFTWARE\Microsoft\Microsoft SQL Server\150\SSIS\ServiceConfigFile`
+#> Fix      add a registry checkpoint to Import service for `SOFTWARE\Microsoft\Microsoft SQL Server\150\SSIS\ServiceConfigFile`
 #>          with this fix, the service comes back correctly in about 50 s (simulated)
 #> Outage   "Import service" is offline twice, for about 60 s in total
 #>          "Finance SQL Server" is offline twice, for about 50 s in total
@@ -179,9 +179,8 @@ callboard validate shipped:contoso | cut -c 1-100
 #>
 #> Problem  "Import service" comes back on SQL2 with the wrong configuration if SQL1 fails; this misses
 #> Error    SSIS010 shipped:contoso:169: `Import service` has no registry checkpoint for its configurat
-#> Fix      give `Import service` a registry checkpoint for `SOFTWARE\Microsoft\Microsoft SQL Server\15
-#> Error    SSIS018 shipped:estates/contoso/default.reg:6: the configuration path on `SQL2` is `C:\Prog
-#> Fix      set the same path on every node, and add a registry checkpoint
+#>          SSIS018 shipped:estates/contoso/default.reg:6: the configuration path on `SQL2` is `C:\Prog
+#> Fix      add a registry checkpoint to Import service for `SOFTWARE\Microsoft\Microsoft SQL Server\15
 #>
 #> Next     plan the fix:
 #>            callboard plan shipped:contoso --change fix
@@ -214,7 +213,7 @@ callboard hop my.toml
 #>
 #> Next     verify the assumptions first; this writes a read-only script that collects the settings:
 #>            callboard hop my.toml --collector -o collect-chain.ps1
-#> Simulated from my.toml; nothing was changed. Assumed: 20 default values. More: -v
+#> Simulated from my.toml; nothing was changed. Assumed: 19 default values. More: -v
 
 ## Logs have every change in a table, and then one incident
 callboard explain shipped:logs

@@ -91,7 +91,7 @@ callboard report k2-before.toml | labelled Verdict Problem Cause Fix
 #> Problem  if N1 fails, SSIS on N2 does not serve the packages in msdb of SQLV1
 #> Cause    SSIS on N2 has another ServerName, from C:\Program Files\Microsoft SQL Server\130\DTS\Binn\MsDtsSrvr.ini.xml
 #>          SSIS cannot reach msdb: in its configuration file, ServerName "." points to N2, which has no stand-alone instance MSSQLSERVER (SSIS015)
-#> Fix      set ServerName to SQLV1, then restart the SSIS service
+#> Fix      on N2, stop the SSIS service, then change ServerName from "." to SQLV1 in C:\Program Files\Microsoft SQL Server\130\DTS\Binn\MsDtsSrvr.ini.xml, then start the SSIS service
 #>          this resolves it (simulated)
 
 ## Wrong possible owners hide neither the startup type of SSIS nor its DCOM access
@@ -100,15 +100,12 @@ sed -i 's/^name = "SSIS"/&\npossible-owners = ["N1"]/; /^name = "N2"/,$ { s/"Man
 callboard report k2.toml | labelled Problem Cause Fix
 #> Problem  SQLG stays offline if N1 fails
 #> Cause    the possible owners of SSIS are limited to N1
-#> Fix      add N2 as a possible owner of SSIS:
-#>            Get-ClusterResource -Name 'SSIS' | Set-ClusterOwnerNode -Owners 'N1', 'N2'
+#>          also: the startup type of MsDtsServer130 on N2 is Automatic, so SSIS starts at boot without its configuration file (SSIS035)
+#> Fix      set the possible owners of SSIS to N1, N2; then on N2, set the startup type of MsDtsServer130 to Manual, then stop the SSIS service
 #>          this removes the cause, but a failover also needs the other problems fixed (simulated)
 #> Problem  client C1 loses access to packages if N1 fails
 #> Cause    while N2 owns SSIS, CONTOSO\dba cannot connect from another computer (DCOM: "Access is denied") (SSIS020)
 #> Fix      on every node, add the users to Distributed COM Users and grant launch, activation and access for SSIS in dcomcnfg (not simulated)
-#> Problem  the startup type of MsDtsServer130 on N2 is Automatic, so SSIS starts at boot without its configuration file (SSIS035)
-#> Fix      set the startup type to Manual on every possible owner
-#>          this clears the warning, and causes no new problem (simulated)
 
 ## A group that waits for its clustered instance has the problem of that instance
 take scenarios/estates/clustered-replica.toml
@@ -145,7 +142,7 @@ take scenarios/estates/k2.toml scenarios/estates/k2
 printf '[[resource]]\nname = "SSIS 2"\ntype = "Generic Service"\ngroup = "SQLG"\nservice-name = "MsDtsServer130"\ndepends-on = ["SQL Server", "Disk S"]\n' >> k2.toml
 callboard report k2.toml | labelled Problem Cause Fix | grep -A 1 SSIS023
 #>          SSIS and "SSIS 2" use the same service and can both run on N1, N2, where the second one would fail (SSIS023)
-#> Fix      keep one SSIS resource, or give each its own possible owners (not simulated)
+#> Fix      keep one SSIS resource, and list the folders of both in its configuration file (not simulated)
 
 ## A second hop that fails is new, with a cluster or without one
 cat > calls.toml <<'END'

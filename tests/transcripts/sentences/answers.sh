@@ -57,7 +57,7 @@ callboard plan m2w.toml --change patch --update KB1 -o plan.json | tee answer
 #> Risk: While N2 is paused or down, the whole cluster could stop if N1 or the witness fails.
 #> Risk: While N1 is paused or down, the whole cluster could stop if N2 or the witness fails.
 #> Time: 2 installations and restarts; how long that takes is not estimated.
-#> Hash to approve: dfdf9ed09221dfdd1d0cd310615be1117f749e7dd1674329fde23c8cba73c6c6
+#> Hash to approve: ebcc52746cfa374d78da1c6e6240f4d8158f65bf400db647acce2e1f53af8020
 #> To do: Write the script and the checklist: callboard apply plan.json --backend script
 #>        Afterwards G runs on N2. Move it back yourself if you want to.
 #>
@@ -104,7 +104,6 @@ callboard hop shipped:iis-to-sql-server
 #> Cause: the computer account WEB1$ is not trusted for delegation (assumed).
 #> Message: Login failed for user 'NT AUTHORITY\ANONYMOUS LOGON'.
 #> Assumed: WEB1$ has no constrained delegation list; check: (Get-ADComputer -Identity 'WEB1' -Properties msDS-AllowedToDelegateTo).'msDS-AllowedToDelegateTo'
-#> Assumed: "Shop" runs as the computer account; check on WEB1: & $env:windir\system32\inetsrv\appcmd list apppool /text:processModel.userName
 #> Assumed: "Shop" impersonates its callers; check on WEB1: Get-WebConfiguration system.web/identity "IIS:\Sites\$(Read-Host Site)" | Format-List PSPath, Location, imp*, user*
 #> Assumed: CONTOSO\svc-sql has the SPNs of "Orders".
 #> To do: After these steps, Anna connects as CONTOSO\anna (simulated). (1) Check that "Shop" runs as WEB1$; if not, set `account` in your file and run hop again: `$account = Read-Host -Prompt 'Account, without its domain'`. (2) In AD, allow WEB1$ to delegate to MSSQLSvc/DB1.contoso.example:1433 (constrained delegation), using the ActiveDirectory module: `Set-ADComputer -Identity $account -Add @{ 'msDS-AllowedToDelegateTo' = 'MSSQLSvc/DB1.contoso.example:1433' }`. (3) Purge the Kerberos tickets on WEB1: `klist purge -li 0x3e7`. (4) Restart the application pool of "Shop" on WEB1 (this interrupts its users). (5) Purge the Kerberos tickets on WS1: `klist purge`.
@@ -118,7 +117,7 @@ callboard hop shipped:iis-to-sql-server
 #> 2    Shop on WEB1  Orders on DB1  MSSQLSvc/DB1.contoso.example:1433  NTLM      ANONYMOUS LOGON
 #>
 #> More: -v, or --show chains,fixes,exchanges
-#> Simulated from shipped:estates/double-hop/iis-to-sql-server.toml; nothing was changed. Assumed: 20 values.
+#> Simulated from shipped:estates/double-hop/iis-to-sql-server.toml; nothing was changed. Assumed: 19 values.
 
 ## The other commands begin with a sentence too
 callboard run shipped:s02-different-group-failover | head -n 2

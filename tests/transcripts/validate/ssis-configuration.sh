@@ -85,7 +85,7 @@ findings s.toml --only SSIS002 --show skipped
 registry n1.reg "$SSIS_KEY" '"Log"="S:\\Logs\\ssis.log"' "$ENTRY" '@=""'
 check SSIS012,SSIS015 shipped:k2-before "change.node = [{ name = 'N1', registry = 'n1.reg' }]" | grep -v ^Fix
 #> Error    SSIS015 shipped:k2/shipped-default.ini.xml: SSIS cannot reach msdb: in its configuration file, `ServerName` `.` points to `N1`, which has no stand-alone instance `MSSQLSERVER`
-#> Error    SSIS015 shipped:k2/shipped-default.ini.xml: SSIS cannot reach msdb: in its configuration file, `ServerName` `.` points to `N2`, which has no stand-alone instance `MSSQLSERVER`
+#>          SSIS015 shipped:k2/shipped-default.ini.xml: SSIS cannot reach msdb: in its configuration file, `ServerName` `.` points to `N2`, which has no stand-alone instance `MSSQLSERVER`
 
 ## A wrong store path beside a right one is only a warning
 configuration c.xml server=SQLV1 'store=S:\Packages' 'store=S:Packages' 'store="S:\Packages"' 'store= ' 'store=\\?\UNC\FS1\ssis' 'store=C:\ClusterStorage'
@@ -104,7 +104,7 @@ configuration c.xml server=SQLV1 store=
 sed -i 's|<StorePath></StorePath>||' c.xml
 check SSIS016,SSIS021 shipped:k2 "change.resource = [$OWN_FILE]"
 #> Error    SSIS021 c.xml:4: a folder has no `<StorePath>`
-#> Fix      add `<StorePath>`
+#> Fix      add `<StorePath>`; then restart SSIS
 
 ## The package folder is found in any letter case, and proposed only if there is just one
 configuration c.xml server=SQLV1 'store=D:\Packages' 'store=S:\PACKAGES'
@@ -145,7 +145,7 @@ change.node = [{ name = 'N1', registry = 'n1.reg', $services }, { name = 'N2', r
 change.resource = [$OWN_FILE, { name = 'SSIS 2014', type = 'Generic Service', group = 'SQLG', service-name = 'MsDtsServer120' }]
 END
 #> Error    SSIS017 n1.reg:3: no node has the registry entry `SOFTWARE\Microsoft\Microsoft SQL Server\120\SSIS\ServiceConfigFile`, so SSIS loads each node's local configuration file
-#> Fix      set the entry to the full path of the file on the shared disk on every node
+#> Fix      with SSIS offline, set the entry to the full path of the shared file on every node, add a checkpoint, and bring SSIS online
 #> Error    SSIS016 c.xml:4: `StorePath` `D:\Old` is on a local disk (no clustered disk has `D:` among its volumes), so the packages do not fail over
 #> Fix      copy the packages to a folder of their own on a shared disk of the role, set `StorePath` to its full path, then restart the SSIS resource
 #> Unknown  the facts needed to check 1 rule fully (--show skipped)
@@ -161,7 +161,7 @@ with_rights() {
         "grant = [{ to = 'CONTOSO\OPS', rights = [$1] }, { to = 'NT SERVICE\MsDtsServer130', rights = ['Read'] }]" | grep -v 'service account\|grant both'
 }
 with_rights "'List Folders', 'Write'"
-#> Note     SSIS014 s.toml:7: `CONTOSO\dba` can list and save packages in `S:\Packages`, but cannot open them
+#> Warning  SSIS014 s.toml:7: `CONTOSO\dba` can list and save packages in `S:\Packages`, but cannot open them
 #> Fix      grant Read too, although Microsoft's procedure does not mention it
 with_rights "'List Folders', 'Read'" "change.client = [{ name = 'C1', remove = true }]"
 #> Error    SSIS014 s.toml:7: nobody can save packages in `S:\Packages`: no account has both List Folders and Write
@@ -186,7 +186,7 @@ check SSIS030 shipped:k2 "change.client = [{ name = 'C1', connects-to = 'SQLV1\D
 
 ## SSIS in the core group needs no network name of its own
 check SSIS026 shipped:k2 "change.resource = [{ name = 'SSIS', group = 'Cluster Group', depends-on = [] }]"
-#>
+#> NO ERRORS
 
 ## RestartAction counts by name as by number
 check SSIS028,CLU004 shipped:k2 <<'END'
@@ -210,9 +210,9 @@ second() {
 second "service-name = 'MsDtsServer130', restart-action = 'restartnonotify'"
 #> Warning  SSIS023 s.toml:4: `SSIS` and `SSIS 2` use the same service and can both run on N1, where the second one would fail
 second "service-name = 'MsDtsServer130', possible-owners = ['N2']"
-#>
+#> NO ERRORS
 second "command-line = 'MsDtsSrvr.exe'"
-#>
+#> NO ERRORS
 
 ## Dependencies that can't be understood are not judged further
 scenario shipped:k2 "change.resource = [{ name = 'SSIS', depends-on = '[SQL Server] and' }]"

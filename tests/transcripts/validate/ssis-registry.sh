@@ -5,13 +5,14 @@ entry n1.reg '\\FS1\ssis\MsDtsSrvr.ini.xml'
 entry n2.reg '\\n2.contoso.example\ssis\MsDtsSrvr.ini.xml'
 check SSIS012 shipped:k2 "$OWN_EXPORTS"
 #> Error    SSIS012 n2.reg:3: the configuration file `\\n2.contoso.example\ssis\MsDtsSrvr.ini.xml` is on a node's share, which is lost when that node fails
-#> Fix      copy the file to a shared disk of the role, and point the registry entry to `S:\SSIS\MsDtsSrvr.ini.xml`
+#> Fix      copy the file to a shared disk of the role; then, with SSIS offline, remove its checkpoint, set the entry to `S:\SSIS\MsDtsSrvr.ini.xml` on every node, add a checkpoint, and bring SSIS online
 #> Warning  SSIS012 n1.reg:3: the configuration file `\\FS1\ssis\MsDtsSrvr.ini.xml` is on a file share, which the cluster does not monitor
 #> Fix      copy the file to a shared disk of the role, or accept that SSIS needs the file server when it starts
 
 ## Rules that need the release of SQL Server say that they were skipped without it
 scenario shipped:k2 "change.unset = ['sql-server']" "change.resource = [{ name = 'SSIS', service-name = 'MsDtsSvc' }]"
 findings s.toml --only SSIS002,SSIS009,SSIS010,SSIS022 --show skipped
+#> NO ERRORS
 #> Unknown  the facts needed to check 4 rules fully (--show skipped)
 #>          to collect it, run the collector on any node and import its output:
 #>            callboard import --collector -o collect.ps1
@@ -34,7 +35,7 @@ check SSIS009 shipped:k2 "change.resource = [{ name = 'SSIS', service-name = 'Ms
 #> Error    SSIS009 s.toml:3: the SSIS resource has the service name `MsDstServer130`, but the service of this version is `MsDtsServer130`
 #> Fix      set `service-name` to `MsDtsServer130`
 check SSIS009 shipped:k2 "change.resource = [{ name = 'SSIS', service-name = 'Spooler' }]"
-#>
+#> NO ERRORS
 
 ## A checkpoint key that only resembles the right one is told apart from one that Windows refuses
 with_key() {
@@ -77,7 +78,7 @@ entry n1.reg 'S:\SSIS\MsDtsSrvr.ini.xml'
 entry n2.reg ''
 check SSIS018 shipped:k2 "$OWN_EXPORTS" "change.checkpoint = [{ resource = 'SSIS', key = '$ENTRY', copy = 'n1.reg' }]"
 #> Error    SSIS018 n2.reg:3: the configuration path on `N2` is an empty value (event 274), but the checkpoint will overwrite it with `S:\SSIS\MsDtsSrvr.ini.xml`
-#> Fix      remove the checkpoint, set the path on every node, and add the checkpoint again
+#> Fix      with SSIS offline, remove its checkpoint, set the entry to `S:\SSIS\MsDtsSrvr.ini.xml` on every node, add a checkpoint, and bring SSIS online
 
 ## When no node has the entry, look-alikes are pointed out in any letter case
 registry n1.reg 'software\wow6432node\microsoft\microsoft sql server\130\ssis\serviceconfigfile' '@="S:\\a.xml"' \
@@ -85,7 +86,7 @@ registry n1.reg 'software\wow6432node\microsoft\microsoft sql server\130\ssis\se
 registry n2.reg 'software\microsoft\microsoft sql server\130\ssis\serviceconfigfile' '"Path"="S:\\c.xml"'
 check SSIS017 shipped:k2 "$OWN_EXPORTS"
 #> Error    SSIS017 n1.reg:3: no node has the registry entry `SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS\ServiceConfigFile`, so SSIS loads each node's local configuration file
-#> Fix      set the entry to `S:\SSIS\MsDtsSrvr.ini.xml` on every node
+#> Fix      with SSIS offline, remove its checkpoint, set the entry to `S:\SSIS\MsDtsSrvr.ini.xml` on every node, add a checkpoint, and bring SSIS online
 labels SSIS017
 #> the entry of another release
 #> a value with that name, but the entry must be the key's default value
@@ -95,17 +96,17 @@ entry n1.reg 'S:\SSIS.2016'
 cp n1.reg n2.reg
 check SSIS017 shipped:k2 "$OWN_EXPORTS" "change.resource = [{ name = 'Disk S', folder = [{ path = 'S:\SSIS.2016' }] }]" | head -2
 #> Error    SSIS017 n1.reg:3: the ServiceConfigFile entry on `N1` names a folder, not a file: `S:\SSIS.2016`
-#> Fix      set the entry to `S:\SSIS\MsDtsSrvr.ini.xml`
+#> Fix      with SSIS offline, remove its checkpoint, set the entry to `S:\SSIS\MsDtsSrvr.ini.xml` on every node, add a checkpoint, and bring SSIS online
 
 ## A file is called missing only where the estate shows what the volume holds
 entry n1.reg 'D:\SSIS\MsDtsSrvr.ini.xml'
 entry n2.reg 'C:\ClusterStorage\Volume1\MsDtsSrvr.ini.xml'
 check SSIS017 shipped:k2 "$OWN_EXPORTS"
 #> Error    SSIS017 n1.reg:3: the ServiceConfigFile entry on `N1` names the missing file `D:\SSIS\MsDtsSrvr.ini.xml`, so SSIS uses its defaults (event 272)
-#> Fix      set the entry to `S:\SSIS\MsDtsSrvr.ini.xml`
+#> Fix      with SSIS offline, remove its checkpoint, set the entry to `S:\SSIS\MsDtsSrvr.ini.xml` on every node, add a checkpoint, and bring SSIS online
 # D: may be a volume of the witness disk.
 check SSIS017 shipped:k2 "$OWN_EXPORTS" "change.resource = [{ name = 'Witness', unset = ['volumes'], unknown = ['volumes'] }]"
-#>
+#> NO ERRORS
 
 ## A file on a node whose files were not read is not taken to be missing
 entry n1.reg 'C:\SSIS\MsDtsSrvr.ini.xml'
@@ -119,7 +120,7 @@ entry n1.reg 'C:\Program Files\Microsoft SQL Server\120\DTS\Binn\MsDtsSrvr.ini.x
 entry n2.reg 'C:\Program Files\Microsoft SQL Server\130\DTS\Binn\MsDtsSrvr.ini.xml'
 check SSIS022 shipped:k2 "$OWN_EXPORTS"
 #> Error    SSIS022 n1.reg:3: the ServiceConfigFile entry on `N1` is the default path of SQL Server 2014, but the estate has 2016
-#> Fix      set the entry to the configuration file on the shared disk
+#> Fix      with SSIS offline, remove its checkpoint, set the entry to `S:\SSIS\MsDtsSrvr.ini.xml` on every node, add a checkpoint, and bring SSIS online
 
 ## A profile is found in any letter case, and decides the service name
 check SSIS009 shipped:k2 "change.profile = 'SQL2014'"
@@ -169,14 +170,14 @@ change.checkpoint = [{ resource = 'SSIS 2', key = '$ENTRY' }]
 change.resource = [$OWN_FILE, { name = 'SSIS 2', type = 'Generic Service', group = 'SQLG', service-name = 'MsDtsServer130' }]
 change.ssis = { resource = 'SSIS', intended.server-name = 'SQLV1' }
 END
-#>
+#> NO ERRORS
 # Without a checkpoint SSIS would read the other role's file on N1, which has no package folder to share.
 check SSIS016 shipped:k2d <<END
 change.node = [{ name = 'N1', registry = 'n1.reg' }]
 change.checkpoint = [{ resource = 'SSIS', key = '$ENTRY', remove = true }, { resource = 'SSIS 2', key = '$ENTRY' }]
 change.resource = [$OWN_FILE, { name = 'SSIS 2', type = 'Generic Service', group = 'SQLG', service-name = 'MsDtsServer130' }]
 END
-#>
+#> NO ERRORS
 
 ## A key that SSIS shares with a resource of another kind is reported
 check CLU025 shipped:k2 "change.checkpoint = [{ resource = 'SQL Server', key = '$ENTRY' }]"
