@@ -97,6 +97,15 @@ fn an_unread_entry_is_not_saved_over_the_checkpoint() {
 }
 
 #[test]
+fn no_node_is_pointed_to_a_file_that_ssis_rejects() {
+    let files = files_of_guide(str::to_owned);
+    files.write("MsDtsSrvr.ini.xml", &files.read("MsDtsSrvr.ini.xml").replace("File System", "R&D"));
+
+    let plan = ready_plan(&files, "--change fix");
+    assert!(!first_words_of_steps(&plan).contains(&"Point"), "{:?}", first_words_of_steps(&plan));
+}
+
+#[test]
 fn a_wrong_service_name_is_one_entry_in_the_text() {
     let files = offline_cluster(&[("service-name = \"MsDtsServer130", "service-name = \"MsDtsServer")]);
     let said = files.run("validate @current.toml --only SSIS009,SSIS019,SSIS022").out;

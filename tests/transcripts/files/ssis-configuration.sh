@@ -91,14 +91,14 @@ cat > ssis.xml <<'END'
 </TopLevelFolders></DtsServiceConfiguration>
 END
 callboard validate ssis.xml --format github | sed -n 's/^::\(.*\) file=ssis.xml,line=\([0-9]*\).*SSIS021[^:]*::/\2 \1: /p'
-#> 2 error: the service ignores the unknown element `<Servername>`, so the folder has no `<ServerName>`%0Ahelp: did you mean `<ServerName>`?; then restart SSIS
-#> 3 warning: the service ignores the unknown element `<name>`, so the folder has no `<Name>`%0Ahelp: did you mean `<Name>`?; then restart SSIS
-#> 4 warning: the service ignores the unknown element `<name>`%0Ahelp: did you mean `<Name>`?; then restart SSIS
+#> 2 error: the service ignores the unknown element `<Servername>`, so the folder has no `<ServerName>`%0Ahelp: did you mean `<ServerName>`? Correct it, then restart SSIS
+#> 3 warning: the service ignores the unknown element `<name>`, so the folder has no `<Name>`%0Ahelp: did you mean `<Name>`? Correct it, then restart SSIS
+#> 4 warning: the service ignores the unknown element `<name>`%0Ahelp: did you mean `<Name>`? Correct it, then restart SSIS
 #> 5 warning: a folder has no `<Name>`%0Ahelp: add `<Name>`; then restart SSIS
-#> 5 warning: the service ignores the unknown element `<Servername>`%0Ahelp: did you mean `<ServerName>`?; then restart SSIS
+#> 5 warning: the service ignores the unknown element `<Servername>`%0Ahelp: did you mean `<ServerName>`? Correct it, then restart SSIS
 #> 6 warning: a folder has no `<Name>`%0Ahelp: add `<Name>`; then restart SSIS
 #> 6 error: `Sql` is not a folder type%0Ahelp: write `SqlServerFolder` or `FileSystemFolder`; then restart SSIS
-#> 6 warning: the service ignores the unknown element `<Servername>`%0Ahelp: did you mean `<ServerName>`?; then restart SSIS
+#> 6 warning: the service ignores the unknown element `<Servername>`%0Ahelp: did you mean `<ServerName>`? Correct it, then restart SSIS
 
 ## A repeated setting, and a line break in a name or a path, are reported
 cat > ssis.xml <<'END'

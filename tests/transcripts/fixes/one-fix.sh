@@ -81,7 +81,7 @@ callboard what-if e.toml lose N2 | labelled Recover
 cp -R "$PROJECT/scenarios/estates/k2" "$PROJECT/scenarios/estates/k2.toml" .
 sed -i 's/<ServerName>SQLV1</<ServerName>.</' k2/MsDtsSrvr.ini.xml
 callboard report k2.toml | labelled Verdict Problem Cause Fix
-callboard validate k2.toml | grep -c 'then restart'
+callboard validate k2.toml | grep -c 'then bring SSIS online'
 sed -i 's/<\/DtsServiceConfiguration>//' k2/MsDtsSrvr.ini.xml
 callboard report k2.toml | labelled Verdict Problem Cause Fix
 #> BROKEN NOW  K2 has 1 active problem
@@ -89,7 +89,7 @@ callboard report k2.toml | labelled Verdict Problem Cause Fix
 #> Cause    ServerName "." means the node that runs SSIS; expected SQLV1 (SSIS015)
 #> Fix      take SSIS offline; then change ServerName from "." to SQLV1 in S:\SSIS\MsDtsSrvr.ini.xml; then bring SSIS online
 #>          this resolves it (simulated)
-#> 0
+#> 1
 #> BROKEN NOW  K2 has 1 active problem
 #> Problem  broken now: SSIS runs with the wrong configuration: it can't read its configuration file and uses defaults
 #> Cause    "<DtsServiceConfiguration>" is not closed (SSIS021)

@@ -35,7 +35,10 @@ fn check_configuration_syntax(file: &ConfigurationFile, findings: &mut Findings<
         let finding = findings.report(&file.name, problem.place, &problem.message);
         finding.severity(severity).grade(grade);
         let edit = problem.help.as_deref().or((severity == Severity::Error).then_some("correct the file"));
-        finding.help = edit.map(|edit| format!("{edit}; then restart SSIS"));
+        finding.help = edit.map(|edit| {
+            let link = if edit.ends_with('?') { " Correct it," } else { ";" };
+            format!("{edit}{link} then restart SSIS")
+        });
         if problem.help.as_deref() == Some(ESCAPED_BRACKETS_HELP) {
             finding.suggest(Edit::Unescape(file.source));
         }

@@ -20,6 +20,10 @@ pub(crate) fn present_layout(estate: &Estate) -> Option<Layout> {
         [] if roles.is_empty() => return None,
         [] => Layout::NotClustered,
         [ssis] if roles.contains(&estate.resources[ssis.resource].group) => Layout::SameRole,
+        // The core group is no role of its own.
+        [ssis] if !roles.is_empty() && estate.groups[estate.resources[ssis.resource].group].core => {
+            Layout::SameRole
+        }
         [_] => Layout::OwnRole,
         _ => return None,
     })

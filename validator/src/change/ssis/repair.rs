@@ -7,7 +7,7 @@ use callboard_sim::model::storage;
 use callboard_sim::model::version::{SqlVersion, ssis_versions_of_service};
 
 use super::choice::installed_versions;
-use super::configuration::is_unedited;
+use super::configuration::{folders, is_unedited};
 use super::entry::find_entry;
 use super::merge::add_shared_stores;
 use crate::change::{ClusterDescription, Key, RegistryData, Setting, TextFile, Value, Volume};
@@ -64,6 +64,10 @@ impl ClusterDescription {
         let version = self.ssis_version_of(estate, &resource.name)?;
         let path = &estate.files[estate.intended_config(ssis)?.configuration_file?].path;
         let (volume, mut shared) = self.find_configuration(estate, owner, path)?;
+        // A file that SSIS rejects does not say where today's packages have to go.
+        if folders(&shared.text).is_empty() {
+            return None;
+        }
         let name = |node: NodeId| estate.cluster.nodes[node].name.as_str();
 
         let is_right = |entry: Option<&RegistryData>| entry.is_some_and(|entry| names_file(entry, path));
