@@ -104,12 +104,10 @@ impl PlanV1 {
                 .iter()
                 .flat_map(|lost| procedure::describe_checkpoint_order_effects(plan, lost))
                 .collect(),
-            not_included: [
-                manual_follow_ups(plan),
-                ssis.map(SsisChangeV1::follow_ups).unwrap_or_default(),
-                packages::follow_ups(plan),
-            ]
-            .concat(),
+            not_included: packages::with_jobs(
+                plan,
+                [manual_follow_ups(plan), ssis.map(SsisChangeV1::follow_ups).unwrap_or_default()].concat(),
+            ),
             after_rollback: packages::after_rollback(plan),
             phases: procedure::assign_ssis_procedure_phases(plan, &mut steps),
             now: "No step is done.".to_owned(),

@@ -28,14 +28,26 @@ pub(super) fn preparations(plan: &Plan) -> Vec<String> {
     all
 }
 
-/// Returns what those who run the jobs do after the last step.
-pub(super) fn follow_ups(plan: &Plan) -> Vec<String> {
+/// Ends the follow-ups with the task of those who run the jobs.
+pub(super) fn with_jobs(plan: &Plan, mut follow_ups: Vec<String>) -> Vec<String> {
     if !concerns_ssis(plan) {
-        return Vec::new();
+        return follow_ups;
     }
 
-    let resumption = running_packages(plan).map(|_| "At the end, resume the SSIS jobs.".to_owned());
-    job_steps(plan).into_iter().chain(resumption).collect()
+    let mut task = match (job_steps(plan), running_packages(plan)) {
+        (Some(changes), Some(_)) => format!("{changes} Then resume the SSIS jobs."),
+        (Some(changes), None) => changes,
+        (None, Some(_)) => "At the end, resume the SSIS jobs.".to_owned(),
+        (None, None) => return follow_ups,
+    };
+
+    // An old folder is needed until the jobs run without it.
+    if let Some(cleanup) = &plan.cleanup {
+        follow_ups.retain(|one| one != cleanup);
+        task = format!("{task} {cleanup}");
+    }
+    follow_ups.push(task);
+    follow_ups
 }
 
 pub(super) fn after_rollback(plan: &Plan) -> Vec<String> {

@@ -111,6 +111,8 @@ pub(crate) struct Plan {
     pub(crate) manual_preparations: Vec<String>,
     /// A sentence for each difference between the estates that the plan leaves to the operator.
     pub(crate) manual_follow_ups: Vec<String>,
+    /// The follow-up that deletes the files and folders that are left behind.
+    pub(crate) cleanup: Option<String>,
     /// Those of the follow-ups for which a new plan would have a step that copies packages.
     pub(crate) missing_copies: Vec<String>,
     /// The package folders that SSIS gets in place of others.
@@ -232,6 +234,7 @@ pub(crate) fn build_plan(
         outages,
         overwritten_registry_edits: order.overwritten_edits,
         missing_copies: differences.missing_copies(),
+        cleanup: differences.cleanup(),
         store_moves: differences.current.store_moves(&differences.desired),
         omitted_store_moves: differences.current.omitted_store_moves(&differences.desired),
         manual_preparations: differences.manual_preparations,

@@ -194,7 +194,7 @@ impl Differences {
             }
             differences.note_manual_work(&setting);
         }
-        differences.note_left_behind();
+        differences.manual_follow_ups.extend(differences.cleanup());
         differences.compare_releases();
         if differences.changes.len() > MAX_CHANGES {
             return Err(Refusal(format!(
@@ -508,12 +508,12 @@ impl Differences {
         self.manual_follow_ups.push(note);
     }
 
-    fn note_left_behind(&mut self) {
-        self.manual_follow_ups.push(match &self.left_behind[..] {
-            [] => return,
+    pub(super) fn cleanup(&self) -> Option<String> {
+        Some(match &self.left_behind[..] {
+            [] => return None,
             [only] => format!("Delete {only} when nobody needs it."),
             [first @ .., last] => format!("Delete {} and {last} when nobody needs them.", first.join(", ")),
-        });
+        })
     }
 
     fn note_departing_node(&mut self, node: &str) {
