@@ -168,18 +168,15 @@ fn a_report_names_the_instances_without_a_result_in_every_format() {
 fn an_unread_instance_is_new_beside_a_known_problem_and_a_removed_one_is_not_missed() {
     let change = TestFolder::between("", "");
     let all = ["N1", "N2", r"N1\HR", r"N2\HR"];
-    let weeks = [
-        (0, 2, "FIX NEEDED"),
-        (SECOND_INSTANCE, 2, "WORSE"),
-        (SECOND_INSTANCE, 4, "WORSE"),
-        (0, 2, "BETTER"),
-    ];
+    let weeks =
+        [(0, 2, "FIX NEEDED"), (SECOND_INSTANCE, 2, "WORSE"), (SECOND_INSTANCE, 4, "WORSE"), (0, 2, "SAME")];
     for (week, (bits, read, word)) in (0..).zip(weeks) {
         change.write("current.toml", &Layout(bits).estate());
         save_results(&change, &format!("w{week}"), &all[..read], "", 7 * week, FORMATS[0].1);
         let since = if week > 0 { format!(" --since @w{}.json", week - 1) } else { String::new() };
         let said = output_on_one_line(&change, &format!("report @w{week} -o @w{week}.json{since}"));
         assert!(said.starts_with(word), "week {week}: {said}");
+        assert_eq!(said.contains("1 removal to review"), week == 3, "{said}");
     }
 }
 

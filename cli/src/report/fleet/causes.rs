@@ -127,6 +127,9 @@ fn compare_objects(row: &mut Row, before: &ClusterRowV1) -> Vec<(ClusterObject, 
         earlier = ClusterObject::named_by(open.filter_map(ClusterCauseV1::id));
     }
 
+    if row.unreadable.is_empty() {
+        row.inventory.hosts.extend(row.instances.all.iter().cloned());
+    }
     let missing = row.inventory.missing(&earlier);
     for (object, presence) in &missing {
         match presence {

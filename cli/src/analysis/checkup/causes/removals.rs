@@ -81,6 +81,8 @@ pub(crate) struct Inventory {
     complete: BTreeSet<(ClusterObjectKind, String)>,
     /// The instances that have listed their groups.
     queried: BTreeSet<String>,
+    /// All instances of the cluster that host a replica, read or not. It is empty if no result lists them.
+    pub(crate) hosts: BTreeSet<String>,
     roles_and_resources: BTreeSet<String>,
 }
 
@@ -166,9 +168,13 @@ impl Inventory {
             let is_host = |one: &&ClusterObject| {
                 one.kind == ClusterObjectKind::Replica && same_name(&one.group, &object.name)
             };
+            let is_ruled_out_by_hosts = || {
+                let old = BTreeSet::from_iter(earlier.iter().filter(is_host).map(|host| folded(&host.name)));
+                let have_all_left = !old.is_empty() && !self.hosts.is_empty() && old.is_disjoint(&self.hosts);
+                have_all_left || !old.is_disjoint(&self.queried)
+            };
             let is_read = self.complete.contains(&(object.kind, folded(&object.group)))
-                || object.kind == ClusterObjectKind::AvailabilityGroup
-                    && earlier.iter().filter(is_host).any(|host| self.queried.contains(&folded(&host.name)));
+                || object.kind == ClusterObjectKind::AvailabilityGroup && is_ruled_out_by_hosts();
             (object.clone(), if is_read { Presence::Gone } else { Presence::NotRead })
         };
         let mut all = Vec::from_iter(earlier.iter().filter(|one| !self.has(one)).map(judge));
