@@ -126,7 +126,7 @@ with_state Online
 #> Warning  CLU028 s.toml:4: role `G` cannot come online on N2, because `N2` has no client network for `IP`
 #> Fix      give the role an address in a client network of each owner, joined by `or`, or remove those possible owners
 with_state Offline
-#> NO ERRORS
+#>
 
 ## An unused disk in the role of SQL Server is not said to stay behind
 check CLU027 shipped:stand-alone "change.resource = [{ name = 'SQL Server', depends-on = ['SQLV1'] }]"
@@ -289,7 +289,7 @@ callboard run s.toml --fail-on warning | grep -e ^FAIL -e CLU028
 
 ## The default RestartPeriod is that of the release
 check CLU014 shipped:k2 "change.windows-server = '2025'" "change.resource = [{ name = 'SSIS', retry-period-on-failure = '10min' }]"
-#> NO ERRORS
+#>
 
 ## A witness on an address of the cluster itself is reported
 for host in 192.0.2.10 127.0.0.1; do

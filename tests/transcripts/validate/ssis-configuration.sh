@@ -85,7 +85,7 @@ findings s.toml --only SSIS002 --show skipped
 registry n1.reg "$SSIS_KEY" '"Log"="S:\\Logs\\ssis.log"' "$ENTRY" '@=""'
 check SSIS012,SSIS015 shipped:k2-before "change.node = [{ name = 'N1', registry = 'n1.reg' }]" | grep -v ^Fix
 #> Error    SSIS015 shipped:k2/shipped-default.ini.xml: SSIS cannot reach msdb: in its configuration file, `ServerName` `.` points to `N1`, which has no stand-alone instance `MSSQLSERVER`
-#>          SSIS015 shipped:k2/shipped-default.ini.xml: SSIS cannot reach msdb: in its configuration file, `ServerName` `.` points to `N2`, which has no stand-alone instance `MSSQLSERVER`
+#> Error    SSIS015 shipped:k2/shipped-default.ini.xml: SSIS cannot reach msdb: in its configuration file, `ServerName` `.` points to `N2`, which has no stand-alone instance `MSSQLSERVER`
 
 ## A wrong store path beside a right one is only a warning
 configuration c.xml server=SQLV1 'store=S:\Packages' 'store=S:Packages' 'store="S:\Packages"' 'store= ' 'store=\\?\UNC\FS1\ssis' 'store=C:\ClusterStorage'
@@ -186,7 +186,7 @@ check SSIS030 shipped:k2 "change.client = [{ name = 'C1', connects-to = 'SQLV1\D
 
 ## SSIS in the core group needs no network name of its own
 check SSIS026 shipped:k2 "change.resource = [{ name = 'SSIS', group = 'Cluster Group', depends-on = [] }]"
-#> NO ERRORS
+#>
 
 ## RestartAction counts by name as by number
 check SSIS028,CLU004 shipped:k2 <<'END'
@@ -210,9 +210,9 @@ second() {
 second "service-name = 'MsDtsServer130', restart-action = 'restartnonotify'"
 #> Warning  SSIS023 s.toml:4: `SSIS` and `SSIS 2` use the same service and can both run on N1, where the second one would fail
 second "service-name = 'MsDtsServer130', possible-owners = ['N2']"
-#> NO ERRORS
+#>
 second "command-line = 'MsDtsSrvr.exe'"
-#> NO ERRORS
+#>
 
 ## Dependencies that can't be understood are not judged further
 scenario shipped:k2 "change.resource = [{ name = 'SSIS', depends-on = '[SQL Server] and' }]"

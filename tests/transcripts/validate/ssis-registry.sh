@@ -12,7 +12,6 @@ check SSIS012 shipped:k2 "$OWN_EXPORTS"
 ## Rules that need the release of SQL Server say that they were skipped without it
 scenario shipped:k2 "change.unset = ['sql-server']" "change.resource = [{ name = 'SSIS', service-name = 'MsDtsSvc' }]"
 findings s.toml --only SSIS002,SSIS009,SSIS010,SSIS022 --show skipped
-#> NO ERRORS
 #> Unknown  the facts needed to check 4 rules fully (--show skipped)
 #>          to collect it, run the collector on any node and import its output:
 #>            callboard import --collector -o collect.ps1
@@ -35,7 +34,7 @@ check SSIS009 shipped:k2 "change.resource = [{ name = 'SSIS', service-name = 'Ms
 #> Error    SSIS009 s.toml:3: the SSIS resource has the service name `MsDstServer130`, but the service of this version is `MsDtsServer130`
 #> Fix      set `service-name` to `MsDtsServer130`
 check SSIS009 shipped:k2 "change.resource = [{ name = 'SSIS', service-name = 'Spooler' }]"
-#> NO ERRORS
+#>
 
 ## A checkpoint key that only resembles the right one is told apart from one that Windows refuses
 with_key() {
@@ -106,7 +105,7 @@ check SSIS017 shipped:k2 "$OWN_EXPORTS"
 #> Fix      with SSIS offline, remove its checkpoint, set the entry to `S:\SSIS\MsDtsSrvr.ini.xml` on every node, add a checkpoint, and bring SSIS online
 # D: may be a volume of the witness disk.
 check SSIS017 shipped:k2 "$OWN_EXPORTS" "change.resource = [{ name = 'Witness', unset = ['volumes'], unknown = ['volumes'] }]"
-#> NO ERRORS
+#>
 
 ## A file on a node whose files were not read is not taken to be missing
 entry n1.reg 'C:\SSIS\MsDtsSrvr.ini.xml'

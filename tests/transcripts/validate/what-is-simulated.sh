@@ -21,7 +21,7 @@ END
 callboard run s.toml | head -1
 #> PASS  A test: 3 of 3 expectations met
 findings s.toml --only SYN
-#> NO ERRORS
+#>
 
 ## A server name reaches a local instance in any letter case, and a clustered one only by its instance name
 answer() {

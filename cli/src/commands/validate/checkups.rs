@@ -74,7 +74,7 @@ impl<'a> Checkups<'a> {
     }
 
     /// Examines each estate once. Its problems go with its own file, or else with the first scenario that names it.
-    /// A fault that a scenario adds on purpose is no problem of its estate.
+    /// A fault that a scenario adds on purpose counts only if the user has asked about that scenario.
     pub(super) fn examine_all(
         &mut self,
         targets: &ValidationTargets,
@@ -97,7 +97,8 @@ impl<'a> Checkups<'a> {
             let report = &mut reports[at];
             let mut of_estate = None;
             let mut own = wanted;
-            if wanted.problems && *estate != names[at] && report.estate.is_some() {
+            let is_one_of_folder = names.len() > 1 && targets.files_found_in_folders.contains(&names[at]);
+            if wanted.problems && is_one_of_folder && *estate != names[at] && report.estate.is_some() {
                 let is_complete = has_cluster.entry(identity_of(estate)).or_insert_with(|| {
                     let mut alone =
                         check::estate_as_of(&FolderScanReader(io.files.as_ref()), estate, self.today);
