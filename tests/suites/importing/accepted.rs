@@ -113,7 +113,7 @@ fn a_mistake_in_the_file_is_named_with_its_line_and_accepts_nothing() {
         ("[[accept]]", "[accept]", 1, "must begin with the line [[accept]]"),
         ("manual-failover", "manual", 3, "must be a kind of cause"),
         ("'N2'", "['N2']", 3, "one text in quotes"),
-        ("'N2'", r#""N2\HR""#, 3, "backslash twice"),
+        ("'N2'", r#""N2\HR""#, 3, "single quotes"),
         (", server = 'N2'", "", 1, "matches no cause"),
         ("'Archive'", "'*'", 1, "matches no cause"),
         ("manual-failover", "outage", 1, "an effect cannot be accepted"),

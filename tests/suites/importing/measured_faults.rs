@@ -43,7 +43,7 @@ fn the_databases_of_the_primary_are_judged() {
     sound
         .clone()
         .with(["N1", "HAS_DATABASE_STATE", "SUSPECT", "-", "Ledger"])
-        .assert_reported("FIX NEEDED", "suspect");
+        .assert_reported("BROKEN NOW", "SUSPECT");
     let plan =
         sound.with(["N1", "HAS_TRANSACTION", "-", "45", "Ledger"]).run("plan @all.json --change patch -v");
     assert!(plan.starts_with("READY") && plan.contains("long transaction was open"), "{plan}");

@@ -14,12 +14,13 @@ resource = [{ name = 'Spooler', type = 'Print Spooler', group = 'Print' }]
 fn clusters_with_an_outage() -> [(&'static str, String); 3] {
     let with_nodes = |more: &str| ONE_NODE.replace("{ name = 'N1' }", &format!("{{ name = 'N1' }}, {more}"));
     let three = with_nodes("{ name = 'N2' }, { name = 'N3' }");
+    let pinned = "{ name = 'Disk', type = 'Physical Disk', group = 'Print', possible-owners = ['N1'] }";
     let manual = "replica = [
         { availability-group = 'Spooler', replica-server-name = 'N1', availability-mode = 'SYNCHRONOUS_COMMIT', failover-mode = 'MANUAL' },
         { availability-group = 'Spooler', replica-server-name = 'N2', availability-mode = 'SYNCHRONOUS_COMMIT', failover-mode = 'MANUAL' },
     ]\n";
     [
-        ("CLU003", three.replace("group = 'Print'", "group = 'Print', possible-owners = ['N1']")),
+        ("CLU003", three.replace("group = 'Print' }", &format!("group = 'Print' }}, {pinned}"))),
         ("CLU007", with_nodes("{ name = 'N2' }")),
         ("CLU042", three.replace("Print Spooler", "SQL Server Availability Group") + manual),
     ]

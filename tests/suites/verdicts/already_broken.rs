@@ -1,11 +1,9 @@
 //! No answer hides what is broken now. The rows are in `tests/tables/already-broken`.
 
-// The stand-in for PowerShell is a shell script.
-#![cfg(unix)]
-
 use callboard_tests::tables::assert_holds;
 
 #[test]
+#[cfg_attr(not(unix), ignore = "the stand-in for PowerShell is a shell script")]
 fn every_command_names_a_full_log() {
     assert_holds("already-broken/check.py", &["--only", "the log is full"]);
 }

@@ -4,6 +4,8 @@ use std::ops::Range;
 
 use callboard_sim::impact::cause::CauseId;
 use callboard_validator::finding::Acceptance;
+use callboard_validator::rule::Implication;
+use callboard_validator::rules::by_code;
 use callboard_validator::source::{Located, Place, Sources};
 use callboard_validator::syntax::nearest::{join_names, nearest};
 use callboard_validator::syntax::tree::{self, Node, Tree};
@@ -84,7 +86,10 @@ impl AcceptedFile {
         let locate = |place: Place| Location { line: sources.position(place).line, bytes: bytes_of(place) };
 
         let (document, complaints) = tree::parse(source, &text);
-        if let Some(error) = complaints.into_iter().find(|complaint| complaint.code == "SYN001") {
+        let is_fatal = |code: &str| {
+            by_code(code).is_some_and(|rule| rule.implies.contains(&Implication::UnreadableFile))
+        };
+        if let Some(error) = complaints.into_iter().find(|complaint| is_fatal(complaint.code)) {
             let help = error.help.map(|help| format!("; {help}")).unwrap_or_default();
             let message = format!("the file is not valid TOML, and accepts nothing: {}{help}", error.message);
             return AcceptedFile {

@@ -15,9 +15,6 @@ use super::{Level, Rejection};
 use crate::analysis::checkup::causes::{Causes, Stage};
 use crate::analysis::checkup::{Checkup, Symptom, is_primary};
 
-/// The rule that reports a cluster of one node.
-const ONE_NODE_RULE: &str = "CLU009";
-
 /// One cause of a problem or a warning.
 pub(crate) struct ListedCause {
     pub(crate) id: CauseId,
@@ -45,7 +42,12 @@ pub(super) struct Listing {
 impl Listing {
     pub(super) fn of(checkup: &Checkup) -> Listing {
         let causes = checkup.causes();
-        let warning = checkup.exam.findings.iter().find(|finding| finding.code == ONE_NODE_RULE);
+        let has_one_node = checkup.exam.estate.cluster.nodes.len() == 1;
+        let is_about_node_count = |finding: &&Finding| {
+            finding.implies(Implication::QuorumLoss)
+                && by_code(finding.code).is_some_and(|rule| matches!(rule.checks, [Check::Estate(_)]))
+        };
+        let warning = checkup.exam.findings.iter().find(is_about_node_count).filter(|_| has_one_node);
         let mut listing = Listing {
             only_node: warning.and_then(|finding| finding.causes().first().cloned()),
             causes: list_problems(checkup, &causes),
