@@ -179,8 +179,9 @@ pub enum Implication {
     #[doc(hidden)]
     SecondHop,
     /// A failover leaves something behind. A report words such warnings first.
+    // A program can cast a variant, so its number stays as released.
     #[doc(hidden)]
-    LeftBehind,
+    LeftBehind = 24,
     /// Like `LeftBehind`, but a report words these warnings after those.
     #[doc(hidden)]
     MinorLeftBehind,
