@@ -232,7 +232,7 @@ fn describe_steps<'a>(target: CallChainWithFix<'a>, fix: &'a CallChainFix) -> Ve
             CallChainWithFix { call_route: &repair.route, role_placement: &repair.role_placement, ..target };
         let kept = match repair.is_for_chain {
             true => format_chain_path(repair.route.client_and_service_names()),
-            false => "PowerShell remoting".to_owned(),
+            false => "PowerShell remoting (with -IncludePortInSPN)".to_owned(),
         };
         for changes in repair.changes.chunk_by(belong_to_same_step) {
             let mut step = Step::new(other, changes);
