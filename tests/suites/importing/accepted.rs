@@ -154,7 +154,7 @@ fn an_accepted_login_is_reported_again_when_it_gets_worse() {
     accept(&files, "current.toml", "login");
 
     assert_says(&report(&files, "@current.toml"), 0, &["1 accepted"]);
-    assert_says(&report(&files, "@desired.toml"), 1, &["FIX NEEDED", "is missing now"]);
+    assert_says(&report(&files, "@desired.toml"), 1, &["FIX NEEDED", "is missing or different now"]);
     assert_says(&report(&files, "@moved.toml"), 1, &["BROKEN NOW", "is doing harm now"]);
 
     files.write(FILE, &files.read(FILE).replace("severity", "# severity"));

@@ -9,6 +9,7 @@ use super::causes::describe_cause;
 use super::naming::{self, Naming};
 use crate::analysis::checkup::Checkup;
 use crate::analysis::checkup::accepted::{Level, Location, Rejection, Review};
+use crate::analysis::checkup::causes::Stage;
 use crate::analysis::findings::role_of_finding;
 use crate::answer::{Answer, Statement, unquote};
 use crate::json::accepted::{AcceptancesV1, AcceptedCauseV1, RejectedEntryV1};
@@ -84,6 +85,7 @@ fn describe_rejection(rejection: Rejection, cluster: &str) -> String {
         Rejection::Expired(until) => {
             format!("this entry expired on {until}; fix its cause, or set a later date")
         }
+        Rejection::WorseStage(Stage::Missing) => worse("missing or different"),
         Rejection::WorseStage(stage) => worse(stage.keyword()),
         Rejection::WorseLevel(Level::BrokenNow) => worse("doing harm"),
         Rejection::WorseLevel(level @ (Level::Problem | Level::Warning)) => {
