@@ -97,6 +97,39 @@ fn an_unread_entry_is_not_saved_over_the_checkpoint() {
 }
 
 #[test]
+fn a_stray_file_of_the_passive_node_does_not_break_the_owner() {
+    let files = offline_cluster(&[
+        ONLINE,
+        ("\"N2\", registry = \"right.reg\"", "'N2', registry = 'stray.reg'"),
+        ("file = [", r"file = [{ path = 'P:\Copy.ini.xml', from = 'MsDtsSrvr.ini.xml' }, "),
+    ]);
+    files.write("stray.reg", &files.read("right.reg").replace("MsDtsSrvr.ini", "Copy.ini"));
+
+    let said = files.run("what-if @current.toml lose N2").out;
+    assert!(said.starts_with("YES") && !said.contains("wrong configuration"), "{said}");
+}
+
+#[test]
+fn an_empty_leftover_folder_is_not_the_intended_store() {
+    let files =
+        offline_cluster(&[ONLINE, ("folder = [", r"folder = [{ path = 'P:\Etl', packages = ['Load'] }, ")]);
+    files.write("MsDtsSrvr.ini.xml", &files.read("MsDtsSrvr.ini.xml").replace(r"P:\Packages", r"P:\Etl"));
+
+    let said = files.run("validate @current.toml --fail-on problem");
+    assert_eq!(said.code, 0, "{}", said.out);
+}
+
+#[test]
+fn a_file_that_was_saved_as_text_keeps_its_stores() {
+    let files = offline_cluster(&[ONLINE, (".xml', from", ".xml.txt', from")]);
+    files.write("MsDtsSrvr.ini.xml", &files.read("MsDtsSrvr.ini.xml").replace("SALESSQL", "DWHOST"));
+
+    let plan = ready_plan(&files, "--change ssis --ssis same-role");
+    let mut texts = plan["origin"]["desired"].as_object().unwrap().values().filter_map(Json::as_str);
+    assert!(texts.any(|text| text.contains(">SALESSQL<") && text.contains(">DWHOST<")));
+}
+
+#[test]
 fn no_node_is_pointed_to_a_file_that_ssis_rejects() {
     let files = files_of_guide(str::to_owned);
     files.write("MsDtsSrvr.ini.xml", &files.read("MsDtsSrvr.ini.xml").replace("File System", "R&D"));

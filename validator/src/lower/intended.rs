@@ -123,7 +123,17 @@ impl Lowering<'_, '_> {
     fn derive_configuration_file(&self, ssis: usize) -> Option<&FileFacts> {
         let own_disk = |file: &&FileFacts| matches!(file.at, FileLocation::Disk(disk) if self.survey.shares_group(disk, ssis));
         let shared = self.survey.shared_configuration_files(ssis);
-        let named = shared.iter().copied().find(|file| own_disk(file));
+
+        // If the nodes name different files, the one that the owner uses today counts.
+        let owner = self.survey.resources[ssis].group.and_then(|group| self.survey.groups[group].owner);
+        let entry = self.survey.configured_paths(ssis).into_iter().find(|(node, _)| Some(*node) == owner);
+        let in_use = entry.map(|(_, path)| canonical(&path));
+        let named = shared
+            .iter()
+            .copied()
+            .filter(own_disk)
+            .min_by_key(|file| Some(&file.canonical_path) != in_use.as_ref());
+
         let on_own_disk =
             self.survey.files.iter().find(|file| self.survey.is_configuration_on_own_disk(ssis, file));
         named.or(on_own_disk).or(shared.first().copied())
@@ -163,6 +173,16 @@ impl Lowering<'_, '_> {
                 let position = configured.iter().position(|one| one.resolved.leads_to(&folder.path.value));
                 (position.unwrap_or(usize::MAX), canonical(&folder.path.value))
             });
+
+        // An empty `Packages` that the file does not name is a leftover if the packages are in a folder that it names.
+        let is_named =
+            |folder: &FolderFacts| configured.iter().any(|one| one.resolved.leads_to(&folder.path.value));
+        let is_empty =
+            |folder: &FolderFacts| folder.packages.is_empty() && folder.package_count.unwrap_or(0) == 0;
+        let is_leftover = packages.is_some_and(|folder| is_empty(folder) && !is_named(folder));
+        let packages =
+            folders.iter().find(|folder| is_leftover && is_named(folder) && !is_empty(folder)).or(packages);
+
         let only = if folders.len() == 1 { folders.first() } else { None };
         // With two SSIS services in the role, only the configuration file shows which folder belongs to
         // which.

@@ -151,6 +151,19 @@ impl Choice<'_> {
         }
     }
 
+    /// Finds the file that an entry means, if it lies on the witness disk or was saved as a text file.
+    fn misplaced_file(&self, path: &str) -> Option<TextFile> {
+        let current = self.cluster.description();
+        let mut places = self.cluster.estate().resources.iter().flat_map(|disk| {
+            [path.to_owned(), format!("{path}.txt")]
+                .map(|path| Setting::File(Volume::Disk(disk.name.clone()), path))
+        });
+        places.find_map(|place| {
+            let Value::File(file) = current.file_or_folder_value(&place)? else { return None };
+            (!folders(&file.text).is_empty()).then_some(file)
+        })
+    }
+
     /// Whether a file that is not valid XML seems to list a folder that a new file would lack.
     fn may_list_other_folders(&self, text: &str) -> bool {
         let text = text.to_lowercase();
@@ -182,7 +195,10 @@ impl Choice<'_> {
 
         let mut merged: Option<TextFile> = None;
         for node in nodes {
-            let Some(file) = self.read_file(node, &self.named_path(node), true)? else { continue };
+            let path = self.named_path(node);
+            let Some(file) = self.read_file(node, &path, true)?.or_else(|| self.misplaced_file(&path)) else {
+                continue;
+            };
             let text = &mut merged.get_or_insert_with(|| file.clone()).text;
             add_shared_stores(text, &file.text, self.cluster.estate());
             add_local_folders(text, &file.text, self.cluster.estate());

@@ -37,6 +37,7 @@ pub struct IntendedSsisConfigDocument {
     pub server_name: Field<String>,
     /// The folder whose packages the service should serve. Default: the folder `Packages` on a disk of the
     /// SSIS role, else the only folder there, else the first `StorePath` of the configuration file.
+    /// An empty `Packages` gives way to a folder with packages that the file names.
     pub store_path: Field<String>,
 }
 
