@@ -6,7 +6,7 @@ callboard sweep estate.toml --only hangs | grep '"SQL Server" hangs'
 row "SQL Server"
 #>         "offline_ms": 170500,
 #> "SQL Server" hangs                           Sales            offline for 2 min 51 s
-#> any other address, network link or service fails affects Sales automatic up to about 3 min none Network of N1 Network of N2 SQL Server Cluster service of N1 IP SQLV1
+#> any other address, network link or service fails affects Sales automatic up to about 3 min none Network of N1 Network of N2 4 more SQL Server Cluster service of N1 IP SQLV1
 
 ## A fact that was not read leaves only the rows unknown that it can change
 sales '{ name = "N1", service = [{ name = "Loader" }] }, { name = "N2", unknown = ["service"] }, { name = "N3", node-weight = 0 }' \

@@ -80,6 +80,7 @@ let panel = null;
  */
 function open(link, id) {
   close(false);
+  link.closest("details")?.setAttribute("open", "");
   panel = new Panel(link, id);
   link.closest("tr")?.scrollIntoView();
   panel.player.play();

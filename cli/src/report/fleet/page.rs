@@ -23,6 +23,8 @@ struct PageRow<'a> {
     /// The number of its full report on the page, if it has one.
     tab: Option<usize>,
     command: Option<CommandV1>,
+    /// Whether the next step is to read its full report.
+    is_next: bool,
 }
 
 impl<'a> FleetPage<'a> {
@@ -37,6 +39,7 @@ impl<'a> FleetPage<'a> {
             why: cells::why(cluster),
             tab: *tab,
             command: fleet::report_command(cluster),
+            is_next: fleet::report_command(cluster).is_some_and(|own| parts.next.commands == [own]),
         });
         FleetPage { parts, is_compared: all.earlier.is_some(), rows: rows.collect() }
     }
