@@ -6,7 +6,7 @@ use serde::Serialize;
 use super::document::folds::ShownStep;
 use crate::json::plan::{PlanChangeV1, PlanV1, SettingChangeV1, SimulatedPlanStepV1, SqlActionV1, SqlFactV1};
 use crate::text::line::Line;
-use crate::text::phrases::{join_list, to_sentence};
+use crate::text::phrases::{capitalize, join_list, to_sentence};
 
 /// The end of Microsoft's SSIS procedure, which a plan of `--change ssis` states with its own names.
 const SSIS_FOLLOW_UPS: [&str; 2] = [
@@ -23,7 +23,7 @@ pub(crate) struct ChangeSummary<'a> {
     /// The warning not to stop after the steps that leave errors which a later step clears.
     pub(crate) unsafe_stops: Option<String>,
     pub(crate) rights: Vec<String>,
-    /// The work that no step does.
+    /// The work that no step does, for a list with the heading "Afterwards".
     pub(crate) follow_ups: Vec<String>,
     pub(crate) steps: Vec<StepSummary<'a>>,
 }
@@ -59,7 +59,7 @@ pub(crate) struct Action {
 
 impl<'a> ChangeSummary<'a> {
     pub(crate) fn of(plan: &'a PlanV1) -> ChangeSummary<'a> {
-        let mut follow_ups = plan.not_included.clone();
+        let mut follow_ups = Vec::from_iter(plan.not_included.iter().map(|task| below_heading(task)));
         let mut downtime = plan.interruption_lines();
         if plan.sets_up_ssis {
             downtime.push("Your failover test afterwards takes the whole role offline once more.".to_owned());
@@ -78,6 +78,12 @@ impl<'a> ChangeSummary<'a> {
             steps: plan.shown_steps().into_iter().map(StepSummary::of).collect(),
         }
     }
+}
+
+/// The terminal lists a task without the heading "Afterwards", so the task may begin with that word.
+fn below_heading(task: &str) -> String {
+    task.strip_prefix("Afterwards")
+        .map_or_else(|| task.to_owned(), |rest| capitalize(rest.trim_start_matches([',', ' '])))
 }
 
 /// Lists the problems after a step that are still there at the end of the plan.
@@ -103,6 +109,11 @@ fn describe_unsafe_stops(plan: &PlanV1) -> Option<String> {
     let state =
         if plan.sets_up_ssis { "SSIS is only half set up" } else { "the cluster is worse off than before" };
     let can_roll_back = plan.steps.iter().all(|step| step.undo_obstacle().is_none());
+    if unfinished.len() + 1 == plan.steps.len() {
+        let way_out = if can_roll_back { "finish or roll back" } else { "finish the plan" };
+        return Some(format!("Once begun, {way_out}: until the last step, {state}."));
+    }
+
     let way_out = if can_roll_back { ": finish or roll back" } else { "" };
     Some(format!("Do not stop {}, where {state}{way_out}.", join_list(spans, "or")))
 }
@@ -117,9 +128,10 @@ fn describe_rights(plan: &PlanV1) -> Vec<String> {
             None => servers_by_rights.push((rights, vec![&instance.name])),
         }
     }
-    let in_sql =
-        servers_by_rights.iter().map(|(rights, on)| format!("On {}: {}.", on.join(", "), rights.join(", ")));
-    ["Administrator on the nodes.".to_owned()].into_iter().chain(in_sql).collect()
+    let in_sql = servers_by_rights
+        .iter()
+        .map(|(rights, on)| format!("On {}, you have {}.", on.join(", "), rights.join(", ")));
+    ["You are an administrator on the nodes.".to_owned()].into_iter().chain(in_sql).collect()
 }
 
 impl<'a> StepSummary<'a> {

@@ -40,7 +40,7 @@ pub(crate) fn print_section(
             .chain(plan.warnings.iter().map(|one| format!("Warning: {}", one.to_line())))
             .chain(plan.older_errors.iter().map(|one| format!("Existing error {}", one.to_line())))
             .chain(plan.preparations.iter().cloned())
-            .chain(plan.not_included.iter().map(|one| format!("Not included: {one}")))
+            .chain(plan.not_included.iter().cloned())
             .collect(),
         _ => answer
             .assumed

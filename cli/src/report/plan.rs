@@ -247,11 +247,10 @@ fn describe_risks(document: &PlanV1, unsafe_stops: Option<String>) -> Vec<String
         .chain(document.gate.objections.iter().filter(|_| document.gate.open).cloned());
     let passing = warnings(document, |one| !one.lasts && one.weight != WarningWeight::Harm);
     let mut risks: Vec<String> = accepted.chain(passing).chain(document.held_log.clone()).collect();
+    risks.extend(document.canceled_packages.clone());
     risks.extend(unsafe_stops);
     risks.extend(document.unsimulated_steps_sentence());
-    risks.push(
-        "A command or a node can fail during a step. Each step below says what happens then.".to_owned(),
-    );
+    risks.push("A command or a node can fail during a step. Each step says what happens then.".to_owned());
     risks
 }
 

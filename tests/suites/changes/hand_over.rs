@@ -35,7 +35,7 @@ fn the_header_the_checklist_and_the_page_show_the_same_fix() {
             "FAILOVER_MODE of the replica SQL2 of Sales: MANUAL -> AUTOMATIC",
             "WITH (FAILOVER_MODE = AUTOMATIC);",
             "WITH (FAILOVER_MODE = MANUAL);",
-            "On SQL1: ALTER ANY AVAILABILITY GROUP",
+            "On SQL1, you have ALTER ANY AVAILABILITY GROUP",
             &release(),
         ] {
             assert!(text.contains(fact), "{fact}: {text}");
@@ -203,7 +203,7 @@ fn each_document_of_the_ssis_plan_says_once_between_which_steps_not_to_stop() {
     assert_eq!(change.run("report @plan.json -o @page.html").code, 0);
     for name in ["apply.ps1", "checklist.md", "page.html"] {
         let text = change.read(name);
-        assert!(text.contains("Do not stop between steps 1 and "), "{name}");
+        assert!(text.contains("Once begun, finish or roll back"), "{name}");
         assert!(!text.contains("no step brings it online"), "{name}");
     }
     assert!(!change.read("checklist.md").contains("Error SSIS"));

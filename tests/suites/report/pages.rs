@@ -147,13 +147,13 @@ fn the_page_of_a_plan_has_what_a_board_decides_on_in_order() {
     assert_eq!(answer, stored["answer"]);
     let shown = text(between(&page(&[&path]), "<main>", "</main>"));
     let parts = [
-        "What changes",
-        "Downtime Steps 6 to 10: SSIS is offline for about 15 s, plus the time to copy the packages.",
-        "Risks",
-        "Rollback",
-        string(&stored["hash"]),
-        "The steps",
         "10. Bring SSIS online",
+        "Risks and approval",
+        "SSIS cancels its running packages",
+        "Downtime Steps 6 to 10: SSIS is offline for about 15 s, plus the time to copy the packages.",
+        "Rollback Every step can be rolled back",
+        "Then resume the SSIS jobs",
+        string(&stored["hash"]),
         "Before and after",
     ];
     let positions = parts.map(|part| shown.find(part).unwrap_or_else(|| panic!("{part}\n{shown}")));
@@ -185,7 +185,7 @@ fn the_page_of_a_fix_says_what_it_cures_with_its_command_and_agrees_with_the_rep
     let page = page(&[&plan(&folder, &["shipped:contoso", "--change", "fix"])]);
     let shown = text(between(&page, "<main>", "</main>"));
     let parts =
-        ["READY", "Purpose It fixes a problem", "What changes", "Add-ClusterCheckpoint", "1 problem to fix"];
+        ["READY", "Purpose It fixes a problem", "Commands", "Add-ClusterCheckpoint", "1 problem to fix"];
     let positions = parts.map(|part| shown.find(part).unwrap_or_else(|| panic!("{part}\n{shown}")));
     assert!(positions.is_sorted(), "{shown}");
     let after = between(&page, "<h3>After</h3>", "</section>");

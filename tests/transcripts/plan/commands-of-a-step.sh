@@ -33,8 +33,8 @@ callboard plan ag3.toml --change patch --update KB1 | without_next | grep -v ^Ap
 #> Risk     While N2 is paused or down, the whole cluster could stop if N1 or N3 fails.
 #>          While N3 is paused or down, the whole cluster could stop if N1 or N2 fails.
 #>          While N1 is paused or down, the whole cluster could stop if N2 or N3 fails.
-#> To do    Afterwards Role runs on N2. Move it back yourself if you want to.
-#>          Before each drain, check that the replicas are synchronized, and fail availability groups over in SQL Server.
+#> To do    Before each drain, check that the replicas are synchronized, and fail availability groups over in SQL Server.
+#>          Role ends up on N2. Move it back yourself if you want to.
 #> Time     3 installations and restarts, plus resynchronization; how long that takes is not estimated
 #> #  STEP                                             HOW           INTERRUPTS  ROLLBACK
 #> 1  Drain N2                                         manual        -           resume it

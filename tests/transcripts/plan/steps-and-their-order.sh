@@ -127,7 +127,7 @@ callboard plan now.toml --change patch --since 2026-03-14T20:00Z | without_next 
 #>          While N3 is paused or down, the whole cluster could stop if N1 or N2 fails.
 #>          While N1 is paused or down, the whole cluster could stop if N2 or N3 fails.
 #> To do    Update N4 yourself: it is down.
-#>          Afterwards G runs on N2. Move it back yourself if you want to.
+#>          G ends up on N2. Move it back yourself if you want to.
 #> Rollback steps 2, 5 and 8 cannot be rolled back
 #> Time     3 installations and restarts; how long that takes is not estimated
 #> #  STEP                   HOW           INTERRUPTS  ROLLBACK

@@ -57,9 +57,9 @@ callboard plan m2w.toml --change patch --update KB1 -o plan.json | tee answer
 #> Risk: While N2 is paused or down, the whole cluster could stop if N1 or the witness fails.
 #> Risk: While N1 is paused or down, the whole cluster could stop if N2 or the witness fails.
 #> Time: 2 installations and restarts; how long that takes is not estimated.
-#> Hash to approve: ebcc52746cfa374d78da1c6e6240f4d8158f65bf400db647acce2e1f53af8020
+#> Hash to approve: fc3c54bb51fddf77fb03f3c6f12709f9e46b9d16e5ba7a9abf41e7bd0f442f74
 #> To do: Write the script and the checklist: callboard apply plan.json --backend script
-#>        Afterwards G runs on N2. Move it back yourself if you want to.
+#>        G ends up on N2. Move it back yourself if you want to.
 #>
 #> STEP                             WHO     INTERRUPTS  UNDO
 #> 1 Drain N2                       script  -           resume it

@@ -63,6 +63,9 @@ pub(crate) struct PlanV1 {
     /// The manual work that follows a rollback.
     #[serde(skip)]
     pub(crate) after_rollback: Vec<String>,
+    /// The warning that a step cancels the SSIS packages that are running.
+    #[serde(skip)]
+    pub(crate) canceled_packages: Option<String>,
     /// The four tasks of Microsoft's procedure for clustering SSIS, if the plan makes SSIS a cluster
     /// resource.
     pub(crate) phases: Vec<ProcedurePhaseV1>,

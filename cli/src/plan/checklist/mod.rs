@@ -110,7 +110,7 @@ pub(crate) fn render_checklist(plan: &PlanV1) -> String {
                 .iter()
                 .cloned()
                 .chain(gate_lines(plan))
-                .chain([place, format!("You have these rights. {}", summary.rights.join(" "))])
+                .chain([place, summary.rights.join(" ")])
                 .chain(fact_lines(plan, &plan.needs, " is"))
                 .chain(safeguards::way_home_lines(plan))
                 .collect(),
@@ -124,7 +124,7 @@ pub(crate) fn render_checklist(plan: &PlanV1) -> String {
     section("Verification", bullet_list("[ ] ", proofs));
     section("Test record", test_record(plan));
     let dcom = if plan.sets_up_ssis { format!("\n\n{DCOM_INSTRUCTIONS}") } else { String::new() };
-    section("Not included", bullet_list("[ ] ", summary.follow_ups.clone()) + &dcom);
+    section("Afterwards", bullet_list("[ ] ", summary.follow_ups.clone()) + &dcom);
     section("Rollback steps", steps::backward(plan, &summary));
     section("After a rollback", bullet_list("[ ] ", plan.after_rollback.clone()));
     blocks.join("\n\n") + "\n"
@@ -240,6 +240,7 @@ fn risk_lines(plan: &PlanV1, summary: &ChangeSummary<'_>) -> Vec<String> {
     let step_checks = step_checks.map(|(id, check)| format!("After step {id}: {}", check.replace('`', "\"")));
     let mut lines: Vec<String> =
         accepted.chain(warnings).chain(plan.held_log.clone()).chain(step_checks).collect();
+    lines.extend(plan.canceled_packages.clone());
     lines.extend(summary.unsafe_stops.clone());
     if lines.is_empty() && plan.steps.iter().all(|step| step.simulated) {
         lines.push("The rehearsal raised no warnings.".to_owned());

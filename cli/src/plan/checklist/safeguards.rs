@@ -88,9 +88,9 @@ pub(super) fn restarted_lines(plan: &PlanV1) -> Vec<String> {
 pub(super) fn rollback_lines(plan: &PlanV1) -> Vec<String> {
     let hazards = plan.safeguards.steps.iter().flat_map(|step| &step.undo.hazards);
     let homes = BTreeSet::from_iter(hazards.filter(|hazard| hazard.is_vital).map(|hazard| hazard.home));
-    let notice = "After a failover, the rollback can do harm, which its steps below name. In that case -Undo changes \
-                  nothing until the role is moved back.";
-    let commands = homes.iter().map(|at| plan.safeguards.targets[*at].command.between("To move back: ", ""));
+    let notice = "If a role has failed over, move it back before you roll back. -Undo checks that first.";
+    let commands =
+        homes.iter().map(|at| plan.safeguards.targets[*at].command.between("To move it back: ", ""));
     let notice = (!homes.is_empty()).then(|| notice.to_owned());
     notice.into_iter().chain(plan.groups.fold(commands)).collect()
 }

@@ -78,6 +78,9 @@ impl PlanV1 {
         };
         warnings.extend(reasons::warnings_to_json(gate, &objectives));
         let ssis = origin.ssis.as_ref().filter(|_| !plan.steps.is_empty());
+        if let Some(ssis) = ssis {
+            ssis.reword_shared_name(&mut warnings);
+        }
         PlanV1 {
             schema: "plan/1",
             version: env!("CARGO_PKG_VERSION"),
@@ -97,6 +100,7 @@ impl PlanV1 {
                 rollback::preparations(plan),
                 groups::preparations(plan),
                 packages::preparations(plan),
+                Vec::from_iter(check_of_unlisted_replicas(plan)),
             ]
             .concat(),
             other_orders: plan
@@ -109,6 +113,7 @@ impl PlanV1 {
                 [manual_follow_ups(plan), ssis.map(SsisChangeV1::follow_ups).unwrap_or_default()].concat(),
             ),
             after_rollback: packages::after_rollback(plan),
+            canceled_packages: packages::describe_cancellation(plan),
             phases: procedure::assign_ssis_procedure_phases(plan, &mut steps),
             now: "No step is done.".to_owned(),
             not_on: setting_changes(plan)
@@ -423,15 +428,13 @@ fn manual_follow_ups(plan: &Plan) -> Vec<String> {
             .filter(|node| plan.initial_cluster.read(&Setting::Node(node.clone())) == Value::DOWN);
         all.extend(down.map(|node| format!("Update {node} yourself: it is down.")));
         all.extend(describe_displaced_roles(plan));
-        if commands::has_unlisted_replicas(&plan.initial_cluster) {
-            all.push(
-                "Before each drain, check that the replicas are synchronized, and fail availability \
-                     groups over in SQL Server."
-                    .to_owned(),
-            );
-        }
     }
     all
+}
+
+fn check_of_unlisted_replicas(plan: &Plan) -> Option<String> {
+    let task = "Before each drain, check that the replicas are synchronized, and fail availability groups over in SQL Server.";
+    (plan.is_patch_night() && commands::has_unlisted_replicas(&plan.initial_cluster)).then(|| task.to_owned())
 }
 
 /// Names the roles that a patch plan leaves on another node, with one sentence for each such node.
@@ -439,10 +442,10 @@ fn describe_displaced_roles(plan: &Plan) -> impl Iterator<Item = String> {
     plan.final_cluster.description().names(Kind::Node).into_iter().filter_map(|node| {
         let arrived =
             &roles_owned_by(&plan.final_cluster, &node) - &roles_owned_by(&plan.initial_cluster, &node);
-        let [verb, them] = if arrived.len() == 1 { ["runs", "it"] } else { ["run", "them"] };
+        let [verb, them] = if arrived.len() == 1 { ["ends up", "it"] } else { ["end up", "them"] };
         (!arrived.is_empty()).then(|| {
             format!(
-                "Afterwards {} {verb} on {node}. Move {them} back yourself if you want to.",
+                "{} {verb} on {node}. Move {them} back yourself if you want to.",
                 join_list(arrived.iter().cloned(), "and")
             )
         })

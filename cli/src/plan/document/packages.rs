@@ -4,11 +4,11 @@ use callboard_sim::model::resource::ResourceKind;
 use callboard_validator::change::{LiveCluster, Setting, Value};
 use callboard_validator::words::names::same_name;
 
+use super::summary::describe_steps;
 use super::{join_with_and, procedure};
 use crate::plan::planner::Plan;
 use crate::plan::planner::differences::packages::describe_sources;
 use crate::plan::planner::step::SettingChange;
-use crate::text::phrases::singular_or_plural;
 
 fn concerns_ssis(plan: &Plan) -> bool {
     !plan.steps.is_empty()
@@ -95,16 +95,22 @@ fn stops_packages(change: &SettingChange) -> bool {
     })
 }
 
-fn running_packages(plan: &Plan) -> Option<String> {
+/// Names the steps that cancel running packages.
+fn canceling_steps(plan: &Plan) -> Option<String> {
     let stopping = (1..).zip(&plan.steps).filter(|(_, one)| one.step.changes.iter().any(stops_packages));
     let numbers: Vec<usize> = stopping.map(|(number, _)| number).collect();
-    (!numbers.is_empty()).then(|| {
-        format!(
-            "First pause the SSIS jobs, and let running packages finish. SSIS stops in {} {}, which cancels them.",
-            singular_or_plural(numbers.len(), "step", "steps"),
-            join_with_and(&numbers),
-        )
-    })
+    (!numbers.is_empty()).then(|| describe_steps(&numbers))
+}
+
+fn running_packages(plan: &Plan) -> Option<String> {
+    let steps = canceling_steps(plan)?;
+    Some(format!(
+        "First pause the SSIS jobs, and let running packages finish. SSIS stops in {steps}, which cancels them."
+    ))
+}
+
+pub(super) fn describe_cancellation(plan: &Plan) -> Option<String> {
+    canceling_steps(plan).map(|steps| format!("SSIS cancels its running packages when it stops in {steps}."))
 }
 
 /// Iterates over the network names, each with whether its role has SSIS.

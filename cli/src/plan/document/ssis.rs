@@ -2,7 +2,9 @@
 
 use callboard_validator::change::ssis::Layout;
 
-use crate::json::plan::SsisChangeV1;
+use crate::json::plan::{PlanWarningV1, SsisChangeV1};
+
+const SHARED_NAME_RULE: &str = "SSIS027";
 
 impl SsisChangeV1 {
     pub(super) fn title(&self) -> String {
@@ -19,6 +21,17 @@ impl SsisChangeV1 {
             format!("Grant {users} DCOM access to SSIS on every node, in dcomcnfg."),
             format!("Test a failover of {}, and open a package through {} after it.", self.role, self.server),
         ]
+    }
+
+    /// The plan itself chose to share the network name, so its warning names the options that choose otherwise.
+    pub(super) fn reword_shared_name(&self, warnings: &mut [PlanWarningV1]) {
+        for warning in warnings.iter_mut().filter(|one| one.rule == Some(SHARED_NAME_RULE)) {
+            warning.reason.line = None;
+            warning.reason.text = format!(
+                "SSIS will use the name {}. For one of its own, add --ssis-name and --ssis-address.",
+                self.server
+            );
+        }
     }
 
     pub(crate) fn describe_double_hop(&self) -> Option<&'static str> {

@@ -8,6 +8,8 @@ use super::join_with_and;
 use crate::json::plan::{PlanV1, SimulatedPlanStepV1};
 use crate::text::phrases::{display_duration, singular_or_plural, to_sentence};
 
+const UNDO: &str = r".\apply.ps1 -Undo";
+
 /// Names steps by their ascending numbers: `step 3`, `steps 1 to 8`, `steps 1, 2 and 5 to 7`.
 pub(crate) fn describe_steps(ids: &[usize]) -> String {
     let runs = ids.chunk_by(|one, next| one + 1 == *next).flat_map(|run| match run {
@@ -89,21 +91,19 @@ impl PlanV1 {
             step.undo_obstacle().is_none() && self.is_before_point_of_no_return(step)
         };
         let loses_something = self.steps.iter().any(|step| is_undone(step) && !step.not_restored.is_empty());
-        lines.extend(self.steps.iter().any(is_undone).then(|| {
-            match (by_cause.is_empty(), lines.is_empty()) {
-                (true, true) if loses_something => r"The plan can be rolled back in part: .\apply.ps1 -Undo.",
-                (true, false) if loses_something => {
-                    r"Until then, the plan can be rolled back in part: .\apply.ps1 -Undo."
-                }
-                (true, true) => r"Every step can be rolled back: .\apply.ps1 -Undo.",
-                (true, false) => r"Until then, every step can be rolled back: .\apply.ps1 -Undo.",
-                _ => {
-                    "The other steps can be rolled back, but .\\apply.ps1 \
-                 -Undo stops at the last step without a rollback."
-                }
-            }
-            .to_owned()
-        }));
+        if self.steps.iter().any(is_undone) {
+            let extent = if loses_something {
+                "the plan can be rolled back in part"
+            } else {
+                "every step can be rolled back"
+            };
+            match self.steps.iter().find(|step| step.undo_obstacle().is_some()).map(|step| step.id) {
+None => lines.push(to_sentence(&format!("{extent}: {UNDO}"))),
+Some(_) if by_cause.is_empty() => lines.push(format!("Until then, {extent}: {UNDO}.")),
+Some(1) => lines.push(format!("{UNDO} goes back only to the last step without a rollback.")),
+Some(first) => lines.insert(0, format!("Before step {first}, {extent}: {UNDO}. After that, finish the plan, or follow the checklist.")),
+}
+        }
         for step in self.steps.iter().filter(|step| is_undone(step) && !step.not_restored.is_empty()) {
             lines.push(format!(
                 "The rollback of step {} does not restore {}.",
@@ -133,14 +133,6 @@ impl PlanV1 {
             self.steps_where(|step| is_undone(step) && step.undo_interrupts)
                 .map(|steps| format!("The rollback of {steps} causes downtime of its own.")),
         );
-        let stays_done = self.steps_where(|step| {
-            step.stays_done && step.no_way_back.is_none() && self.is_before_point_of_no_return(step)
-        });
-        lines.extend(stays_done.map(|steps| {
-            format!(
-                "The script does not roll back {steps}; the checklist has the commands to do so manually."
-            )
-        }));
         lines
     }
 }
