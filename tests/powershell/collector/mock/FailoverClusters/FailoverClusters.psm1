@@ -1,4 +1,5 @@
-# A mock of Microsoft's FailoverClusters module that does not run callboard.
+# A mock of Microsoft's FailoverClusters module for the tests of the collector, which only reads. It does not run callboard.
+# Its four changing cmdlets only set up a test. To rehearse a change, use the module of `callboard serve`.
 #   CALLBOARD_CLUSTER   the folder of exports to load (as tests/fixtures/exports); a new import of the module starts again from it
 #   COMPUTERNAME        the node on which scripts run
 $import = if ($env:CALLBOARD_CLUSTER) { $env:CALLBOARD_CLUSTER } else { Join-Path $PSScriptRoot '../../../../fixtures/exports' }
@@ -54,34 +55,15 @@ if (-not $Simulator::Repeat($import)) {
 
 Import-Module (Join-Path $PSScriptRoot ../CimCmdlets) -Global
 
-# ---- the node: services, processes, other nodes, time ----
+# ---- the node: services and other nodes ----
 function Get-Service { [CmdletBinding()] param([Parameter(Position = 0)] [string[]] $Name = '*', [string[]] $ComputerName)
     foreach ($wanted in $Name) {
         $found = @($Simulator::Services() | Where-Object Name -like $wanted)
         if ($found) { $found } elseif (-not [WildcardPattern]::ContainsWildcardCharacters($wanted)) { Write-Error -Message "Cannot find any service with service name '$wanted'." -ErrorId NoServiceFoundForGivenName -Category ObjectNotFound -TargetObject $wanted }
     }
 }
-function Start-Service { [CmdletBinding()] param([Parameter(Position = 0, ValueFromPipeline)] [string[]] $Name, [switch] $PassThru) process { foreach ($one in Get-Service $Name) { $Simulator::StartService($one.Name); if ($PassThru) { $one } } } }
-function Stop-Service { [CmdletBinding()] param([Parameter(Position = 0, ValueFromPipeline)] [string[]] $Name, [switch] $Force, [switch] $PassThru) process { foreach ($one in Get-Service $Name) { $Simulator::StopService($one.Name); if ($PassThru) { $one } } } }
-function Restart-Service { [CmdletBinding()] param([Parameter(Position = 0, ValueFromPipeline)] [string[]] $Name, [switch] $Force) process { Stop-Service $Name; Start-Service $Name } }
-function Set-Service { [CmdletBinding()] param([Parameter(Position = 0, Mandatory)] [string] $Name, [string] $StartupType) $one = Get-Service $Name; if ($one -and $StartupType) { $one.StartType = $StartupType } }
 function Get-WindowsFeature { [CmdletBinding()] param([Parameter(Position = 0)] [string[]] $Name = '*') 'Failover-Clustering', 'RSAT-Clustering-PowerShell' | Where-Object { $feature = $_; $Name | Where-Object { $feature -like $_ } } | ForEach-Object { [pscustomobject]@{ Name = $_; Installed = $true; InstallState = 'Installed' } } }
 
-function Stop-Process {
-    [CmdletBinding(DefaultParameterSetName = 'Id')]
-    param([Parameter(Position = 0, Mandatory, ParameterSetName = 'Id', ValueFromPipelineByPropertyName)] [int[]] $Id, [Parameter(Mandatory, ParameterSetName = 'Name')] [string[]] $Name, [Parameter(Mandatory, ParameterSetName = 'Object', ValueFromPipeline)] $InputObject, [switch] $Force, [switch] $PassThru)
-    process {
-        $simulated = @($Id | Where-Object { $_ -ge $Simulator::FirstProcess })
-        foreach ($one in $simulated) { if (-not $Simulator::Kill($one)) { Write-Error -Message "Cannot find a process with the process identifier $one." -ErrorId NoProcessFoundForGivenId -Category ObjectNotFound -TargetObject $one } }
-        if (-not $simulated) { Microsoft.PowerShell.Management\Stop-Process @PSBoundParameters }
-    }
-}
-function Start-Sleep {
-    # The cluster's clock goes on by the whole time, the script waits a moment only.
-    [CmdletBinding(DefaultParameterSetName = 'Seconds')] param([Parameter(Position = 0, Mandatory, ParameterSetName = 'Seconds')] [double] $Seconds, [Parameter(Mandatory, ParameterSetName = 'Milliseconds')] [Alias('ms')] [int] $Milliseconds, [Parameter(Mandatory, ParameterSetName = 'Duration')] [timespan] $Duration)
-    $time = $Seconds + $Milliseconds / 1000 + $(if ($Duration) { $Duration.TotalSeconds } else { 0 })
-    [Threading.Thread]::Sleep([Math]::Min(20, [int] ($time * 1000))); $Simulator::Sleep($time)
-}
 function Invoke-Command {
     # With -ComputerName the block runs here, as if on that node; everything else is PowerShell's own.
     [CmdletBinding(DefaultParameterSetName = 'Here')]
@@ -104,7 +86,7 @@ function Use-Node([string] $name) {
 
 # Linux lacks these aliases of Windows PowerShell; without them `Get-ClusterGroup | sort Name` calls the program sort.
 $aliases = @{ sort = 'Sort-Object'; compare = 'Compare-Object'; diff = 'Compare-Object'; tee = 'Tee-Object'; sleep = 'Start-Sleep'; cat = 'Get-Content'; ls = 'Get-ChildItem'; cp = 'Copy-Item'; mv = 'Move-Item'; rm = 'Remove-Item'; rmdir = 'Remove-Item'
-    ps = 'Get-Process'; kill = 'Stop-Process'; start = 'Start-Process'; write = 'Write-Output'; clear = 'Clear-Host'; gsv = 'Get-Service'; sasv = 'Start-Service'; spsv = 'Stop-Service' }
+    ps = 'Get-Process'; kill = 'Stop-Process'; start = 'Start-Process'; write = 'Write-Output'; clear = 'Clear-Host'; gsv = 'Get-Service' }
 foreach ($alias in $aliases.GetEnumerator()) { if (-not (Get-Alias $alias.Key -ErrorAction SilentlyContinue)) { Set-Alias $alias.Key $alias.Value } }
 
-Export-ModuleMember -Cmdlet *-Cluster* -Alias * -Function Get-Service, Start-Service, Stop-Service, Restart-Service, Set-Service, Get-WindowsFeature, Stop-Process, Start-Sleep, Invoke-Command
+Export-ModuleMember -Cmdlet *-Cluster* -Alias * -Function Get-Service, Get-WindowsFeature, Invoke-Command

@@ -1,16 +1,15 @@
-// One cluster in memory: enough behaviour to pass FailoverClusters.Tests.ps1, and no more. The product has its own engine.
+// One cluster in memory, for the collector to read without callboard's own model. Nothing in it moves, starts or fails.
 using System;
 using System.Collections;
 using System.Collections.Generic;
 using System.Collections.Specialized;
-using System.Diagnostics;
 using System.Linq;
 using System.Management.Automation;
 using Microsoft.Win32;
 
 namespace Microsoft.FailoverClusters.PowerShell
 {
-    public partial class ClusterNode { internal readonly RegistryItem Registry = new RegistryItem("HKEY_LOCAL_MACHINE", null); internal readonly Dictionary<string, NodeService> Services = new Dictionary<string, NodeService>(StringComparer.OrdinalIgnoreCase); internal readonly List<ClusterGroup> Drained = new List<ClusterGroup>(); }
+    public partial class ClusterNode { internal readonly RegistryItem Registry = new RegistryItem("HKEY_LOCAL_MACHINE", null); internal readonly Dictionary<string, NodeService> Services = new Dictionary<string, NodeService>(StringComparer.OrdinalIgnoreCase); }
     public partial class ClusterGroup { internal readonly List<ClusterResource> Members = new List<ClusterResource>(); internal List<ClusterNode> Preferred = new List<ClusterNode>(); }
     public partial class ClusterResource
     {
@@ -18,15 +17,13 @@ namespace Microsoft.FailoverClusters.PowerShell
         internal List<ClusterNode> PossibleOwners;                                        // null: every node
         internal readonly List<ClusterParameter> Parameters = new List<ClusterParameter>();
         internal readonly List<Checkpoint> Checkpoints = new List<Checkpoint>();
-        internal readonly List<double> Failures = new List<double>();
         internal int ProcessId;
         internal DateTime Started;
         internal string Type { get { return ResourceType.ObjectName; } }
         internal object Parameter(string name) { var found = Parameters.FirstOrDefault(p => p.Name.Equals(name, StringComparison.OrdinalIgnoreCase)); return found == null ? null : found.Value; }
     }
 
-    /// The saved copy of one registry key. Saving follows the key that was there when the resource came online.
-    internal class Checkpoint { public string Key; public RegistryItem Saved; public bool Watching; }
+    internal class Checkpoint { public string Key; }
 
     internal class NodeProcess { public string Name, CommandLine; public int Id, Parent; public DateTime Started; }
 
@@ -64,31 +61,12 @@ namespace Microsoft.FailoverClusters.PowerShell
         public static string LocalNode { get; set; }
         internal static ClusterNode Local { get { return Nodes[LocalNode] ?? throw new Refusal("The computer '" + LocalNode + "' is not a node of the cluster."); } }
 
-        // ---- time: the wall clock, plus all that scripts slept ----
-        private static readonly Stopwatch wall = Stopwatch.StartNew();
-        private static double slept;
-        private static readonly List<KeyValuePair<double, Action>> later = new List<KeyValuePair<double, Action>>();
-        private const double SecondsOfAChange = 2;
-        internal static double Now { get { return wall.Elapsed.TotalSeconds + slept; } }
-        public static void Sleep(double seconds) { slept += seconds; Tick(); }
-        internal static void After(double seconds, Action action) { later.Add(new KeyValuePair<double, Action>(Now + seconds, action)); }
-        internal static void Tick()
-        {
-            while (later.Count > 0)
-            {
-                int next = 0;
-                for (int i = 1; i < later.Count; i++) if (later[i].Key < later[next].Key) next = i;
-                if (later[next].Key > Now) return;
-                Action action = later[next].Value; later.RemoveAt(next); action();
-            }
-        }
-
         // ---- description ----
         public static void Clear(string localNode)
         {
             Nodes = new Table<ClusterNode>(); Groups = new Table<ClusterGroup>(); Resources = new Table<ClusterResource>();
             Types = new Table<ClusterResourceType>(); Networks = new Table<ClusterNetwork>(); Interfaces = new Table<ClusterNetworkInterface>();
-            Cluster = null; Quorum = new ClusterQuorumSettings(); later.Clear(); LocalNode = localNode; nextProcess = FirstProcess;
+            Cluster = null; Quorum = new ClusterQuorumSettings(); LocalNode = localNode; nextProcess = FirstProcess;
             foreach (string type in TypeParameters.Keys) Types.Add(New<ClusterResourceType>(type));
         }
 
@@ -151,13 +129,12 @@ namespace Microsoft.FailoverClusters.PowerShell
         public static void LoadOwners(string of, bool group, string[] nodes) { Step(() => { var list = nodes.Select(n => Nodes[n]).ToList(); if (group) Groups[of].Preferred = list; else Resources[of].PossibleOwners = list; }); }
         public static void LoadDependency(string resource, string expression) { Step(() => { Resources[resource].Needs = Parse(expression); }); }
         public static void LoadCheckpoint(string resource, string key) { Step(() => { Resources[resource].Checkpoints.Add(new Checkpoint { Key = key }); }); }
-        /// After the last object: processes, services and checkpoints of what is online already.
-        public static void Loaded() { Step(() => { foreach (var resource in Resources) { if (resource.State == ClusterResourceState.Online) Run(resource); foreach (var checkpoint in resource.Checkpoints) Capture(resource, checkpoint); } }); }
+        /// After the last object: processes and services of what is online already.
+        public static void Loaded() { Step(() => { foreach (var resource in Resources) { if (resource.State == ClusterResourceState.Online) Run(resource); } }); }
 
         // ---- properties ----
         internal static object Read(ClusterObject of, string property)
         {
-            if (later.Count > 0) Tick();
             if (property == "Cluster") return Cluster;
             if (property == "DisplayName" && of is ClusterResourceType type) return type.ObjectName == "File Share Witness" ? "File Share Quorum Witness" : type.ObjectName;
             if (of is ClusterResource resource && property == "OwnerNode") return resource.OwnerGroup.OwnerNode;
@@ -215,65 +192,7 @@ namespace Microsoft.FailoverClusters.PowerShell
         // ---- resources ----
         internal static bool CanOwn(ClusterResource resource, ClusterNode node) { return resource.PossibleOwners == null || resource.PossibleOwners.Contains(node); }
 
-        private static bool HasNetwork(ClusterResource resource, ClusterNode node)
-        {
-            string network = resource.Type == "IP Address" ? resource.Parameter("Network") as string : null;
-            return string.IsNullOrEmpty(network) || Interfaces.Count == 0 || Interfaces.Any(i => i.Node == node.Name && i.Network.Name == network);
-        }
-
-        internal static void Online(ClusterResource resource)
-        {
-            if (resource.State == ClusterResourceState.Online) return;
-            if (!HasNetwork(resource, resource.OwnerNode)) return;
-            foreach (var any in resource.Needs)
-            {
-                foreach (var provider in any) Online(provider);
-                if (!any.Any(provider => provider.State == ClusterResourceState.Online)) { resource.Values["State"] = ClusterResourceState.Failed; return; }
-            }
-            foreach (var checkpoint in resource.Checkpoints)
-            {
-                if (checkpoint.Saved != null) resource.OwnerNode.Registry.Replace(checkpoint.Key, checkpoint.Saved.Copy());
-                checkpoint.Watching = true;
-            }
-            resource.Values["State"] = ClusterResourceState.Online;
-            Run(resource);
-        }
-
-        internal static void Offline(ClusterResource resource)
-        {
-            if (resource.State == ClusterResourceState.Offline) return;
-            foreach (var other in resource.OwnerGroup.Members.Where(r => r.State == ClusterResourceState.Online))
-                if (other.Needs.Any(any => any.Contains(resource) && !any.Any(r => r != resource && r.State == ClusterResourceState.Online))) Offline(other);
-            resource.Values["State"] = ClusterResourceState.Offline;
-            End(resource);
-        }
-
-        internal static void Move(ClusterGroup group, ClusterNode to)
-        {
-            if (to == null) to = Nodes.Where(n => n != group.OwnerNode && Accepts(group, n)).OrderBy(n => { int at = group.Preferred.IndexOf(n); return at < 0 ? int.MaxValue : at; }).FirstOrDefault();
-            if (to == null || !Accepts(group, to)) throw new Refusal("An error occurred while moving the clustered role '" + group.Name + "'. The operation failed because either the specified cluster node is not the owner of the group, or the node is not a possible owner of the group");
-            if (to == group.OwnerNode) return;
-            // What was online comes online there; so does an alternative that has its network only there.
-            var online = group.Members.Where(r => r.State == ClusterResourceState.Online || r.State == ClusterResourceState.OfflinePending || (!HasNetwork(r, group.OwnerNode) && HasNetwork(r, to))).ToList();
-            foreach (var resource in online) Offline(resource);
-            group.Values["OwnerNode"] = to;
-            foreach (var resource in online) Online(resource);
-        }
-
-        private static bool Accepts(ClusterGroup group, ClusterNode node) { return node.State == ClusterNodeState.Up && group.Members.All(r => CanOwn(r, node)); }
-
-        /// Does a change now, or with wait 0 begins it and leaves the objects pending.
-        internal static void Change(IEnumerable<ClusterResource> touched, ClusterResourceState pending, int? wait, Action action)
-        {
-            if (wait != 0) { slept += SecondsOfAChange; action(); return; }
-            foreach (var resource in touched) resource.Values["State"] = pending;
-            After(SecondsOfAChange, action);
-        }
-
-        internal static void Leave(ClusterNode node) { foreach (var group in Groups.Where(g => g.OwnerNode == node)) try { Move(group, null); if (!node.Drained.Contains(group)) node.Drained.Add(group); } catch (Refusal) { foreach (var r in group.Members) Offline(r); } }
-
         // ---- processes and services of a resource ----
-        // Ids lie above the highest that Linux gives, so that Stop-Process can never meet a real process.
         public const int FirstProcess = 5000000;
         private static int nextProcess;
 
@@ -294,12 +213,6 @@ namespace Microsoft.FailoverClusters.PowerShell
             }
         }
 
-        private static void End(ClusterResource resource)
-        {
-            resource.ProcessId = 0;
-            if (resource.Type == "Generic Service" && resource.Parameter("ServiceName") is string name && name != "") Service(resource.OwnerNode, name).Status = ServiceStatus.Stopped;
-        }
-
         /// What runs on this node: the resource monitor, and the process of every generic application.
         internal static IEnumerable<NodeProcess> Processes()
         {
@@ -312,60 +225,6 @@ namespace Microsoft.FailoverClusters.PowerShell
             }
         }
         public static IEnumerable<NodeService> Services() { return Local.Services.Values.ToArray(); }
-
-        public static bool Kill(int process)
-        {
-            var resource = Resources.FirstOrDefault(r => r.ProcessId == process && process != 0);
-            if (resource != null) Fail(resource);
-            return resource != null;
-        }
-
-        /// The service manager on this node ends a service: the resource monitor sees it at its next look.
-        public static void StopService(string name)
-        {
-            Service(Local, name).Status = ServiceStatus.Stopped;
-            var resource = Resources.FirstOrDefault(r => r.Type == "Generic Service" && r.OwnerNode == Local && r.State == ClusterResourceState.Online && name.Equals(r.Parameter("ServiceName") as string, StringComparison.OrdinalIgnoreCase));
-            if (resource != null) After(5, () => { if (Service(resource.OwnerNode, name).Status == ServiceStatus.Stopped && resource.State == ClusterResourceState.Online) Fail(resource); });
-        }
-        public static void StartService(string name) { Service(Local, name).Status = ServiceStatus.Running; }
-
-        private static void Fail(ClusterResource resource)
-        {
-            resource.Values["State"] = ClusterResourceState.Failed; End(resource);
-            resource.Failures.RemoveAll(at => at < Now - resource.RestartPeriod / 1000.0);
-            resource.Failures.Add(Now);
-            bool here = resource.Failures.Count <= resource.RestartThreshold;
-            if (resource.RestartAction == 0) return;
-            After(resource.RestartDelay / 1000.0, () =>
-            {
-                resource.Values["State"] = ClusterResourceState.Offline;
-                if (here) { Online(resource); return; }
-                if (resource.RestartAction != 2) { resource.Values["State"] = ClusterResourceState.Failed; return; }
-                resource.Failures.Clear();
-                try { Move(resource.OwnerGroup, null); } catch (Refusal) { }
-                Online(resource);
-            });
-        }
-
-        // ---- registry checkpoints: O-037 to O-040 ----
-        internal static void Capture(ClusterResource resource, Checkpoint checkpoint)
-        {
-            var key = resource.OwnerNode.Registry.Find(checkpoint.Key);
-            checkpoint.Saved = key == null ? null : key.Copy();
-            checkpoint.Watching = resource.State == ClusterResourceState.Online;
-        }
-
-        internal static void RegistryChanged(string path, bool deleted)
-        {
-            foreach (var resource in Resources.Where(r => r.Checkpoints.Count > 0 && r.OwnerNode == Local && r.State == ClusterResourceState.Online))
-                foreach (var checkpoint in resource.Checkpoints)
-                {
-                    if (deleted && Below(checkpoint.Key, path)) checkpoint.Watching = false;
-                    else if (checkpoint.Watching && Below(path, checkpoint.Key)) Capture(resource, checkpoint);
-                }
-        }
-
-        private static bool Below(string path, string key) { return (path + "\\").StartsWith(key + "\\", StringComparison.OrdinalIgnoreCase); }
 
         // ---- private properties that a new resource of a type has ----
         internal static readonly Dictionary<string, string[]> TypeParameters = new Dictionary<string, string[]>(StringComparer.OrdinalIgnoreCase)
@@ -408,7 +267,6 @@ namespace Microsoft.FailoverClusters.PowerShell
 
         internal static void Remove(ClusterResource resource)
         {
-            Offline(resource);
             foreach (var other in resource.OwnerGroup.Members) { foreach (var any in other.Needs) any.Remove(resource); other.Needs.RemoveAll(any => any.Count == 0); }
             resource.OwnerGroup.Members.Remove(resource); Resources.Remove(resource);
         }
