@@ -91,8 +91,10 @@ function Test-Layout([string]$Drive, [string]$Options) {
     Unlock-File $owner
     'ok: with an open file'
 
+    # A PowerShell that was installed as a .NET tool runs in the process of dotnet.
+    $assembly = @(if ((Split-Path -LeafBase ([Environment]::ProcessPath)) -eq 'dotnet') { [Environment]::GetCommandLineArgs()[0] })
     foreach ($goesOn in $false, $true) {
-        & ([Environment]::ProcessPath) -NoProfile -File $PSCommandPath -UntilKilled
+        & ([Environment]::ProcessPath) @assembly -NoProfile -File $PSCommandPath -UntilKilled
         Assert-Same ($LASTEXITCODE, @((Get-Listing "${Drive}:\") -like '*.tmp *').Count) '137 1'
         if ($goesOn) { Complete-Change }
         Undo-Change
