@@ -10,6 +10,7 @@ mod hand_over;
 mod key_laws;
 mod many_groups;
 mod moved_roles_laws;
+mod omitted_functions;
 mod plan;
 mod plan_cloud;
 mod plan_group_laws;
