@@ -119,8 +119,9 @@ pub(super) fn normalize_action_words(requested: &RequestedAction, survey: &Surve
         ];
         lookups.iter().any(|find| find(survey, name).is_some())
     };
-    let mut words: Vec<String> = requested.words.iter().take(1).cloned().collect();
-    let mut rest = requested.words.get(1..).unwrap_or_default();
+    let long_form = super::short_forms::expand(&requested.words, survey);
+    let mut words: Vec<String> = long_form.iter().take(1).cloned().collect();
+    let mut rest = long_form.get(1..).unwrap_or_default();
     while let [word, following @ ..] = rest {
         let is_one_name = |count: &usize| {
             is_name(&rest[..*count].join(" ")) && !rest[..*count].iter().all(|word| is_name(word))

@@ -12,6 +12,8 @@ mod nodes;
 mod replicas;
 mod resource_tracker;
 pub mod setting;
+#[doc(hidden)]
+pub mod short_forms;
 mod shorthands;
 mod upgrade;
 mod words;
