@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use callboard_sim::impact::cause::CauseId;
 use callboard_sim::impact::readiness::meaning_of_flaw;
 use callboard_sim::model::estate::Estate;
-use callboard_sim::model::flaw::Flaw;
+use callboard_sim::model::flaw::{Flaw, FlawKind};
 use callboard_sim::model::ids::{GroupId, ResourceId};
 use callboard_sim::verdict::RunEffects;
 pub(crate) use callboard_validator::check::doubts::{
@@ -88,4 +88,21 @@ pub(crate) fn victim_of_finding(estate: &Estate, finding: &Finding, effects: &Ru
         is_error && finding_concerns_roles(estate, finding, &|role| role == estate.resources[*service].group)
     });
     lost.map(Victim::Role).or(wrong.map(Victim::Service))
+}
+
+/// Returns the databases of all availability groups, in lower case.
+pub(crate) fn database_names(estate: &Estate) -> BTreeSet<String> {
+    let databases = estate.availability_groups.iter().flat_map(|group| group.databases.iter().flatten());
+    databases.map(|name| name.to_lowercase()).collect()
+}
+
+/// Drops the alarm about past log backups for the databases that a change adds, whose history was never read.
+pub(crate) fn excuse_new_databases(findings: &mut Vec<Finding>, existing: &BTreeSet<String>) {
+    findings.retain_mut(|finding| {
+        if finding.flaw != Some(FlawKind::NoLogBackup) {
+            return true;
+        }
+        finding.stated_causes.retain(|cause| existing.contains(&cause.item.to_lowercase()));
+        !finding.stated_causes.is_empty()
+    });
 }

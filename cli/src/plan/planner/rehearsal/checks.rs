@@ -20,7 +20,7 @@ use callboard_validator::change::{ClusterDescription, LiveCluster, Setting, Stat
 use callboard_validator::finding::{Finding, Report, Severity};
 use callboard_validator::words::names::same_name;
 
-use crate::analysis::findings::roles_with_unsimulated_problems;
+use crate::analysis::findings::{database_names, excuse_new_databases, roles_with_unsimulated_problems};
 use crate::plan::planner::step::PlanStep;
 
 /// How thoroughly the planner tests an estate's promises.
@@ -50,6 +50,8 @@ pub(crate) struct Checks {
     pub(crate) client_refusals: BTreeSet<String>,
     /// The quorum votes: held, total, and needed for a majority.
     pub(crate) quorum_votes: [u32; 3],
+    /// The databases in availability groups, which tell a later state's new databases from the old ones.
+    pub(crate) databases: Arc<BTreeSet<String>>,
 }
 
 /// Checks one state of a cluster after the other. Validation and fault tests take nearly all the time, so
@@ -88,7 +90,8 @@ impl<'a> Checker<'a> {
             findings.retain(|finding| finding.severity > Severity::Info);
             let suspects =
                 estate.iter().flat_map(|one| roles_with_unsimulated_problems(one, &findings)).collect();
-            let results = Checks { findings, ..Checks::default() };
+            let databases = Arc::new(database_names(cluster.estate()));
+            let results = Checks { findings, databases, ..Checks::default() };
             Validated { snapshot, estate, suspects, results, depth: Depth::Skipped }
         })
     }
@@ -96,7 +99,8 @@ impl<'a> Checker<'a> {
     pub(super) fn check(&mut self, cluster: &LiveCluster, depth: Depth<'a>) -> Checks {
         let Validated { estate, suspects, results, depth: tested, .. } = self.validate(cluster);
         if std::mem::replace(tested, depth) != depth {
-            *results = Checks { findings: std::mem::take(&mut results.findings), ..Default::default() };
+            let Checks { findings, databases, .. } = std::mem::take(results);
+            *results = Checks { findings, databases, ..Default::default() };
             if let Some(estate) = estate.as_ref().filter(|_| depth != Depth::Skipped) {
                 results.test_promises(estate, depth, suspects);
             }
@@ -203,6 +207,8 @@ impl Checks {
     /// Removes the findings, broken promises and refused client requests that the earlier state `before`
     /// already had.
     pub(crate) fn without_preexisting_problems(mut self, before: &Checks) -> Checks {
+        excuse_new_databases(&mut self.findings, &before.databases);
+
         // Each earlier finding excuses only one, because not every rule tells its findings about one object apart.
         // Both lists have the same order, so the match is usually the first that is left.
         let mut earlier = VecDeque::from_iter(&before.findings);
