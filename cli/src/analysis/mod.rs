@@ -43,6 +43,7 @@ pub mod lessons;
 pub(crate) mod log_errors;
 pub(crate) mod outages;
 pub mod outcome;
+pub(crate) mod readers;
 pub(crate) mod recovery;
 pub(crate) mod replay;
 pub(crate) mod reservations;

@@ -67,6 +67,8 @@ fn step_to_json(
         [step.cluster_before(), step.cluster_after()].map(|cluster| procedure::stopped_ssis(plan, cluster));
     let stopped_ssis =
         stopped_after.iter().find(|one| interrupted.is_empty() && !stopped_before.contains(one)).cloned();
+    let readers = reasons::readers::interrupted_by(&plan.safety_gate, id).filter(|_| interrupted.is_empty());
+    let disconnected = stopped_ssis.or(readers);
     let is_restarting = !stopped_before.is_empty() || !stopped_after.is_empty();
     let nothing = if is_restarting { "nothing but SSIS" } else { "nothing" };
     let mut sources: Vec<_> = step
@@ -127,12 +129,12 @@ fn step_to_json(
         run_on: execution_location(main),
         seconds: seconds_rounded_up(time_between(step.cluster_before(), step.cluster_after())),
         interruption: match (step.is_simulated, interrupted.is_empty()) {
-            (true, _) => stopped_ssis.clone().unwrap_or_else(|| describe(&interrupted)),
+            (true, _) => disconnected.clone().unwrap_or_else(|| describe(&interrupted)),
             (false, true) => "not simulated".to_owned(),
             (false, false) => format!("{}; the rest is not simulated", describe(&interrupted)),
         },
         downtime: interrupted.values().copied().max().filter(|_| is_timed),
-        interrupts: interrupted.into_keys().chain(stopped_ssis).collect(),
+        interrupts: interrupted.into_keys().chain(disconnected).collect(),
         undo: format!("{undo_summary}{}", if is_undo_manual { ", by hand" } else { "" }),
         undo_summary,
         undo_interrupts,

@@ -1,6 +1,7 @@
 //! Turns the results of a plan's safety checks (the gate) into sentences.
 
 mod blockers;
+pub(super) mod readers;
 mod scenarios;
 mod uncertainties;
 mod warnings;
@@ -70,6 +71,7 @@ pub(super) fn warnings_to_json(gate: &SafetyGate, objectives: &Objectives) -> Ve
     doubts
         .chain(of_scenarios)
         .chain(cautions)
+        .chain(readers::warnings(gate))
         .chain(gate.non_blocking_findings.iter().map(finding_to_warning))
         .collect()
 }

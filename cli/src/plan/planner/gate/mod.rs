@@ -34,6 +34,7 @@ use super::rehearsal::end_state::{BadOwner, ProblemAfterMove};
 use super::rehearsal::failures::StepFailures;
 use super::step::PlanStep;
 use super::workloads::WorkloadIndex;
+use crate::analysis::readers::LostReaders;
 use crate::json::plan::PlanScenarioV1;
 
 /// The results of a change plan's safety checks: reasons to refuse the plan, and warnings about it. The gate
@@ -48,6 +49,8 @@ pub(crate) struct SafetyGate {
     pub(crate) warnings: Vec<PlanWarning>,
     /// The most urgent log that a step holds, unless a warning has it.
     pub(crate) held_log: Option<held_logs::StepHeldLog>,
+    /// The readers that each step costs their secondary. They differ in every export, and decide nothing.
+    pub(crate) lost_readers: Vec<Vec<LostReaders>>,
     pub(crate) uncertainties: Vec<PlanUncertainty>,
     pub(crate) deciding_facts: BTreeSet<DecidingFact>,
     /// The validation findings that the plan introduces, but that do not block it.
@@ -129,6 +132,7 @@ impl SafetyGate {
         gate.check_replicas(differences, steps, order.blocked.is_none().then_some(end));
         gate.check_side_effects(&rehearsal.side_effects);
         gate.check_held_logs(steps, &rehearsal.side_effects);
+        gate.lost_readers = steps.iter().map(super::health::lost_readers).collect();
         gate.check_replaced_objects(steps);
         gate.check_releases(differences, steps);
         gate.check_subnet_moves(differences, steps);
