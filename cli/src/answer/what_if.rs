@@ -66,6 +66,8 @@ pub(crate) fn what_if_answer(
         defects,
     };
     let mut answer = simulated.build_answer();
+    simulated.add_storage_doubt(&mut answer);
+    simulated.add_advice_against_move(&mut answer);
     let (estate, effects, lost_nodes) = (&scenario.estate, &assessment.effects, simulated.lost_nodes());
     if !simulated.has_manual_recovery() {
         answer.state(

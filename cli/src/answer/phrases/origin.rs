@@ -4,7 +4,6 @@ use std::collections::BTreeSet;
 
 use callboard_sim::model::distributed::LinkState;
 use callboard_sim::model::estate::Estate;
-use callboard_sim::model::ids::NodeId;
 use callboard_sim::model::replica_health::ReplicaCheck;
 use callboard_sim::model::unknown::{ImportWarning, WarningKind};
 use callboard_validator::words::names::same_name;
@@ -142,15 +141,4 @@ pub(crate) fn describe_unread_backups(estate: &Estate) -> Option<String> {
         }
     }
     (!unread.is_empty()).then(|| format!("log backups on {}", join_list(unread, "and")))
-}
-
-/// Names the computers that were reading from a secondary on a lost node.
-pub(crate) fn describe_lost_readers(estate: &Estate, is_lost: impl Fn(NodeId) -> bool) -> Vec<String> {
-    let read = estate.replicas.pairs().filter(|(_, replica)| !replica.readers.is_empty());
-    let lost = read.filter(|(id, _)| estate.replica_nodes(*id).iter().all(&is_lost));
-    lost.map(|(_, replica)| {
-        let hosts = join_list(replica.readers.iter().map(|host| display_host(host)), "and");
-        format!("readers on {hosts} lose their connections to {}", display_host(&replica.server_name))
-    })
-    .collect()
 }

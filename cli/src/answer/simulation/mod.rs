@@ -1,5 +1,6 @@
 //! Turns the assessment of a run into an answer: its effects, the risks and notes after them, and its table.
 
+mod caveats;
 mod cloud;
 mod effects;
 mod events;
@@ -37,6 +38,7 @@ use callboard_validator::finding::Finding;
 use super::phrases::wording::{self, format_node, format_resource, format_resources, format_role};
 use super::phrases::{failure_causes, recovery, risks, unknown};
 use super::{Answer, Statement};
+use crate::analysis::readers::{self, LostReaders};
 use crate::analysis::recovery::WaysOut;
 use crate::answer::phrases::origin;
 use crate::answer::phrases::takeover;
@@ -109,10 +111,7 @@ impl AssessedRun<'_> {
             answer.state(LabelV1::Note, unknown::describe_stated_vote(estate, self.initial_state));
         }
         unknown::add_scope(&mut answer, estate);
-        answer.state(
-            LabelV1::Effect,
-            origin::describe_lost_readers(estate, |node| self.lost_nodes().contains(node)),
-        );
+        answer.state(LabelV1::Effect, self.lost_readers().iter().map(LostReaders::describe));
         origin::add_cautions(&mut answer, estate);
         uncertainty::add_missing_facts(&mut answer, estate, assessment);
         self.add_assumptions(&mut answer);
@@ -185,6 +184,13 @@ impl AssessedRun<'_> {
             _ => None,
         });
         restarted.collect()
+    }
+
+    fn lost_readers(&self) -> Vec<LostReaders> {
+        let first = self.scenario.estate_version(self.initial_state.estate);
+        LostReaders::find((first, self.initial_state), (self.estate(), &self.run.last), |view, replica| {
+            readers::is_down_in(&self.run.trace, view, replica)
+        })
     }
 
     fn lost_coordinators(&self) -> Vec<String> {

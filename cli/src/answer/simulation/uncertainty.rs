@@ -156,7 +156,7 @@ pub(crate) fn add_undetermined_results(assessed: &AssessedRun<'_>, answer: &mut 
                 );
             }
             MissingEvidence::SettingChangeNotSimulated(_) => {
-                answer.lacks("what the change interrupts; try it on a test cluster");
+                answer.lacks("what the change interrupts; give `callboard plan` an edited copy of the estate file (docs/downtime.md)");
                 answer.add(Statement::new(
                     LabelV1::Caution,
                     "the effect of the change itself is not simulated",
