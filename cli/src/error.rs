@@ -142,6 +142,12 @@ pub enum Error {
         /// The kind of file, and the command that takes it.
         what: String,
     },
+    /// `what-if` was asked in words that it does not take.
+    #[doc(hidden)]
+    Guessed {
+        /// The message, which shows the way to an answer.
+        lines: Vec<String>,
+    },
 }
 
 impl Error {
@@ -208,6 +214,9 @@ impl fmt::Display for Error {
                     help.iter().try_for_each(|help| write!(f, "; {}", printable(help)))?;
                 }
                 Ok(())
+            }
+            Error::Guessed { lines } => {
+                f.write_str(&Vec::from_iter(lines.iter().map(|line| printable(line))).join("\n"))
             }
             Error::NoSuchLog { name, why } => write!(f, "cannot read `{}`: {why}", printable(name)),
             Error::NotExplained { name, what } => {

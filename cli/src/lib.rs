@@ -249,7 +249,11 @@ pub fn run(arguments: impl IntoIterator<Item = OsString>, io: &mut Io<'_>) -> Ex
     let mut arguments: Vec<OsString> =
         arguments.into_iter().map(|argument| dashes::repair_dashes(argument, program)).collect();
     hints::translate_requests(&mut arguments);
-    let cli = match parse(program, &arguments) {
+    let parsed = parse(program, &arguments).or_else(|usage| {
+        let joined = commands::guess::join_foreign_command(&arguments).filter(|_| usage.use_stderr());
+        joined.and_then(|joined| parse(program, &joined).ok()).ok_or(usage)
+    });
+    let cli = match parsed {
         Ok(cli) => cli,
         Err(mut usage) => {
             hints::suggest_command(&mut usage, program, &arguments);

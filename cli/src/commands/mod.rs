@@ -10,6 +10,7 @@ pub mod compare;
 pub mod diff;
 pub(crate) mod example;
 pub mod explain;
+pub(crate) mod guess;
 pub(crate) mod hints;
 pub mod hop;
 pub(crate) mod import;

@@ -8,6 +8,7 @@ use crate::analysis::recovery::WaysOut;
 use crate::shortcuts;
 use callboard_sim::chain::{self, WhatIfSequence, WhatIfSequenceOutcome};
 use callboard_sim::choices::{Nominal, Seeded};
+use callboard_sim::model::estate::Estate;
 use callboard_sim::model::verb::Verb;
 use callboard_sim::model::verb::{TargetKind, VERBS, VerbInfo};
 use callboard_sim::verdict::diagnosis::find_defects;
@@ -123,15 +124,19 @@ enum FailCondition {
 const EXAMPLES: &str = "Examples:
   callboard what-if shipped:contoso patch SQL2
   callboard what-if shipped:contoso lose SQL1 -o lose.html
-  callboard what-if shipped:replica-pair lose witness then lose N2";
+  callboard what-if shipped:replica-pair lose witness then lose N2
+
+To add, remove or upgrade something, give `callboard plan` an edited copy of the estate file.
+\"Will this change cause downtime?\" (docs/downtime.md) lists 30 everyday changes.";
 
 const EVERYDAY_VERBS: &str = "Everyday verbs:
-  patch [NODE]...       drain, restart and resume each node in turn
+  patch [NODE]...       drain, restart and resume each node in turn; `patch all` for every node
   lose TARGET...        a node, disk, network, site or `witness` fails, and stays down
   failover TARGET       move a role, or all roles of a node; `to=NODE` says where
   reboot NODE           restart Windows; `shutdown` leaves it off
   stop TARGET           stop the Cluster service of a node, or take a role or resource offline
-  start TARGET          the opposite";
+  start TARGET          the opposite
+  set TARGET NAME=VALUE change a setting, as in `set cluster SameSubnetThreshold=40`";
 
 /// Returns the help text that lists the everyday verbs, then every fault and action with its arguments.
 fn action_verbs_help() -> String {
@@ -161,13 +166,19 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     if let Some(path) = &args.save_scenario {
         check_scenario_path(path, &name)?;
     }
-    let ValidatedWhatIf { mut chain, asked: verbs, report, new_findings, script_tables } =
-        read_what_if_request(
-            &name,
-            &args.verbs.0,
-            end_time_option("--horizon", args.horizon.as_deref()),
-            io,
-        )?;
+    let ValidatedWhatIf { mut chain, asked: verbs, report, mut new_findings, script_tables } =
+        read_what_if_request(&name, &args.verbs.0, end_time_option("--horizon", args.horizon.as_deref()), io)
+            .map_err(|error| match error {
+                Error::Misspoken { said } => super::guess::explain(
+                    io.files.as_ref(),
+                    &name,
+                    &portable_file_name(&args.estate),
+                    &args.verbs.0,
+                    said,
+                ),
+                other => other,
+            })?;
+    findings::excuse_new_databases(&mut new_findings, &findings::database_names(&chain.scenario.estate));
     let progress = ProgressLine::start("simulating", &io.progress);
     let outcome = simulate_actions(&chain, &verbs, args.seed)?;
     let is_needed =
@@ -178,8 +189,8 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     {
         assessment.add_missing_evidence(MissingEvidence::NewValidationError);
     }
-    let is_patch_night =
-        args.horizon.is_none() && matches!(&args.verbs.0[..], [only] if is_patch_of_all_nodes(only));
+    let is_patch_night = args.horizon.is_none()
+        && matches!(&args.verbs.0[..], [only] if is_patch_of_all_nodes(only, &chain.scenario.estate));
     let patch_plan = assessment
         .as_mut()
         .filter(|_| is_patch_night)
@@ -318,8 +329,13 @@ fn save_scenario(draft: &Draft<'_>, io: &mut Io<'_>) -> Result<bool, Error> {
     Ok(saved.passes)
 }
 
-fn is_patch_of_all_nodes(requested: &RequestedAction) -> bool {
-    requested.at.is_none() && matches!(&requested.words[..], [verb] if same_word(verb, "patch"))
+fn is_patch_of_all_nodes(requested: &RequestedAction, estate: &Estate) -> bool {
+    let means_all = |word: &String| {
+        word.eq_ignore_ascii_case("all")
+            && !estate.cluster.nodes.iter().any(|node| node.name.eq_ignore_ascii_case(word))
+    };
+    requested.at.is_none()
+        && matches!(&requested.words[..], [verb, rest @ ..] if same_word(verb, "patch") && rest.iter().all(means_all))
 }
 
 /// Examines the estate as it is stated. The report of a what-if is of the estate after its steps.

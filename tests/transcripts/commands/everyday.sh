@@ -11,9 +11,13 @@ callboard what-if shipped:k2 lose DB7
 #> [exit 2]
 #> error: no verb is named `rebot`; did you mean `reboot`?
 #> [exit 2]
-#> error: no verb is named `N1`; the verb comes first, as in `lose N1`
+#> error: what-if does not take these words; to simulate a power failure, run:
+#>   callboard what-if shipped:k2 lose N1
+#> See "Will this change cause downtime?" in the manual: docs/downtime.md
 #> [exit 2]
 #> error: no verb is named `explode`; try patch, lose, reboot, shutdown, crash, stop, start or failover; `callboard what-if --help` lists all
+#> For a change of structure, give `callboard plan` an edited copy of the estate file.
+#> See "Will this change cause downtime?" in the manual: docs/downtime.md
 #> [exit 2]
 #> error: no node is named `DB7`; known: N1, N2
 #> [exit 2]

@@ -131,7 +131,7 @@ impl StepParser<'_, '_> {
                     property.place,
                     format!("`set` cannot change `{}` of a replica", property.value),
                 )
-                .help(format!("with `node` it changes one of: {}", ModeChange::KEYS.join(", ")));
+                .help(format!("with `node` it changes one of: {}; for other keys, give `callboard plan` an edited copy of the estate file", ModeChange::KEYS.join(", ")));
                 return None;
             }
         };
