@@ -4,6 +4,7 @@ mod assumptions_page;
 mod citations;
 mod commands;
 mod coverage;
+mod everyday_changes;
 mod examples;
 mod fidelity;
 mod first_steps;
