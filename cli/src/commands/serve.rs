@@ -74,7 +74,7 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     if let Some(folder) = &args.export {
         write_files_to_folder(
             folder,
-            server.cluster().snapshot().files().0.into_iter().collect(),
+            server.export().files().0.into_iter().collect(),
             |_, _| Err("an export never replaces an estate: name an empty folder"),
             io,
         )?;

@@ -33,7 +33,7 @@ use std::path::Path;
 
 use callboard_sim::live::{LoggedEvent, Simulation, Workload};
 use callboard_sim::model::time::Millis;
-use callboard_validator::change::{LiveCluster, Refusal};
+use callboard_validator::change::{ClusterDescription, LiveCluster, Refusal};
 use serde_json::{Map, Value as Json, json};
 
 use self::journal::RequestJournal;
@@ -78,8 +78,9 @@ impl CmdletServer {
         Ok(server)
     }
 
-    pub(crate) fn cluster(&self) -> &LiveCluster {
-        &self.cluster
+    /// Returns the cluster as an export would show it now.
+    pub(crate) fn export(&self) -> ClusterDescription {
+        self.cluster.snapshot_with_stopped_instances()
     }
 
     /// Handles one request. If the cluster refuses it, the response has an `error` field.

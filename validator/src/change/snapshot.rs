@@ -2,6 +2,7 @@
 
 use callboard_sim::model::ids::{GroupId, Id, NodeId, ResourceId};
 use callboard_sim::model::resource::ResourceKind;
+use callboard_sim::model::service::{agent_service_name, engine_service_name};
 use callboard_sim::model::states::{NodeState, ResourceState};
 use serde_json::Value as Json;
 
@@ -76,6 +77,27 @@ impl LiveCluster {
         }
         self.drop_overwritten_owner_lists(&mut snapshot);
         self.deferred_modes.apply_to(&mut snapshot);
+        snapshot
+    }
+
+    /// Like [`LiveCluster::snapshot`], but also records the stand-alone instances and their Agents that are stopped.
+    #[doc(hidden)]
+    pub fn snapshot_with_stopped_instances(&self) -> ClusterDescription {
+        let estate = self.estate();
+        let world = self.simulation.world();
+        let mut snapshot = self.snapshot();
+
+        let instances = estate.replicas.ids().filter_map(|id| estate.stand_alone_instance(id));
+        for (node, instance) in
+            instances.filter(|(node, _)| matches!(world.node_state(*node), NodeState::Up | NodeState::Paused))
+        {
+            let host = &estate.cluster.nodes[node].name;
+            for name in [engine_service_name(instance), agent_service_name(instance)] {
+                if self.service(host, &name).is_ok_and(|id| world.services[id].is_none()) {
+                    snapshot.service_table(host, &name)[Key::Stopped] = true.into();
+                }
+            }
+        }
         snapshot
     }
 
