@@ -33,6 +33,8 @@
       $file = Join-Path ([IO.Directory]::CreateDirectory($Folder).FullName) 'apply.ps1'
       [IO.File]::WriteAllBytes($file, [Convert]::FromBase64String($Content))
       $switches = @{ RunSql = $RunSql -eq 'True'; Done = $Done -eq 'True'; Undo = $Undo -eq 'True' }
-      $Ansible.Result = $r = & $file -Json -WhatIf:$WhatIfPreference @switches | ConvertFrom-Json
+      # In check mode, Get-FileHash of Windows PowerShell would obey the global preference, and return nothing.
+      $switches.WhatIf = [bool]$WhatIfPreference; $global:WhatIfPreference = $false
+      $Ansible.Result = $r = & $file -Json @switches | ConvertFrom-Json
       $Ansible.Changed = $r.changed; $Ansible.Failed = $r.exit -ne 0
       $Ansible.Diff = @{ before = @{ settings = @($r.steps.before) }; after = @{ settings = @($r.steps.after) } }
