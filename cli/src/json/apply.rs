@@ -42,6 +42,10 @@ pub(crate) struct ApplyResultV1 {
     /// The results, warnings and unread facts of the test that `--backend powershell` makes before the script.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(crate) checks: Vec<String>,
+    /// The reason why `--backend powershell` started the script without checking today's cluster, such as a failed
+    /// collector. It does not change the exit code.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    cluster_not_checked: Option<String>,
     /// The number of the plan's changes that the script found made when it started.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) changes_made: Option<usize>,
@@ -93,6 +97,15 @@ impl ApplyResultV1 {
         self
     }
 
+    /// Records why today's cluster was not checked, also in the first line, which may be all that a pipeline shows.
+    pub(crate) fn mark_unchecked(&mut self, why: &str) {
+        let why = printable(why);
+        let end = self.message.find('\n').unwrap_or(self.message.len());
+        let period = if self.message[..end].ends_with('.') { "" } else { "." };
+        self.message.insert_str(end, &format!("{period} Today's cluster was not checked: {why}."));
+        self.cluster_not_checked = Some(why.into_owned());
+    }
+
     /// Adds the `refusal` for which the script was told to stop.
     pub(crate) fn explain_stop(&mut self, refusal: ApplyResultV1, advice: Option<String>) {
         self.differences = refusal.differences;
@@ -129,6 +142,7 @@ impl ApplyResultV1 {
             unverified: Vec::new(),
             problems: Vec::new(),
             checks: Vec::new(),
+            cluster_not_checked: None,
             changes_made: None,
             stopped_before: None,
             steps: plan

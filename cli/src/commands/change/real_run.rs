@@ -39,8 +39,8 @@ struct Check {
 
 enum Decision {
     Go,
-    /// There is no export to test.
-    Untested,
+    /// There is no export to test, for this reason.
+    Untested(String),
     /// The run has begun, so it goes on until it reaches one of these steps.
     StopBefore(Vec<usize>, Refusal),
     Refuse(Refusal),
@@ -65,20 +65,24 @@ impl RealRun<'_> {
         // By now the script has waited for restarts, synchronization and redo, which may have been the only trouble.
         while let (Some(step), Decision::StopBefore(_, refusal)) = (result.stopped_before, &decision) {
             let can_collect = self.current.is_none() && !self.options.what_if;
-            let next = if can_collect { self.check(io)?.show(&mut shown, io)? } else { Decision::Untested };
+            let next = if can_collect { Some(self.check(io)?.show(&mut shown, io)?) } else { None };
             let reason = match &next {
-                Decision::Go => None,
-                Decision::Untested => Some(refusal),
-                Decision::StopBefore(held, again) => held.contains(&step).then_some(again),
-                Decision::Refuse(again) => Some(again),
+                Some(Decision::Go) => None,
+                None | Some(Decision::Untested(_)) => Some(refusal),
+                Some(Decision::StopBefore(held, again)) => held.contains(&step).then_some(again),
+                Some(Decision::Refuse(again)) => Some(again),
             };
             if let Some(reason) = reason {
                 let way_out = self.stored.describe_way_out(step).map(|one| one.to_sentence());
                 result.explain_stop(reason.to_json(&self.stored.regenerated_json), way_out);
                 break;
             }
-            result = self.run_script(self.options, next.held())?.after(result);
-            decision = next;
+            decision = next.unwrap_or(decision);
+            result = self.run_script(self.options, decision.held())?.after(result);
+        }
+
+        if let Decision::Untested(why) = &decision {
+            result.mark_unchecked(why);
         }
         result.checks = shown;
         Ok((result, None))
@@ -123,7 +127,7 @@ impl RealRun<'_> {
         remarks.extend(self.stored.describe_new_risks().iter().map(Statement::to_sentence));
         let decision = match self.stored.check_runnable(None, io)? {
             Err(refusal) if !self.has_begun(None, io)? => Decision::Refuse(refusal),
-            Ok(_) | Err(_) => Decision::Untested,
+            Ok(_) | Err(_) => Decision::Untested(why.to_owned()),
         };
         Ok(Check { remarks, decision })
     }
