@@ -10,7 +10,7 @@ function Test-GroupVersion {
 
     Open-Trip; Assert-End (Invoke-Once -RunSql) 0 '(?s)^DONE.*ran step 1'
     Install-SqlServer N1 2022; Start-Sleep 3600
-    Assert-End (Invoke-Once -RunSql -Undo) 3 '(?s)^STOPPED.*2022, while N2 runs 2019.*changed nothing.*1 of 1 changes are made'
+    Assert-End (Invoke-Once -RunSql -Undo) 3 '(?s)^STOPPED.*2022, while N2 runs 2019.*changed nothing.*The step is in effect'
     Assert-Owner Sales N2
 
     # The same newer version on both is no obstacle.
@@ -43,10 +43,10 @@ function Test-Expiry {
 function Test-LastLines {
     $env:CALLBOARD_SQL_DELAY = 3600; Open-Trip
     $result = Invoke-Once -RunSql -WaitMinutes 1
-    Assert-End $result 1 '(?s)^STOPPED(?!.*Usual cause).*RECOVERING.*ran step 1: .*1 of 1 changes are made'
+    Assert-End $result 1 '(?s)^STOPPED(?!.*Usual cause).*RECOVERING.*ran step 1: .*The step is in effect'
     Assert-Same $result.changed True
     Start-Sleep 3600
-    Assert-End (Invoke-Once -RunSql -Undo -WaitMinutes 1) 1 '(?s)^STOPPED.*rolled back step 1: .*0 of 1 changes are made'
+    Assert-End (Invoke-Once -RunSql -Undo -WaitMinutes 1) 1 '(?s)^STOPPED.*rolled back step 1: .*The step is not in effect'
     $env:CALLBOARD_SQL_DELAY = ''
 }
 

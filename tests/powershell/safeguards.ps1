@@ -102,7 +102,7 @@ function Test-Trial([hashtable] $Trial, [hashtable] $Stage, [string] $ProgressFi
         throw "Expected '$($Trial.says)': $($result.Said)"
     }
     if ($result.exit) {
-        $count = Invoke-Advice ($result.message -replace '(?s)Until then.*')
+        $count = Invoke-Advice ($result.message -replace 'Until then.*(\n  .*)*')
         if (-not $count -and -not $Trial.estate) { throw "It names no command: $($result.message)" }
         # The fix is work that the mock has no command for, such as the import of a certificate.
         if (-not $count) { Open-Replay current.toml (Get-Content $env:CALLBOARD_STATE) }

@@ -78,6 +78,8 @@ function Test-WayOut([hashtable] $Trial, $NextStep, [string[]] $OriginalModes) {
         if ($result.exit -eq 3010) { $null = Invoke-Person $result; $result = Invoke-Printed $result 'To continue'; continue }
 
         $inMaintenance = @(Get-ClusterNode | Where-Object { $_.State -eq 'Paused' -or ($_.State -eq 'Down' -and $paused -contains $_.Name) }).Name
+        # The commands that follow a printed resume are written for a node that is up.
+        $inMaintenance = @($inMaintenance | Where-Object { $result.message -notmatch "(?m)^  Resume-ClusterNode -Name '$_'" })
         Assert-Named $result $OriginalModes $inMaintenance
         if (-not $result.exit -or $result.message -notmatch '(?m)^(To roll back|To go forward): +\.') { break }
         $stops++
@@ -87,7 +89,7 @@ function Test-WayOut([hashtable] $Trial, $NextStep, [string[]] $OriginalModes) {
     if ($Trial.ends -and $result.message -cnotmatch $Trial.ends) { throw "Expected '$($Trial.ends)': $($result.message)" }
 
     # The commands that are called safe must work, and bring automatic failover back wherever a node can have it.
-    if ($result.message -match '(?s)Until then.*') { $null = Invoke-Advice $Matches[0] }
+    if ($result.message -match 'Until then') { $null = Invoke-Advice $result.message }
     $now = @(Get-Working)
     Assert-Same ($working | Where-Object { $now -notcontains $_ }) ''
     $expected = @($OriginalModes) -like '* AUTOMATIC' -replace ' .*' | Where-Object { $inMaintenance -notcontains $_ } | Sort-Object
@@ -161,7 +163,7 @@ function Test-NodeReturns {
     Start-Node N3
     Assert-End (Invoke-Printed $result 'To continue') 3010 'on N3'
     Assert-Same (Get-Automatic) ''
-    Assert-End (Invoke-Trip -RunSql) 0 '^DONE\. 14 of 14'
+    Assert-End (Invoke-Trip -RunSql) 0 '^DONE\. All 14 steps'
 
     Move-Role N1
     Assert-End (Invoke-Once) 0 '(?s)^DONE\. This plan had already finished at \d{4}-.*changed nothing'
@@ -212,7 +214,7 @@ function Test-RequiredSecondary {
     Invoke-Sqlcmd -ServerInstance N3 'ALTER AVAILABILITY GROUP [Orders AG] SET (REQUIRED_SYNCHRONIZED_SECONDARIES_TO_COMMIT = 1)'
     Stop-Node N2
     $result = Invoke-Once -Done
-    Assert-End $result 1 '(?s)^STOPPED(?!.*-Undo).*commits would wait'
+    Assert-End $result 1 '(?s)^STOPPED(?!.*-Undo).*commits would fail'
     Assert-Same "$((Get-Role).OwnerNode) $(Invoke-Advice $result.message)" 'N1 0'
     Start-Node N2
     Assert-End (Invoke-Printed $result 'To continue') 0 '^DONE\.'
@@ -249,13 +251,13 @@ function Test-FaultAfterLastRestart {
 
 function Test-FinishedWithoutProgressFile {
     Open-Trip
-    Assert-End (Invoke-Once) 0 '^DONE\. 1 of 1'
+    Assert-End (Invoke-Once) 0 '^DONE\. The step is complete'
     $first = (Invoke-Once).message
     Start-Sleep 3600
     Assert-End (Invoke-Once) 0 '^DONE\. This plan had already finished at \d{4}-'
     Assert-Same (Invoke-Once).message $first
     Assert-End (Invoke-Once -Undo) 0 '^UNDONE'
-    Assert-End (Invoke-Once) 0 '^DONE\. 1 of 1'
+    Assert-End (Invoke-Once) 0 '^DONE\. The step is complete'
 }
 
 # ---- Spellings and sessions that the mock cannot show, as rows of SQL Server ----
@@ -311,7 +313,7 @@ function Test-LostActiveNode {
 
     $result = Invoke-Once
     Assert-End $result 3 '^STOPPED.*\nOutage: +SQLG is offline'
-    $null = Invoke-Expression ($result.message -split "`n" -like 'To end it:*' -replace '.*upgraded: ')[0]; Start-Sleep 300
+    $null = Invoke-Advice $result.message
     Assert-Same ((Get-Role).OwnerNode.Name, (Get-Role).State) "$paused Online"
 }
 

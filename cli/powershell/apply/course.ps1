@@ -12,7 +12,7 @@ function Test-LeftOut([hashtable]$s) { $Undo -and $s.Kind -in 'Drain', 'Update',
 function Get-DueStep([int]$Made) {
     $due = @($Steps | Where-Object { $_.Changes | Where-Object { -not $_.IsRepaired -and ($_.Number -le $Made) -eq [bool]$Undo } })
     if ($Undo) { [array]::Reverse($due) }
-    foreach ($s in $due | Where-Object { -not (Test-LeftOut $_) }) { if ($Undo -and $s.NoWayBack) { return }; $s }
+    foreach ($s in $due | Where-Object { -not $_.IsNeedless -and -not (Test-LeftOut $_) }) { if ($Undo -and $s.NoWayBack) { return }; $s }
 }
 
 function Assert-Course([int]$Made) {
@@ -86,6 +86,7 @@ function Skip-Step([hashtable]$s) {
     # True for a step whose result is there already, and for one that a rollback leaves out because its node is down.
     if (-not $s.Kind) { return $false }
     $part = Get-MainPart $s
+    if ($s.IsNeedless) { Register-Deviation $part.Setting 'moved'; return $true }
     $goal = if ($Undo) { $part.From } else { $part.To }
     if ($part.Setting.IsExcused -and (Test-Restoring $s) -and (Test-Same $part.Setting.Now $goal)) {
         $Deviations.ResetModes = @($Deviations.ResetModes | Where-Object { (Get-MainPart $_).What -cne $part.What })
@@ -114,12 +115,10 @@ function Enter-Step([hashtable]$s) {
     if ($isCurrent) { Assert-Voter $s }
 
     $moved = @($Deviations.MovedRoles | ForEach-Object { "Owner node of $_" })
-    $conditions = foreach ($fact in Get-Condition $s | Where-Object { $moved -notcontains $_.What }) {
-        if ($fact.Ask -or -not $fact.WarnsOnly) { $fact }
-        elseif ($isCurrent) { Compare-Fact $fact | ForEach-Object { Add-Warning "$($_.setting) is '$($_.found)'. Step $($s.Id) does not wait for that." } }
-    }
+    $conditions = @(Get-Condition $s | Where-Object { $moved -notcontains $_.What })
     if ($Undo) { $s.UndoRequires = $conditions } else { $s.Requires = $conditions }
 
+    if ($isCurrent -and $s.Kind -in 'Drain', 'Resume' -and (Test-Restoring $s)) { Show-PendingRestart $s.Node }
     if ($s.Kind -eq 'Mode') { Enter-ModeStep $s $isCurrent }
     # The conditions wait for SYNCHRONIZED, which needs synchronous commit.
     if ($Deviations.ResetModes -and (Test-CommitModeReset) -and ($s.Kind -eq 'Move' -or -not (Test-Restoring $s))) { Set-ModeAgain $s }
@@ -136,11 +135,13 @@ function Add-Readiness {
         if ($lostNames -contains $target.Node -or (Test-Same (Find-Role $target.Role).OwnerNode.Name $target.Node)) { continue }
         $faults += @(Find-Fault $target | ForEach-Object { $_ + @{ Name = $target.Node } })
     }
-    if (-not $faults) { return }
+    $outages = @(Find-Outage | ForEach-Object { "$($_.Resource) is offline" })
+    if (-not $faults -and -not $outages) { return }
 
     $names = @($faults.Name | Select-Object -Unique)
     $Run.Caveat = ", but $($names -join ' and ') $(if ($names.Count -eq 1) { 'is' } else { 'are' }) not ready for a failover"
-    $Result.problems = @()
+    if ($outages) { $Run.Caveat = ", but $($outages -join ' and ')" }
+    $Result.problems = $outages
     foreach ($fault in $faults) {
         if ($Result.problems -contains $fault.Problem) { continue }
         $Result.problems += $fault.Problem

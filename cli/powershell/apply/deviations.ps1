@@ -65,7 +65,7 @@ function Get-Deviation([hashtable]$Setting, [int]$Point, [int]$Recorded, [bool]$
     $wasReached = $first.Number -le $Recorded
 
     if ($Setting.What -like 'Owner node of *') {
-        if ($wasReached -and $isRestored -and $IsWindingUp) { return 'moved' }
+        if ($wasReached -and $isRestored -and ($IsWindingUp -or (Test-MayStayHome $Setting $Point))) { return 'moved' }
         # A patch moves a role only to free a node, so the role may end anywhere.
         $openMoves = @($Setting.Course | Where-Object { ($_.Number -le $Point) -eq [bool]$Undo })
         if ($Recorded -and $IsWindingUp -and -not $openMoves -and $Changes.Restarts -contains $true) { 'moved' }
@@ -84,6 +84,26 @@ function Test-WindingUp([int]$Point) {
         if (-not $(if ($isBack) { $change.Step.UndoRestores } else { $change.Step.Restores })) { return $false }
     }
     $true
+}
+
+function Test-MayStayHome([hashtable]$Owner, [int]$Point) {
+    # True if no step that is open at the point needs the role away from its original node, before it would return there anyway.
+    if ($Plan.IsDrTest) { return Test-WindingUp $Point }
+    foreach ($s in Get-DueStep $Point) {
+        if (-not $s.Kind -or ($s.Kind -ne 'Mode' -and (Test-Same $s.Node $Owner.Course[0].From) -and -not (Test-Restoring $s))) { return $false }
+        if ($s.Changes[0].What -cne $Owner.What) { continue }
+        if (Test-Restoring $s) { return $true }
+        if (-not $Undo) { return $false }
+    }
+    $true
+}
+
+function Skip-NeedlessMove([int]$Made) {
+    # A rollback takes a role off its original node only if it must still work on that node.
+    foreach ($s in Get-DueStep $Made | Where-Object { $_.Kind -eq 'Move' -and -not $_.UndoRestores }) {
+        $owner = $s.Changes[0].Setting
+        $s.IsNeedless = (Test-Same $owner.Now $owner.Course[0].From) -and (Test-MayStayHome $owner $s.Changes[0].Number)
+    }
 }
 
 function Resolve-Position([hashtable[]]$Settings) {
@@ -130,8 +150,9 @@ function Register-Deviation([hashtable]$Setting, [string]$Kind) {
         $role = $Setting.What -replace '^Owner node of '
         $Deviations.MovedRoles += $role
         $Deviations.MovedGroups += $Steps | Where-Object { $_.Group -and (Test-Same $_.Role $role) } | ForEach-Object { $_.Group }
+        if (Test-Same $Setting.Now $Setting.Course[0].From) { $Run.Notes += "$role was already on its original node $($Setting.Now)."; return }
         $Run.Notes += "$role was moved to $($Setting.Now) outside this script, and stays there."
-        if (-not (Test-Same $Setting.Now $Setting.Course[0].From)) { $Deviations.IsAway = $true }
+        $Deviations.IsAway = $true
     }
 }
 
@@ -160,6 +181,7 @@ function Skip-Node([hashtable]$Update) {
 function Enter-Plan([int]$Made) {
     # Records the position that was found. Ends the run, and returns false, if every node already has the update.
     Save-Position
+    if ($Undo) { Skip-NeedlessMove $Made }
     if ($Plan.IsDrTest) { Register-Test $Made }
     if ($Plan.HasWork) { $Run.IsWithin = Test-Partly $Changes[$Made] }
     $updates = @($Changes | Where-Object { $_.Restarts })

@@ -8,50 +8,49 @@ function Get-Primary([string]$Group) {
     try { Read-Sql $Plan.Instances.Name $query } catch { $null }
 }
 
-function Get-MajorVersion([string]$Server) {
-    # 0 if the instance does not answer.
-    try { [int](Read-MajorVersion $Server) } catch { 0 }
+function Get-AdvisedPrimary([hashtable]$s) {
+    # The primary of a step's group, once the commands that are printed so far have run.
+    $node = $Run.Advised["Owner node of $($s.Role)"]
+    if ($node) { return (Find-Installation $s.Role $node | Select-Object -First 1).Server }
+    if (-not (Test-Offline $s.Role)) { Get-Primary $s.Group }
 }
 
-function Find-NewerVersion([string]$Server, [string]$Primary) {
-    $current = if ($Primary) { Get-MajorVersion $Primary }
-    if ($current -and (Get-MajorVersion $Server) -gt $current) {
-        $problem = "$Server runs a newer version of SQL Server than the primary $Primary, so a failover would upgrade the databases for good"
-        New-Fault $problem "finish the upgrade, or put the old version back on $Server"
-    }
+function Read-ReplicaWithMode([string]$Group, [string]$Primary, [string]$Mode) {
+    $query = "SELECT r.replica_server_name FROM sys.availability_replicas r JOIN sys.availability_groups g ON g.group_id = r.group_id
+        WHERE g.name = $(Format-SqlText $Group) AND r.failover_mode_desc = $(Format-SqlText $Mode)"
+    "$(Read-Sql $Primary $query)" -split ', ' | Where-Object { $_ }
+}
+
+function Test-ManualFailover([string]$Group, [string]$Server) {
+    # False if that cannot be read.
+    $primary = Get-Primary $Group
+    $manual = try { if ($primary) { Read-ReplicaWithMode $Group $primary 'MANUAL' } } catch { $null }
+    $manual -and ($manual -contains $Server -or $manual -contains $primary)
+}
+
+function Get-PartnerNode([hashtable]$s) {
+    # The nodes to which a step opens automatic failover. On the primary, that mode opens the way to all automatic secondaries.
+    $primary = Get-AdvisedPrimary $s
+    if (-not (Test-Same $primary $s.Server)) { return $s.Node }
+    Read-ReplicaWithMode $s.Group $primary 'AUTOMATIC' | Where-Object { -not (Test-Same $_ $primary) } | ForEach-Object { $_.Split('\')[0] }
 }
 
 function Find-FailoverRisk([hashtable]$s, [switch]$IsAdvice) {
-    # Why the replica of a step must not get automatic failover now. On the primary, that mode opens the way to all automatic secondaries.
-    $primary = Get-Primary $s.Group
-    $partners = @($s.Server)
-    if (Test-Same $primary $s.Server) {
-        $query = "SELECT r.replica_server_name FROM sys.availability_replicas r JOIN sys.availability_groups g ON g.group_id = r.group_id
-            WHERE g.name = $(Format-SqlText $s.Group) AND r.failover_mode_desc = 'AUTOMATIC'"
-        $partners = @("$(Read-Sql $primary $query)" -split ', ' | Where-Object { $_ -and -not (Test-Same $_ $primary) })
-    }
-
-    foreach ($server in $partners) {
-        $node = if (Test-Same $server $s.Server) { $s.Node } else { $server.Split('\')[0] }
-        if ($IsAdvice -or -not $s.AcceptsNewer) { Find-NewerVersion $server $primary }
+    # Why the replica of a step must not get automatic failover now. A pending restart is only named.
+    $Run.Readings = @{}
+    foreach ($node in Get-PartnerNode $s) {
+        $newer = Find-VersionFault $s.Role $node | Where-Object { $_.IsNewer }
         # The plan has rehearsed the maintenance around a mode that is new.
-        if (-not $IsAdvice -and -not (Test-Restoring $s)) { continue }
-        if (Test-InMaintenance $node) { New-Fault "$node is in the middle of its update" "finish the work on $node, and resume it" }
-        elseif (($IsAdvice -or (Test-NodeDown $node)) -and (Test-MayBeUpgraded $node) -and -not ($primary -and (Get-MajorVersion $server))) {
-            New-Fault "$server may run a newer version of SQL Server, and does not answer" "start $server"
-        }
+        $isRehearsed = -not $IsAdvice -and -not (Test-Restoring $s)
+        if ($newer -and -not $newer.IsGuess -and ($IsAdvice -or -not $s.AcceptsNewer)) { $newer }
+        elseif (-not $isRehearsed -and (Test-InMaintenance $node)) { New-Fault "$node is in the middle of its update" "finish the work on $node, and resume it" }
+        elseif ($newer -and -not $isRehearsed -and ($IsAdvice -or -not $s.AcceptsNewer)) { $newer }
+        else { Show-PendingRestart $node }
     }
-}
-
-function Test-MayBeUpgraded([string]$Node) {
-    # Once the last upgrade is done, all replicas have the same version again.
-    $upgrades = @($Steps | Where-Object { $_.Kind -eq 'Update' -and -not $_.Changes[0].Restarts })
-    $reached = Get-FurthestPosition
-    $upgrades -and $reached -lt $upgrades[-1].Changes[0].Number -and ($upgrades | Where-Object { (Test-Same $_.Node $Node) -and $_.Changes[0].Number -le $reached + 1 })
 }
 
 function Find-CommitRisk([hashtable]$s) {
-    # Why commits would wait if the replica of a step became asynchronous now.
+    # Why commits would fail if the replica of a step became asynchronous now.
     $rows = @(try { Get-ReplicaRow $s.Group } catch { $null })
     $primary = ($rows | Where-Object { $_.role_desc -eq 'PRIMARY' } | Select-Object -First 1).replica_server_name
     if (-not $primary) { return }
@@ -62,7 +61,7 @@ function Find-CommitRisk([hashtable]$s) {
     $others = @($secondaries | Where-Object { -not (Test-Same $_.Name $s.Server) -and (Get-SecondaryState $_.Group 'SYNCHRONIZED').State -eq 'SYNCHRONIZED' })
     if ($others.Count -ge $required -or $secondaries.Name -notcontains $s.Server) { return }
     $fix = "bring the other synchronous replicas back, or lower REQUIRED_SYNCHRONIZED_SECONDARIES_TO_COMMIT to $($others.Count)"
-    New-Fault "$($s.Group) would have too few synchronized secondaries without $($s.Server), so its commits would wait" $fix
+    New-Fault "$($s.Group) would have too few synchronized secondaries without $($s.Server), so its commits would fail" $fix
 }
 
 function Use-Primary([hashtable]$Work, [string]$Group) {

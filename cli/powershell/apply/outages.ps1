@@ -1,69 +1,151 @@
 # ---- A role that has gone offline during the plan ------------------------------
 # The plan may have turned automatic failover off, or paused the only other node. So the outage comes first
-# in the last message, with the command that ends it.
+# in the last message, with the commands that end it.
+# A workload is a Resource that clients use. IsInterrupted: a step takes it offline on purpose.
 
-function Find-OfflineGroup {
-    # Returns one step for each availability group of the plan that has lost its primary.
-    $isRoutine = -not ($Steps | Where-Object { -not $_.Kind -and -not $_.IsPause })
-    if (-not $isRoutine -and -not ($Plan.Nodes | Where-Object { Test-NodeDown $_ })) { return }
-
-    $Steps | Where-Object { $_.Group } | Group-Object -Property { $_.Group } | ForEach-Object { $_.Group[0] } |
-        Where-Object { [string](Find-Resource $_.Group).State -in 'Failed', 'Offline' }
+function Find-Outage([string]$Role) {
+    # Lists the workloads that are offline, of one role or of all.
+    $states = @{}
+    foreach ($resource in Get-ClusterResource) { $states[$resource.Name] = [string]$resource.State }
+    $Plan.Workloads | Where-Object { $_ -and (-not $Role -or $_.Role -eq $Role) -and $states[$_.Resource] -in 'Failed', 'Offline' }
 }
+
+function Test-Offline([string]$Role) {
+    # Windows calls a role Failed even if only its Agent is.
+    $all = @($Plan.Workloads | Where-Object { $_.Role -eq $Role })
+    if (-not $all) { return [string](Find-Role $Role).State -in 'Failed', 'Offline' }
+    $offline = @(Find-Outage $Role)
+    $offline.Count -eq $all.Count -or $offline.HasDatabases -contains $true
+}
+
+function Test-Intended([hashtable]$Workload) { $Workload.IsInterrupted -and -not ($Plan.Nodes | Where-Object { $_ -and [string](Find-Node $_).State -eq 'Down' }) }
 
 function Assert-Primary {
     # Windows can give an offline role to any node, so its owner would be mistaken for a planned failover.
-    if ($Run.Nearest -and (Find-OfflineGroup)) { Stop-Run 3 'The plan cannot continue or be rolled back without a primary.' }
+    $lost = if ($Run.Nearest) { Find-Outage | Where-Object { $Steps.Group -contains $_.Resource -and -not (Test-Intended $_) } }
+    if ($lost) { Stop-Run 3 'The plan cannot continue or be rolled back without a primary.' }
 }
 
-function Find-ReadyReplica([string]$Group, [string]$Preferred, [switch]$InMaintenance) {
-    # Returns a secondary that can become the primary without data loss, and without an upgrade of its databases.
-    $primary = Get-Primary $Group
-    $servers = ($Plan.Groups | Where-Object { Test-Same $_.Name $Group }).Servers
-    foreach ($server in $servers | Sort-Object -Property { -not (Test-Same $_.Split('\')[0] $Preferred) }, { $_ }) {
-        $node = $server.Split('\')[0]
-        $state = [string](Find-Node $node).State
-        if ((Test-Same $server $primary) -or $state -eq 'Down') { continue }
-        if (-not $InMaintenance -and ($state -eq 'Paused' -or (Test-InMaintenance $node))) { continue }
-        if (-not (Test-MayBeUpgraded $node) -and -not (Find-SyncFault $Group $server)) { return $server }
+function Get-Candidate([hashtable]$Workload) {
+    # Lists a target for each running node that could host the workload, whether or not the plan goes there.
+    $role = $Workload.Role
+    $owners = (Find-Resource $Workload.Resource | Get-ClusterOwnerNode).OwnerNodes.Name
+    $primary = $null
+    if ($Plan.HasWork -and $Workload.IsGroup) { $primary = Get-Primary $Workload.Resource }
+
+    foreach ($node in Get-Peer) {
+        $known = $Plan.Targets | Where-Object { $_.Role -eq $role -and $_.Node -eq $node } | Select-Object -First 1
+        $target = @{ Role = $role; Node = $node; Checks = $known.Checks }
+        if (-not $Workload.IsGroup) { if (-not $owners -or $owners -contains $node) { $target }; continue }
+
+        $replica = Find-Installation $role $node | Where-Object { $_.Server -and $_.Server -ne $primary } | Select-Object -First 1
+        $isPassive = $replica.HostRole -and (Find-Role $replica.HostRole).OwnerNode.Name -ne $node
+        if ($replica -and -not $isPassive) { $target + @{ Group = $Workload.Resource; Server = $replica.Server } }
     }
 }
 
-function Format-Failover([string]$Group, [string]$Server) { "On ${Server}:  ALTER AVAILABILITY GROUP $(Format-SqlName $Group) FAILOVER;" }
+function Get-Offer([hashtable]$Workload) {
+    # Lists the targets that can take the workload without data loss, the best one first.
+    $role = Find-Role $Workload.Role
+    $original = ($Changes | Where-Object { $_.What -eq "Owner node of $($Workload.Role)" } | Select-Object -First 1).From
+    $notes = $Run.Notes
 
-function Format-LastResort([string]$Group, [string]$Preferred) {
+    $offers = foreach ($target in Get-Candidate $Workload) {
+        # Only the offer that is printed brings its notes along.
+        $Run.Notes = @()
+        $faults = @(Find-Obstacle $target)
+        if ($faults.IsUnfit -contains $true) { continue }
+        $isBusy = $faults.IsPause -contains $true
+        if ($Plan.HasWayOut -and (Test-InMaintenance $target.Node)) { $isBusy = $true }
+        $isOwner = -not $Workload.IsGroup -and $role.OwnerNode.Name -eq $target.Node
+        $target + @{
+            Upgrade   = $faults | Where-Object { $_.IsNewer }
+            Restart   = $faults | Where-Object { $_.IsRestart }
+            Repairs   = @($faults | Where-Object { -not ($_.IsNewer -or $_.IsRestart -or $_.IsPause) })
+            IsPaused  = $faults.IsPause -contains $true
+            IsBusy    = $isBusy
+            Notes     = $Run.Notes
+            IsOwner   = $isOwner
+            HasFailed = $isOwner -and [string]$role.State -eq 'Failed'
+        }
+    }
+    $Run.Notes = $notes
+
+    $offers | Sort-Object -Property { [bool]$_.Upgrade }, { [bool]$_.Repairs }, { $_.HasFailed }, { $_.IsBusy }, { [bool]$_.Restart },
+        { -not $_.IsOwner }, { $_.Node -ne $original }, { $_.Node }
+}
+
+function Get-OfferCommand([hashtable]$Offer) {
+    if ($Offer.IsPaused) { Format-Resume $Offer.Node }
+    if ($Plan.HasWork -and $Offer.Server) { return "On $($Offer.Server):  ALTER AVAILABILITY GROUP $(Format-SqlName $Offer.Group) FAILOVER;" }
+
+    # Windows finds a new owner by itself for a role whose node is down.
+    $name = Format-Literal $Offer.Role
+    $owner = (Find-Role $Offer.Role).OwnerNode.Name
+    if (@(Get-Peer $Offer.Node) -contains $owner) { "Move-ClusterGroup -Name $name -Node $(Format-Literal $Offer.Node)" }
+    "Start-ClusterGroup -Name $name"
+}
+
+function Format-Offer([hashtable]$Offer) {
     # Only the operator knows whether a node in maintenance is about to restart.
-    $server = Find-ReadyReplica $Group $Preferred -InMaintenance
-    if (-not $server) { return 'To end it:        start the last primary. No other replica is ready, so a forced failover could lose data or upgrade the databases.' }
+    $node = $Offer.Node
+    $unless = if ($Offer.IsBusy) { "unless $node is installing an update, " }
+    if ($Offer.Server) { "To end it:        start the last primary, or$(if ($unless) { ',' }) ${unless}fail over. SQL Server refuses this if it would lose data:" }
+    else { "To end it:        ${unless}bring it online on ${node}$(if ($Offer.HasFailed) { '. It has failed there, so first look for the cause in its log' }):" }
+    $Offer.Repairs | ForEach-Object { Format-Fault $_ }
+    $Run.Notes += $Offer.Notes
 
-    $node = $server.Split('\')[0]
-    "To end it:        start the last primary. Or, unless $node is installing an update, fail over. SQL Server refuses this if it would lose data:"
-    if ([string](Find-Node $node).State -eq 'Paused') { "  Resume-ClusterNode -Name $(Format-Literal $node)" }
-    "  $(Format-Failover $Group $server)"
+    if ($Offer.Repairs | Where-Object { -not $_.Command }) { "After that fix:   $((Get-OfferCommand $Offer) -join '; ')" }
+    else {
+        Get-OfferCommand $Offer | ForEach-Object { "  $_" }
+        $Run.Advised["Node $node"] = 'Up'
+        $Run.Advised["Owner node of $($Offer.Role)"] = $node
+    }
+    if ($Offer.Restart) { "Warning:          $($Offer.Restart.Problem), which will interrupt $($Offer.Role) again." }
 }
 
-function Format-Outage {
-    foreach ($s in Find-OfflineGroup) {
-        "Outage:           $($s.Role) is offline, because $($s.Group) has no primary."
-        $original = ($Changes | Where-Object { $_.What -eq "Owner node of $($s.Role)" } | Select-Object -First 1).From
-        $server = Find-ReadyReplica $s.Group $original
-        if ($server) { 'To end it:        start the last primary, or fail over. SQL Server refuses this if it would lose data:'; "  $(Format-Failover $s.Group $server)" }
-        else { Format-LastResort $s.Group $original }
-    }
+function Format-Recovery([hashtable]$Workload) {
+    $hostRole = (Find-Installation $Workload.Role (Find-Role $Workload.Role).OwnerNode.Name | Select-Object -First 1).HostRole
+    if ($hostRole -and $Run.Advised["Owner node of $hostRole"]) { return "To end it:        bring $hostRole online as above, and run this script again." }
 
-    $down = @($Plan.Nodes | Where-Object { Test-NodeDown $_ })
-    foreach ($role in $Plan.Targets | Where-Object { $down -and $_ -and -not $_.Group } | Group-Object -Property { $_.Role }) {
-        if ([string](Find-Role $role.Name).State -notin 'Failed', 'Offline') { continue }
-        "Outage:           $($role.Name) is offline."
-        $paused = $role.Group.Node | Where-Object { [string](Find-Node $_).State -eq 'Paused' } | Select-Object -First 1
-        if (-not $paused) { continue }
-        $command = "Resume-ClusterNode -Name $(Format-Literal $paused); Start-ClusterGroup -Name $(Format-Literal $role.Name)"
-        "To end it:        start $($down -join ' or '). Or, unless $paused is installing an update or has been upgraded: $command"
+    $offers = @(Get-Offer $Workload)
+    $best = $offers | Where-Object { -not $_.Upgrade } | Select-Object -First 1
+    if ($best) { Format-Offer $best }
+    elseif (-not $Workload.IsGroup) { 'To end it:        start the node on which it ran.' }
+    elseif ($offers) { 'To end it:        start the last primary.' }
+    else { 'To end it:        start the last primary. No other replica is known to be ready, so a forced failover could lose data.' }
+
+    # This command never stands on a line of its own, where it would pass for safe.
+    $last = $offers | Where-Object { $_.Upgrade } | Select-Object -First 1
+    if ($last -and (-not $best -or $best.IsBusy -or $best.Repairs -or $best.HasFailed)) {
+        $problems = @($last.Upgrade; $last.Restart; $last.Repairs).Problem | Where-Object { $_ }
+        "Last resort:      this is irreversible. $($problems -join '; '): $((Get-OfferCommand $last) -join '; ')"
     }
+}
+
+function Format-Outage([bool]$IsStop) {
+    # An instance comes before the groups that it hosts.
+    $offline = @(Find-Outage | Where-Object { $IsStop -or -not (Test-Intended $_) })
+    foreach ($role in $offline | Group-Object -Property { $_.Role } | Sort-Object -Property { $_.Group.IsGroup -contains $true }, Name) {
+        $main = $role.Group | Sort-Object -Property { -not $_.HasDatabases } | Select-Object -First 1
+        $isWhole = Test-Offline $main.Role
+        if ($isWhole) { "Outage:           $($main.Role) is offline$(if ($main.IsGroup) { ", because $($main.Resource) has no primary" })." }
+        else { "Outage:           part of $($main.Role) is offline: $($role.Group.Resource -join ', ')." }
+
+        if (Test-Intended $main) { 'To end it:        if a step has taken it offline, continue or roll back, as below. Otherwise bring it online.' }
+        elseif ($isWhole) { Format-Recovery $main }
+        else { 'To end it:        fix the cause, and run: ' + (@($role.Group.Resource | ForEach-Object { "Start-ClusterResource -Name $(Format-Literal $_)" }) -join '; ') }
+    }
+}
+
+function Read-Outage([bool]$IsStop) {
+    # Runs before any other advice is written, because that must allow for these commands.
+    $Run.Readings = @{}
+    $Run.Outage = @(if ($Run.IsRead) { try { Format-Outage $IsStop } catch { "Cannot read the roles: $_" } })
 }
 
 function Add-Outage([string[]]$Lines) {
-    # Puts the outages before the reason for a stop, and the lost voters after it.
-    $Run.Outage = @(if ($Run.IsRead) { try { Format-Outage } catch { "Cannot read the roles: $_" } })
-    $Run.Outage + $Lines + @(Format-LostVoter $Lines)
+    # Puts the outages right below the first line of a message.
+    if ($null -eq $Run.Outage) { Read-Outage $false }
+    @($Lines[0]) + $Run.Outage + @($Lines | Select-Object -Skip 1)
 }

@@ -1,8 +1,23 @@
 # ---- Pending restarts --------------------------------------------------------
 
-function Read-PendingRestart([string]$Node) {
+function Read-PendingRestart([string]$Node, [switch]$IsQuiet) {
     $keys = 'Component Based Servicing\RebootPending', 'WindowsUpdate\Auto Update\RebootRequired'
     try { $found = $keys | Where-Object { Read-Folder $Node "HKLM:\SOFTWARE\Microsoft\Windows\CurrentVersion\$_" } }
     catch { $Run.Notes += "Not checked: whether $Node has a pending restart. It does not answer PowerShell remoting." }
-    if ($found) { $Run.Notes += "$Node has a pending restart."; 'pending' }
+    if ($found -and -not $IsQuiet) { $Run.Notes += "$Node has a pending restart. Restart it first." }
+    if ($found) { 'pending' }
+}
+
+function Find-RestartFault([hashtable]$Target) {
+    $node = $Target.Node
+    $key = "restart of $node"
+    if (-not $Run.Readings.ContainsKey($key)) { $Run.Readings[$key] = Read-PendingRestart $node -IsQuiet }
+    if (-not $Run.Readings[$key]) { return }
+    $bypass = "Or:               to go on without that restart, move the role yourself, and then continue. $($Target.Command)"
+    (New-Fault "$node has a pending restart" "restart $node first") + @{ IsRestart = $true; EndsWithRestart = $true; Bypass = $bypass }
+}
+
+function Show-PendingRestart([string]$Node) {
+    # For a node that is resumed, or becomes an automatic partner. That is still better than having no partner.
+    if (-not (Test-NodeDown $Node) -and (Read-PendingRestart $Node -IsQuiet)) { Add-Warning "$Node has a pending restart. Restart it before a role fails over to it." }
 }

@@ -67,6 +67,7 @@ $Run = @{
     SilentNodes = @()           # nodes that do not answer
     Details     = @()           # lines that follow the reason in the last message
     Readings    = @{}           # shared by the targets that are checked together
+    Advised     = @{}           # the values that the printed commands leave
     Kept        = @()           # lines about the changes that -Undo leaves in place
     Faults      = @()           # lines about faults that do not stop this run
     Notes       = @()           # lines at its end
@@ -114,7 +115,7 @@ function Invoke-Plan {
     Say "$($Plan.Title)$(Format-Ended '.')"
     if ($Preview -and -not $Undo) { foreach ($line in $Plan.Summary) { Say $line } }
     $checked = if ($Plan.Cluster) { 'as the plan expects it' } else { 'and its objects match the plan, which names no cluster' }
-    Say "Checked: this is the cluster $((Get-Cluster).Name), $checked. $made of $($Changes.Count) changes are made."
+    Say "Checked: this is the cluster $((Get-Cluster).Name), $checked. $(Get-Standing)"
 
     $order = $Steps
     $Run.Standing = $Steps.Count
@@ -176,6 +177,7 @@ function Invoke-Step($s, $Due) {
         $facts = if ($Undo) { $s.UndoRequires } else { $s.Requires }
         Assert-Fact $facts 3 "The cluster does not meet the conditions for step $($s.Id)." "for step $($s.Id)"
     }
+    if ($Plan.HasPartners -and $isCurrent -and -not $Undo) { Assert-Partner $s }
     if ($Plan.HasMoves -and $isCurrent) { Assert-Target $s }      # last, because the conditions may wait for hours
     if (-not $isBegun -and $StopBefore -split ',' -contains $s.Id) { $Result.stopped_before = $s.Id; Stop-Run 3 'This step was held back.' }
     if ($Plan.HasWork) { Start-WorkStep $s }
@@ -189,6 +191,7 @@ function Invoke-Step($s, $Due) {
         if ($Plan.HasWayOut) { Save-Position }
     }
     if ($s.IsMove) { Stop-Timer $s }
+    if ($Plan.HasWayOut -and $s.Kind -eq 'Move') { Register-Version $s.Role; Save-Mark }
     if (-not $Preview -and -not $Undo) {
         if ($s.Signoff) { Assert-Signoff $Run.Position }
         Assert-Fact $s.Results 1 'The commands succeeded, but the result is not as planned.' "after step $($s.Id)" -IsResult
@@ -286,7 +289,7 @@ function Find-Position($Settings) {
     # Returns how many changes are made. Ends the run if the cluster fits no point of the plan.
     Read-All $Settings
     $Run.IsRead = $true
-    if ($Plan.HasWayOut) { Assert-Primary; Skip-UpdatedNode }
+    if ($Plan.HasWayOut) { Register-Version $Plan.Installations.Role; Assert-Primary; Skip-UpdatedNode }
     $fitting = @()
     $least = $null
     foreach ($point in $Run.Earliest..$Changes.Count) {
@@ -358,7 +361,7 @@ function Complete-Plan($Settings) {
     Assert-Fact $Plan.Proofs 1 'All steps are done, but the result is not as planned.' 'at the end'
     if ($Plan.HasWayOut) { Add-Readiness; Save-End }
     if ($Plan.IsDrTest) { return Write-End (@(Complete-Test) + $unchecked) }
-    $lines = @("DONE$($Run.Caveat).$(Format-Ended) $(Get-Standing)") + (Get-Summary)
+    $lines = @("DONE$($Run.Caveat).$(Format-Ended) $(if ($standing -eq 1) { 'The step is' } else { "All $standing steps are" }) complete.") + (Get-Summary)
     if (-not $Steps[-1].NoWayBack) { $lines += Get-Rollback }
     Write-End ($lines + $unchecked)
 }
@@ -399,8 +402,10 @@ function Write-Stop([string]$Why) {
 
     # The readers take an exit code as the order to stop. One that fails here must not hide the reason for the stop.
     $exit, $Result.exit = $Result.exit, 0
+    if ($Plan.Workloads) { Read-Outage (-not $isTurn) }
+    if ($Plan.ChecksBuilds) { $lines += @(Request-Build) }
     if ($Plan.Targets) { try { $lines += @(Get-WayBack) } catch { $lines += "Cannot read the way back: $_" } }
-    if ($Plan.HasWayOut) { $lines = @(Add-Outage $lines) }
+    if ($Plan.HasWayOut) { $lines += @(Format-LostVoter $lines) }
     if ($isStarted) {
         $lines += $summary + "Now:              $(Get-Standing)"
         if ($Run.IsRead -and (-not $isTurn -or $Plan.IsDrTest)) { $lines += Get-Placement }
@@ -455,8 +460,10 @@ function Get-Rollback {
 }
 
 function Write-End([string[]]$Lines) {
+    if ($Plan.Workloads) { $Lines = Add-Outage $Lines }
     $Lines += $Run.Faults + @($Run.Notes | Select-Object -Unique)
     if ($Plan.HasWork) { $Lines += @(Get-SqlNote) }
+    if ($Plan.HasWayOut -and -not $Result.statements) { $Lines = Remove-RepeatedCommand $Lines }
     if ($Plan.Override) { $Lines += "The plan was blocked, and that was overridden: $($Plan.Override)" }
     Say ''
     # A reason can quote the value of a setting, so a plan with a secret logs only the first line.
@@ -472,11 +479,8 @@ function Get-Title {
 }
 
 function Get-Standing {
-    $text = "$($Run.Position + $Run.LeftOut) of $($Changes.Count) changes are made."
-    if ($Run.IsWithin) { $text += if ($Undo) { ' One may be partly rolled back.' } else { ' One more may be partly made.' } }
-    # The rehearsed state must not pass for a reading.
-    $last = $Steps | Where-Object { $_.Changes[-1].Number -le $Run.Position } | Select-Object -Last 1
-    if ($last -and -not ($Run.Outage -or $Run.LeftOut)) { "$text Expected after step $($last.Id): $($last.Now) Get-ClusterResource shows the real state." } else { $text }
+    if ($Plan.HasStages -and $Changes.Count -gt 1) { return Get-StagedStanding }
+    "The step $(if ($Run.IsWithin) { 'may be partly' } elseif ($Run.Position) { 'is' } else { 'is not' }) in effect."
 }
 
 # ---- The console and the log -------------------------------------------------

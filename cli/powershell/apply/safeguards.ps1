@@ -17,6 +17,8 @@ function Format-Literal([string]$Text) { "'$($Text -replace '[''\u2018-\u201B]',
 
 function Format-OnNode([string]$Node, [string]$Command) { "Invoke-Command -ComputerName $(Format-Literal $Node) { $Command }" }
 
+function Format-Resume([string]$Node) { "Resume-ClusterNode -Name $(Format-Literal $Node) -Failback NoFailback" }
+
 function Add-Warning([string]$Text) {
     $note = "Warning:          $Text"
     if ($Run.Notes -notcontains $note) { Say "          $note"; $Run.Notes += $note }
@@ -27,7 +29,10 @@ function Get-Peer([string]$Node) {
 }
 
 function Find-Fault([hashtable]$Target, [hashtable[]]$Checks = $Target.Checks, [switch]$IsReadAgain) {
-    if ([string](Find-Node $Target.Node).State -eq 'Down') { return New-Fault "$($Target.Node) is down" "start $($Target.Node)" }
+    # Decides whether a node may take a role, for every step, rollback and printed command.
+    $node = $Target.Node
+    if ([string](Find-Node $node).State -eq 'Down') { return New-Fault "$node is down" "start $node" }
+    Find-RestartFault $Target
     foreach ($check in $Checks) {
         try { & $check.Find | ForEach-Object { $_.IsMinor = $_.IsMinor -or $check.IsMinor; $_ } }
         catch {
@@ -60,7 +65,7 @@ function Find-MoveRefusal([hashtable]$s, [hashtable]$Outlook) {
     # The $Outlook says what the steps before a move will have done. IsLate: one of them makes a check pass.
     foreach ($move in $(if ($Undo) { $s.UndoMoves } else { $s.Moves })) {
         $targets = @(Select-Target $move $Outlook.Arrivals)
-        $lines = @($targets | ForEach-Object { Find-Refusal $_ ($Undo -or $move.IsFailback) $Outlook })
+        $lines = @($targets | ForEach-Object { Find-Refusal $_ $move $Outlook })
         foreach ($role in $targets | Group-Object -Property { $_.Role }) { $Outlook.Arrivals[$role.Name] = if ($role.Count -eq 1) { $role.Group[0].Node } }
         $lines
         if ($lines -and $move.Drained -and @($targets.Node | Select-Object -Unique).Count -gt 1) {
@@ -76,7 +81,7 @@ function Stop-Move([hashtable]$s, [string[]]$Lines) {
     Stop-Run 3 "$subject $($s.Id) would start a role on a node that is not ready for it, so the role is left as it is."
 }
 
-function Find-Refusal([hashtable]$Target, [bool]$IsWayBack, [hashtable]$Outlook) {
+function Find-Refusal([hashtable]$Target, [hashtable]$Move, [hashtable]$Outlook) {
     # Lists why the role must not go there. The way back is closed only to a role that works now and would not there.
     if ($Outlook.IsAfterStep -and [string](Find-Node $Target.Node).State -eq 'Down') { return }
     $checks = @($Target.Checks | Where-Object { $_ -and -not ($_.IsLate -and $Outlook.IsAfterStep) })
@@ -85,8 +90,12 @@ function Find-Refusal([hashtable]$Target, [bool]$IsWayBack, [hashtable]$Outlook)
     $lines = foreach ($fault in Find-Fault $Target $checks -IsReadAgain:$isReadAgain) {
         if ($fault.EndsWithRestart -and $Outlook.Restarted -contains $Target.Node) { continue }
         $isDown = [string](Find-Role $Target.Role).State -in 'Failed', 'Offline'
-        if ($IsWayBack -and ($fault.IsMinor -or $isDown)) { Add-Warning "$($fault.Problem). To fix it, $($fault.Fix)." }
-        else { Format-Fault $fault }
+        if ($Plan.Workloads) { $isDown = Test-Offline $Target.Role }
+        $mayPass = ($Undo -or $Move.IsFailback) -and ($fault.IsMinor -or $isDown)
+        if ($fault.IsRestart) { $mayPass = $isDown -or $Move.IsRestart -or ($Move.Drained -and $Target.AcceptsRestart -and -not $Undo) }
+        if ($mayPass) { Add-Warning "$($fault.Problem). To fix it, $($fault.Fix)."; continue }
+        Format-Fault $fault
+        if ($fault.IsRestart) { $fault.Bypass; $Result.differences = @([ordered]@{ setting = "Pending restart of $($Target.Node)"; expected = 'none'; found = 'pending' }) }
     }
     if ($lines) { "$($Target.Node) is not ready for $($Target.Role):"; $lines }
 }
@@ -133,13 +142,17 @@ function Assert-Placement([hashtable[]]$Due, [switch]$IsEarly) {
 
 function Find-Obstacle([hashtable]$Target) {
     # Why a person must not move the role to the target now.
-    $faults = @(Find-Fault $Target | Where-Object { -not $_.IsMinor })
-    if ([string](Find-Node $Target.Node).State -eq 'Paused') {
-        $command = "Resume-ClusterNode -Name $(Format-Literal $Target.Node)"
-        if ($Plan.HasWayOut -and (Test-UpdateDue $Target.Node)) { $command = '' }
-        $faults += New-Fault "$($Target.Node) is paused" 'finish any update there, and resume it' $command
+    $node = $Target.Node
+    Find-Fault $Target | Where-Object { -not $_.IsMinor }
+    $state = [string](Find-Node $node).State
+    if ($state -eq 'Down') { return }
+    if ($state -eq 'Paused' -and -not $Run.Advised["Node $node"]) {
+        $command = Format-Resume $node
+        if ($Plan.HasWayOut -and (Test-UpdateDue $node)) { $command = '' }
+        (New-Fault "$node is paused" 'finish any update there, and resume it' $command) + @{ IsPause = $true }
     }
-    if (-not $faults -and $Target.Server) { Find-SyncFault $Target.Group $Target.Server } else { $faults }
+    if ($Plan.Installations) { Find-VersionFault $Target.Role $node }
+    if ($Target.Server) { Find-SyncFault $Target.Group $Target.Server }
 }
 
 function Get-WayBack {
@@ -148,10 +161,13 @@ function Get-WayBack {
     foreach ($d in $Result.differences) {
         $target = $Plan.Targets | Where-Object { $d.setting -eq "Owner node of $($_.Role)" -and $d.expected -eq $_.Node } | Select-Object -First 1
         if (-not $target) { continue }
+        if ($Plan.Workloads -and $Run.Outage -and (Test-Offline $target.Role)) { continue }
         $faults = @(Find-Obstacle $target)
-        if (-not $faults) { "To move $($target.Role) back to $($target.Node):"; "  $($target.Command)"; continue }
+        # The move ends the message, because the other commands are for the present owner.
+        if (-not $faults) { $Run.Faults += "To move $($target.Role) back to $($target.Node):", "  $($target.Command)"; continue }
         $Run.IsStranded = $true
         "$($target.Role) cannot move back to $($target.Node) now:"
         $faults | ForEach-Object { Format-Fault $_ }
+        if ($faults.Count -eq 1 -and $faults[0].Bypass) { $faults[0].Bypass }
     }
 }

@@ -296,16 +296,15 @@ function Test-Seeding([string]$Group, [string]$Primary, [string]$Database) {
 }
 
 function Find-SyncFault([string]$Group, [string]$Server) {
-    # Why a planned failover to this replica would be refused, or could not be reversed.
-    Find-NewerVersion $Server (Get-Primary $Group)
+    # Why a planned failover to this replica would be refused.
     $query = "SELECT c.database_name FROM sys.dm_hadr_database_replica_cluster_states c JOIN sys.availability_replicas r ON r.replica_id = c.replica_id
         JOIN sys.availability_groups g ON g.group_id = r.group_id
         WHERE g.name = $(Format-SqlText $Group) AND r.replica_server_name = $(Format-SqlText $Server) AND c.is_failover_ready = 0"
     $rows = Get-SqlRow $Server $query
-    if ($null -eq $rows -and -not $Sql.Problems[$Server].IsRefusal) { @{ Problem = "SQL Server on $Server does not answer"; Fix = 'start it' } }
+    if ($null -eq $rows -and -not $Sql.Problems[$Server].IsRefusal) { @{ Problem = "SQL Server on $Server does not answer"; Fix = 'start it'; IsUnfit = $true } }
     if ($rows.Count -eq 0) { return }
     $fix = 'resume what is suspended, use synchronous commit there and on the primary, and wait until it is SYNCHRONIZED'
-    @{ Problem = "$Server is not synchronized in $($rows.database_name -join ', ')"; Fix = $fix }
+    @{ Problem = "$Server is not synchronized in $($rows.database_name -join ', ')"; Fix = $fix; IsUnfit = $true }
 }
 
 function Get-PrimaryState($Copies) {
@@ -380,12 +379,16 @@ function Read-CommitBlock([string]$Server, [string[]]$Groups, [int[]]$Limits) {
     Join-Sorted $Groups[$blocked]
 }
 
-function Read-MajorVersion([string]$Server) { "$(Read-Sql $Server "SELECT CONVERT(nvarchar(128), SERVERPROPERTY('ProductVersion'))")".Split('.')[0] }
+function Read-Build([string]$Server) { Read-Sql $Server "SELECT CONVERT(nvarchar(128), SERVERPROPERTY('ProductVersion'))" }
+
+function Get-RunningBuild([string]$Server) { try { if ($Server) { Read-Build $Server } } catch { $null } }
+
+function Get-RunningVersion([string]$Server) { [int]"$(Get-RunningBuild $Server)".Split('.')[0] }
 
 function Read-TargetVersion([string]$Replica, [string]$Primary, [string]$Expected) {
     $years = @{ '11' = '2012'; '12' = '2014'; '13' = '2016'; '14' = '2017'; '15' = '2019'; '16' = '2022'; '17' = '2025' }
     $target, $current = foreach ($server in $Replica, $Primary) {
-        $major = Read-MajorVersion $server
+        $major = "$(Read-Build $server)".Split('.')[0]
         if ($years[$major]) { $years[$major] } else { "version $major" }
     }
     @{ State = Compare-Version $target $current $Primary $Expected; IsFinal = $true }

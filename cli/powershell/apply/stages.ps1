@@ -25,7 +25,7 @@ function Find-Changed([switch]$AsPlanned) {
         $isAhead = $setting.Course[0].Number -gt $position + [int][bool]$Run.IsWithin
         if ($isAhead -and ($AsPlanned -or $setting.Course.To -notcontains $setting.Now)) { continue }
         if (-not $AsPlanned) { $setting.Now = if ($Run.IsRead) { try { Read-Setting $setting } catch { $null } } }
-        elseif (-not $setting.IsExcused) { $setting.Now = $setting.Planned }
+        elseif ($setting.Now -and -not $setting.IsExcused) { $setting.Now = $setting.Planned }
         # A node that is down does not show whether it is paused.
         if ($setting.Now -eq 'Down' -and $setting.Planned -ne 'Down') { $setting.Now = $null }
         $value = if ($setting.Now) { $setting.Now } else { $setting.Planned }
@@ -76,9 +76,17 @@ function Get-StepSummary {
     }
 }
 
+function Get-StagedStanding {
+    $count = @($Steps | Where-Object { $_.Changes[-1].Number -le $Run.Position }).Count
+    $text = "$($count + $Run.LeftOut) of $($Steps.Count) steps are done."
+    if ($Run.IsWithin -and $Undo) { return "$text One may be partly rolled back." }
+    $isPartial = $Run.IsWithin -or ($count -lt $Steps.Count -and $Steps[$count].Changes[0].Number -le $Run.Position)
+    if ($isPartial) { "$text One more may be partly done." } else { $text }
+}
+
 function Write-Stage([int]$Standing) {
     $next = if ($Undo) { $Steps[$Standing - 1] } else { $Steps[$Standing] }
-    $lines = @("Done up to step $Standing of $($Steps.Count). $(Get-Standing)") + (Get-Summary) + @(Format-Changed @(Find-Changed -AsPlanned) 10)
+    $lines = @("Done up to step $Standing of $($Steps.Count).") + (Get-Summary) + @(Format-Changed @(Find-Changed -AsPlanned) 10)
     Write-End ($lines + "The same command continues with step $($next.Id): $($next.Title)")
 }
 

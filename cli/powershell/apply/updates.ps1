@@ -2,8 +2,11 @@
 
 function Read-Update([string]$Node, [string]$Id) {
     # Windows lists an update before its restart. Those of SQL Server are among the programs, not the hotfixes.
-    $listed = (Read-Folder $Node "HKLM:\SOFTWARE\Microsoft\Windows\CurrentVersion\Uninstall\$Id") -or
-        (Invoke-OnNode $Node { param($Id) [bool](Get-HotFix | Where-Object { $_.HotFixID -eq $Id }) } $Id)
+    $isProgram = Read-Folder $Node "HKLM:\SOFTWARE\Microsoft\Windows\CurrentVersion\Uninstall\$Id"
+    $listed = $isProgram -or (Invoke-OnNode $Node { param($Id) [bool](Get-HotFix | Where-Object { $_.HotFixID -eq $Id }) } $Id)
+    if ($Plan.ChecksBuilds -and $isProgram) { $listed = Test-Build $Node $Id }
+    if ($Plan.ChecksBuilds -and -not $isProgram) { $Progress.Marks.Remove("build $((Get-UpdateStep $Node).Id)") }
+
     if ($Undo) { $listed = $listed -or ((Read-Node $Node) -eq 'Paused' -and (Read-PendingRestart $Node)) }
     if ($listed -and ($Undo -or -not (Read-PendingRestart $Node))) { 'done' }
 }

@@ -1,5 +1,6 @@
 # ---- The way out of a run that has stopped ---------------------------------------
 # A command on a line of its own is safe to run now. Any other change is listed with the reason why it must wait.
+# The commands of a message run from top to bottom, so $Run.Advised keeps the values that the earlier ones leave.
 # $Run.IsStranded is true if the run has stopped because a role cannot go where the plan needs it.
 
 function Get-FurthestPosition { [Math]::Max($Run.Position, (Get-RecordedPosition)) }
@@ -7,6 +8,7 @@ function Get-FurthestPosition { [Math]::Max($Run.Position, (Get-RecordedPosition
 function Test-InMaintenance([string]$Node) {
     # True from the drain of a node to its resume, and while the script waits for an upgrade there.
     $reached = Get-FurthestPosition
+    if ($Run.Advised["Node $Node"]) { return $false }
     if (-not $Undo -and (Test-UpdateDue $Node)) { return $true }
     $own = @($Steps | Where-Object { (Test-Same $_.Node $Node) -and -not $_.Changes[0].IsRepaired })
     $last = $own | Where-Object { $_.Kind -in 'Drain', 'Resume' -and $_.Changes[0].Number -le $reached } | Select-Object -Last 1
@@ -28,9 +30,11 @@ function Get-RollbackLimit {
 
 function Get-WayOut([hashtable[]]$Changed) {
     # Lists how to reverse each routine change that is still in effect, last one first.
+    # A failover returns before the new primary takes statements, so the failbacks come at the end.
     $safe = @()
+    $failbacks = @()
     $held = @()
-    $awayGroups = @()
+    $awayGroups = @($Steps | Where-Object { $Result.differences.setting -contains "Owner node of $($_.Role)" } | ForEach-Object { $_.Group })
     foreach ($setting in $Changed | Sort-Object -Property { $_.Course[0].Number } -Descending) {
         $s = Get-StepOfSetting $setting
         if (-not $s.UndoRestores -or (Get-MainPart $s).What -cne $setting.What) { continue }
@@ -43,20 +47,23 @@ function Get-WayOut([hashtable[]]$Changed) {
             'Move' { Get-FailbackAdvice $s $isTemporary }
         }
         if ($s.Kind -eq 'Move' -and ($isTemporary -or $Undo)) { $awayGroups += $s.Group }
-        if ($way.Command) { $safe += "  $($way.Command)" }
+        if ($way.Command -and $s.Kind -eq 'Move') { $failbacks += "  $($way.Command)" }
+        elseif ($way.Command) { $safe += "  $($way.Command)" }
         if ($way.Remark) { $held += $way.Remark }
     }
 
     if ($Undo -and $Run.IsStranded) { $safe += @(Get-SafeStep $Run.Position) }
-    if ($safe) { 'Until then, with the roles where they are now, these changes are safe to reverse by hand, in this order:'; $safe }
+    $safe += $failbacks
+    if ($safe) { 'Until then, these changes are safe to reverse by hand, in this order:'; $safe }
     elseif ($Undo -and $Run.IsStranded -and -not $held) { 'Until then, no step is known to be safe to reverse by itself.' }
     $held
 }
 
 function Get-ResumeAdvice([hashtable]$s) {
-    $command = "Resume-ClusterNode -Name $(Format-Literal $s.Node) -Failback NoFailback"
-    $isReady = $Run.IsRead -and [string](Find-Node $s.Node).State -eq 'Paused' -and -not (Test-UpdateDue $s.Node) -and -not (Read-PendingRestart $s.Node)
-    if ($isReady) { @{ Command = $command } }
+    if ($Run.Advised["Node $($s.Node)"]) { return }
+    $command = Format-Resume $s.Node
+    $isReady = $Run.IsRead -and [string](Find-Node $s.Node).State -eq 'Paused' -and -not (Read-PendingRestart $s.Node) -and -not (Test-UpdateDue $s.Node)
+    if ($isReady) { $Run.Advised["Node $($s.Node)"] = 'Up'; @{ Command = $command } }
     else { @{ Remark = "Later:            once $($s.Node) is running, with no update in progress and no restart pending: $command" } }
 }
 
@@ -68,9 +75,10 @@ function Get-ModeAdvice([hashtable]$s, [bool]$IsAway) {
     # A failback without data loss needs the commit modes as they are, and only a synchronous replica can be automatic.
     $needsCommitMode = $Steps | Where-Object { $_.Kind -eq 'Mode' -and $_.Group -eq $s.Group -and $_.Server -eq $s.Server -and (Get-MainPart $_).To -like '*_COMMIT' }
     $risk = if ($action.Is -eq 'ASYNCHRONOUS_COMMIT') { Find-CommitRisk $s }
-    $primary = Get-Primary $s.Group
+    $primary = Get-AdvisedPrimary $s
     if ($IsAway -and $needsCommitMode) { @{ Remark = "Later:            once $($s.Group) has failed back, run on its primary: $($action.Statement);" } }
     elseif ($risk) { @{ Remark = "Later:            $($risk.Fix). Then run on the primary: $($action.Statement);" } }
+    elseif ($Run.Advised["Owner node of $($s.Role)"]) { @{ Remark = "Later:            once $($s.Group) is online again, run on its primary: $($action.Statement);" } }
     elseif ($primary) { @{ Command = "On ${primary}:  $($action.Statement);" } }
     else { @{ Remark = "By hand:          the script finds no primary of $($s.Group). If it has one, run there: $($action.Statement);" } }
 }
@@ -78,7 +86,7 @@ function Get-ModeAdvice([hashtable]$s, [bool]$IsAway) {
 function Get-FailbackAdvice([hashtable]$s, [bool]$IsTemporary) {
     $isFinal = $Steps | Where-Object { $_.NoReturn -and $_.Changes[0].Number -le $Run.Position }
     $isAdvised = @($Result.differences.setting) -contains $s.Changes[0].What
-    if ($isFinal -or $isAdvised -or -not $s.UndoMoves -or -not $Run.IsRead) { return }
+    if ($isFinal -or $isAdvised -or -not $s.UndoMoves -or -not $Run.IsRead -or (Test-Offline $s.Role)) { return }
 
     $target = $Plan.Targets[@($s.UndoMoves)[0].Targets[0]]
     $reasons = @(Find-Obstacle $target | ForEach-Object { $_.Problem })
@@ -88,17 +96,32 @@ function Get-FailbackAdvice([hashtable]$s, [bool]$IsTemporary) {
     }
 
     if ($reasons) {
-        $other = if ($Plan.IsDrTest -and $s.Group -and (Test-NodeDown $target.Node)) { Find-ReadyReplica $s.Group }
-        $offer = if ($other) { "Optional:         if $other has the logins and jobs, it can take $($s.Role) until then. $(Format-Failover $s.Group $other)" }
+        $offer = if ($Plan.IsDrTest -and $s.Group -and (Test-NodeDown $target.Node)) { Format-OtherHome $s }
         @{ Remark = @("Later:            $($s.Role) cannot move back to $($target.Node) now: $($reasons[0])."; $offer) }
     }
-    elseif ($IsTemporary) { @{ Command = $target.Command } }
+    elseif ($IsTemporary -and (-not $Undo -or (Test-MayStayHome $s.Changes[0].Setting $Run.Position))) { @{ Command = $target.Command } }
     else { @{ Remark = "Optional:         $($s.Role) can stay where it is. Moving it back interrupts it: $($target.Command)" } }
+}
+
+function Format-OtherHome([hashtable]$s) {
+    $workload = @{ Role = $s.Role; Resource = $s.Group; IsGroup = $true }
+    $other = Get-Offer $workload | Where-Object { -not ($_.Upgrade -or $_.Restart -or $_.Repairs -or $_.IsBusy) } | Select-Object -First 1
+    if ($other) { "Optional:         if $($other.Server) has the logins and jobs, it can take $($s.Role) until then. $(Get-OfferCommand $other)" }
+}
+
+function Remove-RepeatedCommand([string[]]$Lines) {
+    # Two roles may need the same fix, which would fail the second time.
+    $seen = @()
+    foreach ($line in $Lines) {
+        if ($seen -cnotcontains $line) { $line }
+        if ($line -cmatch '^  (On \S+:  |[A-Z]\w+-[A-Z]\w+ )') { $seen += $line }
+    }
 }
 
 function Get-SafeStep([int]$Made) {
     # The rollback of the other steps that depend neither on a later one nor on where the roles run.
     $owners = @{}
+    foreach ($what in @($Run.Advised.Keys) -like 'Owner node of *') { $owners[$what -replace '^Owner node of '] = $Run.Advised[$what] }
     foreach ($s in Get-DueStep $Made | Where-Object { $_.StandsAlone -and -not $_.Kind -and -not ($_.UndoRequires | Where-Object { $_.Ask }) }) {
         if ((Find-Hazard $s $owners) -or (Compare-Fact $s.UndoRequires)) { continue }
         $own = $s.Changes | Where-Object { $_.Number -le $Made -and -not $_.IsRepaired -and -not $_.Removal }
@@ -122,6 +145,7 @@ function Complete-Rollback {
     }
 
     $Run.Position = Get-RecordedPosition
+    Read-Outage $false
     $changed = @(Find-Changed | Where-Object { $_.IsLeftOut })
     $lines = @('NOT FULLY ROLLED BACK. The steps of a node that is down were left out.') + (Get-Summary) + @(Format-Changed $changed)
     $lines += "To finish:        once that node is back, run: $(Format-Call -IsUndo)"

@@ -20,6 +20,7 @@ pub mod graded;
 pub mod hops;
 pub(crate) mod import;
 pub(crate) mod incident;
+pub(crate) mod installations;
 pub mod lesson;
 pub mod overlaps;
 pub mod parts;

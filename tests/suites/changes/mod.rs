@@ -32,4 +32,5 @@ mod ssis_slips;
 mod ssis_trips;
 mod state_laws;
 mod upgrades;
+mod way_back;
 mod way_out;

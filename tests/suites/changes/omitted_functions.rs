@@ -27,11 +27,8 @@ const GUARDED_CALLS: &[(&str, &str, &[&str])] = &[
 ];
 
 /// The functions that run only for a step on an availability group, and their calls. Such a plan `HasWork`.
-const CALLS_FOR_GROUPS: &[(&str, &[&str])] = &[
-    ("Find-ReadyReplica", &["Find-SyncFault", "Get-Primary", "Test-MayBeUpgraded"]),
-    ("Format-Failover", &["Format-SqlName"]),
-    ("Get-ModeAdvice", &["Find-CommitRisk", "Find-FailoverRisk", "Get-Primary"]),
-];
+const CALLS_FOR_GROUPS: &[(&str, &[&str])] =
+    &[("Get-ModeAdvice", &["Find-CommitRisk", "Find-FailoverRisk", "Get-AdvisedPrimary"])];
 
 fn words(code: &str) -> impl Iterator<Item = &str> {
     code.split(|letter: char| !letter.is_ascii_alphanumeric() && letter != '-')

@@ -4,6 +4,7 @@
 use std::cell::LazyCell;
 
 use super::{PowerShellCall, SimulatedPlanStepV1};
+use crate::json::installations::{RepairedPartner, SqlInstallation, WatchedWorkload};
 use crate::json::routine::{Routine, Voters, WarningConditions};
 use crate::text::line::Line;
 
@@ -18,6 +19,8 @@ pub(crate) struct PlanSafeguards {
     /// The targets on the nodes that the plan restarts, which the script reads once more at its end.
     pub(crate) restarted: Vec<usize>,
     pub(crate) voters: Voters,
+    pub(crate) workloads: Vec<WatchedWorkload>,
+    pub(crate) installations: Vec<SqlInstallation>,
     /// The final checks of the plan that only warn.
     pub(crate) warning_proofs: WarningConditions,
     /// The final checks of the rollback that only warn.
@@ -39,6 +42,8 @@ pub(crate) struct MoveTarget {
     /// The command with which a person takes the role there.
     pub(crate) command: Line,
     pub(crate) checks: Vec<TargetCheck>,
+    /// Whether the node already awaited a restart when the plan was approved.
+    pub(crate) accepts_pending_restart: bool,
 }
 
 pub(crate) struct TargetCheck {
@@ -92,6 +97,7 @@ pub(crate) struct StepSafeguards {
     pub(crate) forward: Safeguards,
     pub(crate) undo: Safeguards,
     pub(crate) routine: Option<Routine>,
+    pub(crate) partners: Vec<RepairedPartner>,
     pub(crate) warning_results: WarningConditions,
     /// Whether the step can be rolled back while those after it stay.
     pub(crate) stands_alone: bool,

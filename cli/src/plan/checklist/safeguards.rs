@@ -14,7 +14,14 @@ pub(super) const SHARED_SECTION: &str = "What each role needs on a node";
 pub(super) fn check_lines(plan: &PlanV1, safeguards: &Safeguards, is_undo: bool) -> Vec<Line> {
     let hazards = safeguards.hazards.iter().map(|hazard| hazard_line(plan, hazard, is_undo));
     let moves = safeguards.moves.iter().flat_map(|one| move_lines(plan, one, is_undo || one.is_failback));
-    hazards.chain(moves).map(|line| line.between("Before: ", "")).collect()
+    // A step has this among its own conditions, but its rollback does not.
+    let arrivals = safeguards.moves.iter().filter(|one| is_undo && !matches!(one.kind, MoveKind::Restart));
+    let nodes = BTreeSet::from_iter(
+        arrivals.flat_map(|one| &one.targets).map(|at| &plan.safeguards.targets[*at].node),
+    );
+    let restarts = nodes.into_iter().map(|node| Line::from(format!("Pending restart of {node}: none")));
+
+    hazards.chain(restarts).chain(moves).map(|line| line.between("Before: ", "")).collect()
 }
 
 fn hazard_line(plan: &PlanV1, hazard: &PlacementHazard, is_undo: bool) -> Line {

@@ -101,8 +101,7 @@ fn conditions(label: &str, facts: &[ScriptConditionV1], warnings: &WarningCondit
         (Some(instruction), true) => {
             instruction.between(label, " If it has failed, go on, unless commits need it.")
         }
-        (None, false) => fact.lines.what.between(label, &format!(": {}", fact.is)),
-        (None, true) => fact.lines.what.between(label, &format!(": {}. If not, you can go on.", fact.is)),
+        (None, _) => fact.lines.what.between(label, &format!(": {}", fact.is)),
     };
     facts.iter().map(line).collect()
 }

@@ -58,6 +58,18 @@ impl PowerShellCall {
         matches!(&*self.command, "Read-Update" | "Read-Restart")
     }
 
+    pub(in crate::plan) fn reads_named_update(&self) -> bool {
+        self.command == "Read-Update"
+    }
+
+    pub(in crate::plan) fn reads_sql_release(&self) -> bool {
+        self.command == "Read-SqlRelease"
+    }
+
+    pub(in crate::plan) fn reads_pending_restart(&self) -> bool {
+        self.command == "Read-PendingRestart"
+    }
+
     pub(in crate::plan) fn reads_owner_node(&self) -> bool {
         self.command == "Read-Owner"
     }

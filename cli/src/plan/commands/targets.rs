@@ -1,7 +1,7 @@
 //! The check of each need of a target, for the script and for a person, and the command that moves a role there.
 
 use callboard_sim::model::server_object::ServerObjectKind;
-use callboard_validator::change::Kind;
+use callboard_validator::change::{Kind, LiveCluster};
 
 use super::by_hand::{has_wildcard, object_lookup_command};
 use crate::json::plan::{MoveTarget, PowerShellArgument, PowerShellCall, TargetCheck};
@@ -12,13 +12,14 @@ use crate::text::powershell::string_literal_for_console;
 use crate::text::tsql::failover_statement;
 
 /// Without `reads_sql`, the script has no connection to SQL Server, and no check makes it need one.
-/// `initial_needs` are those that the target meets before the first step.
+/// `initial` is the cluster before the first step.
 pub(in crate::plan) fn describe_target(
     target: &Target,
-    initial_needs: &[Need],
+    initial: &LiveCluster,
     reads_sql: bool,
 ) -> MoveTarget {
     let Target { role, node, replica, needs } = target;
+    let initial_needs = Target::if_possible(initial, role, node).map(|one| one.needs).unwrap_or_default();
     let command = match replica {
         Some(TargetReplica { group, server }) => {
             let text = format!("On {server}:  {}{LIKEWISE}", failover_statement(group));
@@ -32,6 +33,7 @@ pub(in crate::plan) fn describe_target(
         node: node.clone(),
         replica: replica.map(|one| [one.group.clone(), one.server.clone()]),
         command,
+        accepts_pending_restart: initial.description().has_restart_pending(node),
         checks: needs
             .iter()
             .filter_map(|need| check_of(need, target, replica, !initial_needs.contains(need)))

@@ -69,16 +69,12 @@ pub(super) fn condition_to_json(
         }
         StepCondition::NoReplicaOnNode { group, node } => return sql::no_replica_condition(group, node),
         StepCondition::NoPendingRestart(node) => (
-            pending_restart_label(node),
+            format!("Pending restart of {node}"),
             Value::None.to_string(),
             PowerShellCall::new("Read-PendingRestart").with_text("Node", node),
         ),
     };
     ScriptConditionV1::new(what, is, read, None)
-}
-
-pub(super) fn pending_restart_label(node: &str) -> String {
-    format!("Pending restart of {node}")
 }
 
 /// Like [`condition_to_json`], for what must hold after a step.

@@ -4,6 +4,7 @@ mod dr_test;
 mod facts;
 pub(crate) mod folds;
 mod groups;
+mod installations;
 mod objectives;
 mod origin;
 mod package_checks;

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use callboard_validator::change::{Kind, LiveCluster, Setting, Value};
 
-use super::{facts, setting_changes, sql};
+use super::{installations, setting_changes, sql};
 use crate::json::plan::{
     GuardedMove, LazySafeguards, PlacementHazard, PlanSafeguards, PlanV1, Safeguards, StepSafeguards,
 };
@@ -54,6 +54,7 @@ fn find(plan: &Plan, reads_sql: bool) -> PlanSafeguards {
                 .flat_map(|one| warning_results(rehearsed, one, initial))
                 .collect(),
             routine,
+            partners: installations::repaired_partners(&rehearsed.step),
             stands_alone: stands_alone(&rehearsed.step),
             keeps_targets: keeps_targets(&rehearsed.step),
         }
@@ -66,15 +67,13 @@ fn find(plan: &Plan, reads_sql: bool) -> PlanSafeguards {
         let replicas = if only_warns { healthy_replicas(cluster) } else { Vec::new() };
         replicas.iter().filter(|one| one.state != HealthyState::Primary).map(label_and_node).collect()
     };
-    let describe = |target: &Target| {
-        let at_start = Target::if_possible(initial, &target.role, &target.node);
-        describe_target(target, &at_start.map(|one| one.needs).unwrap_or_default(), reads_sql)
-    };
     PlanSafeguards {
-        targets: targets.all.iter().map(describe).collect(),
+        targets: targets.all.iter().map(|target| describe_target(target, initial, reads_sql)).collect(),
         steps,
         restarted,
         voters: steady_voters(plan),
+        workloads: installations::watched_workloads(plan),
+        installations: installations::of_plan(plan),
         warning_proofs: secondaries_if(is_maintenance, &plan.final_cluster),
         warning_undo_proofs: secondaries_if(is_all_routine, initial),
     }
@@ -117,15 +116,7 @@ fn warning_results(rehearsed: &SimulatedStep, routine: &Routine, initial: &LiveC
 }
 
 fn warning_preconditions(step: RoutineStep<'_>) -> WarningConditions {
-    let mut all = WarningConditions::new();
-    for condition in step.needless_preconditions() {
-        if let StepCondition::ReplicaHealthy(replica) = condition {
-            all.extend([label_and_node(replica)]);
-        } else if let StepCondition::NoPendingRestart(node) = condition {
-            all.insert(facts::pending_restart_label(node), node.clone());
-        }
-    }
-    all
+    step.needless_replicas().map(label_and_node).collect()
 }
 
 /// The targets of a plan, each listed once.

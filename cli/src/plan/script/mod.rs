@@ -1,6 +1,7 @@
 //! Generates `apply.ps1`, by inserting a plan into the script template, and the Ansible task that runs it.
 
 mod header;
+mod installations;
 mod safeguards;
 mod unused;
 pub(crate) mod verify;
@@ -16,7 +17,7 @@ use crate::json::plan::{
     Leeway, ManualInstructionsV1, PlanChangeV1, PlanSqlV1, PlanV1, PowerShellCall, ScriptConditionV1,
     SimulatedPlanStepV1, SqlActionV1, SqlFactV1,
 };
-use crate::json::routine::WarningConditions;
+use crate::json::routine::{Routine, WarningConditions};
 use crate::text::powershell::{escape_comment, string_literal_for_script};
 use crate::text::sha256;
 
@@ -37,11 +38,10 @@ const WORK_FUNCTIONS: [&str; 4] = [
     include_str!("../../../powershell/apply/modes.ps1"),
 ];
 /// The functions that finish a disturbed run, or leave it in a safe state.
-const WAY_OUT_FUNCTIONS: [&str; 4] = [
+const WAY_OUT_FUNCTIONS: [&str; 3] = [
     include_str!("../../../powershell/apply/deviations.ps1"),
     include_str!("../../../powershell/apply/course.ps1"),
     include_str!("../../../powershell/apply/way-out.ps1"),
-    include_str!("../../../powershell/apply/outages.ps1"),
 ];
 const RESUME_FUNCTIONS: &str = include_str!("../../../powershell/apply/resume.ps1");
 const FIX_FUNCTIONS: &str = include_str!("../../../powershell/apply/repairs.ps1");
@@ -49,6 +49,9 @@ const SAFEGUARD_FUNCTIONS: &str = include_str!("../../../powershell/apply/safegu
 const DR_TEST_FUNCTIONS: &str = include_str!("../../../powershell/apply/dr-test.ps1");
 /// Groups of functions that any plan may call. A script has a group only if it calls one of its functions.
 const OPTIONAL_FUNCTIONS: &[&str] = &[
+    include_str!("../../../powershell/apply/outages.ps1"),
+    include_str!("../../../powershell/apply/versions.ps1"),
+    include_str!("../../../powershell/apply/builds.ps1"),
     include_str!("../../../powershell/apply/package-checks.ps1"),
     include_str!("../../../powershell/apply/package-rollback.ps1"),
     include_str!("../../../powershell/apply/package-copy.ps1"),
@@ -85,19 +88,29 @@ const ANSIBLE_TASK: &str = include_str!("../../../powershell/apply/ansible.yml")
 pub(crate) fn render_script(plan: &PlanV1) -> String {
     let summary = ChangeSummary::of(plan);
     let body = render_body(plan, &summary);
-    let with_header = |detail| -> String {
+    let with_header = |detail, body: &str| -> String {
         let header = header::render(plan, &summary, detail);
         // Notepad on Windows Server 2016 needs CRLF line endings.
         header.lines().chain(body.lines()).flat_map(|line| [line, "\r\n"]).collect()
     };
 
-    let full = with_header(Detail::Commands);
-    // The header repeats the plan, which must not be the reason why a script is too long.
+    let full = with_header(Detail::Commands, &body);
+    // Neither the header, which repeats the plan, nor a heading may be the reason why a script is too long.
     if (SIZE_LIMIT..2 * SIZE_LIMIT).contains(&full.len()) {
-        let mut shorter = [Detail::Values, Detail::Titles].into_iter().map(with_header);
+        let bare = without_headings(&body);
+        let forms = [(Detail::Values, &body), (Detail::Titles, &body), (Detail::Titles, &bare)];
+        let mut shorter = forms.into_iter().map(|(detail, body)| with_header(detail, body));
         return shorter.find(|script| script.len() < SIZE_LIMIT).unwrap_or(full);
     }
     full
+}
+
+/// Drops the comments and empty lines between the functions, except the comments that mark the plan and the runner.
+fn without_headings(body: &str) -> String {
+    let is_comment = |line: &str| line.starts_with("# ") || line.starts_with("#=");
+    let is_mark = |line: &str| line.contains(" THE PLAN") || line.contains(" THE RUNNER");
+    let code: String = body.split_inclusive('\n').filter(|line| !is_comment(line) || is_mark(line)).collect();
+    code.replace("\n\nfunction ", "\nfunction ")
 }
 
 /// Returns whether only its size keeps a script from running in Configuration Manager. A plan with T-SQL or
@@ -182,6 +195,14 @@ fn has_way_out(plan: &PlanV1) -> bool {
     has_work(plan) || restarts || plan.steps.len() > 1 && !safeguards.targets.is_empty()
 }
 
+/// Returns whether a step moves or restarts a role with databases.
+fn moves_databases(plan: &PlanV1) -> bool {
+    let safeguards = &plan.safeguards;
+    let mut targets =
+        safeguards.steps.iter().flat_map(|step| &step.forward.moves).flat_map(|one| &one.targets);
+    targets.any(|at| safeguards.installations.iter().any(|one| one.role == safeguards.targets[*at].role))
+}
+
 /// Returns whether a run of the plan can stop half done. Otherwise its script needs no code for that, and is shorter.
 fn has_stages(plan: &PlanV1) -> bool {
     let is_simple = matches!(&plan.steps[..], [only] if only.changes.len() == 1 && only.undo_obstacle().is_none() && only.not_restored.is_empty());
@@ -255,6 +276,16 @@ fn plan_to_powershell(plan: &PlanV1, summary: &ChangeSummary<'_>) -> Vec<String>
     if has_way_out(plan) {
         lines.extend(safeguards::way_out_entries(&plan.safeguards));
     }
+
+    if has_way_out(plan) || moves_databases(plan) {
+        lines.extend(installations::plan_entries(plan));
+    }
+    let names_update =
+        plan.steps.iter().flat_map(|step| &step.changes).any(|one| one.read.reads_named_update());
+    let checks_builds = names_update && !plan.safeguards.installations.is_empty();
+    lines.extend(checks_builds.then(|| "    ChecksBuilds = $true".to_owned()));
+    let has_partners = plan.safeguards.steps.iter().any(|step| !step.partners.is_empty());
+    lines.extend(has_partners.then(|| "    HasPartners = $true".to_owned()));
 
     let conditions = [
         ("Needs", &plan.needs, &WarningConditions::new()),
@@ -344,6 +375,7 @@ fn step_to_powershell(step: &SimulatedPlanStepV1, plan: &PlanV1) -> Vec<String> 
         ("StandsAlone", stands_alone),
         ("ChangesTargets", is_guarded && !plan.safeguards.of(step).keeps_targets),
         ("NoReturn", step.point_of_no_return),
+        ("UpgradesSql", step.changes.iter().any(|one| one.read.reads_sql_release())),
         ("IsMove", is_dr_test && step.changes.iter().any(|one| one.read.reads_owner_node())),
         (
             "IsPause",
@@ -351,7 +383,7 @@ fn step_to_powershell(step: &SimulatedPlanStepV1, plan: &PlanV1) -> Vec<String> 
         ),
     ];
     lines[0].extend(flags.map(|(key, is_set)| flag(is_set, key)));
-    let texts = [("Title", step.title.as_str()), ("Now", &step.now), ("Risk", step.risk)];
+    let texts = [("Title", step.title.as_str()), ("Risk", step.risk)];
     lines.extend(
         texts
             .into_iter()
@@ -366,12 +398,18 @@ fn step_to_powershell(step: &SimulatedPlanStepV1, plan: &PlanV1) -> Vec<String> 
 
     let guards = plan.safeguards.of(step);
     lines.extend(safeguards::routine_entries(guards));
+    lines.extend(installations::partner_entry(&guards.partners));
+    // The check of a move's target reads its pending restart, and says how to go on.
+    let checks_target =
+        matches!(guards.routine, Some(Routine::Move { .. })) && !guards.forward.moves.is_empty();
+    let is_checked_elsewhere =
+        |read: &PowerShellCall| read.is_confirmation() || checks_target && read.reads_pending_restart();
     for (key, facts, warnings) in [
         ("Requires", &step.requires, &guards.forward.warning_preconditions),
         ("UndoRequires", &step.undo_requires, &guards.undo.warning_preconditions),
         ("Results", &step.results, &guards.warning_results),
     ] {
-        let facts = Vec::from_iter(facts.iter().filter(|fact| !fact.read.is_confirmation()));
+        let facts = Vec::from_iter(facts.iter().filter(|fact| !is_checked_elsewhere(&fact.read)));
         if !facts.is_empty() {
             lines.push(format!("        {key} = @("));
             lines.extend(facts.iter().map(|fact| format!("    {}", condition_to_powershell(fact, warnings))));

@@ -16,7 +16,7 @@ pub(super) fn targets_to_powershell(targets: &[MoveTarget]) -> Vec<String> {
             ("Group", target.replica.as_ref().map(|[group, _]| group)),
             ("Server", target.replica.as_ref().map(|[_, server]| server)),
             ("Command", Some(&target.command.to_string())),
-        ]);
+        ]) + &flag(target.accepts_pending_restart, "AcceptsRestart");
         lines.push(format!("        @{{  {texts}      # target {at}"));
         let checks = target.checks.iter().map(|check| {
             let what = text_entries([("What", Some(&check.what))]);

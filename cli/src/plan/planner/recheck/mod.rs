@@ -2,7 +2,7 @@
 
 pub(crate) mod faults;
 mod novelty;
-mod partners;
+pub(crate) mod partners;
 mod replay;
 pub(super) mod setup_progress;
 

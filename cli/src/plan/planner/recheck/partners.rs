@@ -63,7 +63,7 @@ pub(super) fn find(plan: &Plan, cluster: &LiveCluster, faults: &UnapprovedFaults
 }
 
 /// Returns the nodes between which the settings let a role fail over by itself.
-fn automatic_nodes(cluster: &LiveCluster, role: GroupId) -> NodeSet {
+pub(crate) fn automatic_nodes(cluster: &LiveCluster, role: GroupId) -> NodeSet {
     let estate = cluster.estate();
     let settings = &estate.groups[role];
     if settings.priority == Priority::NoAutoStart || settings.failover_threshold == Some(0) {

@@ -94,25 +94,23 @@ impl<'a> RoutineStep<'a> {
         mode_in(self.directed.end()) == mode_in(self.initial)
     }
 
-    /// Lists the preconditions without which the step may run all the same.
-    pub(crate) fn needless_preconditions(self) -> impl Iterator<Item = &'a StepCondition> {
-        self.directed.preconditions().iter().filter(move |condition| self.can_start_without(condition))
+    /// Lists the replicas among the preconditions without which the step may run all the same.
+    pub(crate) fn needless_replicas(self) -> impl Iterator<Item = &'a HealthyReplica> {
+        self.directed.preconditions().iter().filter_map(move |condition| {
+            let StepCondition::ReplicaHealthy(replica) = condition else { return None };
+            self.can_start_without(replica).then_some(replica)
+        })
     }
 
-    fn can_start_without(self, condition: &StepCondition) -> bool {
+    fn can_start_without(self, replica: &HealthyReplica) -> bool {
         let target = match self.routine {
             Routine::Move { role, .. } => self.directed.end().owner(role),
             Routine::Drain { .. } | Routine::Update { .. } | Routine::Resume { .. } | Routine::Mode(_) => {
                 None
             }
         };
-        let is_needless = if let StepCondition::ReplicaHealthy(replica) = condition {
-            replica.state != HealthyState::Primary
-                && target.is_none_or(|node| !same_name(&replica.node, node))
-        } else {
-            target.is_some() && matches!(condition, StepCondition::NoPendingRestart(_))
-        };
-        is_needless && self.restores()
+        let is_target = target.is_some_and(|node| same_name(&replica.node, node));
+        replica.state != HealthyState::Primary && !is_target && self.restores()
     }
 
     /// Returns whether the step is complete although a replica has not caught up. A later step that needs this

@@ -1,0 +1,115 @@
+//! A rollback, and each list of commands that the script prints, is as safe as the change itself.
+
+use callboard_tests::changes::TestFolder;
+use callboard_tests::fresh::read;
+use callboard_tests::served::run_script_or_skip;
+
+const PATCH: &str = "--change patch";
+const NAMED_PATCH: &str = "--change patch --update KB5040001";
+const FUNCTIONS: &str =
+    "'trips', 'safeguards', 'way-out', 'way-back' | ForEach-Object { . $env:TESTS/$_.ps1 }";
+
+fn fixture(name: &str) -> String {
+    read(&format!("tests/fixtures/way-back/{name}.toml"))
+}
+
+fn planned(name: &str, options: &str) -> TestFolder {
+    TestFolder::between(&fixture(name), "").handed_over(options)
+}
+
+fn three_equal_replicas() -> String {
+    fixture("mixed-versions").replace(r#", sql-server = "2022""#, "")
+}
+
+/// Runs functions of `way-back.ps1`, each in the folder of its change.
+fn assert_cases(cases: &[(&str, &TestFolder)]) {
+    let calls = cases.iter().map(|(test, one)| format!("Open-Folder '{}'; {test}\n", one.0.path().display()));
+    run_script_or_skip(cases[0].1, &format!("{FUNCTIONS}\n{}", String::from_iter(calls)));
+}
+
+/// Only a patch that names its update can be rolled back completely. The other one leaves the rest to a printed list.
+fn assert_law(name: &str) {
+    assert_cases(&[
+        ("Test-WayBackLaw", &planned(name, PATCH)),
+        ("Test-WayBackLaw -Stride 3", &planned(name, NAMED_PATCH)),
+    ]);
+}
+
+#[test]
+#[ignore = "long: in .ci/full"]
+fn a_patch_of_two_primaries_can_be_abandoned_before_each_step() {
+    assert_law("two-primaries");
+}
+
+#[test]
+#[ignore = "long: in .ci/full"]
+fn a_patch_of_mixed_versions_can_be_abandoned_before_each_step() {
+    assert_law("mixed-versions");
+}
+
+#[test]
+#[ignore = "long: in .ci/full"]
+fn a_patch_of_an_instance_can_be_abandoned_before_each_step() {
+    assert_law("instance");
+}
+
+#[test]
+#[ignore = "slow: in .ci/run"]
+fn slow_no_rollback_moves_a_working_role_to_a_node_that_awaits_its_restart() {
+    let instance = fixture("instance");
+    let moved = instance.replace(r#")", owner-node = "N1""#, r#")", owner-node = "N2""#);
+    assert_cases(&[
+        ("Test-PendingRestart", &planned("two-primaries", PATCH)),
+        ("Test-MoveBack", &TestFolder::between(&instance, &moved).handed_over("")),
+    ]);
+}
+
+#[test]
+#[ignore = "long: in .ci/full"]
+fn the_printed_commands_end_an_outage_without_upgrading_the_databases() {
+    let old = three_equal_replicas();
+    let new = old.replace(r#"sql-server = "2019""#, r#"sql-server = "2022""#);
+    assert_cases(&[
+        ("Test-OutageOfTwoGroups", &planned("two-primaries", PATCH)),
+        ("Test-NewerReplicaComesLast", &planned("mixed-versions", NAMED_PATCH)),
+        ("Test-OutageInUpgrade", &TestFolder::between(&old, &new).handed_over("")),
+        ("Test-FailedInstance", &planned("instance", NAMED_PATCH)),
+    ]);
+}
+
+#[test]
+#[ignore = "long: in .ci/full"]
+fn no_fix_resumes_an_automatic_partner_that_was_upgraded_after_the_plan() {
+    let fix = |place: &str, fault: &str| {
+        let faulty = three_equal_replicas().replace(place, &format!("{place} {fault},"));
+        TestFolder::between(&faulty, "").handed_over("--change fix")
+    };
+    let suspended =
+        "synchronization-state = 'NOT SYNCHRONIZING', suspended-databases = ['OrdDb']";
+    assert_cases(&[
+        ("Test-UpgradedPartner", &fix(r#"{ name = "N2","#, "state = 'Paused'")),
+        ("Test-UpgradedPartner; Test-PartnerMadeManual", &fix(r#"server-name = "N2","#, suspended)),
+        ("Test-UpgradedManualReplica", &fix(r#"{ name = "N3","#, "state = 'Paused'")),
+    ]);
+}
+
+#[test]
+#[ignore = "long: in .ci/full"]
+fn an_update_of_sql_server_counts_only_if_the_instances_have_its_build() {
+    assert_cases(&[
+        ("Test-SqlUpdate 15.0.4385.2", &planned("instance", NAMED_PATCH)),
+        ("Test-SqlUpdate 15.0.2000.0", &planned("two-primaries", NAMED_PATCH)),
+    ]);
+}
+
+#[test]
+#[ignore = "long: in .ci/full"]
+fn the_check_mode_of_ansible_reaches_only_the_script() {
+    assert_cases(&[("Test-AnsibleCheckMode", &planned("instance", PATCH))]);
+}
+
+#[test]
+#[ignore = "long: in .ci/full"]
+fn the_export_of_the_mock_keeps_a_stopped_instance() {
+    assert_cases(&[("Test-ExportOfStoppedInstance", &TestFolder::between(&three_equal_replicas(), ""))]);
+}
