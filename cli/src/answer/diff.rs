@@ -385,6 +385,9 @@ fn describe_setting_of(object: &str, setting: &SettingDifferenceV1, max_chars: u
         _ => "not set",
     };
     let [old, new] = shorten_pair([a, b].map(|value| value.as_deref().unwrap_or(absent)), max_chars);
+    // A bare `.` would read as the end of the sentence.
+    let [old, new] = [old, new]
+        .map(|value| if value.contains(char::is_alphanumeric) { value } else { format!("\"{value}\"") });
     match key {
         Some(key) if a == b => format!("{object}: {} changes", truncate_chars(key, max_chars)),
         Some(key) => format!("{object}: {} = {old} -> {new}", truncate_chars(key, max_chars)),

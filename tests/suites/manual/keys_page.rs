@@ -26,6 +26,7 @@ callboard schema estate --output estate.schema.json
 
 A duration is a number in the unit shown, or a text such as `"15min"`. Where 4294967295 has a meaning of its own, you can write
 it as -1. Several tables also take [`unknown`](format.md#facts-that-were-not-read), the list of their keys that nobody has read.
+The kind of a key decides [what a plan does with an edit](reference/plans.md#what-a-plan-leaves-out).
 "#;
 
 const CHANGES: &str = "
@@ -193,8 +194,9 @@ fn estate_section(schema: &Value, table: TableKind) -> String {
     let definition = header.split_terminator('.').fold(schema, |outer, name| {
         nested(schema, &outer["properties"][name]).expect("the schema has the table")
     });
-    let rows = table.keys().map(Key::row).map(|row| {
-        [format!("`{}`", row.name), values(row), meaning(row, &definition["properties"][row.name])]
+    let rows = table.keys().map(|key| {
+        let (row, kind) = (key.row(), format!("{:?}", key.kind()).to_lowercase());
+        [format!("`{}`", row.name), kind, values(row), meaning(row, &definition["properties"][row.name])]
     });
     // Other spellings of a key are in the schema, but have no row of their own.
     let spellings = definition["properties"]
@@ -202,8 +204,8 @@ fn estate_section(schema: &Value, table: TableKind) -> String {
         .into_iter()
         .flatten()
         .filter(|(name, _)| *name != UNREAD_KEYS_LIST_KEY && table.keys().all(|key| key.name() != *name))
-        .map(|(name, property)| [format!("`{name}`"), String::new(), description(property)]);
-    section(&title(table), ["Key", "Values", "Meaning"], rows.chain(spellings))
+        .map(|(name, property)| [format!("`{name}`"), String::new(), String::new(), description(property)]);
+    section(&title(table), ["Key", "Kind", "Values", "Meaning"], rows.chain(spellings))
 }
 
 /// Formats a table of the scenario schema, and then the tables within it.

@@ -1,6 +1,6 @@
 //! Normalizes values for comparison, so that `"15min"` and `900000` are the same restart period.
 
-use crate::document::keys::{Key, StringKind, ValueType};
+use crate::document::keys::{DefaultValue, Key, StringKind, ValueType};
 use crate::document::values::{Quantity, Unit};
 use crate::survey::{dependencies, paths};
 use crate::syntax::tree::{Node, Tree};
@@ -21,6 +21,20 @@ impl ComparableValue {
     /// capital letter, so that it equals no normalized value.
     pub(super) fn placeholder_for_unknown() -> ComparableValue {
         ComparableValue { display_form: "unknown".to_owned(), comparison_form: "Unknown".to_owned() }
+    }
+
+    pub(super) fn is_unknown(&self) -> bool {
+        self.comparison_form == Self::placeholder_for_unknown().comparison_form
+    }
+
+    /// Returns whether omitting the key would mean the same.
+    pub(super) fn is_default_of(&self, key: Option<Key>) -> bool {
+        let default = match key.map(|key| (key.row().value_type, key.row().default)) {
+            Some((form, DefaultValue::Number(number))) => normalized_scalar(form, &number.to_string()),
+            Some((form, DefaultValue::Keyword(word))) => normalized_scalar(form, word),
+            _ => String::new(),
+        };
+        self.comparison_form == default
     }
 
     /// Normalizes a setting's value according to the value type of its estate key. `key` is `None` for an
@@ -81,16 +95,20 @@ fn normalized_text(form: ValueType, tree: &Tree) -> String {
         (Node::String(text), ValueType::Text(StringKind::AccountList)) => {
             folded(&accounts::normalize_account(text))
         }
-        _ if form.string_kind().is_some() => folded(&display_text(tree)),
-        _ => {
-            let text = display_text(tree);
-            // For a number that is not a duration, milliseconds act as a factor of 1.
-            let unit = form.unit().unwrap_or(Unit::Milliseconds);
-            let from_number = || Quantity::Number(form.to_windows_number(&text)?.try_into().ok()?).time(unit);
-            let time = times::parse_time(&text).or_else(from_number);
-            time.map_or_else(|| folded(&text), |time| time.0.to_string())
-        }
+        _ => normalized_scalar(form, &display_text(tree)),
     }
+}
+
+fn normalized_scalar(form: ValueType, text: &str) -> String {
+    if form.string_kind().is_some() {
+        return folded(text);
+    }
+
+    // For a number that is not a duration, milliseconds act as a factor of 1.
+    let unit = form.unit().unwrap_or(Unit::Milliseconds);
+    let from_number = || Quantity::Number(form.to_windows_number(text)?.try_into().ok()?).time(unit);
+    let time = times::parse_time(text).or_else(from_number);
+    time.map_or_else(|| folded(text), |time| time.0.to_string())
 }
 
 fn join_sorted_unique(mut items: Vec<String>, separator: &str) -> String {

@@ -25,6 +25,11 @@ const ENTRY_IDENTIFYING_KEYS: [&str; 20] = [
 pub(super) struct SettingsTable {
     /// The kind and name of the object that the table describes, for display, such as `node N1`.
     pub(super) label: String,
+    /// The label without the kind of object.
+    pub(super) name: String,
+    pub(super) kind: Option<TableKind>,
+    /// The key that holds the table.
+    pub(super) key: Option<Key>,
     /// The availability group, role or resource that the label names, and the rest of the label.
     pub(super) holder: Option<(String, String)>,
     /// Whether this is an entry of an array of tables. A missing single table such as `[cluster]` counts as
@@ -42,8 +47,6 @@ pub(super) fn read_settings(files: &dyn Files, estate: &str) -> SettingsTable {
     let mut reader = Reader::new(files);
     let Some(mut tree) = reader.load_toml(estate, None) else { return SettingsTable::default() };
     normalize_table("", &mut tree, &mut Vec::new());
-    // The estate's `name` is only a title, not a setting of the cluster.
-    tree.take("name");
     let mut reader =
         SettingsReader { estate_file_name: estate, reader, settings_by_referenced_file: BTreeMap::new() };
     let table = reader.read_table("", String::new(), &tree);
@@ -59,16 +62,19 @@ struct SettingsReader<'a> {
 
 impl SettingsReader<'_> {
     fn read_table(&mut self, header: &str, label: String, table: &Tree) -> SettingsTable {
-        let mut object = SettingsTable { label, ..SettingsTable::default() };
+        let mut object =
+            SettingsTable { label, kind: TableKind::from_header(header), ..SettingsTable::default() };
         let Node::Table(entries) = &table.node else { return object };
         for (key, value) in entries {
             let (key, known) = (key.value.as_str(), look_up_key(header, &key.value));
             let form = known.map(|key| key.row().value_type);
             match &value.node {
-                // Two imports of a cluster that has not changed must not differ.
-                _ if known.is_some_and(Key::is_volatile) => {}
+                Node::Array(volumes) if known == Some(Key::DiskSpace) && !volumes.is_empty() => {
+                    object.subtables.insert((key.to_owned(), 0), merge_volumes(volumes, value.place));
+                }
                 Node::Table(_) if !is_probability_distribution(value) => {
-                    object.subtables.insert((key.to_owned(), 0), self.read_table(key, key.to_owned(), value));
+                    let inner = SettingsTable { key: known, ..self.read_table(key, key.to_owned(), value) };
+                    object.subtables.insert((key.to_owned(), 0), inner);
                 }
                 Node::Array(tables) if tables.iter().any(|item| matches!(item.node, Node::Table(_))) => {
                     self.add_array_of_tables(key, table_header(header, key), tables, &mut object);
@@ -122,6 +128,7 @@ impl SettingsReader<'_> {
             let keys: &[&str] = match TableKind::from_header(header) {
                 Some(TableKind::ServerObject) => &["kind", "name", "availability-group"],
                 Some(TableKind::DirectClient) => &["host", "availability-group", "connects-to"],
+                Some(TableKind::LogFile) => &["database-name"],
                 Some(TableKind::LogonCheck) => &["kind", "computer", "target", "account"],
                 _ if table.get("name").is_some() => &["name"],
                 _ => &ENTRY_IDENTIFYING_KEYS,
@@ -149,11 +156,29 @@ impl SettingsReader<'_> {
                 (identity, *count),
                 SettingsTable {
                     is_array_entry: true,
+                    name: label[kind.len()..].trim_start().to_owned(),
+                    key: owner.kind.and_then(|parent| parent.key(key)),
                     holder: holder.map(|name| (name, rest)),
                     ..self.read_table(header, label, table)
                 },
             );
         }
+    }
+}
+
+/// Makes one table of a replica's volumes. An entry has nothing but its mount point to identify it.
+fn merge_volumes(volumes: &[Tree], place: Place) -> SettingsTable {
+    let key = Key::DiskMountPoint;
+    let mount_points = volumes.iter().filter_map(|volume| volume.get(key.name())).cloned().collect();
+    let value = ComparableValue::from_tree(Some(key), &Tree { node: Node::Array(mount_points), place });
+
+    SettingsTable {
+        label: Key::DiskSpace.name().to_owned(),
+        kind: Some(TableKind::DiskSpace),
+        key: Some(Key::DiskSpace),
+        is_array_entry: true,
+        settings: BTreeMap::from([(key.name().to_owned(), value)]),
+        ..SettingsTable::default()
     }
 }
 

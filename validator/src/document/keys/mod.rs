@@ -14,7 +14,7 @@ use callboard_sim::model::effect::{RuntimeProperty, SettingSideEffects};
 pub(crate) use fields::field_names;
 pub use form::{EnumCodes, NOT_SET_SENTINEL, StringKind, ValueType};
 pub use listing::{ExportSource, command_for_unknown_fact, source_of_unknown_fact};
-pub use row::{ChangedBy, DefaultValue, KeyInfo};
+pub use row::{ChangedBy, DefaultValue, KeyInfo, KeyKind};
 pub use table::{Key, TableKind};
 
 use crate::words::resource_types::ResourceType;
@@ -44,8 +44,7 @@ impl Key {
         }
     }
 
-    /// Returns the side effects of changing this key on a running cluster. A resource whose type does not
-    /// have the key gets none of the key's own effects.
+    /// Returns the side effects of changing this key on a running cluster. A misplaced key has none.
     pub(crate) fn side_effects_of_change(self, resource_type: ResourceType) -> SettingSideEffects {
         let row = self.row();
         let replaces = match self {
@@ -55,7 +54,7 @@ impl Key {
             Key::PossibleOwners => Some(RuntimeProperty::PossibleOwners),
             _ => None,
         };
-        let applies = row.resource_types.is_empty() || row.resource_types.contains(&resource_type);
+        let applies = !self.is_misplaced_on(resource_type);
         SettingSideEffects {
             when_applied: if applies { row.takes_effect } else { SettingEffect::AppliesImmediately },
             overwritten_property: replaces,
@@ -65,34 +64,20 @@ impl Key {
     /// Returns whether the value can differ between two imports of a cluster that has not changed.
     #[doc(hidden)]
     pub fn is_volatile(self) -> bool {
-        matches!(self.row().table, TableKind::ImportWarning | TableKind::LogFile | TableKind::DiskSpace)
-            || matches!(
-                self,
-                Key::ReadAt
-                    | Key::NodeLookedFor
-                    | Key::DiskLookedFor
-                    | Key::LookedForValues
-                    | Key::PackageCount
-                    | Key::ReplicaReadAt
-                    | Key::DynamicWeight
-                    | Key::Readers
-                    | Key::ImportWarnings
-                    | Key::Checked
-                    | Key::CheckDetail
-                    | Key::SendQueue
-                    | Key::LogReuseWaits
-                    | Key::HeldLogs
-                    | Key::LogFiles
-                    | Key::DiskSpace
-                    | Key::LongTransactions
-                    | Key::OtherDatabases
-                    | Key::ConnectError
-                    | Key::HealthyLinks
-                    | Key::UnreadLinks
-                    | Key::RedoLag
-                    | Key::LinkSendQueue
-                    | Key::LinkRedoTime
-            )
+        self.kind() == KeyKind::Reading
+    }
+
+    /// Returns whether it is certain that a resource of this type does not have the key.
+    #[doc(hidden)]
+    pub fn is_misplaced_on(self, resource_type: ResourceType) -> bool {
+        let types = self.row().resource_types;
+        let is_shared = match resource_type {
+            ResourceType::Other => true,
+            ResourceType::SqlServerAgent => matches!(self, Key::InstanceName | Key::VirtualServerName),
+            ResourceType::DistributedNetworkName => types.contains(&ResourceType::NetworkName),
+            _ => false,
+        };
+        !types.is_empty() && !types.contains(&resource_type) && !is_shared
     }
 
     /// Finds the first estate key with this name in any table.

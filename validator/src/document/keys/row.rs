@@ -55,6 +55,22 @@ pub struct KeyInfo {
     pub powershell_omission_reason: Option<&'static str>,
 }
 
+/// What an estate key describes. For a key that lists tables, this is what adding or removing a table means.
+#[doc(hidden)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum KeyKind {
+    /// A person changes it on a server.
+    Setting,
+    /// A setting that is stated only while it is wrong, so that omitting it asks for the fix.
+    Fault,
+    /// A server reports it, and nobody sets it.
+    State,
+    /// Only the simulation uses it.
+    Input,
+    /// It can differ between two exports of an unchanged cluster.
+    Reading,
+}
+
 /// The value that applies if an estate omits a key.
 #[derive(Debug, Clone, Copy)]
 pub enum DefaultValue {
