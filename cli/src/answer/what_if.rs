@@ -240,13 +240,16 @@ fn shared_volume_caveat(estate: &Estate, outcome: &WhatIfSequenceOutcome, report
 /// Explains that the value of a `set` action takes effect only at the resource's next start, if that is so.
 fn delayed_setting_note(estate: &Estate, action: &Action) -> Option<String> {
     let Action::Set(setting) = action else { return None };
-    let (SettingTarget::Resource(of), SettingEffect::AppliesAtNextStart) =
-        (setting.of, setting.side_effects.when_applied)
-    else {
+    if setting.side_effects.when_applied != SettingEffect::AppliesAtNextStart {
         return None;
+    }
+
+    let moment = if let SettingTarget::Resource(of) = setting.of {
+        format!("{} restarts or fails over", quoted_name(&estate.resources[of].name))
+    } else {
+        "the service restarts; that restart is not simulated".to_owned()
     };
-    let (key, of) = (&setting.property, quoted_name(&estate.resources[of].name));
-    Some(format!("a new value of `{key}` takes effect only when {of} restarts or fails over"))
+    Some(format!("a new value of `{}` takes effect only when {moment}", setting.property))
 }
 
 /// Returns a note if the action's target names both a role and a resource.

@@ -41,10 +41,11 @@ pub(crate) const SYN011: FindingRuleMetadata = FindingRuleMetadata {
     ..FindingRuleMetadata::syntax_rule("SYN011", Severity::Warning)
 };
 pub(crate) const SYN012: FindingRuleMetadata = FindingRuleMetadata::syntax_rule("SYN012", Severity::Warning);
+pub(crate) const SYN013: FindingRuleMetadata = FindingRuleMetadata::syntax_rule("SYN013", Severity::Warning);
 
 /// The rules that are reported while files are parsed.
-const SYNTAX_RULES: [FindingRuleMetadata; 11] =
-    [SYN001, SYN002, SYN003, SYN004, SYN005, SYN006, SYN007, SYN008, SYN010, SYN011, SYN012];
+const SYNTAX_RULES: [FindingRuleMetadata; 12] =
+    [SYN001, SYN002, SYN003, SYN004, SYN005, SYN006, SYN007, SYN008, SYN010, SYN011, SYN012, SYN013];
 
 /// Returns the severity, evidence grade and sources of a syntax rule (code `SYN...`).
 ///

@@ -19,6 +19,7 @@ impl Reader<'_> {
         normalize_table("", &mut tree, &mut invisible);
         invisible.into_iter().for_each(|character| self.report_invisible_character(character));
         self.prune_unknown_key_lists(&mut tree);
+        self.report_misplaced_keys(&tree);
         let (document, mut complaints) = decode_with_rejected_keys(tree);
         self.misread.extend(std::mem::take(&mut complaints.misread));
         self.keys_with_invalid_values.append(&mut complaints.keys_with_invalid_values);

@@ -1,6 +1,7 @@
 //! Loads input files by name: decodes and parses them, and reports their errors as findings.
 
 mod document;
+mod misplaced;
 pub(crate) mod names;
 pub(crate) mod recognition;
 pub(crate) mod size;

@@ -60,6 +60,7 @@ mod log_waits_for_no_reader;
 mod long_computer_name;
 mod long_transaction;
 mod misleading_expectation;
+mod misplaced_key;
 mod missing_key;
 mod misspelt_checkpoint_key;
 mod mixed_releases;
@@ -294,6 +295,7 @@ pub static RULES: &[&Rule] = &[
     &registry_export_syntax::RULE,
     &later_release::RULE,
     &lapsed_acknowledgement::RULE,
+    &misplaced_key::RULE,
     &failed_expectation::RULE,
     &misleading_expectation::RULE,
     &refused_step::RULE,

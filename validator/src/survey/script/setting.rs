@@ -2,6 +2,7 @@
 
 use callboard_sim::model::effect::SettingSideEffects;
 
+use super::asked::COMMAND_LINE;
 use super::{Step, StepParser};
 use crate::document::keys::{Key, TableKind, UNREAD_KEYS_LIST_KEY};
 use crate::document::spelling::normalize_value;
@@ -177,6 +178,12 @@ impl StepParser<'_, '_> {
         let text = source.get(value.place.span()).unwrap_or_default().to_owned();
         let (of, value) = (of?, Tree::from(value));
         let key = of.find_key(&property.value);
+        let is_asked = self.reader.sources.get(property.place.source).name == COMMAND_LINE;
+        if let Some(holder) = self.describe_holder(&property.value).filter(|_| is_asked && key.is_none()) {
+            let message = format!("`{}` has no key `{}`", target.value, property.value);
+            self.report_invalid_step(property.place, message).help(format!("it belongs to {holder}"));
+            return None;
+        }
         if let Some(why) =
             key.zip(value.text()).and_then(|(key, text)| key.row().value_type.address_syntax_error(text))
         {
@@ -189,6 +196,27 @@ impl StepParser<'_, '_> {
         };
         let consequence = key.map(|key| key.side_effects_of_change(resource_type)).unwrap_or_default();
         Some(Step::Set(PropertyAssignment { of, property, value, text, consequence }))
+    }
+
+    /// Names the object, or else the kind of object, that has a key.
+    fn describe_holder(&self, name: &str) -> Option<String> {
+        let tables = [
+            (TableKind::Cluster, "`cluster`"),
+            (TableKind::Quorum, "`cluster`"),
+            (TableKind::Role, "a role"),
+            (TableKind::Resource, "a resource"),
+            (TableKind::Node, "a node"),
+            (TableKind::Replica, "a replica, which `callboard plan` can change"),
+        ];
+        let (key, kind) = tables.into_iter().find_map(|(table, kind)| Some((table.key(name)?, kind)))?;
+
+        let holders = self.survey.resources.iter().filter(|one| key.row().resource_types.contains(&one.kind));
+        let holders = Vec::from_iter(holders.take(3).map(|one| format!("`{}`", one.name.value)));
+        Some(if holders.is_empty() {
+            kind.to_owned()
+        } else {
+            format!("{kind} such as {}", holders.join(" or "))
+        })
     }
 
     fn find_instance(&self, name: &str) -> Option<PropertyOwner> {
