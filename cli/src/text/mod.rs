@@ -2,6 +2,7 @@
 //!
 //! The phrases that several outputs share are here too, such as the wording of each fix in `fixes`.
 
+pub(crate) mod edits;
 mod fingerprint;
 pub(crate) mod fixes;
 pub(crate) mod headroom;

@@ -143,6 +143,7 @@ pub struct ClusterDescription {
     pub(super) has_earlier_store_moves: bool,
     pub(super) has_earlier_ssis_start: bool,
     pub(super) takes_unread_as_absent: bool,
+    pub(super) accounts_for_edits: bool,
     pub(super) forbids_shortcuts: bool,
 }
 

@@ -9,6 +9,7 @@ use crate::check;
 use crate::document::keys::Key;
 use crate::finding::Finding;
 use crate::finding::suggestion::corrected;
+use crate::settings::edits::StatedSettings;
 use crate::source::text::encode;
 
 impl ClusterDescription {
@@ -56,5 +57,21 @@ impl ClusterDescription {
             files.0.insert(file.name, encode(&file.after, file.encoding));
         }
         Some(ClusterDescription::read(&files, ESTATE_FILE)?.with_shortcuts(!self.forbids_shortcuts))
+    }
+}
+
+#[doc(hidden)]
+impl ClusterDescription {
+    /// Marks an estate of a plan for a user's edits. Plans before 0.2.6 lack the mark, and keep their steps.
+    pub fn with_edits_accounted_for(self, accounts_for_edits: bool) -> ClusterDescription {
+        ClusterDescription { accounts_for_edits, ..self }
+    }
+
+    pub fn accounts_for_edits(&self) -> bool {
+        self.accounts_for_edits
+    }
+
+    pub fn stated_settings(&self) -> StatedSettings {
+        StatedSettings::read(&self.files(), ESTATE_FILE)
     }
 }

@@ -108,6 +108,7 @@ impl ClusterDescription {
             has_earlier_store_moves: _,
             has_earlier_ssis_start: _,
             takes_unread_as_absent: _,
+            accounts_for_edits: _,
             forbids_shortcuts: _,
         } = self;
         let edited = objects.iter().zip(other.objects.values()).filter(|((_, a), b)| !Arc::ptr_eq(a, b));

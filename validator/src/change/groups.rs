@@ -10,7 +10,7 @@ use serde_json::{Value as Json, json};
 use super::cluster::{LiveCluster, Refusal};
 use super::description::Kind;
 use super::listeners::{AddressSpec, ListenerSpec};
-use super::object::{ClusterObject, json_table};
+use super::object::{ClusterObject, json_table, list_items, text_or_empty};
 use super::options::SqlOption;
 use crate::document::keys::Key;
 use crate::tsql::OptionName;
@@ -351,6 +351,13 @@ impl LiveCluster {
         }
         self.leave_copies(group, |_, one| same_name(one, name));
         all.retain(|one| !same_name(one, name));
+
+        // The next export would not list its log files either.
+        let mut logs = list_items(self.description.value(group, Key::LogFiles)).to_vec();
+        if self.description.accounts_for_edits && !logs.is_empty() {
+            logs.retain(|file| !same_name(text_or_empty(&file[Key::LogDatabase]), name));
+            self.set_key(group, Key::LogFiles, json!(logs))?;
+        }
         self.set_key(group, Key::Databases, json!(all))
     }
 }

@@ -6,6 +6,7 @@
 use callboard_sim::model::server_object::Difference;
 
 use super::description::Kind;
+use super::directory::{DirectoryOperation, DirectoryTask};
 use super::groups::{GroupOperation, GroupTask};
 use super::options::SqlOption;
 use super::releases::Software;
@@ -38,6 +39,7 @@ fn of_setting(setting: &Setting) -> String {
         Setting::Witness => "witness".to_owned(),
         Setting::Repair(repair) => folded(&repair.identity()),
         Setting::ApplicationTest => "test of the applications".to_owned(),
+        Setting::DirectoryTaskDone(task) => of_directory_task(task),
         Setting::CloudTaskDone(task) => of_cloud_task(task),
         Setting::Checkpoint { resource, key } => format!("registry checkpoint {key} of {resource}"),
         Setting::StartType { node, service } => format!("start type of {service} on {node}"),
@@ -83,6 +85,17 @@ fn of_kind(kind: Kind) -> &'static str {
         Kind::Node => "node",
         Kind::Role => "role",
         Kind::Resource => "resource",
+    }
+}
+
+fn of_directory_task(DirectoryTask { account, operation, is_late }: &DirectoryTask) -> String {
+    match operation {
+        DirectoryOperation::Create(_) | DirectoryOperation::Check(_) => format!("the account {account}"),
+        DirectoryOperation::Set(_) if *is_late => format!("last values of the account {account}"),
+        DirectoryOperation::Set(_) => format!("first values of the account {account}"),
+        DirectoryOperation::Add(_) => format!("additions to the account {account}"),
+        DirectoryOperation::Remove(_) => format!("removals from the account {account}"),
+        DirectoryOperation::MoveSpns { from, host, .. } => format!("spns of {host} from {from} to {account}"),
     }
 }
 
@@ -228,6 +241,27 @@ mod tests {
                 Setting::Release(Software::SqlServer { node: a(), instance: None }),
                 "clustered sql server on a",
             ),
+        ]);
+    }
+
+    #[test]
+    fn tasks_in_the_directory_keep_their_identities() {
+        use DirectoryOperation::*;
+        let task = |operation, is_late| {
+            Setting::DirectoryTaskDone(Box::new(DirectoryTask {
+                account: "A".to_owned(),
+                operation,
+                is_late,
+            }))
+        };
+        let moved = MoveSpns { from: "B".to_owned(), host: "C".to_owned(), spns: Vec::new() };
+        assert_frozen([
+            (task(Create(Json::Null), false), "the account a"),
+            (task(Set(Vec::new()), false), "first values of the account a"),
+            (task(Set(Vec::new()), true), "last values of the account a"),
+            (task(Add(Vec::new()), false), "additions to the account a"),
+            (task(Remove(Vec::new()), true), "removals from the account a"),
+            (task(moved, true), "spns of c from b to a"),
         ]);
     }
 

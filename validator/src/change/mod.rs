@@ -15,6 +15,8 @@ mod completion;
 mod contained;
 mod deferred_modes;
 mod description;
+#[doc(hidden)]
+pub mod directory;
 mod drive_letter;
 mod earlier_defaults;
 mod edit;

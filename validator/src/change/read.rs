@@ -162,6 +162,7 @@ impl LiveCluster {
             Setting::InstanceSetupOnNode { .. }
             | Setting::DiskFilesMoved { .. }
             | Setting::PackagesCopied(_)
+            | Setting::DirectoryTaskDone(_)
             | Setting::SqlFilePathsUpdated(_)
             | Setting::CloudTaskDone(_)
             | Setting::ApplicationTest
@@ -328,6 +329,7 @@ impl LiveCluster {
             | Setting::InstanceSetupOnNode { .. }
             | Setting::DiskFilesMoved { .. }
             | Setting::PackagesCopied(_)
+            | Setting::DirectoryTaskDone(_)
             | Setting::SqlFilePathsUpdated(_) => true,
             Setting::Release(_) | Setting::Adapter(_) => exists(),
             Setting::ObjectName { kind, old, new } => lists(*kind, old) || lists(*kind, new),

@@ -98,6 +98,9 @@ pub enum Setting {
     /// Whether a fix plan has made a repair.
     #[doc(hidden)]
     Repair(Box<super::Repair>),
+    /// Whether a person has completed a task in Active Directory.
+    #[doc(hidden)]
+    DirectoryTaskDone(Box<super::directory::DirectoryTask>),
 }
 
 /// Names a [`Setting::Other`], without an article.
@@ -110,16 +113,6 @@ fn name_other(kind: Kind, name: &str, key: &str) -> String {
 }
 
 impl Setting {
-    /// Returns the title of a step in which a person changes the setting.
-    #[doc(hidden)]
-    pub fn manual_step_title(&self) -> String {
-        if let Setting::Other { kind, name, key } = self {
-            format!("Change the {}", name_other(*kind, name, key))
-        } else {
-            self.to_string()
-        }
-    }
-
     /// Returns the [`Setting`] that stands for an estate key of the named cluster object. Do not use it for
     /// keys that have their own enum variant, such as the owner node.
     pub fn from_key(name: &str, key: Key) -> Setting {
@@ -215,6 +208,7 @@ impl fmt::Display for Setting {
             Setting::GroupTaskDone(work) => write!(f, "{work}"),
             Setting::CloudTaskDone(work) => write!(f, "{work}"),
             Setting::Repair(repair) => write!(f, "{repair}"),
+            Setting::DirectoryTaskDone(work) => write!(f, "{work}"),
             Setting::ApplicationTest => f.write_str("Test of the applications"),
             Setting::Update(node) => write!(f, "Update of {node}"),
             Setting::Other { kind, name, key } => write!(f, "The {}", name_other(*kind, name, key)),

@@ -62,6 +62,9 @@ impl LiveCluster {
             Setting::Repair(repair) => self
                 .set_repaired(repair, *to == Value::around(repair)[1])
                 .map(|()| self.manual_work.set_task_status(setting, to)),
+            Setting::DirectoryTaskDone(work) => self
+                .perform_directory_task(work, *to == Value::None)
+                .map(|()| self.manual_work.set_task_status(setting, to)),
             Setting::Witness => self.set_witness(to),
             Setting::Owner(role) => self.start_action(&Action::Move {
                 group: self.role(role)?,

@@ -43,7 +43,7 @@ const ACCOUNT_KINDS: [(&str, Option<AccountKind>); 4] = [
 const NTLM_POLICIES: [(&str, NtlmPolicy); 2] =
     [("allowed", NtlmPolicy::Allowed), ("blocked", NtlmPolicy::Blocked)];
 
-const PROTECTED_USERS_GROUP: &str = "Protected Users";
+pub(crate) const PROTECTED_USERS_GROUP: &str = "Protected Users";
 
 impl Lowering<'_, '_> {
     /// Converts a client's user account, with its authentication and Kerberos delegation settings, to the

@@ -38,6 +38,7 @@ mod transfer;
 mod unknown;
 mod values;
 
+pub(crate) use self::directory::PROTECTED_USERS_GROUP;
 use callboard_sim::model::call::CallGraph;
 use callboard_sim::model::estate::{Estate, in_priority_order, virtual_machines};
 use callboard_sim::model::ids::*;

@@ -19,15 +19,22 @@ pub(super) fn headline(plan: &PlanV1, verdict: Verdict) -> Headline {
     }
     let tone = Headline::of_verdict(verdict).tone;
     if plan.steps.is_empty() {
+        if let Some(left_out) = plan.left_out.count_settings() {
+            return Headline::new(tone, "NO STEPS").saying(format!("the plan {left_out} that you edited"));
+        }
         let clause = match &plan.origin.problems {
             _ if !plan.not_included.is_empty() => "nothing to change by script; the rest is manual work",
             Some(problems) => checkup::describe_empty_plan(problems),
+            None if !plan.left_out.omitted.is_empty() => "the cluster has all that the desired estate states",
             None => "the cluster is already in the desired state",
         };
         return Headline::new(tone, if verdict == Verdict::Yes { "NOTHING TO DO" } else { "NO STEPS" })
             .saying(clause);
     }
-    let summary = summarize(plan);
+    let summary = match plan.left_out.count_settings() {
+        Some(left_out) => format!("{left_out}; {}", summarize(plan)),
+        None => summarize(plan),
+    };
     if verdict == Verdict::Unknown {
         Headline::of_verdict(verdict).continued(format!("whether the plan is safe: {summary}"))
     } else if plan.gate.overridden.is_some() {
@@ -41,7 +48,13 @@ fn summarize(plan: &PlanV1) -> String {
     let outage = if !plan.interruptions.is_empty() {
         "with an outage"
     } else if plan.steps.iter().all(|step| step.simulated) {
-        if plan.restarts_ssis { "restarts SSIS" } else { "no outage" }
+        if plan.restarts_ssis {
+            "restarts SSIS"
+        } else if plan.left_out.settings.is_empty() {
+            "no outage"
+        } else {
+            "no outage from the steps"
+        }
     } else {
         "outage unknown"
     };

@@ -85,6 +85,8 @@ pub(crate) fn plan_answer(
     };
     answer.add_first(MAX_LISTED, reasons.iter().map(state).collect());
     answer.add_all(summarize_scenarios(&document.scenarios));
+    add_stored(&mut answer, LabelV1::Caution, &document.left_out_lines());
+    answer.state(LabelV1::Note, document.left_out.describe_rest());
     add_outages(&mut answer, plan, document);
     if let Some(ssis) = document.origin.ssis.as_ref().filter(|_| !document.steps.is_empty()) {
         answer.state(LabelV1::Caution, ssis.describe_double_hop().map(str::to_owned));

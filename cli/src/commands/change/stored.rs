@@ -167,24 +167,26 @@ impl LoadedPlan {
             && !corrected.is_empty()
         {
             let state = |label| corrected.iter().map(move |reason| reason.to_statement(label));
+            let cause = if corrected.iter().all(|reason| reason.is_about_scenario()) {
+                "a scenario passed wrongly when this plan was made"
+            } else {
+                "a step does harm that was not reported when this plan was made"
+            };
             if progress.done == 0 && !self.has_begun(0) {
-                let answer = ApplyAnswer::new(
-                    Applied::GateClosed,
-                    "a scenario passed wrongly when this plan was made",
-                )
-                .with(state(LabelV1::Problem))
-                .with([self.replan_advice()]);
+                let answer = ApplyAnswer::new(Applied::GateClosed, cause)
+                    .with(state(LabelV1::Problem))
+                    .with([self.replan_advice()]);
                 return Ok(Err(Refusal { answer, differences: Vec::new() }));
             }
             progress.remarks.extend(state(LabelV1::Warning));
-            let note = "that scenario passed wrongly when the plan was made; a change that has begun may still be finished or rolled back";
+            let note = format!("{cause}; a change that has begun may still be finished or rolled back");
             progress.remarks.push(Statement::new(LabelV1::Note, note));
         }
         Ok(result)
     }
 
-    /// Refuses a plan that may not run on any cluster. Scenarios that this version judges differently are left
-    /// open, because they stop only a run that has not begun.
+    /// Refuses a plan that may not run on any cluster. Scenarios and edits that this version judges differently are
+    /// left open, because they stop only a run that has not begun.
     pub(super) fn check_approval(&self) -> Option<Refusal> {
         if let Some(deviation) = self.stored_plan.first_mismatch(&self.regenerated_json) {
             return Some(self.refuse_changed_commands(&deviation));
@@ -192,7 +194,7 @@ impl LoadedPlan {
         let unapproved = self.stored_plan.gate.find_unapproved(&self.regenerated_json.gate);
         if self.stored_plan.gate.open
             && !unapproved.is_empty()
-            && unapproved.iter().all(|one| one.is_about_scenario())
+            && unapproved.iter().all(|one| one.is_about_scenario() || one.is_about_edit())
         {
             return None;
         }
@@ -293,6 +295,10 @@ impl LoadedPlan {
             let clause =
                 format!("the commands also interrupt {}, which the plan does not say", join_list(new, "and"));
             risks.push(Statement::new(LabelV1::Caution, clause));
+        }
+        if !self.stored_plan.origin.accounts_for_edits {
+            let faulty = self.regenerated_json.warnings.iter().filter(|one| one.reason.is_about_edit());
+            risks.extend(faulty.map(|one| one.reason.to_statement(LabelV1::Warning)));
         }
         risks.extend(
             self.rehearsed_plan.missing_copies.iter().map(|copy| Statement::verbatim(LabelV1::ToDo, copy)),

@@ -60,6 +60,9 @@ pub(crate) struct PlanV1 {
     pub(crate) preparations: Vec<String>,
     /// Remaining manual work that no step covers.
     pub(crate) not_included: Vec<String>,
+    /// The differences between the estates that no step removes. Missing if there are none.
+    #[serde(default, skip_serializing_if = "LeftOutV1::is_empty")]
+    pub(crate) left_out: LeftOutV1,
     /// The manual work that follows a rollback.
     #[serde(skip)]
     pub(crate) after_rollback: Vec<String>,
@@ -391,12 +394,29 @@ pub(crate) struct PlanInputsV1 {
     /// keep their steps.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(crate) renews_checkpoints: bool,
+    /// Whether Active Directory is changed account by account, and a user's other edits get only the steps that can make
+    /// them. Plans that were approved without it keep their steps.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) accounts_for_edits: bool,
     /// What `--change ssis` has set up in the desired estate. Missing in every other plan.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) ssis: Option<SsisChangeV1>,
     /// The owner's decisions, which `gate` and `apply` keep for a fresh export. Missing if there are none.
     #[serde(default, skip_serializing_if = "decisions::DecisionsV1::is_empty")]
     pub(crate) decisions: decisions::DecisionsV1,
+}
+
+/// The differences between a plan's estates that no step removes.
+#[derive(Clone, Default, Serialize, JsonSchema)]
+pub(crate) struct LeftOutV1 {
+    /// The edited settings that a person must change, each as a clause. Their effects are not rehearsed.
+    pub(crate) settings: Vec<String>,
+    /// The settings that stay, although the desired estate omits them.
+    pub(crate) omitted: Vec<String>,
+    /// The key of each state that a server reports.
+    pub(crate) states: Vec<String>,
+    /// The key of each input of the simulation.
+    pub(crate) inputs: Vec<String>,
 }
 
 /// The result of `--change ssis`.

@@ -188,7 +188,7 @@ impl Subject<'_> {
                 COLLECTOR,
                 "the new folder does not exist, or the service account may not write to it.",
             ),
-            Setting::Other { .. } => guide_for_key(self.setting.key()),
+            Setting::Other { .. } | Setting::DirectoryTaskDone(_) => guide_for_key(self.setting.key()),
         }
     }
 

@@ -2,11 +2,15 @@
 //! them.
 
 use callboard_validator::change::{Key, Kind, LiveCluster, Setting, Value, Volume};
+use callboard_validator::words::resource_types::ResourceType;
 
 use super::{SettingTransition, windows_service_call, with_planned_values};
+use super::{directory, file_paths};
 use crate::json::plan::PowerShellCall;
 use crate::plan::planner::Plan;
 use crate::plan::planner::services::{engine_service_name, sql_instance_name};
+use crate::text::edits::{describe_edit, edits_of_section};
+use crate::text::phrases::to_sentence;
 
 /// Returns the command that verifies a manual change. If there is none, the person confirms the step.
 pub(super) fn verification_call(setting: &Setting, plan: &Plan) -> Option<PowerShellCall> {
@@ -48,17 +52,15 @@ pub(super) fn manual_instruction(transition: &SettingTransition<'_>, plan: &Plan
             "On {node}, run SQL Server Setup: Maintenance, Remove node from a SQL Server failover cluster \
              (setup.exe /ACTION=RemoveNode), for {resource}."
         ),
-        Setting::SqlFilePathsUpdated(sql) if is_undo => format!(
-            "In {sql}, give each database file its old path again (ALTER DATABASE ... MODIFY FILE). Then \
-             bring the databases online that could not start. If the startup parameters were changed, put \
-             them back first."
-        ),
-        Setting::SqlFilePathsUpdated(sql) => format!(
-            "Back up the databases of {sql}. List their files (sys.master_files), and give each file \
-             whose drive goes away its new path (ALTER DATABASE ... MODIFY FILE). The paths count from the \
-             next start. For master and the error log, change the startup parameters in SQL Server \
-             Configuration Manager."
-        ),
+        Setting::SqlFilePathsUpdated(sql) => file_paths::instruction(sql, plan, is_undo),
+        Setting::DirectoryTaskDone(task) => directory::instruction(task, transition),
+        Setting::Other { kind: Kind::Network, name, .. } if setting.is_existence() => {
+            network_instruction(name, after)
+        }
+        Setting::Other { kind: Kind::Estate, .. } => {
+            let edits = edits_of_section(setting.key()?, transition.cluster_before, after);
+            to_sentence(&edits.iter().map(describe_edit).reduce(|all, next| format!("{all}; {next}"))?)
+        }
         Setting::DiskFilesMoved { from, to: targets, packages } => {
             let old = describe_disk(after, from);
             let new: Vec<String> = targets.iter().map(|disk| describe_disk(after, disk)).collect();
@@ -99,7 +101,8 @@ pub(super) fn manual_instruction(transition: &SettingTransition<'_>, plan: &Plan
                 )
             }
             Key::Volumes => format!(
-                "In Failover Cluster Manager (Storage, Disks, Change Drive Letter), give {name} {to}."
+                "In Failover Cluster Manager (Storage, Disks, Change Drive Letter), give {name} {to}.{}",
+                if is_undo { file_paths::after_old_letter(name, plan) } else { String::new() }
             ),
             Key::TcpPort => {
                 let port = if to.is_equivalent_to(&Value::None) {
@@ -115,12 +118,41 @@ pub(super) fn manual_instruction(transition: &SettingTransition<'_>, plan: &Plan
             Key::SqlServiceAccount => format!(
                 "With all nodes up, open SQL Server Configuration Manager on the node that owns {name}, \
                  and let its service log on as {to}. Do not use services.msc. Move its SPNs to that \
-                 account. If {name} has come online by that, take it offline again."
+                 account, unless a step does. If {name} has come online by that, take it offline again."
             ),
             _ => return None,
         },
         _ => return None,
     })
+}
+
+fn network_instruction(name: &str, after: &LiveCluster) -> String {
+    if !after.description().has(Kind::Network, name) {
+        return format!(
+            "On each node, disable the adapter in the network {name}. The cluster then drops the network."
+        );
+    }
+
+    let subnet = after.subnet_of(name).unwrap_or_else(|| "the new subnet".to_owned());
+    format!(
+        "On {}, connect an adapter with an address in {subnet}. In Failover Cluster Manager, name the network that \
+         appears {name}, and set its Role to {}.",
+        after.nodes_of_network(name).join(", "),
+        after.read(&Setting::from_key(name, Key::NetworkRole))
+    )
+}
+
+/// Returns the instruction for removing the resource of a clustered instance, or of its Agent.
+pub(super) fn instance_removal(name: &str, before: &LiveCluster) -> String {
+    if ResourceType::named(before.description().type_of(name)) == ResourceType::SqlServerAgent {
+        return format!(
+            "In Failover Cluster Manager, remove the resource {name}. Only SQL Server Setup uninstalls its service."
+        );
+    }
+    format!(
+        "Remove {name} with SQL Server Setup: Maintenance, Remove node from a SQL Server failover cluster \
+         (setup.exe /ACTION=RemoveNode). Run it on each passive node, and last on the owner."
+    )
 }
 
 /// Returns the paths of the files that a plan writes to these disks.

@@ -3,6 +3,8 @@
 pub(super) mod by_hand;
 mod call;
 mod cloud;
+mod directory;
+pub(super) mod file_paths;
 pub(super) mod fixes;
 mod groups;
 pub(super) mod guide;
@@ -24,11 +26,7 @@ mod work;
 use std::mem::discriminant;
 
 use callboard_sim::model::resource::ResourceKind;
-use callboard_validator::change::{
-    ESTATE_FILE, Key, Kind, LiveCluster, Property, Setting, Value, Volume, Witness,
-};
-use callboard_validator::files::Files;
-use callboard_validator::settings;
+use callboard_validator::change::{Key, Kind, LiveCluster, Property, Setting, Value, Volume, Witness};
 use callboard_validator::words::names::same_name;
 use callboard_validator::words::resource_types::{ResourceType, ResourceTypeInfo};
 
@@ -212,6 +210,7 @@ pub(super) fn read_setting_call(setting: &Setting, plan: &Plan, origin: &PlanInp
         | Setting::InstanceSetupOnNode { .. }
         | Setting::DiskFilesMoved { .. }
         | Setting::PackagesCopied(_)
+        | Setting::DirectoryTaskDone(_)
         | Setting::SqlFilePathsUpdated(_) => manual::verification_call(setting, plan)
             .unwrap_or_else(|| operator_confirmation_call("Read-Confirmation", setting)),
     }
@@ -228,6 +227,7 @@ pub(super) fn needs_confirmation(setting: &Setting, plan: &Plan) -> bool {
             | Setting::InstanceSetupOnNode { .. }
             | Setting::DiskFilesMoved { .. }
             | Setting::PackagesCopied(_)
+            | Setting::DirectoryTaskDone(_)
             | Setting::SqlFilePathsUpdated(_)
             | Setting::ReplicaTaskDone(_)
             | Setting::GroupTaskDone(_)
@@ -392,43 +392,16 @@ pub(super) fn write_setting_call(
         Setting::Other { .. }
         | Setting::InstanceSetupOnNode { .. }
         | Setting::DiskFilesMoved { .. }
+        | Setting::DirectoryTaskDone(_)
         | Setting::SqlFilePathsUpdated(_) => {
-            let task = manual::manual_instruction(transition, plan).unwrap_or_else(|| {
-                let what = describe_section_changes(setting, origin, is_undo)
-                    .unwrap_or_else(|| format!("{from} to {to}"));
-                format!("{setting}: change {what}.")
-            });
+            let task = manual::manual_instruction(transition, plan)
+                .unwrap_or_else(|| format!("{setting}: change {from} to {to}."));
             match needs_confirmation(setting, plan) {
                 true => operator_confirmation_call("Request-Confirmation", setting).with_text("Task", &task),
                 false => manual_task_call(&task),
             }
         }
     }
-}
-
-/// Describes only the differences within one section of the estate file, because the whole section is too
-/// long to print.
-fn describe_section_changes(setting: &Setting, origin: &PlanInputsV1, is_undo: bool) -> Option<String> {
-    let Setting::Other { kind: Kind::Estate, key, .. } = setting else { return None };
-    let (current, desired) = (origin.current.to_memory_files(), origin.desired.as_ref()?.to_memory_files());
-    let files = |name: &str| {
-        name.strip_prefix("desired/").map_or_else(|| current.read(name), |name| desired.read(name))
-    };
-    let all = settings::differences(&files, ESTATE_FILE, &format!("desired/{ESTATE_FILE}"));
-    let section_changes: Vec<String> = all
-        .into_iter()
-        .filter(|difference| difference.object.starts_with(key))
-        .map(|difference| {
-            let [from, to] =
-                if is_undo { [difference.b, difference.a] } else { [difference.a, difference.b] }
-                    .map(|value| value.unwrap_or_else(|| "none".to_owned()));
-            format!(
-                "{} from {from} to {to}",
-                [difference.object].into_iter().chain(difference.key).collect::<Vec<_>>().join(", ")
-            )
-        })
-        .collect();
-    (!section_changes.is_empty()).then(|| section_changes.join("; "))
 }
 
 fn change_node_call(name: &str, from: &Value, to: &Value) -> PowerShellCall {
@@ -467,6 +440,12 @@ fn change_resource_call(name: &str, transition: &SettingTransition<'_>) -> Power
             manual_task_call(&format!(
                 "Add the {kind}{volumes} to the role {role}, name its resource {name}, and leave it offline."
             ))
+        }
+        (Value::Resource { kind, .. }, _)
+            if [ResourceType::SqlServer, ResourceType::SqlServerAgent]
+                .contains(&ResourceType::named(kind)) =>
+        {
+            manual_task_call(&manual::instance_removal(name, transition.cluster_before))
         }
         (Value::Resource { kind, .. }, _) if kind.starts_with(ResourceType::SqlServer.name()) => {
             manual_task_call(&format!("Remove {name} with the tools of SQL Server."))

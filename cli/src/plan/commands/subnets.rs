@@ -29,11 +29,18 @@ pub(super) fn write_call(
         false => format!(" In Failover Cluster Manager, name the network that appears {}.", to.network),
     };
     let prefix = &to.prefix;
+    let serves_clients = subnets.iter().any(|one| transition.cluster_before.is_client_network(&one.network));
+    let [options, wait] = if serves_clients {
+        [", with gateway and DNS servers", "Run ipconfig /registerdns, and wait"]
+    } else {
+        [". It gets no gateway, and must not register in DNS", "Wait"]
+    };
+
     // A cloud hands out the address. One that is set only in Windows cuts the machine off.
     let change = match transition.cluster_before.estate().cluster.platform {
-        Platform::OnPremises => format!(
-            "At the console of {node}, give its adapter in {from} an address in {prefix}, with gateway and DNS servers."
-        ),
+        Platform::OnPremises => {
+            format!("At the console of {node}, give its adapter in {from} an address in {prefix}{options}.")
+        }
         Platform::Azure => format!(
             "In Azure, move the network interface of {node} from {from} to {prefix}, with a static private \
              address. That restarts the machine. Do not set the address in Windows."
@@ -43,7 +50,5 @@ pub(super) fn write_call(
              interface cannot change its subnet: then replace the node instead. Do not set the address only in Windows."
         ),
     };
-    manual_task_call(&format!(
-        "{change} Run ipconfig /registerdns, and wait until the cluster shows it as Up.{naming}"
-    ))
+    manual_task_call(&format!("{change} {wait} until the cluster shows it as Up.{naming}"))
 }

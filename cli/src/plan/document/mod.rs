@@ -5,6 +5,7 @@ mod facts;
 pub(crate) mod folds;
 mod groups;
 mod installations;
+mod leftovers;
 mod objectives;
 mod origin;
 mod package_checks;
@@ -99,6 +100,7 @@ impl PlanV1 {
                 repairs::preparations(plan),
                 plan.manual_preparations.clone(),
                 rollback::preparations(plan),
+                commands::file_paths::preparations(plan),
                 groups::preparations(plan),
                 packages::preparations(plan),
                 Vec::from_iter(check_of_unlisted_replicas(plan)),
@@ -113,6 +115,7 @@ impl PlanV1 {
                 plan,
                 [manual_follow_ups(plan), ssis.map(SsisChangeV1::follow_ups).unwrap_or_default()].concat(),
             ),
+            left_out: leftovers::to_json(plan),
             after_rollback: packages::after_rollback(plan),
             canceled_packages: packages::describe_cancellation(plan),
             phases: procedure::assign_ssis_procedure_phases(plan, &mut steps),
@@ -154,13 +157,22 @@ impl PlanV1 {
     }
 
     /// Returns a sentence for each resource or service that the plan interrupts, and one that lists the steps
-    /// that are not simulated. If there are neither, the only sentence is "Nothing is interrupted."
+    /// that are not simulated. If there are neither, the sentence is "Nothing is interrupted." The settings
+    /// that are left out follow, because they may interrupt more.
     pub(crate) fn interruption_lines(&self) -> Vec<String> {
         let others = self.untimed_interruptions();
-        let lines = self
+        let mut lines = self
             .groups
             .fold(self.interruptions.iter().map(PlanInterruptionV1::to_line).chain(others.map(Line::from)));
-        if lines.is_empty() { vec!["Nothing is interrupted.".to_owned()] } else { lines }
+
+        let left_out = self.left_out_lines();
+        if lines.is_empty() {
+            lines.push(
+                if left_out.is_empty() { "Nothing is interrupted." } else { "The steps interrupt nothing." }
+                    .to_owned(),
+            );
+        }
+        [lines, left_out].concat()
     }
 
     /// Returns a sentence for each kind of interruption that the simulation does not measure.
@@ -302,6 +314,7 @@ fn plan_title(plan: &Plan, origin: &PlanInputsV1) -> String {
     roles.extend(in_cluster.filter(|change| change.role().is_none()).map(|change| {
         match owning_object(&change.setting) {
             (Kind::Node, node) => format!("the node {node}"),
+            _ if matches!(change.setting, Setting::DirectoryTaskDone(_)) => "Active Directory".to_owned(),
             (Kind::Quorum, _) => "the witness".to_owned(),
             _ => "the cluster".to_owned(),
         }

@@ -84,6 +84,7 @@ impl PlanInputsV1 {
             copies_packages: false,
             copies_from_all_nodes: false,
             renews_checkpoints: false,
+            accounts_for_edits: false,
             makes_repairs: false,
             ssis: None,
             decisions: DecisionsV1::default(),
@@ -106,6 +107,11 @@ impl PlanInputsV1 {
         }
     }
 
+    /// Returns whether a user wrote the desired estate.
+    pub(crate) fn is_edited(&self) -> bool {
+        self.desired.is_some() && self.problems.is_none() && self.ssis.is_none()
+    }
+
     pub(crate) fn desires_ssis(&self) -> bool {
         self.desired
             .as_ref()
@@ -119,6 +125,7 @@ impl PlanInputsV1 {
             (Some(desired), _) => PlanGoal::ReachDesiredEstate {
                 desired: self.describe(desired)?,
                 renames: self.renames.clone(),
+                is_edited: self.is_edited(),
                 is_fix: self.problems.is_some(),
                 makes_repairs: self.makes_repairs,
                 copies_packages: self.copies_packages,
@@ -136,6 +143,7 @@ impl PlanInputsV1 {
         let description = estate
             .to_cluster_description()?
             .with_earlier_store_moves(!self.copies_from_all_nodes)
+            .with_edits_accounted_for(self.accounts_for_edits)
             .with_earlier_ssis_start(!self.renews_checkpoints)
             .with_unread_as_absent(self.desired.is_some() && !self.keeps_unread);
         let is_earlier = self.desired.is_some() && !self.has_defaults_of_2022;

@@ -95,7 +95,7 @@ impl Rollback {
             Setting::SqlFilePathsUpdated(_) => complete("the old paths"),
             Setting::Repair(repair) => complete(RepairWords::of(repair).rollback),
             Setting::ApplicationTest => complete("none needed"),
-            Setting::CloudTaskDone(_) => complete("change it back"),
+            Setting::DirectoryTaskDone(_) | Setting::CloudTaskDone(_) => complete("change it back"),
             Setting::File(..) => unless_added_or_removed(complete("the old content")),
             Setting::RegistryValue { .. } | Setting::Other { .. } => {
                 unless_added_or_removed(complete("the old value"))

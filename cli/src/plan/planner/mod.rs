@@ -11,7 +11,7 @@
 //!
 //! All stages share `workloads`, `step`, `health`, `databases`, `services`, `addresses`, `seeding`,
 //! `cloud`, `protection` and `dr_test`. `verdict`, `position` (with `repaired` and `open_work`) and `recheck` read
-//! the finished [`Plan`].
+//! the finished [`Plan`]. `leftovers` finds the edits that no step makes.
 //!
 //! With a fresh export, `position` finds how far a plan has come, and `repaired` tells repairs from drift.
 //! `unseen_work` finds the work that no export shows, and `recheck` repeats the last two stages.
@@ -25,6 +25,7 @@ pub(crate) mod dr_test;
 mod drift;
 pub(crate) mod gate;
 pub(crate) mod health;
+mod leftovers;
 mod open_work;
 pub(crate) mod order;
 pub(crate) mod other_source;
@@ -51,6 +52,7 @@ use callboard_validator::words::names::same_name;
 use self::differences::Differences;
 use self::dr_test::DrTest;
 use self::gate::SafetyGate;
+use self::leftovers::Leftovers;
 use self::order::Order;
 use self::order::checkpoints::OverwrittenRegistryEdit;
 use self::rehearsal::Rehearsal;
@@ -69,6 +71,8 @@ pub(crate) enum PlanGoal {
     ReachDesiredEstate {
         desired: ClusterDescription,
         renames: Vec<[String; 2]>,
+        /// Whether a user wrote the desired estate, and not callboard.
+        is_edited: bool,
         is_fix: bool,
         /// False for the stored fix plans of earlier versions.
         makes_repairs: bool,
@@ -111,6 +115,7 @@ pub(crate) struct Plan {
     pub(crate) manual_preparations: Vec<String>,
     /// A sentence for each difference between the estates that the plan leaves to the operator.
     pub(crate) manual_follow_ups: Vec<String>,
+    pub(crate) leftovers: Leftovers,
     /// The follow-up that deletes the files and folders that are left behind.
     pub(crate) cleanup: Option<String>,
     /// Those of the follow-ups for which a new plan would have a step that copies packages.
@@ -214,6 +219,8 @@ pub(crate) fn build_plan(
         safety_gate.check_dr_test(test, &start, &order.steps, &rehearsal);
     }
 
+    let is_edited = matches!(goal, PlanGoal::ReachDesiredEstate { is_edited: true, .. });
+    let leftovers = if is_edited { Leftovers::find(&differences, &order) } else { Leftovers::default() };
     let outages = order.workloads.outages(&order.steps);
     let steps =
         order.steps.into_iter().zip(rehearsal.checks).zip(rehearsal.failures).zip(rehearsal.conditions);
@@ -235,6 +242,7 @@ pub(crate) fn build_plan(
         overwritten_registry_edits: order.overwritten_edits,
         missing_copies: differences.missing_copies(),
         cleanup: differences.cleanup(),
+        leftovers,
         store_moves: differences.current.store_moves(&differences.desired),
         omitted_store_moves: differences.current.omitted_store_moves(&differences.desired),
         manual_preparations: differences.manual_preparations,

@@ -92,7 +92,9 @@ pub(crate) fn owning_object(setting: &Setting) -> (Kind, &str) {
         Setting::PackagesCopied(moved) => {
             moved.to.volume.as_ref().map_or((Kind::Estate, ""), |at| (at.kind(), at.name()))
         }
-        Setting::CloudTaskDone(_) | Setting::ApplicationTest => (Kind::Estate, ""),
+        Setting::DirectoryTaskDone(_) | Setting::CloudTaskDone(_) | Setting::ApplicationTest => {
+            (Kind::Estate, "")
+        }
         Setting::Other { kind, name, .. } | Setting::ObjectName { kind, new: name, .. } => (*kind, name),
     }
 }
@@ -100,7 +102,7 @@ pub(crate) fn owning_object(setting: &Setting) -> (Kind, &str) {
 /// Returns whether a setting is a task on a replica, such as the copy of a login. A plan with hundreds of them need
 /// not read each after every step.
 pub(super) fn is_set_only_by_its_step(setting: &Setting) -> bool {
-    matches!(setting, Setting::ReplicaTaskDone(_) | Setting::Repair(_))
+    matches!(setting, Setting::DirectoryTaskDone(_) | Setting::ReplicaTaskDone(_) | Setting::Repair(_))
 }
 
 pub(super) fn run_until_stable(cluster: &mut LiveCluster) {

@@ -49,6 +49,7 @@ pub(super) fn leaves_no_trace(setting: &Setting) -> bool {
             | Setting::InstanceSetupOnNode { .. }
             | Setting::DiskFilesMoved { .. }
             | Setting::PackagesCopied(_)
+            | Setting::DirectoryTaskDone(_)
             | Setting::SqlFilePathsUpdated(_)
             | Setting::CloudTaskDone(_)
             | Setting::ApplicationTest

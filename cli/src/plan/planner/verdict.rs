@@ -24,6 +24,7 @@ impl Plan {
                 || !gate.deciding_facts.is_empty());
         let has_conditions = !self.manual_preparations.is_empty()
             || !self.manual_follow_ups.is_empty()
+            || !self.leftovers.settings.is_empty()
             || self.outages.iter().any(|outage| outage.is_permanent)
             || !gate.allows_plan_to_run(false);
         // A patch night is a question of `what-if` too, for which a person who installs updates is no condition.

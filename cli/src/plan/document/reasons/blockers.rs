@@ -136,6 +136,7 @@ pub(super) fn describe_overridable_blocker(
                  Look at `owner-node`, possible owners, networks and services."
             ),
         ),
+        OverridableBlocker::Edit(blocker) => super::edits::describe_blocker(blocker),
         OverridableBlocker::Unready(target) => takeover::describe_target(target),
         OverridableBlocker::HarmfulMove(harm) => takeover::describe_harm(harm, wording),
         OverridableBlocker::QuorumLeftToChance { step } => safety_problem_at_step(

@@ -1,6 +1,7 @@
 //! Turns the results of a plan's safety checks (the gate) into sentences.
 
 mod blockers;
+mod edits;
 pub(super) mod readers;
 mod scenarios;
 mod uncertainties;

@@ -5,6 +5,7 @@ use callboard_sim::decisions::availability::listener::OFFLINE_ADDRESS_TIMEOUT;
 use super::{plan_wide_safety_problem, safety_problem_at_step, windows_release_name};
 use crate::json::plan::{SafetyCheckProblemV1, WarningWeight};
 use crate::plan::document::{Objectives, groups, join_with_and, releases};
+use crate::plan::planner::gate::edits::EditWarning;
 use crate::plan::planner::gate::reasons::{DnsWait, GroupWarning, PlanWarning, WhyNotReady};
 use crate::text::line::{GROUP, Line, STEPS, Steps};
 use crate::text::phrases::{display_duration, quote_argument, singular_or_plural, to_sentence};
@@ -21,6 +22,7 @@ pub(super) fn lasts(warning: &PlanWarning) -> bool {
         ),
         Release(_) => warning_weight(warning) == WarningWeight::LastingRisk,
         SideEffect(one) => one.until.is_none(),
+        Edit(one) => matches!(one, EditWarning::ProtectedServiceAccount { .. }),
         NodeOverload { is_permanent, .. } => *is_permanent,
         PromiseNotKept(_)
         | ClientRequestRefused(_)
@@ -67,6 +69,7 @@ pub(super) fn warning_weight(warning: &PlanWarning) -> WarningWeight {
         | PossiblyRenamedDisk { .. }
         | SsisdbInAvailabilityGroup(_)
         | AddressInNewSubnet { wait: DnsWait::Cached(_), .. }
+        | Edit(_)
         | NodeOverload { is_permanent: true, .. } => WarningWeight::Harm,
         NewSinglePointOfFailure { .. }
         | NewWeakSite { .. }
@@ -147,6 +150,7 @@ fn describe_dns_wait(wait: DnsWait) -> String {
 
 pub(super) fn describe_plan_warning(caution: &PlanWarning, objectives: &Objectives) -> SafetyCheckProblemV1 {
     match caution {
+        PlanWarning::Edit(warning) => super::edits::describe_warning(warning),
         PlanWarning::Unready(target) => crate::plan::document::takeover::describe_target(target),
         PlanWarning::ShortLog(one) => crate::plan::document::side_effects::describe_short_log(one),
         PlanWarning::SideEffect(one) => crate::plan::document::side_effects::describe(one),

@@ -2,6 +2,7 @@
 //! not specify keeps its current value.
 
 pub(crate) mod groups;
+mod new_nodes;
 pub(crate) mod packages;
 pub(crate) mod releases;
 mod renames;
@@ -14,11 +15,13 @@ mod unread;
 use std::collections::{BTreeMap, BTreeSet};
 
 use callboard_sim::model::resource::ResourceKind;
+use callboard_validator::change::directory::DirectoryDifferences;
 use callboard_validator::change::ssis::stores::StoreMove;
 use callboard_validator::change::{
-    AVAILABLE_STORAGE, ClusterDescription, Key, Kind, LiveCluster, Refusal, Setting, Value, Volume, Witness,
+    AVAILABLE_STORAGE, Key, Kind, LiveCluster, Refusal, Setting, Value, Volume, Witness,
 };
 use callboard_validator::words::names::same_name;
+use callboard_validator::words::resource_types::ResourceType;
 
 use self::groups::GroupDifferences;
 use self::packages::PackageCopy;
@@ -57,6 +60,8 @@ pub(super) struct Differences {
     /// What SQL Server changes for availability groups. It is not in `changes`.
     pub(super) groups: GroupDifferences,
     pub(super) group_order: GroupOrder,
+    /// The work in Active Directory. It is not in `changes`.
+    pub(super) directory: DirectoryDifferences,
     /// The manual work that the operator must do before the first step of the plan.
     pub(super) manual_preparations: Vec<String>,
     pub(super) manual_follow_ups: Vec<String>,
@@ -168,6 +173,7 @@ impl Differences {
             desired,
             changes: Vec::new(),
             groups: GroupDifferences::default(),
+            directory: DirectoryDifferences::default(),
             manual_preparations: subnet_moves.iter().map(SubnetMove::preparation).collect(),
             subnet_moves,
             manual_follow_ups: not_included,
@@ -203,12 +209,17 @@ impl Differences {
             )));
         }
         differences.separate_groups();
-        differences.note_read_only_changes();
         differences
             .manual_follow_ups
             .extend(replicas::unplanned_replica_changes(&current, &differences.desired));
         let postponed = server_objects::postponed_cdc_jobs(&current, &differences.desired);
         differences.manual_follow_ups.extend(postponed);
+        if current.description().accounts_for_edits() {
+            differences
+                .manual_preparations
+                .extend(server_objects::describe_leaving_objects(&current, &differences.desired));
+            differences.compare_directories();
+        }
         Ok(differences)
     }
 
@@ -221,6 +232,7 @@ impl Differences {
             desired,
             changes: Vec::new(),
             groups: GroupDifferences::default(),
+            directory: DirectoryDifferences::default(),
             manual_preparations: Vec::new(),
             manual_follow_ups: Vec::new(),
             left_behind: Vec::new(),
@@ -231,48 +243,23 @@ impl Differences {
         }
     }
 
-    /// Adds notes for the estate keys that the desired estate changes but no step can set, because Windows
-    /// derives them.
-    fn note_read_only_changes(&mut self) {
-        let (old, new) = (self.current.description(), self.desired.description());
-        for key in [Key::NodeId, Key::DefaultOwner, Key::RolePersistentState, Key::ResourcePersistentState] {
-            let kind = Kind::from_key(key);
-            let is_state = matches!(key, Key::RolePersistentState | Key::ResourcePersistentState);
-            for name in new.names(kind) {
-                let (from, to) = (old.value(&name, key), new.value(&name, key));
-                let is_default =
-                    from.is_null() && (key == Key::NodeId || is_state && (*to == 1 || *to == true));
-                if self.exists_in_both(kind, &name) && !to.is_null() && from != to && !is_default {
-                    let hint =
-                        if is_state { " To stop or start a resource, change its `state`." } else { "" };
-                    self.manual_follow_ups
-                        .push(format!("Check `{key}` of {name} afterwards: no step sets it to {to}.{hint}"));
-                }
-            }
+    /// Others may use an old account without the estate showing it, so no step deletes one.
+    fn compare_directories(&mut self) {
+        self.directory =
+            DirectoryDifferences::between(self.current.description(), self.desired.description());
+        if !self.directory.retired.is_empty() {
+            self.manual_follow_ups.push(format!(
+            "Last, once you will not roll back, check who else uses {}. Disable an unused account before you delete it.",
+            self.directory.retired.join(", ")
+        ));
         }
-        for name in new.names(Kind::Node) {
-            let recovery = |estate: &ClusterDescription| -> Vec<String> {
-                estate
-                    .value(&name, Key::Services)
-                    .as_array()
-                    .into_iter()
-                    .flatten()
-                    .filter_map(|one| {
-                        Some(format!(
-                            "{} {}",
-                            one[Key::InstalledService],
-                            one.get(Key::RestartServiceAfter.name())?
-                        ))
-                    })
-                    .collect()
-            };
-            if self.exists_in_both(Kind::Node, &name) && recovery(old) != recovery(new) {
-                self.manual_follow_ups.push(format!(
-                    "Set the recovery of the services on {name} yourself: no step changes \
-                     `restart-service-after`."
-                ));
-            }
-        }
+    }
+
+    /// Returns whether a key gets no manual step: the directory has tasks of its own, and a misplaced key means nothing.
+    fn has_no_manual_step(&self, key: Key, name: &str) -> bool {
+        self.current.description().accounts_for_edits()
+            && (key == Key::Directory
+                || key.is_misplaced_on(ResourceType::named(self.desired.description().type_of(name))))
     }
 
     /// Returns true if an object exists in both estates. A resource whose type changes counts as a different
@@ -315,6 +302,11 @@ impl Differences {
                 _ if kind == Kind::Role
                     && !is_kept
                     && current.read(&Setting::Role(name.to_owned())) == Value::PRESENT =>
+                {
+                    false
+                }
+                Setting::Other { .. }
+                    if setting.key().is_some_and(|key| self.has_no_manual_step(key, name)) =>
                 {
                     false
                 }
@@ -454,10 +446,11 @@ impl Differences {
                 format!("Copy the packages that you need to {path}.")
             }
             Setting::Node(node) if !old.has(Kind::Node, node) => {
-                return self.manual_preparations.push(format!(
+                self.manual_preparations.push(format!(
                     "Before you start, give {node} Windows, its networks and its storage as the desired \
                      estate has them, and run Test-Cluster with it."
                 ));
+                return self.manual_preparations.extend(self.needs_of_new_node(node));
             }
             Setting::Node(node) if !new.has(Kind::Node, node) => return self.note_departing_node(node),
             Setting::Witness
@@ -475,23 +468,15 @@ impl Differences {
                 return self.note_new_sql_owner_nodes(name);
             }
             Setting::Other { .. }
-                if self.desired_value(setting).is_none()
+                if setting.key() == Some(Key::SqlServerRelease)
+                    && self.desired_value(setting).is_none()
+                    && is_specified_in_estate(&self.desired, setting)
                     && !self.current.read(setting).is_equivalent_to(&self.desired.read(setting)) =>
             {
-                match setting.key() {
-                    Some(Key::SqlServerRelease) if is_specified_in_estate(&self.desired, setting) => {
-                        format!(
-                            "Check that SQL Server has the release {}: the current estate does not say.",
-                            self.desired.read(setting)
-                        )
-                    }
-                    Some(Key::ResourceTypes) if is_specified_in_estate(&self.desired, setting) => {
-                        "No step resets a resource type that the desired estate leaves out. State its \
-                         values to change them."
-                            .to_owned()
-                    }
-                    _ => return,
-                }
+                format!(
+                    "Check that SQL Server has the release {}: the current estate does not say.",
+                    self.desired.read(setting)
+                )
             }
             Setting::ServiceAccount { node, service }
                 if old.has(Kind::Node, node)

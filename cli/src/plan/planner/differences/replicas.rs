@@ -73,21 +73,11 @@ pub(crate) fn replica_key_changes(
         .collect()
 }
 
-/// Returns the estate keys that differ between two versions of a replica, and that describe its observed
-/// state, which no command can set.
-fn differing_read_only_keys(old: &Replica, new: &Replica) -> Vec<Key> {
-    let has_other_state = old.modes.availability_mode == new.modes.availability_mode
-        && !is_data_movement_suspended(old)
-        && !is_data_movement_suspended(new)
-        && old.synchronization_state != new.synchronization_state;
-    let is_resumed = is_data_movement_suspended(old) && !is_data_movement_suspended(new);
-    let all = [
-        (Key::SynchronizationState, has_other_state),
-        (Key::CatchUpTime, old.catch_up_time != new.catch_up_time),
-        (Key::EstimatedDataLoss, !is_resumed && old.estimated_data_loss != new.estimated_data_loss),
-        (Key::RedoTime, new.redo_time.is_some() && old.redo_time != new.redo_time),
-    ];
-    all.into_iter().filter_map(|(key, differs)| differs.then_some(key)).collect()
+/// Returns whether a replica gets no data for a reason that SUSPEND does not cause, and RESUME does not end.
+pub(crate) fn is_more_than_suspended(cluster: &LiveCluster, group: &str, replica: &str) -> bool {
+    cluster
+        .find_replica(group, replica)
+        .is_ok_and(|(view, id)| view.needs_more_than_resume(id) || view.has_unusable_copy(id))
 }
 
 /// Returns a sentence for each difference between availability groups that no step removes.
@@ -97,32 +87,12 @@ pub(crate) fn unplanned_replica_changes(current: &LiveCluster, desired: &LiveClu
         availability_groups(current).filter(|old| desired.resource(availability_group_name(*old)).is_ok())
     {
         let group = availability_group_name(old);
-        for (name, key) in [(group, Key::PossibleOwners), (group_role_name(old), Key::PreferredOwners)] {
-            let [from, to] = [current, desired].map(|one| one.description().value(name, key));
-            if !to.is_null() && from != to {
-                notes.push(format!(
-                    "No step sets `{}` of {name}: SQL Server derives them from the failover modes of the \
-                     replicas.",
-                    key.name()
-                ));
-            }
-        }
         let Some(new) = desired.availability_group(group) else {
             notes.push(format!("The desired estate lists no replicas of {group}, so they stay as they are."));
             continue;
         };
         let pairs: Vec<(Option<ReplicaId>, ReplicaId)> =
             new.group.replicas.iter().map(|id| (matching_replica(new, *id, current), *id)).collect();
-        for (from, to) in pairs.iter().filter_map(|(from, to)| Some(((*from)?, *to))) {
-            let (from, to) = (&old.estate.replicas[from], &new.estate.replicas[to]);
-            notes.extend(differing_read_only_keys(from, to).into_iter().map(|key| {
-                format!(
-                    "No step changes `{}` of the replica {} of {group}: it is measured, not set.",
-                    key.name(),
-                    from.server_name
-                )
-            }));
-        }
         // SQL Server appends new replicas, so they must come last.
         if !pairs.is_sorted_by_key(|(from, _)| (from.is_none(), *from)) {
             notes.push(format!(

@@ -8,6 +8,7 @@ use callboard_sim::model::server_object::{Cost, Difference};
 use callboard_validator::change::LiveCluster;
 
 use super::replicas::{availability_group_name, availability_groups, matching_replica};
+use crate::text::phrases::name_few;
 use crate::text::side_effects::Cure;
 
 /// A gap that the desired estate closes.
@@ -40,10 +41,50 @@ pub(in crate::plan::planner) fn closed_gaps(
             || desired.description().lists_server_object(availability_group_name(group), &gap);
         let wanted =
             remaining.iter().map(|(_, one)| one).find(|one| one.kind == gap.kind && one.name == gap.name);
-        let is_closed = is_stated && wanted.is_none_or(|one| one.difference == Difference::Disabled);
+        let is_dropped =
+            desired.description().accounts_for_edits() && leaves_with_its_replica(group, &gap, desired);
+        let is_closed =
+            is_stated && !is_dropped && wanted.is_none_or(|one| one.difference == Difference::Disabled);
         is_closed.then_some(ClosedGap { gap, cost, stays_disabled: wanted.is_some() })
     };
     all_gaps(group.estate, replica).into_iter().filter_map(closed).collect()
+}
+
+/// Returns whether a gap ends because the replicas that have the object leave. A new export would have no table for
+/// it either, so deleting the table asks for no copy.
+pub(in crate::plan::planner) fn leaves_with_its_replica(
+    group: AvailabilityGroupView<'_>,
+    gap: &Gap,
+    desired: &LiveCluster,
+) -> bool {
+    let staying = Vec::from_iter(
+        group.group.replicas.iter().filter(|id| matching_replica(group, **id, desired).is_some()),
+    );
+    if staying.len() == group.group.replicas.len() {
+        return false;
+    }
+
+    let object = group.group.server_objects.iter().find(|one| one.kind == gap.kind && one.name == gap.name);
+    object.is_some_and(|one| {
+        !one.is_needed
+            && !one.is_need_unknown
+            && staying.iter().all(|id| one.difference_on(**id) == Some(gap.difference))
+    }) && !desired.description().lists_server_object(availability_group_name(group), gap)
+}
+
+/// Names the objects that the replicas which stay do not get.
+pub(super) fn describe_leaving_objects(current: &LiveCluster, desired: &LiveCluster) -> Vec<String> {
+    let describe = |group: AvailabilityGroupView<'_>| {
+        let staying =
+            group.group.replicas.iter().find(|id| matching_replica(group, **id, desired).is_some())?;
+        let mut gaps = Gap::find(group.estate, *staying, Cost::NoneKnown);
+        gaps.retain(|gap| leaves_with_its_replica(group, gap, desired));
+
+        let source = gaps.first()?.source.clone()?;
+        let names = name_few(gaps.into_iter().map(|gap| gap.name).collect(), "and");
+        Some(format!("Save what you still want from {source}. No step copies what only it has: {names}."))
+    };
+    availability_groups(current).filter_map(describe).collect()
 }
 
 /// Says how to create the jobs of change data capture that secondaries lack. No step can do that, because their

@@ -4,6 +4,7 @@ mod clients;
 mod cloud;
 mod core_resources;
 mod dr_test;
+pub(crate) mod edits;
 mod harms;
 pub(crate) mod held_logs;
 mod moves;
@@ -116,6 +117,7 @@ impl SafetyGate {
             gate.check_ssis_configurations(start, steps, &rehearsal.bad_owners);
             gate.check_overloads(start, steps, end);
             gate.check_coordinators(start, end);
+            gate.check_edits(differences, steps, end);
             gate.check_step_failures(steps, &rehearsal.failures);
             gate.warnings.extend(
                 rehearsal
@@ -137,6 +139,7 @@ impl SafetyGate {
         gate.check_releases(differences, steps);
         gate.check_subnet_moves(differences, steps);
         gate.check_cloud_steps(steps);
+        gate.settle_listener_accounts(steps);
         gate.check_ports(differences);
         gate.check_names(differences);
         gate.check_clients(differences);

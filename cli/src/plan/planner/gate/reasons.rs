@@ -179,6 +179,7 @@ pub(crate) enum OverridableBlocker {
     },
     Unready(Box<UnreadyTarget>),
     HarmfulMove(Box<MoveHarm>),
+    Edit(super::edits::EditBlocker),
 }
 
 /// A risk that is reported, but does not block the change plan.
@@ -302,6 +303,7 @@ pub(crate) enum PlanWarning {
     },
     /// A role moves again in its next failback window.
     PendingFailback(String),
+    Edit(super::edits::EditWarning),
     ShortLog(Box<super::held_logs::ShortLog>),
     Unready(Box<UnreadyTarget>),
 }

@@ -58,6 +58,7 @@ pub(super) fn is_simulated(change: &SettingChange, differences: &Differences) ->
         | Setting::InstanceSetupOnNode { .. }
         | Setting::DiskFilesMoved { .. }
         | Setting::PackagesCopied(_)
+        | Setting::DirectoryTaskDone(_)
         | Setting::SqlFilePathsUpdated(_) => true,
     }
 }

@@ -53,6 +53,7 @@ fn of_blocker(blocker: &mut OverridableBlocker) -> Novelty<'_> {
         Unready(target) => vec![&mut target.step],
         HarmfulMove(harm) => vec![&mut harm.step],
         NotWorking(effect) => steps_of(effect),
+        Edit(_) => return Novelty::OfThePlan,
         ResourceCannotComeOnline { .. }
         | WorkloadsLeftOffline(_)
         | PromiseBroken(_)
@@ -105,7 +106,8 @@ fn of_warning(warning: &mut PlanWarning) -> Novelty<'_> {
         | SsisdbInAvailabilityGroup(_)
         | PendingFailback(_) => Novelty::News(Vec::new()),
         ShortLog(log) => Novelty::News(log.steps.iter_mut().collect()),
-        PossiblyRenamedDisk { .. }
+        Edit(_)
+        | PossiblyRenamedDisk { .. }
         | Release(_)
         | Group { .. }
         | NoCheckpointCmdlets(_)

@@ -244,6 +244,7 @@ impl EarlierStepEffects {
             // A person does these, and confirms them.
             Setting::Other { .. }
             | Setting::DiskFilesMoved { .. }
+            | Setting::DirectoryTaskDone(_)
             | Setting::SqlFilePathsUpdated(_)
             | Setting::CloudTaskDone(_)
             | Setting::ApplicationTest

@@ -67,6 +67,7 @@ fn bearing(change: &SettingChange) -> Bearing {
         | Setting::Rights { .. }
         | Setting::Other { .. }
         | Setting::DiskFilesMoved { .. }
+        | Setting::DirectoryTaskDone(_)
         | Setting::SqlFilePathsUpdated(_)
         | Setting::CloudTaskDone(_)
         | Setting::PackagesCopied(_)

@@ -78,7 +78,7 @@ pub(super) fn object_addition_tasks(differences: &Differences, disks: &DiskChang
                 continue;
             }
             Setting::Other { name, .. } => {
-                let task = Task::new(setting.manual_step_title()).with_write(setting.clone(), to.clone());
+                let task = super::manual_task(differences, setting, to);
                 let cuts_a_node_off = setting.key() == Some(Key::NetworkNodes)
                     && differences
                         .current

@@ -75,6 +75,14 @@ pub(crate) fn takes_over_drive_letter(differences: &Differences, new: &str, old:
         && differences.desired.description().mount_points(new).iter().any(|wanted| held.contains(wanted))
 }
 
+/// Returns true if a disk that an instance uses exchanges its drive letter for one that the instance does not have yet.
+pub(crate) fn gets_new_letter(now: &LiveCluster, desired: &LiveCluster, sql: &str) -> bool {
+    let disks = required_disks(now, sql);
+    let known = Vec::from_iter(disks.iter().flat_map(|disk| now.description().mount_points(disk)));
+    let mut lettered = disks.iter().filter(|disk| !now.description().mount_points(disk).is_empty());
+    lettered.any(|disk| desired.description().mount_points(disk).iter().any(|root| !known.contains(root)))
+}
+
 fn is_sql_server_resource(cluster: &LiveCluster, name: &str) -> bool {
     cluster.resource(name).is_ok_and(|id| is_sql_instance(&cluster.estate().resources[id]))
 }
@@ -257,16 +265,28 @@ impl DiskChanges {
         parts.extend(added.iter().map(|disk| vec![disk.clone()]));
         let stopping: Vec<String> =
             disk_dependents(&differences.current, sql).into_iter().chain([sql.to_owned()]).collect();
-        vec![
+
+        let dependencies =
             setting_task(sql, vec![(Setting::Dependencies(sql.to_owned()), Value::Dependencies(parts))])
                 .requires_each(ResourceStarted, &added)
                 .requires_each(ResourceInFinalRole, &added)
-                .provides(DisksAdded, sql),
-            Task::new(format!("Give {sql} the new paths of its database files"))
-                .with_write(Setting::SqlFilePathsUpdated(sql.to_owned()), Value::DONE)
-                .requires(DisksAdded, sql)
-                .provides_each(ResourceReadyToStop, &stopping),
-        ]
+                .provides(DisksAdded, sql);
+        let paths = Task::new(format!("Give {sql} the new paths of its database files"))
+            .with_write(Setting::SqlFilePathsUpdated(sql.to_owned()), Value::DONE)
+            .requires(DisksAdded, sql);
+
+        // A path must exist before a file gets it, and a letter changes only while the instance is offline.
+        let Differences { current, desired, .. } = differences;
+        if current.description().accounts_for_edits() && gets_new_letter(current, desired, sql) {
+            return vec![
+                dependencies.provides_each(ResourceReadyToStop, &stopping),
+                paths
+                    .requires_each(DriveLetterSet, &before)
+                    .requires_each(FilesMoved, &before)
+                    .provides(ResourceConfigured, sql),
+            ];
+        }
+        vec![dependencies, paths.provides_each(ResourceReadyToStop, &stopping)]
     }
 
     fn drive_letter_task(

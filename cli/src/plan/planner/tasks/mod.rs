@@ -3,6 +3,7 @@
 
 mod cloud;
 mod cluster;
+mod directory;
 pub(super) mod disks;
 mod dr_test;
 mod groups;
@@ -24,6 +25,7 @@ mod subnets;
 use std::collections::BTreeMap;
 
 use callboard_validator::change::{Kind, Setting, Value};
+use callboard_validator::keys::ValueType;
 use callboard_validator::words::names::folded;
 use callboard_validator::words::names::same_name;
 
@@ -33,6 +35,8 @@ pub(super) use self::patch::rolling_patch_tasks;
 pub(super) use self::phases::tasks_in_phases;
 use super::differences::Differences;
 use super::step::{Lifecycle, owning_object};
+use crate::text::edits::{edits_of_section, summarize_edit};
+use crate::text::phrases::{name_few, to_sentence};
 
 /// A point of progress that a plan task can wait for. For a given object name, it is reached when all tasks
 /// that provide it are done.
@@ -82,6 +86,8 @@ pub(super) enum Milestone {
     FolderCreated,
     FolderEmptied,
     RegistryEdited,
+    /// Reached when a host name answers under its new service account.
+    AccountSwitched,
     /// A plan milestone that is reached when one task of a fixed sequence is done, so that the next one can
     /// start.
     TaskInSequenceDone,
@@ -283,6 +289,28 @@ fn is_plain_stored_setting(setting: &Setting) -> bool {
             | Setting::PossibleOwners(_)
             | Setting::Dependencies(_)
     )
+}
+
+/// Builds the task in which a person changes a key.
+fn manual_task(differences: &Differences, setting: &Setting, to: &Value) -> Task {
+    let (kind, name) = owning_object(setting);
+    let object =
+        if kind == Kind::Estate { "cluster".to_owned() } else { format!("{} {name}", kind.display_name()) };
+
+    let title = match setting.key() {
+        Some(key) if matches!(key.row().value_type, ValueType::Table(_)) => {
+            let edits = edits_of_section(key, &differences.current, &differences.desired);
+            let actions = name_few(edits.iter().map(summarize_edit).collect(), "and");
+            if edits.is_empty() {
+                format!("Check the {key} settings")
+            } else {
+                to_sentence(&actions).trim_end_matches('.').to_owned()
+            }
+        }
+        Some(key) => format!("Set {key} of the {} to {to}", object.trim_end()),
+        None => setting.to_string(),
+    };
+    Task::new(title).with_write(setting.clone(), to.clone())
 }
 
 /// Builds one task that changes several settings of one object.

@@ -179,7 +179,8 @@ pub(crate) fn tasks_in_phases(
     let rest = releases::with_functional_level(rest, differences)
         .into_iter()
         .map(|task| task.requires(PhaseDone, "nodes"));
-    Ok(cloud::with_cloud_tasks(first.chain(rest).collect(), differences, order))
+    let all = super::directory::with_directory_tasks(first.chain(rest).collect(), differences);
+    Ok(cloud::with_cloud_tasks(all, differences, order))
 }
 
 /// Returns true if the plan must leave a role on a certain node. Any other role stays where a drain has put

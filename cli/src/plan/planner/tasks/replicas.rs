@@ -19,7 +19,7 @@ use super::server_objects::supply_tasks;
 use crate::plan::planner::differences::Differences;
 use crate::plan::planner::differences::replicas::{
     availability_group_name, availability_groups, group_role_name, is_data_movement_suspended,
-    matching_replica, replica_key_changes,
+    is_more_than_suspended, matching_replica, replica_key_changes,
 };
 use crate::plan::planner::protection::Protection;
 use crate::text::like_groups::describe_mode;
@@ -426,16 +426,26 @@ impl<'a> AvailabilityGroupChange<'a> {
         let Some(id) = matching_replica(group, replica, desired) else { return Vec::new() };
         let [old, new] = [&group.estate.replicas[replica], &desired.estate().replicas[id]];
         let tables = [current, desired].map(|one| replica_settings(one, group, replica));
+        let is_movement = |operation: &ReplicaOperation| {
+            matches!(operation, ReplicaOperation::SetEstateKey { key: Key::SynchronizationState, .. })
+        };
+
+        let mut operations = replica_key_changes([old, new], tables.each_ref());
+        let is_stalled = |cluster: &&LiveCluster| {
+            is_more_than_suspended(cluster, availability_group_name(group), &old.server_name)
+        };
+        if current.description().accounts_for_edits() && [current, desired].iter().any(is_stalled) {
+            operations.retain(|operation| !is_movement(operation));
+        }
+
         let task = |operation: ReplicaOperation| {
-            let is_movement =
-                matches!(operation, ReplicaOperation::SetEstateKey { key: Key::SynchronizationState, .. });
             let clears_address = matches!(&operation, ReplicaOperation::SetEstateKey { key: Key::RoutingUrl, to, .. } if to == "");
             (
-                is_movement && is_data_movement_suspended(new) || clears_address,
+                is_movement(&operation) && is_data_movement_suspended(new) || clears_address,
                 replica_task(group, replica, operation),
             )
         };
-        replica_key_changes([old, new], tables.each_ref()).into_iter().map(task).collect()
+        operations.into_iter().map(task).collect()
     }
 
     /// Builds the failover tasks. They wait for the moves of failover cluster instances, because the group

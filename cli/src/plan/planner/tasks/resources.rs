@@ -369,7 +369,7 @@ fn tasks_effective_on_restart(differences: &Differences, name: &str) -> Vec<Task
                     .with_write(setting, to)
                     .with_implied_settings(on_nodes)
             }
-            _ => Task::new(setting.manual_step_title()).with_write(setting, to),
+            _ => super::manual_task(differences, &setting, &to),
         });
     }
     tasks

@@ -1,0 +1,82 @@
+//! The instructions for giving the files of an instance new paths. SQL Server accepts only a path that exists, so
+//! after a change of drive letter, in either direction, that takes a minimal start.
+
+use callboard_validator::change::{Key, Setting, Value};
+use callboard_validator::words::names::same_name;
+
+use crate::plan::planner::Plan;
+
+const MINIMAL_START: &str =
+    "start its service outside the cluster with only master (net start SERVICE /f /T3608)";
+
+/// Returns the instances that get their paths while they are offline.
+fn offline_instances(plan: &Plan) -> impl Iterator<Item = &String> {
+    plan.steps.iter().flat_map(|one| &one.step.changes).filter_map(|change| {
+        let Setting::SqlFilePathsUpdated(sql) = &change.setting else { return None };
+        let state = Setting::State(sql.clone());
+        let states = [&plan.initial_cluster, &change.cluster_before].map(|cluster| cluster.read(&state));
+        (states == [Value::ONLINE, Value::OFFLINE]).then_some(sql)
+    })
+}
+
+pub(in crate::plan) fn preparations(plan: &Plan) -> Vec<String> {
+    let describe = |sql| {
+        format!(
+            "Back up the databases of {sql}. If master or the error log is on the old drive letter, change the startup \
+             parameters just before {sql} goes offline, and again before a rollback. The cluster reverts later changes."
+        )
+    };
+    offline_instances(plan).map(describe).collect()
+}
+
+pub(super) fn instruction(sql: &str, plan: &Plan, is_undo: bool) -> String {
+    let folders = describe_folders(sql, plan);
+    match (offline_instances(plan).any(|one| same_name(one, sql)), is_undo) {
+        (false, false) => format!(
+            "Back up the databases of {sql}. List their files (sys.master_files), and give each file \
+             whose drive goes away its new path (ALTER DATABASE ... MODIFY FILE). The paths count from the \
+             next start. For master and the error log, change the startup parameters in SQL Server \
+             Configuration Manager.{folders}"
+        ),
+        (false, true) => format!(
+            "In {sql}, give each database file its old path again (ALTER DATABASE ... MODIFY FILE). Then \
+             bring the databases online that could not start. If the startup parameters were changed, put \
+             them back first."
+        ),
+        (true, false) => format!(
+            "On the owner of {sql}, {MINIMAL_START}. Give each file in sys.master_files whose drive is gone its new \
+             path (ALTER DATABASE ... MODIFY FILE). Then stop the service.{folders}"
+        ),
+        (true, true) => {
+            "Only confirm this. The old paths follow as soon as the old drive letter is back.".to_owned()
+        }
+    }
+}
+
+/// Returns the sentences that follow the rollback of a disk's drive letter.
+pub(super) fn after_old_letter(disk: &str, plan: &Plan) -> String {
+    let estate = plan.final_cluster.description();
+    let users = offline_instances(plan).filter(|sql| same_name(estate.role_of(sql), estate.role_of(disk)));
+    let describe = |sql| {
+        format!(
+            " If {sql} has the new paths, {MINIMAL_START}, give the files on this disk their old paths, and stop the service."
+        )
+    };
+    Vec::from_iter(users.map(describe)).concat()
+}
+
+fn describe_folders(sql: &str, plan: &Plan) -> String {
+    let mut text = String::new();
+    for (key, files, hint) in [
+        (Key::SystemFolders, "The system databases belong", ""),
+        (Key::DataFolders, "The user databases belong", ""),
+        (Key::TempdbFolders, "The files of tempdb belong", " A local folder must exist on every node."),
+    ] {
+        let [old, new] =
+            [&plan.initial_cluster, &plan.final_cluster].map(|one| one.description().text_values(sql, key));
+        if old != new {
+            text += &format!(" {files} in {}.{hint}", new.join(" and "));
+        }
+    }
+    text
+}

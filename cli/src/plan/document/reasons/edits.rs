@@ -1,0 +1,91 @@
+//! Describes what a plan would take away too early, and the manual steps that would not work.
+
+use super::plan_wide_safety_problem as problem;
+use crate::json::plan::SafetyCheckProblemV1;
+use crate::plan::planner::gate::edits::{EditBlocker, EditWarning};
+use crate::text::phrases::name_few;
+
+const ACCOUNT_REMOVED: &str = "account-removed";
+const UNNEEDED_COPIES: &str = "unneeded-copies";
+const FAULTY_STEP: &str = "faulty-step";
+
+impl SafetyCheckProblemV1 {
+    /// Returns whether earlier versions planned this harm, and did not report it.
+    pub(crate) fn is_about_edit(&self) -> bool {
+        [ACCOUNT_REMOVED, UNNEEDED_COPIES, FAULTY_STEP].contains(&self.kind)
+    }
+}
+
+pub(super) fn describe_blocker(blocker: &EditBlocker) -> SafetyCheckProblemV1 {
+    let list = |names: &[String]| name_few(names.to_vec(), "and");
+    match blocker {
+        EditBlocker::AccountStillUsed { account, users } => problem(
+            "account-in-use",
+            &[account],
+            format!(
+                "The desired estate deletes the account {account}, which is still used by {}. Keep its table, or leave out all of [directory].",
+                list(users)
+            ),
+        ),
+        EditBlocker::AccountRemoved { account, users } => problem(
+            ACCOUNT_REMOVED,
+            &[account],
+            format!(
+                "The step in Active Directory deletes the account {account} while it is used by {}. Keep that account until the end.",
+                list(users)
+            ),
+        ),
+        EditBlocker::UnneededCopies(group) => problem(
+            UNNEEDED_COPIES,
+            &[group],
+            format!(
+                "The plan copies logins or jobs of a leaving replica to the others, although {group} does not need them."
+            ),
+        ),
+        EditBlocker::LastCopyLeaves { replica, objects } => problem(
+            "last-copy",
+            &[replica],
+            format!(
+                "{replica} leaves with the only copy of {}. In the desired estate, write `missing-on = []` for a copy, or `needed = false`.",
+                list(objects)
+            ),
+        ),
+    }
+}
+
+pub(super) fn describe_warning(warning: &EditWarning) -> SafetyCheckProblemV1 {
+    let (object, text) = match warning {
+        EditWarning::ProtectedServiceAccount { account, users } => (
+            account,
+            format!(
+                "{account} would be in Protected Users, where a service cannot log on. That affects the next start of {}.",
+                name_few(users.clone(), "and")
+            ),
+        ),
+        EditWarning::StorageAdapter { node, network } => (
+            node,
+            format!(
+                "If {network} carries storage, {node} loses its disks when its address changes, which is not simulated. Move its roles away first, unless the disks have a second path."
+            ),
+        ),
+        EditWarning::SpnsMovedEarly(account) => (
+            account,
+            format!(
+                "The step in Active Directory takes SPNs from {account} while services still run under it, so Windows logons fail. Move them with the restart instead."
+            ),
+        ),
+        EditWarning::NotASuspension(replica) => (
+            replica,
+            format!(
+                "The step for data movement to {replica} does not make this change: RESUME and SUSPEND neither join nor remove a database, and repair no endpoint."
+            ),
+        ),
+        EditWarning::PathsBeforeLetter(sql) => (
+            sql,
+            format!(
+                "{sql} gets its new file paths before their drive letter exists, which fails. Plan again."
+            ),
+        ),
+    };
+    problem(FAULTY_STEP, &[object], text)
+}
