@@ -2,6 +2,7 @@
 
 mod change_script;
 mod dr_test;
+mod every_edit;
 mod faulty_groups;
 mod fix;
 mod fix_laws;

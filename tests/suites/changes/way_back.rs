@@ -84,8 +84,7 @@ fn no_fix_resumes_an_automatic_partner_that_was_upgraded_after_the_plan() {
         let faulty = three_equal_replicas().replace(place, &format!("{place} {fault},"));
         TestFolder::between(&faulty, "").handed_over("--change fix")
     };
-    let suspended =
-        "synchronization-state = 'NOT SYNCHRONIZING', suspended-databases = ['OrdDb']";
+    let suspended = "synchronization-state = 'NOT SYNCHRONIZING', suspended-databases = ['OrdDb']";
     assert_cases(&[
         ("Test-UpgradedPartner", &fix(r#"{ name = "N2","#, "state = 'Paused'")),
         ("Test-UpgradedPartner; Test-PartnerMadeManual", &fix(r#"server-name = "N2","#, suspended)),

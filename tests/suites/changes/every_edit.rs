@@ -1,0 +1,14 @@
+//! No edit of an estate meets silence in `plan`, `diff` or `what-if set`.
+
+use callboard_tests::tables::assert_holds;
+
+#[test]
+fn a_sample_of_the_edits_is_accounted_for() {
+    assert_holds("every-edit/check.py", &["--every", if cfg!(feature = "thorough") { "11" } else { "37" }]);
+}
+
+#[test]
+#[ignore = "long: in .ci/full"]
+fn every_edit_is_accounted_for() {
+    assert_holds("every-edit/check.py", &[]);
+}
