@@ -34,11 +34,11 @@ const fn change(patterns: &'static [&'static str], title: &'static str, way: Way
     Change { patterns, title, way }
 }
 
-/// Each line is a term of the patterns, followed by other words for it. A plural counts as its singular.
+/// Each line is a term of the patterns, followed by other words for it.
 pub(super) const SYNONYMS: &[&str] = &[
     "add adding join create new attach extra third",
     "remove removing delete drop evict evicting decommission retire detach uninstall unjoin destroy",
-    "change changing set alter modify edit replace swap move moving migrate switch update configure reconfigure use \
+    "change changing reset set alter modify edit replace swap move moving migrate switch update configure reconfigure use \
      new convert make relocate increase raise lower reduce decrease enable disable",
     "reboot rebooting restart restarting bounce cycle recycle",
     "stop shutdown shut off halt offline poweroff",
@@ -62,7 +62,7 @@ pub(super) const SYNONYMS: &[&str] = &[
     "database db availabilitydatabase",
     "listener vnn dnn availabilitygrouplistener",
     "witness quorum fsw fixquorum forcequorum",
-    "disk lun drive volume storage san",
+    "disk lun drive volume storage san iscsi",
     "network nic adapter cable router lan vlan wan link switches",
     "site datacenter datacentre center",
     "address ip readdress reip renumber",
@@ -93,7 +93,7 @@ pub(super) const CHANGES: &[Change] = &[
         &["certificate"],
         "a change of certificates or encryption",
         NotSimulated(
-            "Install a new certificate on every node first. TLS needs a restart of SQL Server; an endpoint's certificate does not.",
+            "Install a new certificate on every node first. TLS needs a restart of SQL Server, which `patch all` includes; an endpoint's certificate does not.",
         ),
     ),
     change(
@@ -130,7 +130,7 @@ pub(super) const CHANGES: &[Change] = &[
     change(
         &["account !lose !witness"],
         "a new service account",
-        Edit("change `account` of the SQL Server service on each node, and any `service-account`"),
+        Edit("change `account` of the SQL Server service on each node and any `service-account`, and move its SPNs to a new [[directory.account]]"),
     ),
     change(&["port endpoint"], "a new endpoint port", Edit("change `endpoint-url` of each [[replica]]")),
     change(
@@ -173,6 +173,17 @@ pub(super) const CHANGES: &[Change] = &[
         &["backup change|preference"],
         "a new backup preference",
         Edit("set `automated-backup-preference` in the AG's [[resource]]"),
+    ),
+    // Storage outages
+    change(
+        &["disk reboot|patch|upgrade|drain !resource", "disk switch replace"],
+        "the loss of all paths to the storage",
+        Simulate(&["disk-path-loss {disks} lasts={minutes}"]),
+    ),
+    change(
+        &["disk lose !replace !swap !remove"],
+        "the loss of all paths to the storage",
+        Simulate(&["disk-path-loss {disks} {lasts}"]),
     ),
     // Structure
     change(
@@ -290,7 +301,7 @@ pub(super) const CHANGES: &[Change] = &[
         &["replica add", "add node ag"],
         "a new replica",
         Edit(
-            "add a [[replica]] with `availability-group`, `replica-server-name` and both modes, and a [[node]] if the server is new",
+            "duplicate a secondary's [[replica]] with a new `replica-server-name` and URLs; for a new server, also duplicate a [[node]] under a new `name` and `node-id`, and add it to `nodes` of its [[network]]",
         ),
     ),
     change(
@@ -299,14 +310,14 @@ pub(super) const CHANGES: &[Change] = &[
         Edit("delete its [[replica]], and its name from the routing lists and from each [[server-object]]"),
     ),
     change(
-        &["evict", "node remove"],
+        &["evict", "node remove !from !on", "node remove|out cluster"],
         "the eviction of a node",
         Edit(
             "delete its [[node]] with its services, its [[replica]], and its name from every list; keep its directory account",
         ),
     ),
     change(
-        &["node add|replace|rebuild !sql"],
+        &["node add|replace|rebuild !on !network"],
         "a new node",
         Edit(
             "duplicate a [[node]] with its services under a new `name` and `node-id`, and add it to `nodes` of each [[network]]",
@@ -314,8 +325,8 @@ pub(super) const CHANGES: &[Change] = &[
     ),
     // Operations and faults
     change(
-        &["hang !service !dll"],
-        "a VM that hangs, as in a migration or snapshot",
+        &["hang !service !dll", "vm migrate|move"],
+        "a VM that is stunned by a migration or snapshot (a long stun causes a failover)",
         Simulate(&["node-hang {node} lasts={seconds}"]),
     ),
     change(
@@ -325,12 +336,6 @@ pub(super) const CHANGES: &[Change] = &[
     ),
     change(&["controller"], "the loss of all domain controllers", Simulate(&["ad-loss {lasts}"])),
     change(&["dns reboot|patch|lose|stop"], "the loss of DNS", Simulate(&["dns-loss {lasts}"])),
-    change(
-        &["disk reboot|patch|upgrade|drain"],
-        "a storage outage",
-        Simulate(&["disk-path-loss {disks} lasts={minutes}"]),
-    ),
-    change(&["disk lose"], "a storage outage", Simulate(&["disk-path-loss {disks} {lasts}"])),
     change(
         &["network|switch reboot|patch|upgrade|drain|replace"],
         "a network outage",
@@ -375,6 +380,7 @@ pub(super) const CHANGES: &[Change] = &[
         "a stop of the Cluster service",
         Simulate(&["stop {node}"]),
     ),
+    change(&["agent reboot"], "a restart of SQL Server Agent", Simulate(&["restart {resource}"])),
     change(
         &["sql|service reboot !agent"],
         "a restart of SQL Server",
@@ -394,6 +400,7 @@ pub(super) const CHANGES: &[Change] = &[
         Simulate(&["service-kill {fci}", "service-kill {engine} node={node}"]),
     ),
     change(&["site lose|stop"], "the loss of a site", Simulate(&["lose {site}"])),
+    change(&["site lose !down"], "a power failure of all nodes", Simulate(&["lose {nodes} {lasts}"])),
     change(&["database lose|corrupt"], "the loss of a database", Simulate(&["database-loss {database}"])),
     change(&["role|ag stop"], "an offline role", Simulate(&["stop {role}"])),
     change(&["role|ag start"], "the start of a role", Simulate(&["start {role}"])),
@@ -403,14 +410,17 @@ pub(super) const CHANGES: &[Change] = &[
         "the start of a resource",
         Simulate(&["start {resource}"]),
     ),
-    change(
-        &["resource|listener|agent|ag reboot"],
-        "the restart of a resource",
-        Simulate(&["restart {resource}"]),
-    ),
+    change(&["resource|listener|ag reboot"], "the restart of a resource", Simulate(&["restart {resource}"])),
     change(&["resource|listener lose"], "the failure of a resource", Simulate(&["fail {resource}"])),
     change(
-        &["all stop", "cluster stop !node"],
+        &["agent|service reboot|stop|lose", "reboot|stop on node !windows"],
+        "the work of a service outside the cluster",
+        NotSimulated(
+            "Stopping it ends its own work, such as running jobs. To simulate a restart of the whole server, use `reboot NODE`.",
+        ),
+    ),
+    change(
+        &["all|site stop", "cluster stop !node", "all|cluster|site down"],
         "a shutdown and start of all nodes",
         Simulate(&["{power-cycle}"]),
     ),
@@ -420,7 +430,7 @@ pub(super) const CHANGES: &[Change] = &[
         Simulate(&["patch"]),
     ),
     change(&["reboot node|windows|all"], "a restart", Simulate(&["reboot {nodes}"])),
-    change(&["stop node"], "a shutdown", Simulate(&["shutdown {nodes}"])),
+    change(&["stop node", "power down node"], "a shutdown", Simulate(&["shutdown {nodes}"])),
     change(&["start node|cluster"], "the start of a node", Simulate(&["start {nodes}"])),
     change(&["lose node|all|power"], "a power failure", Simulate(&["lose {nodes} {lasts}"])),
     change(

@@ -15,6 +15,7 @@ use callboard_validator::asked::{EVERYDAY_WORDS, RequestedAction};
 use callboard_validator::files::Files;
 use callboard_validator::keys::TableKind;
 use callboard_validator::script::short_forms::keys_called;
+use callboard_validator::syntax::nearest::nearest;
 use callboard_validator::what_if::{self, InvalidArgument};
 use callboard_validator::words::keywords::same_word;
 
@@ -171,11 +172,12 @@ impl Request<'_> {
     }
 }
 
-/// Returns whether a step has the right form and a wrong name or value, which its own error explains best.
+/// Returns whether a step has the right form and a wrong spelling, name or value, which its own error explains best.
 fn is_slip(verb: &str, arguments: &[String], guess: &Guess<'_>, said: &[InvalidArgument]) -> bool {
-    let mut verbs = EVERYDAY_WORDS.iter().copied().chain(VERBS.iter().map(|info| info.name));
-    if !verbs.any(|known| same_word(known, verb)) {
-        return false;
+    let verbs = EVERYDAY_WORDS.iter().copied().chain(VERBS.iter().map(|info| info.name));
+    if !verbs.clone().any(|known| same_word(known, verb)) {
+        let is_misspelled = nearest(verb, verbs).is_some_and(|near| near.get(..1) == verb.get(..1));
+        return is_misspelled && !guess.understands(verb) && !verb.contains(' ');
     }
 
     let is_refused = |word: &str| said.iter().any(|error| error.message.contains(&format!("`{word}`")));

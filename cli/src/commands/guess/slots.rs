@@ -19,7 +19,7 @@ const CORE_ROLES: [&str; 2] = ["Cluster Group", "Available Storage"];
 #[derive(Default)]
 pub(super) struct Steps {
     pub(super) words: Vec<String>,
-    /// A clause for each placeholder that stands for one of several names.
+    /// A clause for each name or time that the user must choose.
     pub(super) choices: Vec<String>,
 }
 
@@ -85,7 +85,7 @@ impl<'a> Filler<'a> {
         let nodes = self.meant_nodes();
         Some(match slot {
             "nodes" | "named-nodes" if !nodes.is_empty() => owned(&nodes),
-            "nodes" if self.guess.matches("all") => owned(&self.nodes()),
+            "nodes" if self.guess.matches("all|site") => owned(&self.nodes()),
             "named-nodes" if !self.guess.matches("node !nodes !servers !all !sql !windows") => Vec::new(),
             "nodes" | "named-nodes" => vec![self.word_for("node")?],
             "others" if nodes.is_empty() => vec!["<other-nodes>".to_owned()],
@@ -106,7 +106,7 @@ impl<'a> Filler<'a> {
                     self.guess.estate.resources.iter().filter(|one| one.kind == ResourceKind::PhysicalDisk);
                 let all = Vec::from_iter(all.map(|disk| disk.name.as_str()));
                 let mut words = match &self.guess.named(&all)[..] {
-                    [] if self.guess.matches("storage|san|all") => owned(&all),
+                    [] if self.guess.matches("storage|san|iscsi|all") => owned(&all),
                     [] => vec![self.choose("disk", &all)?],
                     named => owned(named),
                 };
@@ -118,7 +118,9 @@ impl<'a> Filler<'a> {
                 let active = self.active_nodes();
                 order.sort_by_key(|node| active.contains(node));
                 let stops = order.iter().map(|node| vec!["shutdown", *node]);
-                let starts = order.iter().rev().map(|node| vec!["start", *node]);
+                let mut starts = Vec::from_iter(order.iter().rev().map(|node| vec!["start", *node]));
+                let time = format!("at={}", self.duration_or("1h"));
+                starts.first_mut()?.push(&time);
                 owned(&Vec::from_iter(stops.chain(starts)).join(&"then"))
             }
             single => vec![self.word_for(single)?],
@@ -166,10 +168,17 @@ impl<'a> Filler<'a> {
                     estate.availability_groups.iter().flat_map(|group| group.databases.iter().flatten());
                 self.choose("database", &Vec::from_iter(all.map(String::as_str)))
             }
-            "seconds" => Some(self.guess.duration().unwrap_or_else(|| "30s".to_owned())),
-            "minutes" => Some(self.guess.duration().unwrap_or_else(|| "5min".to_owned())),
+            "seconds" => Some(self.duration_or("5s")),
+            "minutes" => Some(self.duration_or("5min")),
             _ => unreachable!("the table of changes has no slot `{slot}`"),
         }
+    }
+
+    fn duration_or(&mut self, example: &str) -> String {
+        self.guess.duration().unwrap_or_else(|| {
+            self.choices.push(format!("{example} is an example, so put in the longest time that you expect"));
+            example.to_owned()
+        })
     }
 
     /// Returns the candidate that the guess names, or the only one, or else a placeholder.

@@ -125,9 +125,14 @@ fn is_vocabulary_of_cluster(noun: &str) -> bool {
 /// Returns whether the table of changes knows a word.
 pub(super) fn is_vocabulary(word: &str) -> bool {
     let word = word.to_lowercase();
-    let singular = word.strip_suffix('s').unwrap_or(&word);
     let mut lists = CHANGES.iter().flat_map(|change| change.patterns).chain(SYNONYMS);
-    lists.any(|list| is_listed(&word, list) || is_listed(singular, list))
+    lists.any(|list| stems(&word).any(|stem| is_listed(stem, list)))
+}
+
+/// Returns a word, and what it may be the plural or the past tense of.
+fn stems(word: &str) -> impl Iterator<Item = &str> {
+    let past = word.strip_suffix('d').filter(|stem| stem.ends_with('e'));
+    [Some(word), word.strip_suffix('s'), word.strip_suffix("ed"), past].into_iter().flatten()
 }
 
 fn parse_duration(text: &str) -> Option<String> {
@@ -184,7 +189,7 @@ fn terms_of(word: &str) -> Vec<String> {
     let whole = word.trim_start_matches('-').to_lowercase();
     let parts = spaced.split([' ', '-', '_', '$']).chain([whole.as_str()]).chain(numbered_term(word));
     let mut terms = Vec::new();
-    for part in parts.flat_map(|part| [part, part.strip_suffix('s').unwrap_or(part)]) {
+    for part in parts.flat_map(stems) {
         let lines = SYNONYMS.iter().filter(|line| is_listed(part, line));
         terms.extend(lines.filter_map(|line| line.split(' ').next()).chain([part]).map(str::to_owned));
     }
