@@ -12,8 +12,6 @@ use callboard_validator::change::{
 use callboard_validator::words::names::same_name;
 
 use super::services::{availability_group_name, availability_groups, engine_service_name};
-use super::step::PlanStep;
-use crate::analysis::readers::LostReaders;
 
 /// The longest wait for a replica to catch up.
 const MAX_CATCH_UP_TIME: Millis = Millis::hours(24);
@@ -136,22 +134,20 @@ fn operation_on(group: &str, setting: &Setting, to: &Value) -> Option<GroupOpera
     same_name(&task.availability_group, group).then(|| task.directed(*to == Value::None))
 }
 
-/// Returns the readers that lose their secondary in a step.
-pub(crate) fn lost_readers(step: &PlanStep) -> Vec<LostReaders> {
-    let [before, after] =
-        [step.cluster_before(), step.cluster_after()].map(|one| (one.estate(), one.simulation().world()));
-    LostReaders::find(before, after, |view, id| {
-        let healthy = HealthyReplica::of(view, id);
-        let node = &view.estate.cluster.nodes[view.replica_node(id)].name;
-        step.changes.iter().any(|change| match (&healthy, &change.setting) {
-            // A paused node and a new mode keep their sessions.
-            (Some(replica), setting @ (Setting::Node(_) | Setting::ReplicaTaskDone(_))) => {
-                replica.is_restarted_by(setting)
-            }
-            (Some(replica), setting) => replica.is_taken_down_by(setting, &change.to),
-            (None, setting) => setting.serviced_node().is_some_and(|serviced| same_name(serviced, node)),
-        })
-    })
+/// Returns true if changing `setting` to `to` disconnects the clients of a replica.
+pub(super) fn ends_sessions(
+    view: AvailabilityGroupView<'_>,
+    id: ReplicaId,
+    setting: &Setting,
+    to: &Value,
+) -> bool {
+    let node = &view.estate.cluster.nodes[view.replica_node(id)].name;
+    match (HealthyReplica::of(view, id), setting) {
+        // A paused node and a new mode keep their sessions.
+        (Some(replica), Setting::Node(_) | Setting::ReplicaTaskDone(_)) => replica.is_restarted_by(setting),
+        (Some(replica), _) => replica.is_taken_down_by(setting, to),
+        (None, _) => setting.serviced_node().is_some_and(|serviced| same_name(serviced, node)),
+    }
 }
 
 /// Returns the replicas that work, or will once they have caught up.

@@ -10,6 +10,7 @@ pub(crate) mod held_logs;
 mod moves;
 mod names;
 mod ports;
+mod readers;
 pub(crate) mod reasons;
 pub(crate) mod releases;
 mod replicas;
@@ -134,7 +135,7 @@ impl SafetyGate {
         gate.check_replicas(differences, steps, order.blocked.is_none().then_some(end));
         gate.check_side_effects(&rehearsal.side_effects);
         gate.check_held_logs(steps, &rehearsal.side_effects);
-        gate.lost_readers = steps.iter().map(super::health::lost_readers).collect();
+        gate.lost_readers = steps.iter().map(readers::lost_in).collect();
         gate.check_replaced_objects(steps);
         gate.check_releases(differences, steps);
         gate.check_subnet_moves(differences, steps);
