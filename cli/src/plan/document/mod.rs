@@ -166,7 +166,9 @@ impl PlanV1 {
             .fold(self.interruptions.iter().map(PlanInterruptionV1::to_line).chain(others.map(Line::from)));
 
         let left_out = self.left_out_lines();
-        if lines.is_empty() {
+        if lines.is_empty() && self.steps.iter().any(|step| !step.interrupts.is_empty()) {
+            lines.push("The steps interrupt only the readers of a secondary.".to_owned());
+        } else if lines.is_empty() {
             lines.push(
                 if left_out.is_empty() { "Nothing is interrupted." } else { "The steps interrupt nothing." }
                     .to_owned(),
