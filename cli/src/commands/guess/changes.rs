@@ -44,14 +44,14 @@ pub(super) const SYNONYMS: &[&str] = &[
     "stop shutdown shut off halt offline poweroff",
     "start online boot",
     "lose lost loss fail failed failure crash crashes die dead down outage kill unplug pull cut disconnect isolate unavailable",
-    "patch patching update hotfix cu cumulative sp kb firmware bios driver invoke-caurun",
+    "patch patching update hotfix cu cumulative pack sp kb firmware bios driver invoke-caurun",
     "upgrade upgrading update-clusterfunctionallevel",
     "failover switchover failback over move promote",
     "force forced allowdataloss fixquorum forcequorum",
     "suspend pause",
     "resume unpause",
     "drain maintenance evacuate",
-    "hang vmotion snapshot stun freeze frozen veeam live livemigrate move-vm checkpoint-vm",
+    "hang vmotion snapshot quiesce stun freeze frozen veeam live livemigrate move-vm checkpoint-vm",
     "all both every everything whole entire",
     "node server host computer machine vm primary secondary passive active",
     "sql sqlserver mssql mssqlserver instance engine",
@@ -130,7 +130,9 @@ pub(super) const CHANGES: &[Change] = &[
     change(
         &["account !lose !witness"],
         "a new service account",
-        Edit("change `account` of the SQL Server service on each node and any `service-account`, and move its SPNs to a new [[directory.account]]"),
+        Edit(
+            "change `account` of the SQL Server service on each node and any `service-account`, and move its SPNs to a new [[directory.account]]",
+        ),
     ),
     change(&["port endpoint"], "a new endpoint port", Edit("change `endpoint-url` of each [[replica]]")),
     change(
@@ -193,8 +195,16 @@ pub(super) const CHANGES: &[Change] = &[
             "replace the name everywhere, and for a role, resource or network give `plan` the option `--rename OLD=NEW`",
         ),
     ),
-    change(&["upgrade sql !patch"], "an upgrade of SQL Server", Edit("change `sql-server` at the top")),
-    change(&["upgrade windows !patch"], "an upgrade of Windows", Edit("change `windows-server` at the top")),
+    change(
+        &["upgrade|install sql !patch"],
+        "an upgrade of SQL Server",
+        Edit("change `sql-server` at the top"),
+    ),
+    change(
+        &["upgrade|install|migrate windows !patch"],
+        "an upgrade of Windows",
+        Edit("change `windows-server` at the top"),
+    ),
     change(
         &["upgrade !firmware !cu !network !switch !disk !memory !ram", "functional level"],
         "an upgrade",
@@ -310,14 +320,14 @@ pub(super) const CHANGES: &[Change] = &[
         Edit("delete its [[replica]], and its name from the routing lists and from each [[server-object]]"),
     ),
     change(
-        &["evict", "node remove !from !on", "node remove|out cluster"],
+        &["evict", "node remove !from !on-node", "node remove|out cluster"],
         "the eviction of a node",
         Edit(
             "delete its [[node]] with its services, its [[replica]], and its name from every list; keep its directory account",
         ),
     ),
     change(
-        &["node add|replace|rebuild !on !network"],
+        &["node add|replace|rebuild !on-node !network"],
         "a new node",
         Edit(
             "duplicate a [[node]] with its services under a new `name` and `node-id`, and add it to `nodes` of each [[network]]",
@@ -413,7 +423,7 @@ pub(super) const CHANGES: &[Change] = &[
     change(&["resource|listener|ag reboot"], "the restart of a resource", Simulate(&["restart {resource}"])),
     change(&["resource|listener lose"], "the failure of a resource", Simulate(&["fail {resource}"])),
     change(
-        &["agent|service reboot|stop|lose", "reboot|stop on node !windows"],
+        &["agent|service reboot|stop|lose", "reboot|stop on-node !windows"],
         "the work of a service outside the cluster",
         NotSimulated(
             "Stopping it ends its own work, such as running jobs. To simulate a restart of the whole server, use `reboot NODE`.",

@@ -19,7 +19,8 @@ const MAX_WORDS_IN_KEY: usize = 5;
 const SCRIPT_EXTENSIONS: [&str; 5] = ["ps1", "psm1", "sql", "cmd", "bat"];
 const CMDLET_VERBS: &str = "add checkpoint clear disable enable get grant install invoke join move new remove rename \
                             repair restart resume set start stop suspend switch test update";
-const OTHER_COMMANDS: &str = "alter exec execute select dbcc sqlcmd powershell pwsh cluster.exe shutdown.exe";
+const OTHER_COMMANDS: &str =
+    "alter backup restore grant exec execute select dbcc sqlcmd powershell pwsh cluster.exe shutdown.exe";
 /// The parameters of cmdlets that say which change is meant. Others, such as `-NoStorage`, would mislead.
 const DECIDING_PARAMETERS: &str =
     "-drain -nowitness -nodemajority -cloudwitness -fixquorum -forcequorum -allowdataloss -port";
@@ -52,6 +53,10 @@ impl<'a> Guess<'a> {
         while let [word, ..] = rest {
             let named = objects.iter().filter(|object| object.begins(rest));
             if let Some(object) = named.max_by_key(|object| object.words.len()) {
+                // "Restart IIS on N1" is not about the node itself.
+                if object.term == "node" && guess.words.last().is_some_and(|last| same_name(last, "on")) {
+                    guess.terms.insert("on-node".to_owned());
+                }
                 guess.words.push(object.name.to_owned());
                 guess.terms.insert(object.term.to_owned());
                 // Beside a role called SQL or a site called DR, "sql" and "DR" keep their usual meaning too.
