@@ -7,7 +7,8 @@ use crate::json::redact::RedactionSummaryV1;
 use crate::text::count_with_noun;
 use crate::text::phrases::{join_list, quote_argument};
 
-pub(crate) fn redaction_answer(result: &RedactionSummaryV1) -> AnswerV1 {
+/// `accepted` is the file of accepted causes that applies to the original.
+pub(crate) fn redaction_answer(result: &RedactionSummaryV1, accepted: Option<&str>) -> AnswerV1 {
     let RedactionSummaryV1 { folder, private_list, .. } = result;
     let clause = format!(
         "the copy to share is in {folder}: {} with {} replaced",
@@ -24,6 +25,10 @@ pub(crate) fn redaction_answer(result: &RedactionSummaryV1) -> AnswerV1 {
         ),
     };
     answer.add(Statement::new(LabelV1::Note, findings));
+    answer.state(
+        LabelV1::Note,
+        accepted.map(|file| format!("{file} is left out, so the copy also reports what you have accepted")),
+    );
     if !result.same_order {
         answer.add(Statement::new(
             LabelV1::Note,

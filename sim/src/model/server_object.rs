@@ -257,7 +257,7 @@ pub struct CdcJob<'a> {
 impl<'a> CdcJob<'a> {
     /// Reads `cdc.DATABASE_capture` or `cdc.DATABASE_cleanup`. If that name was taken, SQL Server has appended
     /// a period and a GUID.
-    pub(crate) fn named(name: &'a str) -> Option<CdcJob<'a>> {
+    pub fn named(name: &'a str) -> Option<CdcJob<'a>> {
         let is_guid =
             |text: &str| text.len() == 36 && text.chars().all(|one| one == '-' || one.is_ascii_hexdigit());
         let name = name.rsplit_once('.').filter(|(_, last)| is_guid(last)).map_or(name, |(first, _)| first);

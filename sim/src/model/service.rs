@@ -160,6 +160,9 @@ fn is_default_instance(instance: &str) -> bool {
 pub fn is_telemetry(resource: &str, service: &str) -> bool {
     let starts_like =
         |prefix: &str| service.get(..prefix.len()).is_some_and(|start| start.eq_ignore_ascii_case(prefix));
-    resource.split(' ').any(|word| word == "CEIP")
-        || ["SQLTELEMETRY", "SSASTELEMETRY", "SSISTELEMETRY"].into_iter().any(starts_like)
+    resource.split(' ').any(|word| word == "CEIP") || TELEMETRY_SERVICES.into_iter().any(starts_like)
 }
+
+/// The names of the telemetry services, without an instance or a version.
+#[doc(hidden)]
+pub const TELEMETRY_SERVICES: [&str; 3] = ["SQLTELEMETRY", "SSASTELEMETRY", "SSISTELEMETRY"];

@@ -312,3 +312,55 @@ order_of node.service
 #>          its names sort differently, so a simulation can break a tie the other way
 order_of resource "type = 'Physical Disk'\ngroup = 'G'\n"
 #>          its names sort differently, so a simulation can break a tie the other way
+
+## The copy keeps SSISDB, its dates, and the names that SQL Server derives
+cat > estate.toml <<'END'
+name = "CLU1"
+windows-server = "2022"
+quorum = { quorum-resource = "Witness" }
+node = [{ name = "SQL1" }, { name = "SQL2" }]
+[[group]]
+name = "Cluster Group"
+owner-node = "SQL1"
+[[resource]]
+name = "Witness"
+type = "File Share Witness"
+group = "Cluster Group"
+share-path = '\\FS1\witness'
+[[group]]
+name = "Etl"
+owner-node = "SQL1"
+[[resource]]
+name = "Etl"
+type = "SQL Server Availability Group"
+group = "Etl"
+databases = ["SSISDB", "Zorblat", "SSISDB_Zorblat", "Etl_master"]
+[[replica]]
+availability-group = "Etl"
+replica-server-name = "SQL1"
+availability-mode = "SYNCHRONOUS_COMMIT"
+failover-mode = "AUTOMATIC"
+read-at = "2026-06-01T12:00:00Z"
+synchronization-state = "SYNCHRONIZED"
+[[replica]]
+availability-group = "Etl"
+replica-server-name = "SQL2"
+availability-mode = "SYNCHRONOUS_COMMIT"
+failover-mode = "AUTOMATIC"
+read-at = "2026-06-01T12:00:00Z"
+synchronization-state = "SYNCHRONIZED"
+[[server-object]]
+availability-group = "Etl"
+kind = "job"
+name = "cdc.Zorblat_capture"
+missing-on = ["SQL2"]
+[[group]]
+name = "Verfügbarer Speicher"
+owner-node = "SQL1"
+END
+touch callboard-accepted.toml
+callboard redact estate.toml -o copy | labelled Note
+grep -iE 'zorblat|etl|databases|read-at|cdc|Speicher' copy/estate.toml
+callboard redact --restore copy.private.json copy/estate.toml | grep -E 'databases|cdc'
+callboard plan copy --change patch --override test | grep -o 'error 912'
+#>

@@ -21,27 +21,8 @@ use crate::source::Place;
 use crate::survey::same_name;
 use crate::syntax::field::Field;
 use crate::words::names::folded;
+use crate::words::resource_types::AVAILABLE_STORAGE_NAMES;
 use crate::words::resource_types::VIRTUAL_MACHINE;
-
-/// The name of the group for spare disks, in the languages of Windows Server.
-const AVAILABLE_STORAGE_NAMES: [&str; 16] = [
-    "Available Storage",
-    "Verfügbarer Speicher",
-    "Stockage disponible",
-    "Almacenamiento disponible",
-    "Archiviazione disponibile",
-    "Spazio di archiviazione disponibile",
-    "Armazenamento Disponível",
-    "Beschikbare opslag",
-    "Dostępny magazyn",
-    "Tillgängligt lagringsutrymme",
-    "Kullanılabilir Depolama",
-    "Доступное хранилище",
-    "使用可能記憶域",
-    "可用存储",
-    "可用存放裝置",
-    "사용 가능한 저장소",
-];
 
 const ROLE_PRIORITIES: [Priority; 4] =
     [Priority::NoAutoStart, Priority::Low, Priority::Medium, Priority::High];

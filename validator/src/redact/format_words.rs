@@ -6,10 +6,12 @@ use std::sync::LazyLock;
 
 use callboard_sim::delegation::account::UserAccountControl;
 use callboard_sim::delegation::policy::KdcUpdate;
+use callboard_sim::impact::headroom::ROUTINE_WAITS;
 use callboard_sim::model::assumptions::{ASSUMPTIONS, AllowedValues};
 use callboard_sim::model::logon_check::CheckKind;
 use callboard_sim::model::spelling::keyword_comparison_chars;
 use callboard_sim::model::verb::VERBS;
+use jiff::Timestamp;
 use jiff::civil::Date;
 use serde_json::Value;
 
@@ -21,7 +23,9 @@ use crate::words::{keywords, releases, times};
 
 /// The keywords that redaction keeps although the JSON Schema's descriptions do not mention them in quotes.
 #[rustfmt::skip]
-const KEYWORDS_NOT_IN_SCHEMA: [&str; 14] = [
+const KEYWORDS_NOT_IN_SCHEMA: [&str; 21] = [
+    "ACTIVE_BACKUP_OR_RESTORE", "OLDEST_PAGE", "XTP_CHECKPOINT", "SUSPEND_FROM_APPLY", "SUSPEND_FROM_CAPTURE",
+    "SUSPEND_FROM_RESTART", "SUSPEND_FROM_UNDO",
     "PartialOnline", "Partially Online", "Failed", "Pending", "OnlinePending", "OfflinePending", "Synchronize",
     "ReFS", "FAT", "FAT32", "exFAT", "RAW", "CSVFS_NTFS", "CSVFS_ReFS",
 ];
@@ -50,6 +54,7 @@ static ALLOWLIST: LazyLock<Allowlist> = LazyLock::new(|| {
     // A number is kept only under a key that takes one.
     words.retain(|word| word.contains(char::is_alphabetic));
     words.extend(KEYWORDS_NOT_IN_SCHEMA);
+    words.extend(ROUTINE_WAITS);
     words.extend(CheckKind::NAMED.iter().map(|(name, _)| *name));
     words.extend(VERBS.iter().map(|verb| verb.name));
     words.extend(UserAccountControl::NAMED.map(|(name, _)| name));
@@ -136,5 +141,7 @@ fn is_quantity(text: &str) -> bool {
 /// Whether a text is a date. One with a time zone in brackets is rejected, because that would reveal a
 /// location.
 fn is_date(text: &str) -> bool {
-    text.contains('-') && !text.contains('[') && text.parse::<Date>().is_ok()
+    text.contains('-')
+        && !text.contains('[')
+        && (text.parse::<Date>().is_ok() || text.parse::<Timestamp>().is_ok())
 }

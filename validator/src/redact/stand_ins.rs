@@ -1,11 +1,14 @@
 //! Assigns one pseudonym ("stand-in") to each name. They are numbered and not hashed, so that nobody can test
 //! a guess.
 
+use callboard_sim::model::server_object::CdcJob;
+
 use std::collections::{HashMap, HashSet};
 
 use super::identifiers::{self, AddressAllocator};
 use super::pieces::{NameKind, TextPart, split_into_parts};
 use super::private_list::{PrivateList, Replacement};
+use crate::change::contained_database_names;
 use crate::source::Sources;
 use crate::syntax::tree::{Node, Tree};
 use crate::words::names::{folded, strip_prefix_ignore_case};
@@ -89,12 +92,35 @@ impl Pseudonyms {
         if let Some(stand_in) = self.existing_pseudonym(text) {
             return stand_in;
         }
+        if let Some(stand_in) = self.redact_derived_name(text) {
+            return self.assign_pseudonym(text, stand_in);
+        }
+
         let exact = ["role:", "group:", "resource:"]
             .into_iter()
             .find_map(|kind| Some((kind, strip_prefix_ignore_case(text.trim(), kind)?)));
         let (prefix, name) = exact.unwrap_or(("", text));
         prefix.to_owned()
             + &self.existing_pseudonym(name).unwrap_or_else(|| self.redact_text(name, NameKind::Other))
+    }
+
+    /// Keeps the form of a name that SQL Server derives from another: a CDC job, or a system database of a contained
+    /// availability group.
+    fn redact_derived_name(&mut self, text: &str) -> Option<String> {
+        if let Some(CdcJob { database, job_type }) = CdcJob::named(text) {
+            let guid = text.rsplit_once('_')?.1.split_once('.');
+            let guid =
+                guid.map(|(_, guid)| format!(".{}", self.pseudonym_for(guid, "name"))).unwrap_or_default();
+            let database = self
+                .existing_pseudonym(database)
+                .unwrap_or_else(|| self.redact_text(database, NameKind::Other));
+            return Some(format!("cdc.{database}_{job_type}{guid}"));
+        }
+
+        let (group, _) = text.rsplit_once('_')?;
+        let position =
+            contained_database_names(group).iter().position(|name| folded(name) == folded(text))?;
+        contained_database_names(&self.existing_pseudonym(group)?).into_iter().nth(position)
     }
 
     /// Redacts a registry key. A component that is a known name, such as a service's, is replaced as a whole.

@@ -3,25 +3,27 @@
 use std::collections::HashSet;
 use std::sync::LazyLock;
 
+use callboard_sim::delegation::s4u2self::AUTHORIZATION_ACCESS_GROUP;
+use callboard_sim::model::availability_group::SSISDB;
+use callboard_sim::model::service::TELEMETRY_SERVICES;
 use callboard_sim::model::version::SSIS_RELEASE_NAMES;
 
 use super::pieces::NAME_SEPARATORS;
-use crate::words::accounts::{BUILT_IN_ACCOUNTS, BUILT_IN_DOMAINS, DOMAIN_USERS_NAMES};
+use crate::words::accounts::{
+    ACCOUNTS_OF_WINDOWS_ITSELF, BUILT_IN_ACCOUNTS, BUILT_IN_DOMAINS, DOMAIN_USERS_NAMES,
+};
 use crate::words::names::folded;
-use crate::words::resource_types::{RESOURCE_TYPES, ResourceType};
+use crate::words::resource_types::{AVAILABLE_STORAGE_NAMES, OTHER_TYPE_NAMES, RESOURCE_TYPES, ResourceType};
 
 #[rustfmt::skip]
 const STANDARD_CLUSTER_OBJECT_NAMES: &[&str] = &[
-    "Cluster Group", "Clustergruppe", "Groupe du cluster", "Available Storage", "Cluster Name", "Cluster IP Address",
-    "Storage Qos Resource", "Virtual Machine Cluster WMI", "Virtual Machine Configuration", "Virtual Machine Replication Broker",
-    "Storage Pool", "Storage QoS Policy Manager", "Storage Replica", "Scale Out File Server", "Health Service",
-    "Task Scheduler", "DHCP Service", "MSMQ", "Network File System", "iSCSI Target Server", "Print Spooler", "SQL Server CEIP",
-    "SQL Server FILESTREAM Share", "Analysis Services", "ClusterAwareUpdatingResource",
+    "Cluster Group", "Clustergruppe", "Groupe du cluster", "Cluster Name", "Cluster IP Address", "Storage Qos Resource",
+    "SQL Server CEIP", "Analysis Services", "ClusterPerformanceHistory",
 ];
 
 #[rustfmt::skip]
 const STANDARD_SERVICE_NAMES: &[&str] = &[
-    "ClusSvc", "MSSQL", "MSSQLSERVER", "SQLAgent", "SQLSERVERAGENT", "SQLBrowser", "SQLTELEMETRY", "MSOLAP",
+    "ClusSvc", "MSSQL", "MSSQLSERVER", "SQLAgent", "SQLSERVERAGENT", "SQLBrowser", "MSOLAP",
     "MSSQLServerOLAPService", "MSSQLSvc", "RestrictedKrbHost", "MSServerCluster", "MSClusterVirtualServer", "TERMSRV", "WSMAN",
     "MSServerClusterMgmtAPI", "Integration Services", "SQL Server Integration Services", "MSDB", "File System", "local", "localhost",
     "MSOLAPSvc", "MSOLAPDisco",
@@ -36,6 +38,7 @@ const STANDARD_ACCOUNT_NAMES: &[&str] = &[
     "ANONYMOUS LOGON",
     "IIS APPPOOL",
     "ApplicationPoolIdentity",
+    "APPLICATION PACKAGE AUTHORITY",
 ];
 
 #[rustfmt::skip]
@@ -54,7 +57,8 @@ const STANDARD_REGISTRY_NAMES: &[&str] = &[
 ];
 
 /// Prefixes of names that Windows numbers automatically, such as `Cluster Disk 3`.
-const AUTO_NUMBERED_NAME_PREFIXES: [&str; 7] = [
+const AUTO_NUMBERED_NAME_PREFIXES: [&str; 8] = [
+    "ssistelemetry",
     "cluster disk ",
     "cluster network ",
     "cluster pool ",
@@ -74,6 +78,11 @@ static STANDARD_NAMES: LazyLock<HashSet<String>> = LazyLock::new(|| {
         STANDARD_ACCOUNT_NAMES,
         STANDARD_PATH_COMPONENTS,
         STANDARD_REGISTRY_NAMES,
+        OTHER_TYPE_NAMES,
+        &AVAILABLE_STORAGE_NAMES,
+        &TELEMETRY_SERVICES,
+        &ACCOUNTS_OF_WINDOWS_ITSELF,
+        &[SSISDB, AUTHORIZATION_ACCESS_GROUP],
     ]
     .concat();
     names.extend(RESOURCE_TYPES.iter().flat_map(|row| row.synonyms.iter().chain([&row.name])));

@@ -136,6 +136,8 @@ pub(crate) fn is_all_users(group: &str) -> bool {
     matches!(Account::of(group).built_in_name(), Some(EVERYONE | AUTHENTICATED_USERS | BUILTIN_USERS_GROUP))
 }
 
+pub(crate) const ACCOUNTS_OF_WINDOWS_ITSELF: [&str; 2] = ["TrustedInstaller", "CREATOR OWNER"];
+
 /// Whether an access list entry is one of those that Windows adds for itself, and stands for no user.
 pub(crate) fn is_of_windows_itself(entry: &str) -> bool {
     let Account { domain, name } = Account::of(entry);
@@ -144,7 +146,7 @@ pub(crate) fn is_of_windows_itself(entry: &str) -> bool {
         || domain.contains(' ')
             && !same_name(domain, "NT SERVICE")
             && find_keyword(domain, &BUILT_IN_DOMAINS).is_none();
-    is_for_apps || ["TrustedInstaller", "CREATOR OWNER"].iter().any(|own| same_name(name, own))
+    is_for_apps || ACCOUNTS_OF_WINDOWS_ITSELF.iter().any(|own| same_name(name, own))
 }
 
 /// Whether an access list entry is the SID of an account whose name was not looked up.

@@ -127,6 +127,26 @@ pub const RESOURCE_TYPES: &[ResourceTypeInfo] = { use ResourceTypeInfo as Row; &
     VIRTUAL_MACHINE,
 ]};
 
+/// The name of the group for spare disks, in the languages of Windows Server.
+pub(crate) const AVAILABLE_STORAGE_NAMES: [&str; 16] = [
+    "Available Storage",
+    "Verfügbarer Speicher",
+    "Stockage disponible",
+    "Almacenamiento disponible",
+    "Archiviazione disponibile",
+    "Spazio di archiviazione disponibile",
+    "Armazenamento Disponível",
+    "Beschikbare opslag",
+    "Dostępny magazyn",
+    "Tillgängligt lagringsutrymme",
+    "Kullanılabilir Depolama",
+    "Доступное хранилище",
+    "使用可能記憶域",
+    "可用存储",
+    "可用存放裝置",
+    "사용 가능한 저장소",
+];
+
 /// Further type names in exports, from `clusapi.h` and from SQL Server. Nothing else is known about them.
 #[rustfmt::skip]
 pub(crate) const OTHER_TYPE_NAMES: &[&str] = &[

@@ -9,6 +9,7 @@ use callboard_validator::redact::redact;
 
 use super::options::view::{AnswerFormat, VerbosityOptions};
 use super::report_cannot_simulate;
+use crate::analysis::checkup::accepted::lookup;
 use crate::answer;
 use crate::disk::portable_file_name;
 use crate::error::Error;
@@ -77,7 +78,7 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     );
     destination.write_redaction(redaction)?;
     super::options::output_name::note_written(&[destination.copy_folder, destination.name_mapping_file], io)?;
-    let answer = answer::redact::redaction_answer(&result);
+    let answer = answer::redact::redaction_answer(&result, lookup::find(&name, io).as_deref());
     if args.format == AnswerFormat::Text {
         let sentences = |layout: &mut LayoutWriter<'_>| render::answer::print_answer(&answer, &[], layout);
         render::parts::print_answer(&answer.parts, &sentences, Detail::Only, io)?;

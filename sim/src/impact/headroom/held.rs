@@ -77,7 +77,7 @@ impl HeldLog {
 }
 
 /// The values of `log_reuse_wait_desc` that end by themselves, or with the next log backup.
-const ROUTINE_WAITS: [&str; 6] =
+pub const ROUTINE_WAITS: [&str; 6] =
     ["NOTHING", "LOG_BACKUP", "CHECKPOINT", "LOG_SCAN", "DATABASE_SNAPSHOT_CREATION", "OTHER_TRANSIENT"];
 
 impl NearlyFullLog {

@@ -8,5 +8,5 @@ mod held;
 mod words;
 
 pub use self::estimate::{Deadline, FullLog, GrowingLogs, Headroom, Limit, NearlyFullLog};
-pub use self::held::HeldLog;
+pub use self::held::{HeldLog, ROUTINE_WAITS};
 pub use self::words::describe_size;
