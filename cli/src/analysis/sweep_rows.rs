@@ -1,5 +1,5 @@
 //! Condenses the harmful single faults that `callboard sweep` found into a short table. Similar faults share
-//! a row, and node and site faults come first.
+//! a row.
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
@@ -19,7 +19,7 @@ use super::sweep::SweepResult;
 /// they differ only in roles and outage times.
 const MIN_ROWS_TO_MERGE: usize = 3;
 
-/// The kind of component that a fault affects. The table of a sweep is sorted in this order.
+/// The kind of component that a fault affects. Among equally bad rows, this is the order.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum FaultedComponentKind {
     /// Faults of whole nodes and sites.
@@ -100,6 +100,15 @@ impl<'a> SingleFaultTable<'a> {
         SingleFaultTable { rows }
     }
 
+    /// Returns the rows by their downtime, the worst first.
+    pub(crate) fn ranked(&self) -> Vec<&FaultTableRow<'a>> {
+        let mut rows = Vec::from_iter(&self.rows);
+        rows.sort_by_key(|row| {
+            (row.affects_only_auxiliary_services, row.effect, Reverse(row.longest_outage))
+        });
+        rows
+    }
+
     /// Counts the faults that have this effect on a role.
     pub(crate) fn count_faults(&self, harm: FaultEffect) -> usize {
         self.non_auxiliary_rows().filter(|row| row.effect == harm).map(|row| row.fault_count).sum()
@@ -132,10 +141,8 @@ fn rows_per_fault(sweep: &SweepResult) -> Vec<FaultTableRow<'_>> {
     for point in
         sweep.found.weak_points.iter().filter(|point| impact::is_needed_by_clients(estate, point.resource))
     {
-        // Nobody notices that a spare disk moves or restarts.
-        if estate.groups[estate.resources[point.resource].group].is_available_storage
-            && point.outage.is_some()
-        {
+        // Nobody notices that a spare disk moves, restarts or fails.
+        if estate.groups[estate.resources[point.resource].group].is_available_storage {
             continue;
         }
         let only = Some(point.resource).filter(|one| shares_role_with_database(estate, *one));

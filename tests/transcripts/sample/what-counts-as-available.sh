@@ -247,3 +247,26 @@ subject --of 'Red or Blue,A' --any
 #> for "Red or Blue" and A at once
 subject
 #> for "nodes", "Red or Blue" or "Sales and HR"
+
+## A spare disk is no role
+cat > spare.toml <<'END'
+windows-server = "2022"
+quorum = { quorum-resource = "Witness" }
+rates = { mttf = "4000h", mttr = "4h" }
+node = [{ name = "N1" }, { name = "N2" }]
+group = [
+  { name = "Cluster Group", owner-node = "N1" },
+  { name = "Ledger", owner-node = "N1" },
+  { name = "Available Storage", owner-node = "N2", persistent-state = 0 },
+]
+resource = [
+  { name = "Witness", type = "Physical Disk", group = "Cluster Group" },
+  { name = "Data", type = "Physical Disk", group = "Ledger" },
+  { name = "SQL Server", type = "SQL Server", group = "Ledger", depends-on = ["Data"] },
+  { name = "Cluster Disk 4", type = "Physical Disk", group = "Available Storage", persistent-state = 1, state = "Online" },
+]
+END
+callboard sample spare.toml --runs 5 | labelled Verdict
+callboard sample spare.toml --runs 5 --of Ledger | labelled Verdict
+callboard sweep spare.toml --only disks | labelled Verdict Table
+#>

@@ -111,10 +111,13 @@ pub fn resolve_availability_subject(
 
 type NameWithResourceIds = (String, Vec<ResourceId>);
 
-/// Returns every non-empty role except the core group. Roles that start offline are included only if all
-/// roles do.
+/// Returns every non-empty role except the core group and the spare disks. Roles that start offline are
+/// included only if all roles do.
 fn roles_measured_by_default(estate: &Estate) -> Vec<NameWithResourceIds> {
-    let roles = estate.groups.pairs().filter(|(_, group)| !group.core && !group.resources.is_empty());
+    let roles = estate
+        .groups
+        .pairs()
+        .filter(|(_, group)| !group.core && !group.is_available_storage && !group.resources.is_empty());
     let (running, off): (Vec<NameWithResourceIds>, Vec<NameWithResourceIds>) = roles
         .map(|(id, _)| role_resources(estate, id))
         .partition(|(_, needed)| needed.iter().any(|one| estate.resources[*one].starts_online));

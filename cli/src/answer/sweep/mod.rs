@@ -25,7 +25,7 @@ use crate::json::parts::{CommandV1, LabelV1, ToneV1};
 use crate::json::reasons::{VerdictReasonKind, VerdictReasonV1};
 use crate::json::sweep::SweepV1;
 use crate::text::count_with_noun;
-use crate::text::phrases::{display_duration, join_list, quote_argument, singular_or_plural};
+use crate::text::phrases::{display_duration, join_list, quote_argument, rough_duration, singular_or_plural};
 
 const MAX_TABLE_ROWS: usize = 12;
 const MAX_LISTED_PROMISES: usize = 5;
@@ -48,13 +48,6 @@ pub(crate) fn sweep_answer(sweep: &SweepResult, result: &SweepV1, report: &Repor
             VerdictReasonV1::new(VerdictReasonKind::MissingFact, fact.key).with_object(estate, fact.of)
         })
         .collect();
-    if let count @ 1.. = single_faults.count_faults(FaultEffect::WrongConfiguration) {
-        let faults = count_with_noun(count, "fault");
-        answer.state(
-            LabelV1::Problem,
-            [format!("{faults} would leave SSIS online with the wrong configuration")],
-        );
-    }
     let incomplete = existing_problems::describe_incomplete_replicas(estate);
     if !incomplete.is_empty() {
         answer.extend_headline("; a role can be Online but not working");
@@ -84,12 +77,7 @@ pub(crate) fn sweep_answer(sweep: &SweepResult, result: &SweepV1, report: &Repor
     if sweep.witness_site_risk.worsens_result {
         answer.unknown.push(unknown::witness_site());
     }
-    let all_roles = estate.groups.ids().filter(|group| !impact::services(estate, *group).is_empty()).count();
-    answer.table = TableV1::of(
-        &["IF", "ROLES", "RESULT"],
-        single_faults.rows.iter().map(|row| fault_table_row(estate, row, all_roles)).collect(),
-        MAX_TABLE_ROWS,
-    );
+    answer.table = fault_table(estate, &single_faults);
     if longest_redo(estate).is_some() {
         answer.add(Statement::new(
             LabelV1::Note,
@@ -235,18 +223,18 @@ fn single_fault_headline(sweep: &SweepResult, single_faults: &SingleFaultTable<'
     let offline = single_faults.count_faults(FaultEffect::OfflineUntilRepaired);
     let redo = longest_redo(&sweep.vocabulary.estate)
         .map(|time| format!(", plus up to {} of redo", display_duration(time)));
-    let longest =
-        single_faults.longest_outage().map(|time| display_duration(time) + &redo.unwrap_or_default());
-    match (offline, longest) {
-        (0, None) => format!("0 of {faults} would interrupt a role"),
-        (0, Some(longest)) => {
-            format!("0 of {faults} would leave a role offline; the longest downtime is {longest}")
-        }
-        (_, None) => format!("{offline} of {faults} would leave a role offline"),
-        (_, Some(longest)) => format!(
-            "{offline} of {faults} would leave a role offline; other outages recover automatically within \
-             {longest}"
-        ),
+    let longest = single_faults.longest_outage().map(|time| rough_duration(time) + &redo.unwrap_or_default());
+    let wrong = match single_faults.count_faults(FaultEffect::WrongConfiguration) {
+        0 => String::new(),
+        count => format!(", and {count} would leave SSIS with the wrong configuration"),
+    };
+
+    let lasting = format!("{offline} of {faults} would leave a role offline{wrong}");
+    match (offline == 0 && wrong.is_empty(), longest) {
+        (true, None) => format!("0 of {faults} would interrupt a role"),
+        (true, Some(longest)) => format!("{lasting}; the longest downtime is {longest}"),
+        (false, None) => lasting,
+        (false, Some(longest)) => format!("{lasting}; other outages end within {longest}"),
     }
 }
 
@@ -260,6 +248,24 @@ fn longest_redo(estate: &Estate) -> Option<Millis> {
         groups.flat_map(|group| group.replicas.iter().filter(|one| **one != group.initial_primary));
     let partners = secondaries.map(|one| &estate.replicas[*one]).filter(|one| one.modes.is_automatic());
     partners.filter_map(|one| one.redo_time).max().filter(|time| *time > Millis::ZERO)
+}
+
+/// A table that is cut keeps the time that the headline names, and the loss of a node.
+fn fault_table(estate: &Estate, faults: &SingleFaultTable<'_>) -> TableV1 {
+    let roles = estate.groups.ids().filter(|role| !estate.groups[*role].is_available_storage);
+    let all_roles = roles.filter(|role| !impact::services(estate, *role).is_empty()).count();
+    let ranked = faults.ranked();
+    let rows = Vec::from_iter(ranked.iter().map(|row| fault_table_row(estate, row, all_roles)));
+
+    let longest = ranked.iter().position(|row| Some(row.longest_outage) == faults.longest_outage());
+    let is_node_loss = |at: usize| matches!(ranked[at].representative_fault, Action::NodePowerOff(_));
+    let mut shown = Vec::from_iter(0..rows.len());
+    shown.sort_by_key(|at| (Some(*at) != longest, !is_node_loss(*at)));
+    shown.truncate(MAX_TABLE_ROWS);
+    shown.sort_unstable();
+
+    let shown = shown.into_iter().map(|at| rows[at].clone()).collect();
+    TableV1 { rows: shown, ..TableV1::of(&["IF", "ROLES", "RESULT"], rows, MAX_TABLE_ROWS) }
 }
 
 fn fault_table_row(estate: &Estate, row: &FaultTableRow<'_>, all_roles: usize) -> Vec<String> {
@@ -279,7 +285,7 @@ fn fault_table_row(estate: &Estate, row: &FaultTableRow<'_>, all_roles: usize) -
     };
     let up_to =
         if row.interrupted_roles.len() > 1 || row.max_roles_per_fault.is_some() { "up to " } else { "" };
-    let length = format!("{up_to}{}", display_duration(row.longest_outage));
+    let length = format!("{up_to}{}", rough_duration(row.longest_outage));
     let result = match row.effect {
         FaultEffect::WrongConfiguration => "online, wrong configuration".to_owned(),
         FaultEffect::OfflineUntilRepaired if row.affects_only_auxiliary_services => {
