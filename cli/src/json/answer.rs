@@ -59,6 +59,10 @@ pub struct AnswerV1 {
     /// The answer as the terminal and the pages show it. The file of `plan -o` does not have it.
     #[serde(default, skip_serializing_if = "PartsV1::is_empty")]
     pub parts: PartsV1,
+    /// The same with its details and with every list in full, for `-v`.
+    #[doc(hidden)]
+    #[serde(skip)]
+    pub detailed: PartsV1,
 }
 
 /// Whether the cluster survives a fault or a change.
@@ -149,14 +153,27 @@ pub struct TableV1 {
     pub rows: Vec<Vec<String>>,
     /// The number of rows that were left out of this table; the full result has them.
     pub more: usize,
+    /// All rows, for `-v`; empty if none was left out, or if they were not kept.
+    #[doc(hidden)]
+    #[serde(skip)]
+    pub all_rows: Vec<Vec<String>>,
 }
 
 impl TableV1 {
     /// Creates a table from the first `most` rows, and counts the rest.
     pub fn of(columns: &[&str], mut rows: Vec<Vec<String>>, most: usize) -> TableV1 {
         let more = rows.len().saturating_sub(most);
+        let all_rows = if more > 0 { rows.clone() } else { Vec::new() };
         rows.truncate(most);
-        TableV1 { columns: columns.iter().map(|&column| column.to_owned()).collect(), rows, more }
+        TableV1 { columns: columns.iter().map(|&column| column.to_owned()).collect(), rows, more, all_rows }
+    }
+
+    /// Puts back the rows that were left out.
+    pub(crate) fn expand(&mut self) {
+        if !self.all_rows.is_empty() {
+            self.rows = std::mem::take(&mut self.all_rows);
+            self.more = 0;
+        }
     }
 }
 

@@ -184,6 +184,10 @@ impl PartsV1 {
     pub(crate) const SEE_RECOVERY: &str = "if this happens, follow the recovery above";
     pub(crate) const SEE_TASK: &str = "start with the first task above";
 
+    /// The texts of `next` if no step is known, without and with `-v`.
+    pub(crate) const SEE_VERBOSE: &str = "read the details with -v";
+    pub(crate) const SEE_DETAILS: &str = "read the details";
+
     pub(crate) fn has_next_step(&self) -> bool {
         ![Self::SEE_FIX, Self::SEE_RECOVERY, Self::SEE_TASK].contains(&self.next.text.as_str())
     }

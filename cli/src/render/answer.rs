@@ -1,4 +1,4 @@
-//! Renders a command's short answer in whole sentences, for `-v` and `CALLBOARD_SENTENCES`.
+//! Renders a command's short answer in whole sentences, for `CALLBOARD_SENTENCES`.
 
 use std::io;
 use std::mem::take;

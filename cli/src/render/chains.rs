@@ -7,22 +7,29 @@ use clap::builder::styling::Style;
 use super::format_rule_ids;
 use super::layout::LayoutWriter;
 use super::parts::print_lines;
+use super::said::Said;
 use crate::answer::Statement;
 use crate::answer::chains::wording::format_chain_path;
 use crate::answer::chains::{chain_summary, describe_owner_nodes};
 use crate::answer::hop::statements::{fix_with_warnings, handover, message_and_assumptions};
 use crate::answer::hop::tables::hop_table;
 use crate::json::chains::ChainV1;
+use crate::json::parts::LabelV1;
 use crate::text::printable;
 
 /// Prints the `--show` section `chains`, `fixes` or `exchanges` for each call chain. Other names print
 /// nothing.
-pub(crate) fn print_section(chains: &[ChainV1], name: &str, out: &mut dyn Write) -> io::Result<()> {
+pub(crate) fn print_section(
+    chains: &[ChainV1],
+    said: &Said,
+    name: &str,
+    out: &mut dyn Write,
+) -> io::Result<()> {
     let layout = &mut LayoutWriter::without_wrapping(out);
     for chain in chains {
         match name {
-            "chains" => print_chain_details(chain, layout)?,
-            "fixes" if !chain.fixes.is_empty() => print_fixes(chain, layout)?,
+            "chains" => print_chain_details(chain, said, layout)?,
+            "fixes" if !chain.fixes.is_empty() => print_fixes(chain, said, layout)?,
             "exchanges" => print_auth_exchanges(chain, layout.out)?,
             _ => continue,
         }
@@ -36,21 +43,35 @@ fn format_chain_title(chain: &ChainV1) -> String {
     format_chain_path(&chain.path) + &placement.unwrap_or_default()
 }
 
-fn print_chain_details(chain: &ChainV1, layout: &mut LayoutWriter<'_>) -> io::Result<()> {
-    for sentence in [&chain_summary(chain)].into_iter().chain(&chain.causes) {
+fn print_chain_details(chain: &ChainV1, said: &Said, layout: &mut LayoutWriter<'_>) -> io::Result<()> {
+    let summary = chain_summary(chain);
+    let title = if said.has(&summary) { format_chain_title(chain) } else { summary };
+    for sentence in [&title].into_iter().chain(chain.causes.iter().filter(|cause| !said.has(cause))) {
         layout.print_paragraph("", Style::new(), sentence)?;
     }
     layout.print_table(&hop_table(chain))?;
-    print_statements(&message_and_assumptions(chain), layout)
+    let mut statements = message_and_assumptions(chain);
+    statements.retain(|one| !is_said(one, said));
+    print_statements(&statements, layout)
 }
 
-fn print_fixes(chain: &ChainV1, layout: &mut LayoutWriter<'_>) -> io::Result<()> {
+fn is_said(statement: &Statement, said: &Said) -> bool {
+    statement.to_lines().iter().all(|line| said.has_line(line))
+}
+
+fn print_fixes(chain: &ChainV1, said: &Said, layout: &mut LayoutWriter<'_>) -> io::Result<()> {
     layout.print_paragraph(
         "",
         Style::new(),
         &format!("Fixes for {}, the safest first", format_chain_title(chain)),
     )?;
     for (number, fix) in (1..).zip(&chain.clauses.fixes) {
+        if fix_with_warnings(chain, fix, "").iter().all(|one| is_said(one, said)) {
+            let pointer = Statement::new(LabelV1::Fix, format!("option {number} is shown above"));
+            print_statements(&[pointer], layout)?;
+            continue;
+        }
+
         let mut statements = fix_with_warnings(chain, fix, &format!("option {number}: "));
         statements.push(handover(fix));
         print_statements(&statements, layout)?;

@@ -9,6 +9,7 @@ use callboard_validator::source::{Place, Source};
 
 use super::layout::LayoutWriter;
 use super::parts::Detail;
+use super::said::Said;
 use crate::answer::findings::{self as short, sorted_findings};
 use crate::io::Io;
 use crate::json::answer::AnswerV1;
@@ -28,7 +29,7 @@ pub fn render(names: &[String], reports: &[Report], io: &mut Io<'_>) -> io::Resu
 }
 
 pub(crate) fn print_findings(answer: &AnswerV1, detail: Detail, io: &mut Io<'_>) -> io::Result<()> {
-    super::parts::print_answer(&answer.parts, &|layout| print_sentences(answer, layout), detail, io)
+    super::parts::print_answer(detail.parts_of(answer), &|layout| print_sentences(answer, layout), detail, io)
 }
 
 /// Prints the sentences without the table, which has the same findings.
@@ -40,6 +41,7 @@ fn print_sentences(answer: &AnswerV1, layout: &mut LayoutWriter<'_>) -> io::Resu
 
 pub(crate) fn print_section(
     reports: &[Report],
+    said: &Said,
     colour: bool,
     name: &str,
     out: &mut dyn Write,
@@ -49,7 +51,7 @@ pub(crate) fn print_section(
         _ => sorted_findings(reports).into_iter().try_for_each(|(_, finding, report)| {
             let (grade, ids) = (finding.grade.name(), finding.sources.join(", "));
             let note = format!("{grade}: {ids}; `callboard explain {}`", finding.code);
-            print_diagnostic(build_diagnostic(finding, report, note), colour, out)
+            print_diagnostic(build_diagnostic(finding, report, note, said), colour, out)
         }),
     }
 }
@@ -73,7 +75,7 @@ pub fn diagnostics(report: &Report, from: Severity, colour: bool, out: &mut dyn 
         .filter(|(_, finding, _)| finding.severity >= from);
     shown.try_for_each(|(_, finding, report)| {
         let note = format!("for more, run `callboard explain {}`", finding.code);
-        print_diagnostic(build_diagnostic(finding, report, note), colour, out)
+        print_diagnostic(build_diagnostic(finding, report, note, &Said::default()), colour, out)
     })
 }
 
@@ -82,13 +84,15 @@ fn print_diagnostic(diagnostic: Group<'_>, colour: bool, out: &mut dyn Write) ->
     writeln!(out, "{}\n", escape_ci_log_commands(&renderer.render(&[diagnostic])))
 }
 
-fn build_diagnostic<'a>(finding: &'a Finding, report: &'a Report, note: String) -> Group<'a> {
+fn build_diagnostic<'a>(finding: &'a Finding, report: &'a Report, note: String, said: &Said) -> Group<'a> {
     let level = match finding.severity {
         Severity::Error => Level::ERROR,
         Severity::Warning => Level::WARNING,
         Severity::Info => Level::INFO,
     };
-    let mut group = Group::with_title(level.primary_title(printable(&finding.message)).id(finding.code));
+    let is_said = said.has(&finding.message);
+    let title = if is_said { &finding.object } else { &finding.message };
+    let mut group = Group::with_title(level.primary_title(printable(title)).id(finding.code));
     let places = snippet_locations(finding);
     for place in places.iter().copied() {
         let source = report.sources.get(place.source);
@@ -97,7 +101,7 @@ fn build_diagnostic<'a>(finding: &'a Finding, report: &'a Report, note: String) 
             None => group.element(position_without_snippet(source, place)),
         };
     }
-    if let Some(help) = &finding.help {
+    if let Some(help) = finding.help.as_ref().filter(|help| !(is_said && said.has(help))) {
         group = group.element(Level::HELP.message(printable(help)));
     }
     group.element(Level::NOTE.message(note))

@@ -5,6 +5,7 @@ use std::io::{self, Write};
 
 use super::answer::{print_advice, print_answer_sentences, print_footer, print_table};
 use super::layout::LayoutWriter;
+use super::said::Said;
 use crate::answer::phrases::wording::format_access_verdict;
 use crate::json::answer::{AnswerV1, TableV1};
 use crate::json::hops::{
@@ -41,11 +42,11 @@ pub(crate) fn print_with_stores(
 
 /// Prints all detailed sections of `callboard hop`.
 pub fn render(hops: &HopsV1, out: &mut dyn Write) -> io::Result<()> {
-    super::print_sections(SECTION_NAMES, &|name, out| print_section(hops, name, out), out)
+    super::print_sections(SECTION_NAMES, &|name, out| print_section(hops, &Said::default(), name, out), out)
 }
 
-pub(crate) fn print_section(hops: &HopsV1, name: &str, out: &mut dyn Write) -> io::Result<()> {
-    super::chains::print_section(&hops.chains, name, out)?;
+pub(crate) fn print_section(hops: &HopsV1, said: &Said, name: &str, out: &mut dyn Write) -> io::Result<()> {
+    super::chains::print_section(&hops.chains, said, name, out)?;
     match name {
         "chains" | "fixes" => Ok(()),
         "limits" if hops.hops.is_empty() => writeln!(out, "{NOT_SIMULATED_NOTE}"),

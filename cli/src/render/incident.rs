@@ -55,17 +55,45 @@ impl IncidentPrinter {
         if is_list {
             self.print_incident_list(logs, layout)?;
         }
-        if !logs.warnings.is_empty() && self.is_verbose {
-            writeln!(layout.out, "Warnings outside any incident, the first of each kind:")?;
-            layout.print_counted_table(
-                &self.tables.warnings(&logs.warnings, self.row_limit(MAX_LISTED_ROWS)),
-            )?;
+        if self.is_verbose {
+            self.print_warnings(logs, layout)?;
         }
         let highlights = Vec::from_iter(logs.highlights().iter().map(|clause| to_sentence(clause)));
         for note in highlights.iter().chain(&logs.notes) {
             layout.print_paragraph("Note: ", Style::new(), note)?;
         }
         layout.print_paragraph("", Style::new().dimmed(), &answer.basis)
+    }
+
+    /// Prints what the answer leaves out. `shown` is the position of the incident that it has in full.
+    pub(crate) fn print_details(
+        self,
+        logs: &LogAnalysisV1,
+        shown: Option<usize>,
+        layout: &mut LayoutWriter<'_>,
+    ) -> io::Result<()> {
+        if logs.incidents.is_empty() {
+            return Ok(());
+        }
+
+        for (position, incident) in logs.incidents.iter().enumerate() {
+            writeln!(layout.out)?;
+            if Some(position) == shown {
+                writeln!(layout.out, "{}: the incident that is described above", incident.cause)?;
+            } else {
+                self.print_incident(incident, layout)?;
+            }
+        }
+        self.print_warnings(logs, layout)
+    }
+
+    fn print_warnings(self, logs: &LogAnalysisV1, layout: &mut LayoutWriter<'_>) -> io::Result<()> {
+        if logs.warnings.is_empty() {
+            return Ok(());
+        }
+
+        writeln!(layout.out, "Warnings outside any incident, the first of each kind:")?;
+        layout.print_counted_table(&self.tables.warnings(&logs.warnings, usize::MAX))
     }
 
     fn print_incident(self, incident: &IncidentV1, layout: &mut LayoutWriter<'_>) -> io::Result<()> {

@@ -6,6 +6,7 @@ use std::io::{self, Write};
 use callboard_validator::rules::by_code;
 
 use super::layout::LayoutWriter;
+use super::said::Said;
 use crate::answer::phrases::known_message::{doubts, format_title};
 use crate::reference::messages::explanation::Explanation;
 use crate::reference::messages::find::MessageSearchResult;
@@ -94,6 +95,29 @@ fn print_known_message(
             print_labeled_paragraphs("note", [EXAMPLE_COMMANDS_NOTE.to_owned()], layout)?;
         }
     }
+    print_reference(entry, layout)
+}
+
+/// Prints what an answer leaves out: the texts and sources of the best match, and the other matches.
+pub(crate) fn print_details(
+    query: &str,
+    found: &MessageSearchResult,
+    said: &Said,
+    layout: &mut LayoutWriter<'_>,
+) -> io::Result<()> {
+    for explanation in found.explanations() {
+        writeln!(layout.out)?;
+        let Entry { cause, fix, .. } = explanation.entry;
+        if cause.lines().chain(fix.lines()).all(|line| said.has(line)) {
+            print_reference(&explanation.entry, layout)?;
+        } else {
+            print_known_message(query, &explanation, layout)?;
+        }
+    }
+    Ok(())
+}
+
+fn print_reference(entry: &Entry, layout: &mut LayoutWriter<'_>) -> io::Result<()> {
     print_labeled_paragraphs(
         "message",
         entry

@@ -21,6 +21,7 @@ pub mod placement;
 pub(crate) mod plan;
 mod recovery;
 pub mod run;
+pub(crate) mod said;
 pub mod sample;
 pub mod sequence;
 pub mod source;

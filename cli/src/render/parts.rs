@@ -8,6 +8,7 @@ use unicode_width::UnicodeWidthStr;
 use super::layout::LayoutWriter;
 use crate::cluster_exports::without_needless_suffix;
 use crate::io::Io;
+use crate::json::answer::AnswerV1;
 use crate::json::parts::{BlockV1, CommandV1, LabelV1, LineV1, PartsV1, ToneV1};
 use crate::library::with_listed_names;
 use crate::text::printable;
@@ -26,7 +27,7 @@ pub(crate) enum Detail {
     /// The parts, of a command that has no `-v`.
     Only,
     Short,
-    /// The parts, and then the sentences.
+    /// The parts with their details.
     Verbose,
 }
 
@@ -34,9 +35,13 @@ impl Detail {
     pub(crate) fn of(is_verbose: bool) -> Detail {
         if is_verbose { Detail::Verbose } else { Detail::Short }
     }
+
+    pub(crate) fn parts_of(self, answer: &AnswerV1) -> &PartsV1 {
+        if self == Detail::Verbose { &answer.detailed } else { &answer.parts }
+    }
 }
 
-/// Prints an answer to standard output: its parts, its sentences, or both.
+/// Prints an answer to standard output: its parts, or its sentences for those who prefer them.
 pub(crate) fn print_answer(
     parts: &PartsV1,
     sentences: SentencePrinter<'_>,
@@ -44,21 +49,24 @@ pub(crate) fn print_answer(
     io: &mut Io<'_>,
 ) -> io::Result<()> {
     if io.prefers_sentences {
-        return sentences(&mut LayoutWriter::for_standard_output(io));
+        return sentences(&mut match detail {
+            Detail::Verbose => LayoutWriter::in_full(io.out),
+            Detail::Only | Detail::Short => LayoutWriter::for_standard_output(io),
+        });
     }
+
+    let parts = &as_shown(parts, io);
+    io.shown.get_or_init(|| serde_json::json!(parts));
+    print_parts(parts, detail, &mut LayoutWriter::for_standard_output(io))
+}
+
+/// Moves the pending warnings about the input into an answer, and gives files the names that a person types.
+pub(crate) fn as_shown(parts: &PartsV1, io: &mut Io<'_>) -> PartsV1 {
     let mut parts = parts.clone();
     if let Some(pending) = &mut io.notices {
         super::notices::add_to(&mut parts, &pending.take_for_answer());
     }
-    let parts = &with_typed_names(parts);
-    io.shown.get_or_init(|| serde_json::json!(parts));
-    let layout = &mut LayoutWriter::for_standard_output(io);
-    print_parts(parts, detail, layout)?;
-    if detail == Detail::Verbose {
-        writeln!(layout.out, "\nin whole sentences")?;
-        sentences(&mut LayoutWriter::in_full(layout.out))?;
-    }
-    Ok(())
+    with_typed_names(parts)
 }
 
 /// JSON has the file name of an estate that was imported in memory, or is built in. A person gets the name to type.
@@ -88,13 +96,15 @@ pub(crate) fn fits_console(parts: &PartsV1) -> bool {
     printed.is_ok() && rows < ROWS
 }
 
-/// Cuts the closing table of a report that would push its verdict off the console. If that does not help, it stays whole.
-pub(crate) fn with_fitting_table(parts: &PartsV1) -> PartsV1 {
+/// Cuts the closing table of a report that would push its verdict off the console, the harmless rows first. If that
+/// does not help, it stays whole.
+pub(crate) fn with_fitting_table(parts: &PartsV1, is_harmless: fn(&[String]) -> bool) -> PartsV1 {
     let mut shorter = parts.clone();
     while !fits_console(&shorter) {
         match shorter.blocks.last_mut() {
             Some(BlockV1::Table { table }) if table.rows.len() > 1 => {
-                table.rows.pop();
+                let harmless = table.rows.iter().rposition(|row| is_harmless(row));
+                table.rows.remove(harmless.unwrap_or(table.rows.len() - 1));
                 table.more += 1;
             }
             Some(BlockV1::Table { .. }) => {

@@ -1,5 +1,7 @@
 //! Laws of the default form of an answer: a verdict word, whole commands, one next step, and nothing lost.
 
+use std::collections::BTreeSet;
+
 use callboard::disk::{DiskFiles, files_below, portable_file_name};
 use callboard_tests::layout_laws::{COLUMNS, Case, collect_texts};
 use callboard_tests::{laid_out, workspace};
@@ -23,6 +25,8 @@ const QUESTIONS: &[&str] = &[
     "plan shipped:m3 --change patch --update KB1",
     "plan shipped:k2 shipped:k2",
     "report shipped:m2 -o OUT/m2.html",
+    "report shipped:contoso -o OUT/contoso.html",
+    "report tests/fixtures/replicas/pair-n1.txt -o OUT/pair.html",
     "validate shipped:contoso",
     "validate tests/fixtures/exports/alma.collected.json",
     "import tests/fixtures/exports/alma.collected.json -o OUT/alma",
@@ -82,13 +86,31 @@ fn assert_commands_stay_whole(case: &Case, width: usize) {
     }
 }
 
-fn assert_verbose_has_every_sentence(case: &Case) {
-    let verbose = ask(&case.question, &["-v"], Some(COLUMNS));
-    // `hop -v` has each other fix in full instead of its short form.
-    let advice = case.strings("to_do").filter(|text| !text.starts_with("Or: "));
-    for sentence in case.strings("sentences").chain(advice).chain(case.strings("unknown")) {
-        assert!(verbose.contains(sentence), "{}: {sentence}\n{verbose}", case.question);
+fn words(text: &str) -> BTreeSet<String> {
+    text.split(|letter: char| !letter.is_alphanumeric()).map(str::to_lowercase).collect()
+}
+
+fn assert_verbose_says_everything_once(case: &Case) {
+    // Sentences have the file names of examples, and words in place of labels.
+    const ONLY_IN_SENTENCES: &str =
+        "estates/double-hop/k2.toml k2d as-imported; Hash, Run, Or, Then, Change, Time, -v";
+    let verbose = ask(&case.question, &["-v"], None);
+    let shown = words(&format!("{verbose} {ONLY_IN_SENTENCES}"));
+    for sentence in case.strings("sentences").chain(case.strings("to_do")).chain(case.strings("unknown")) {
+        let missing = &words(sentence) - &shown;
+        assert!(missing.is_empty(), "{}: {missing:?} of {sentence}\n{verbose}", case.question);
     }
+
+    let short = ask(&case.question, &[], None);
+    let statements = short.lines().filter(|line| {
+        ["Problem ", "Cause ", "Risk ", "Warning "].iter().any(|label| line.starts_with(label))
+    });
+    let answer = verbose.split("# If a cause is intended").next().unwrap();
+    for (_, text) in statements.filter_map(|line| line.split_once("  ")) {
+        let [with, without] = [answer, &short].map(|all| all.matches(text.trim()).count());
+        assert_eq!(with, without, "{}: {text}\n{verbose}", case.question);
+    }
+    assert!(!verbose.contains("(-v)"), "{verbose}");
 }
 
 #[test]
@@ -98,7 +120,7 @@ fn an_answer_has_a_verdict_whole_commands_and_one_next_step_and_loses_nothing() 
         let case = ask_case(question).expect(question);
         assert_laws(&case);
         assert_commands_stay_whole(&case, 20);
-        assert_verbose_has_every_sentence(&case);
+        assert_verbose_says_everything_once(&case);
     }
 }
 

@@ -22,7 +22,7 @@ const NOT_UNDERSTOOD: &str = "whether a role failed over: not all of these logs 
 const MAX_OVERVIEW_ROWS: usize = 3;
 
 /// The most rows that each table of an answer may have.
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) struct RowLimits {
     history: usize,
     timeline: usize,
@@ -32,6 +32,9 @@ pub(crate) struct RowLimits {
 impl RowLimits {
     pub(crate) const FULL: RowLimits =
         RowLimits { history: MAX_LISTED_ROWS, timeline: 8, others: MAX_LISTED_ROWS };
+
+    pub(crate) const NONE: RowLimits =
+        RowLimits { history: usize::MAX, timeline: usize::MAX, others: usize::MAX };
 
     /// Returns the limits with one row less, taken from the table that matters least; `None` if none can go.
     pub(crate) fn shortened(mut self) -> Option<RowLimits> {
@@ -91,8 +94,12 @@ pub(crate) fn describe_logs(
     }
     let shown = answer.tables.get_or_insert_with(|| vec![answer.table.clone()]);
     let place = if focus.opening == Opening::Incidents { shown.len() } else { 0 };
-    shown.insert(place, errors::short_table(logs, focus, tables));
-    answer.state(LabelV1::Note, errors::routine_clause(logs, focus.errors));
+    if limits == RowLimits::NONE {
+        shown.insert(place, errors::table(logs.errors.iter(), tables));
+    } else {
+        shown.insert(place, errors::short_table(logs, focus, tables));
+        answer.state(LabelV1::Note, errors::routine_clause(logs, focus.errors));
+    }
     answer.state(LabelV1::Unknown, logs.open_questions.clone());
     answer.state(LabelV1::Note, logs.remarks.clone());
     answer.basis = format!("Read {}; {NOT_TOUCHED}.", count_with_noun(logs.lines, "line"));

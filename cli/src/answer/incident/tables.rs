@@ -39,7 +39,7 @@ impl LogTables {
             let time = has_times.then(|| time(&record.place));
             time.into_iter().chain([self.format_position(&record.place), row.text()]).collect()
         };
-        TableV1 { columns: Vec::new(), rows: kept.iter().map(row).collect(), more }
+        TableV1 { rows: kept.iter().map(row).collect(), more, ..TableV1::default() }
     }
 
     /// Lists the latest changes of a primary or an owner and the pinned ones, oldest first.

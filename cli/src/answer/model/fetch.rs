@@ -30,7 +30,8 @@ pub(crate) enum Source {
 
 /// One thing to fetch.
 pub(super) struct Errand {
-    pub(super) what: String,
+    /// A text for each line.
+    pub(super) what: Vec<String>,
     pub(super) source: Source,
 }
 
@@ -135,8 +136,8 @@ pub(crate) fn contents_for_cluster(export: ExportSource) -> &'static str {
     }
 }
 
-/// Groups facts by their sources. If the collector saves a second errand, it reads all that it can.
-pub(super) fn errands(mut facts: Vec<Unknown>) -> Vec<Errand> {
+/// If the collector saves a second errand, it reads all that it can.
+fn share_collector(facts: &mut [Unknown]) {
     let mut exports = facts.iter().map(|fact| &fact.source).filter(|source| source.is_read_by_collector());
     let first = exports.next();
     if exports.any(|source| Some(source) != first) {
@@ -145,6 +146,25 @@ pub(super) fn errands(mut facts: Vec<Unknown>) -> Vec<Errand> {
             fact.source = shared.clone();
         }
     }
+}
+
+/// Groups facts by their sources, with a line for each fact.
+pub(super) fn detailed_errands(mut facts: Vec<Unknown>) -> Vec<Errand> {
+    share_collector(&mut facts);
+    let mut errands: Vec<Errand> = Vec::new();
+    for fact in facts {
+        match errands.iter_mut().find(|known| known.source == fact.source) {
+            Some(errand) => errand.what.push(fact.to_phrase()),
+            None => errands.push(Errand { what: vec![fact.to_phrase()], source: fact.source }),
+        }
+    }
+    errands.sort_by_key(|errand| errand.source == Source::None);
+    errands
+}
+
+/// Groups facts by their sources, with a line for each source.
+pub(super) fn errands(mut facts: Vec<Unknown>) -> Vec<Errand> {
+    share_collector(&mut facts);
     let mut by_source: Vec<(Source, Vec<String>)> = Vec::new();
     let mut singles: Vec<String> = Vec::new();
     for Unknown { phrase, summary, source, .. } in facts {
@@ -166,8 +186,9 @@ pub(super) fn errands(mut facts: Vec<Unknown>) -> Vec<Errand> {
         let more = singles.split_off(MAX_SINGLE_FACTS).len();
         singles.push(format!("{} (-v)", count_with_noun(more, "more fact")));
     }
-    let shared = by_source.into_iter().map(|(source, subjects)| Errand { what: join(subjects), source });
-    shared.chain(singles.into_iter().map(|what| Errand { what, source: Source::None })).collect()
+    let shared =
+        by_source.into_iter().map(|(source, subjects)| Errand { what: vec![join(subjects)], source });
+    shared.chain(singles.into_iter().map(|what| Errand { what: vec![what], source: Source::None })).collect()
 }
 
 /// Joins subjects, which may be lists themselves.

@@ -1,33 +1,77 @@
 //! Puts the statements of an answer in order, chooses its one next step, and draws its lines.
 
-use super::fetch::Errand;
+use callboard_sim::verdict::SettingInfluence;
+
+use super::fetch::{self, Errand};
 use super::headline::{Headline, Joint};
-use super::{Priority, Prominence, Statement};
+use super::{Priority, Prominence, Statement, Unknown};
 use crate::json::answer::TableV1;
 use crate::json::parts::{BlockV1, LabelV1, LineV1, PartsV1, StepV1, ToneV1};
+use crate::text::count_with_noun;
 use crate::text::prose::{Span, spans};
 
 /// Statements that stay together, such as a problem with its cause and its fix. It is never empty.
 pub(super) type Group = Vec<Statement>;
 
 /// The parts of an answer, before they are drawn.
-pub(super) struct Layout {
+#[derive(Clone)]
+pub(super) struct Layout<'a> {
     pub(super) headline: Headline,
     pub(super) overview: Option<TableV1>,
     pub(super) groups: Vec<Group>,
     pub(super) tables: Vec<TableV1>,
     pub(super) closing: String,
+    /// The missing facts, the weightiest first.
+    pub(super) unknown: &'a [Unknown],
 }
 
-impl Layout {
-    pub(super) fn draw(mut self, errands: Vec<Errand>) -> PartsV1 {
-        for group in &mut self.groups {
-            group.retain(|statement| statement.weight != Prominence::Verbose);
+impl Layout<'_> {
+    pub(super) fn draw(mut self) -> PartsV1 {
+        self.keep(|statement| statement.weight.has_line());
+        let (deciding, minor) = self.unknown.split_at(self.count_deciding_facts());
+        if !minor.is_empty() {
+            self.closing += &format!(" Unknown: {}.", count_with_noun(minor.len(), "detail"));
         }
-        self.groups.retain(|group| !group.is_empty());
-        self.add_errands(errands);
-        sort(&mut self.groups, self.headline.tone);
+
+        self.add_errands(fetch::errands(deciding.to_vec()));
         let next = self.take_next_step();
+        self.into_parts(next)
+    }
+
+    /// Draws the answer for `-v`: every statement once, with its details, and every row.
+    pub(super) fn draw_in_detail(mut self) -> PartsV1 {
+        self.keep(|statement| !matches!(statement.weight, Prominence::Count | Prominence::SentenceOnly));
+        self.add_errands(fetch::detailed_errands(self.unknown.to_vec()));
+        let mut next = self.take_next_step();
+
+        for statement in self.groups.iter_mut().flatten() {
+            if statement.label == LabelV1::Next && statement.to_line() == next {
+                next.text.extend(statement.details.iter().flat_map(|detail| ["; ", detail]));
+            } else if statement.label == LabelV1::Next && statement.advice.is_some() {
+                statement.label = LabelV1::ToDo;
+            }
+            statement.remarks.append(&mut statement.details);
+            if let Some(clause) = statement.clause.strip_suffix(" (-v)") {
+                statement.clause = clause.to_owned();
+            }
+        }
+        self.overview.iter_mut().chain(&mut self.tables).for_each(TableV1::expand);
+        if next.text == PartsV1::SEE_VERBOSE {
+            PartsV1::SEE_DETAILS.clone_into(&mut next.text);
+        }
+        self.into_parts(next)
+    }
+
+    fn keep(&mut self, is_shown: fn(&Statement) -> bool) {
+        self.groups.iter_mut().for_each(|group| group.retain(is_shown));
+        self.groups.retain(|group| !group.is_empty());
+    }
+
+    fn count_deciding_facts(&self) -> usize {
+        self.unknown.partition_point(|fact| fact.influence == SettingInfluence::DecidesVerdict)
+    }
+
+    fn into_parts(mut self, next: LineV1) -> PartsV1 {
         state_causes_once(&mut self.groups);
         let shown = self.groups.iter().flatten().filter(|statement| statement.label != LabelV1::Next);
         let lines: Vec<LineV1> = shown.flat_map(Statement::to_lines).collect();
@@ -44,12 +88,19 @@ impl Layout {
 
     /// Adds the things to fetch. If the verdict waits for them, fetching the first is the next step.
     fn add_errands(&mut self, errands: Vec<Errand>) {
-        let strongest = self.groups.iter().flatten().filter_map(|statement| statement.claim).min();
+        let strongest = self
+            .groups
+            .iter()
+            .flatten()
+            .filter(|one| one.weight.has_line())
+            .filter_map(|one| one.claim)
+            .min();
         let mut is_next_free =
             self.headline.tone == ToneV1::Unknown && strongest.is_none_or(|claim| claim > Priority::Fetch);
         let purpose = if errands.len() > 1 { "to collect the first of these" } else { "to collect it" };
         for Errand { what, source } in errands {
-            let mut group = vec![Statement::new(LabelV1::Unknown, what)];
+            let mut group =
+                Vec::from_iter(what.into_iter().map(|fact| Statement::new(LabelV1::Unknown, fact)));
             if let Some((how, commands)) = source.instruction() {
                 let step = if std::mem::take(&mut is_next_free) {
                     Statement::next(Priority::Fetch, format!("{purpose}, {how}"))
@@ -60,14 +111,15 @@ impl Layout {
             }
             self.groups.push(group);
         }
+        sort(&mut self.groups, self.headline.tone);
     }
 
     /// Chooses the next step. Advice that becomes the next step loses its own line.
     fn take_next_step(&mut self) -> LineV1 {
         let has_unknown = self.groups.iter().any(|group| group[0].label == LabelV1::Unknown);
         let candidates = self.groups.iter_mut().flat_map(|group| {
-            let is_alone = group.len() == 1;
-            group.iter_mut().filter_map(move |statement| {
+            let is_alone = group.iter().filter(|one| one.weight.has_line()).count() == 1;
+            group.iter_mut().filter(|one| one.weight.has_line()).filter_map(move |statement| {
                 let is_advice = is_alone && statement.label == LabelV1::ToDo && statement.advice.is_some();
                 let claim = statement.claim.into_iter().chain(is_advice.then_some(Priority::Advice)).min()?;
                 Some(((claim, statement.claim != Some(claim)), statement))
@@ -84,7 +136,7 @@ impl Layout {
                 }
             },
             // That callboard knows no step must not read as if all were well.
-            None if self.headline.tone >= ToneV1::Unknown => "read the details with -v",
+            None if self.headline.tone >= ToneV1::Unknown => PartsV1::SEE_VERBOSE,
             None if has_unknown => "check what is unknown above",
             None => "nothing to do",
         };
@@ -119,11 +171,11 @@ fn section(label: LabelV1, tone: ToneV1) -> u8 {
     match label {
         Unknown if tone == ToneV1::Unknown => 0,
         Caution => 1,
-        Path | Change => 2,
+        Path => 2,
         Problem | Error => 3,
         Cause => 4,
         Cures | Result | Message => 5,
-        Data => 6,
+        Change | Data => 6,
         Outage => 7,
         Effect => 8,
         Recover | Fix | Or => 9,

@@ -161,7 +161,7 @@ impl Answer {
     /// Returns the clauses under a label, for another answer that repeats them.
     pub(crate) fn clauses(&self, label: LabelV1) -> impl Iterator<Item = &String> {
         self.statements()
-            .filter(move |one| one.label == label && one.weight != Prominence::Count)
+            .filter(move |one| one.label == label && one.weight.has_sentence())
             .map(|one| &one.clause)
     }
 
@@ -217,8 +217,7 @@ impl Answer {
         layout::sort(&mut other.groups, tone);
         let verdict = Statement::verbatim(LabelV1::Result, format!("{file}: {word}  {}", unquote(&clause)));
         let mut group = vec![verdict.weighing(Prominence::Verbose)];
-        for mut statement in other.groups.into_iter().flatten().filter(|one| one.weight != Prominence::Count)
-        {
+        for mut statement in other.groups.into_iter().flatten().filter(|one| one.weight.has_sentence()) {
             statement.weight = Prominence::Verbose;
             if statement.advice.is_some() {
                 statement = statement.introduced_by(&format!("for {file}, "));
@@ -239,9 +238,9 @@ impl Answer {
 
     /// Returns the headline and the statements of fact as sentences, in the order of their lines.
     fn sentences(&self) -> Vec<String> {
-        let facts = self.statements().filter(|one| {
-            one.advice.is_none() && one.label != LabelV1::Next && one.weight != Prominence::Count
-        });
+        let facts = self
+            .statements()
+            .filter(|one| one.advice.is_none() && one.label != LabelV1::Next && one.weight.has_sentence());
         self.headline.iter().map(Headline::to_sentence).chain(facts.map(Statement::to_sentence)).collect()
     }
 
@@ -268,16 +267,10 @@ impl Answer {
         // One fact can matter in several ways, and is named once, for the weightiest.
         let mut named = BTreeSet::new();
         self.unknown.retain(|fact| named.insert(fact.identity()));
-        let deciding = self.unknown.iter().filter(|fact| fact.influence == SettingInfluence::DecidesVerdict);
-        let minor = self.unknown.len() - deciding.clone().count();
-        let errands = fetch::errands(deciding.cloned().collect());
         let mut closing = self.basis.clone();
         closing.extend(self.scope.into_iter().flat_map(|scope| [" ", scope]));
         if !self.assumed.is_empty() {
             closing += &format!(" Assumed: {}.", count_with_noun(self.assumed.len(), "default value"));
-        }
-        if minor > 0 {
-            closing += &format!(" Unknown: {}.", count_with_noun(minor, "detail"));
         }
         let sentences = self.sentences();
         let advice = self.advice();
@@ -287,6 +280,7 @@ impl Answer {
             overview: self.overview,
             groups: self.groups,
             closing,
+            unknown: &self.unknown,
         };
         AnswerV1 {
             schema: "answer/1",
@@ -305,7 +299,8 @@ impl Answer {
             unknown: self.unknown.iter().map(Unknown::to_text).collect(),
             assumed: self.assumed,
             basis: self.basis,
-            parts: layout.draw(errands),
+            detailed: layout.clone().draw_in_detail(),
+            parts: layout.draw(),
         }
     }
 }

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
+use super::Statement;
 use super::layout::Group;
-use super::{Prominence, Statement};
 use crate::json::parts::LabelV1;
 
 /// The fix of a problem says the most, so it is the one that stays. A recovery keeps all its steps and their commands.
@@ -17,7 +17,7 @@ pub(super) fn remove(groups: &mut Vec<Group>) {
         // A problem that is listed in full never goes without its fix.
         let is_kept = has_fix_of_problem(group) && group[0].label == LabelV1::Problem;
         group.retain_mut(|one| {
-            if one.fixes.is_empty() || !one.steps.is_empty() || one.weight == Prominence::Verbose {
+            if one.fixes.is_empty() || !one.steps.is_empty() || !one.weight.has_line() {
                 return true;
             }
             let is_repeated = one.fixes.iter().all(|fix| advised.contains(fix));

@@ -1,4 +1,4 @@
-//! Draws a statement as whole sentences, for `-v`, `CALLBOARD_SENTENCES` and JSON.
+//! Draws a statement as whole sentences, for `CALLBOARD_SENTENCES` and JSON.
 
 use super::Statement;
 use crate::json::advice::AdviceV1;

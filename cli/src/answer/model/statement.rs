@@ -47,10 +47,25 @@ pub(crate) enum Prominence {
     First,
     #[default]
     Normal,
-    /// It counts the statements that have no line, so it has no sentence.
+    /// It has no sentence, because the hash of a plan covers the sentences.
+    LineOnly,
+    /// It stands for the statements that have no line, so neither the sentences nor `-v` have it.
     Count,
     /// It has no line: only `-v` and JSON show it. Never a second wording of a line.
     Verbose,
+    /// Only the sentences have it, because the terminal shows it in a table, a section or line 1.
+    SentenceOnly,
+}
+
+impl Prominence {
+    pub(super) fn has_sentence(self) -> bool {
+        !matches!(self, Prominence::LineOnly | Prominence::Count)
+    }
+
+    /// Whether the statement is shown without `-v`.
+    pub(super) fn has_line(self) -> bool {
+        self < Prominence::Verbose
+    }
 }
 
 /// The claim of a step to be the next one, the strongest first.
@@ -175,7 +190,7 @@ impl Statement {
         self
     }
 
-    /// Adds a clause that only the sentence has. It says more than the line, and does not repeat it.
+    /// Adds a clause that only `-v` and the sentence have. It says more than the line, and does not repeat it.
     pub(crate) fn with_detail(self, clause: impl Into<String>) -> Statement {
         self.with_details([clause.into()])
     }

@@ -28,6 +28,7 @@ use crate::reference::messages::find::{MatchQuality, MessageSearchResult, find};
 use crate::render;
 use crate::render::layout::LayoutWriter;
 use crate::render::parts::Detail;
+use crate::render::said::Said;
 
 /// The arguments of `explain` without a subcommand.
 #[derive(Debug, clap::Args)]
@@ -218,14 +219,19 @@ fn print_messages_and_incidents(
         {
             let sentences =
                 |layout: &mut LayoutWriter<'_>| render::answer::print_answer(&answer, &[], layout);
-            render::parts::print_answer(&answer.parts, &sentences, Detail::Only, io)?;
+            let detail = if args.verbose { Detail::Verbose } else { Detail::Only };
+            render::parts::print_answer(detail.parts_of(&answer), &sentences, detail, io)?;
         }
         Format::Text => {
-            let in_full = |layout: &mut LayoutWriter<'_>| {
-                render::message::print_search_result(&text, &found, layout)?;
-                render::message::print_source_ids(if args.verbose { &found.matches } else { &[] }, layout.out)
-            };
-            render::parts::print_answer(&answer.parts, &in_full, Detail::of(args.verbose), io)?;
+            let in_full =
+                |layout: &mut LayoutWriter<'_>| render::message::print_search_result(&text, &found, layout);
+            let detail = Detail::of(args.verbose);
+            render::parts::print_answer(detail.parts_of(&answer), &in_full, detail, io)?;
+            if args.verbose && !io.prefers_sentences {
+                let layout = &mut LayoutWriter::without_wrapping(io.out);
+                render::message::print_details(&text, &found, &Said::of(&answer.detailed), layout)?;
+            }
+            render::message::print_source_ids(if args.verbose { &found.matches } else { &[] }, io.out)?;
         }
     }
     if is_answered { Ok(Exit::Ok) } else { Err(about_file.unwrap_or(Error::NothingKnown { asked: text })) }

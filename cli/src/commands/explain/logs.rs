@@ -8,7 +8,7 @@ use super::text::TextQuery;
 use crate::analysis::log_errors::LogErrors;
 use crate::analysis::replay::Replays;
 use crate::answer::incident::errors;
-use crate::answer::incident::focus::{Asked, Focus};
+use crate::answer::incident::focus::{Asked, Focus, Opening};
 use crate::answer::incident::lines::{RowLimits, describe_logs};
 use crate::answer::incident::ranking::choose_lead;
 use crate::answer::incident::tables::LogTables;
@@ -27,6 +27,7 @@ use crate::render;
 use crate::render::incident::IncidentPrinter;
 use crate::render::layout::LayoutWriter;
 use crate::render::parts::Detail;
+use crate::render::said::Said;
 use crate::report;
 
 /// The maximum size of a log whose messages `matches` lists in JSON, even if none of them is an error.
@@ -131,6 +132,17 @@ pub(super) fn print_logs(
             io.out
                 .write_all(report::history::render_page(&logs, &answer.parts, &files, tables).as_bytes())?;
         }
+        ExplainFormat::Text if args.verbose && !io.prefers_sentences => {
+            let parts = describe(&logs, tables, &focus, reply.as_ref(), RowLimits::NONE).detailed;
+            render::parts::print_answer(&parts, &|_| Ok(()), Detail::Verbose, io)?;
+
+            let layout = &mut LayoutWriter::without_wrapping(io.out);
+            let shown = (focus.opening == Opening::Incidents).then_some(logs.lead);
+            IncidentPrinter { is_verbose: true, tables }.print_details(&logs, shown, layout)?;
+            if let Some(LoggedMessage { text, found }) = &focus.known {
+                render::message::print_details(text, found, &Said::of(&parts), layout)?;
+            }
+        }
         ExplainFormat::Text => {
             let in_full = |layout: &mut LayoutWriter<'_>| {
                 IncidentPrinter { is_verbose: args.verbose, tables }
@@ -155,6 +167,20 @@ pub(super) fn print_logs(
     Ok(())
 }
 
+fn describe(
+    logs: &LogAnalysisV1,
+    tables: LogTables,
+    focus: &Focus<'_>,
+    reply: Option<&Answer>,
+    limits: RowLimits,
+) -> AnswerV1 {
+    let mut answer = describe_logs(logs, tables, focus, limits);
+    if let Some(reply) = reply {
+        answer.append(reply.clone());
+    }
+    answer.finish()
+}
+
 /// Describes what logs show, with as many rows in its tables as fit a console.
 fn fit_to_console(
     logs: &LogAnalysisV1,
@@ -164,11 +190,7 @@ fn fit_to_console(
 ) -> AnswerV1 {
     let mut limits = RowLimits::FULL;
     loop {
-        let mut answer = describe_logs(logs, tables, focus, limits);
-        if let Some(reply) = reply {
-            answer.append(reply.clone());
-        }
-        let answer = answer.finish();
+        let answer = describe(logs, tables, focus, reply, limits);
         match limits.shortened() {
             Some(shorter) if !render::parts::fits_console(&answer.parts) => limits = shorter,
             _ => return answer,

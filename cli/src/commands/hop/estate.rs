@@ -398,7 +398,9 @@ fn write_hop_results(
     answers: (Option<Answer>, Option<Answer>),
     io: &mut Io<'_>,
 ) -> Result<(), Error> {
-    let section: render::SectionPrinter<'_> = &|name, out| render::hops::print_section(hops, name, out);
+    let said = args.view.said(&join_answers(answers.clone()).finish());
+    let section: render::SectionPrinter<'_> =
+        &|name, out| render::hops::print_section(hops, &said, name, out);
     let format = match args.format {
         HopsFormat::Text => AnswerFormat::Text,
         HopsFormat::Json => AnswerFormat::Json,

@@ -10,6 +10,7 @@ use crate::json::answer::{AnswerV1, WithAnswer};
 use crate::json::write_json;
 use crate::reference::citations::strip_source_ids;
 use crate::render::parts::{self, Detail, SentencePrinter};
+use crate::render::said::Said;
 use crate::render::{self, SectionPrinter};
 
 /// The output formats of a command that gives a short answer.
@@ -52,7 +53,7 @@ impl AnswerOrLinesFormat {
 
 #[derive(Debug, Clone, Default, clap::Args)]
 pub(crate) struct VerbosityOptions {
-    /// Show everything below the answer
+    /// Show all details and sections
     #[arg(long, short)]
     pub(crate) verbose: bool,
     /// Show this section below the answer
@@ -99,7 +100,12 @@ impl VerbosityOptions {
         sentences: SentencePrinter<'_>,
         io: &mut Io<'_>,
     ) -> Result<(), Error> {
-        Ok(parts::print_answer(&answer.parts, sentences, self.detail(), io)?)
+        Ok(parts::print_answer(self.detail().parts_of(answer), sentences, self.detail(), io)?)
+    }
+
+    /// Returns what the sections leave out. A section that was asked for by name is whole.
+    pub(crate) fn said(&self, answer: &AnswerV1) -> Said {
+        if self.verbose && self.show.is_empty() { Said::of(&answer.detailed) } else { Said::default() }
     }
 
     pub(crate) fn detail(&self) -> Detail {

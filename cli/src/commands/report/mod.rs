@@ -41,7 +41,7 @@ use crate::render::parts::Detail;
 use crate::report::estate::EstateReportV1;
 use crate::report::fleet::since;
 use crate::report::plan::PlanReportV1;
-use crate::report::{ReportV1, html};
+use crate::report::{ReportV1, html, recovery_table};
 use crate::text::phrases::join_list;
 use crate::workers;
 
@@ -78,7 +78,7 @@ pub(crate) struct Args {
     /// Number of threads; the result is the same (default: one per core)
     #[arg(long, value_name = "N")]
     threads: Option<NonZeroUsize>,
-    /// List every cluster, show the answer in whole sentences too, and print the entry that accepts each cause
+    /// List every cluster, show all details, and print the entry that accepts each cause
     #[arg(long, short)]
     verbose: bool,
     #[arg(from_global)]
@@ -269,8 +269,15 @@ fn write_report(
     };
     let Some(file) = outputs.main else { return Ok(io.out.write_all(&bytes)?) };
     let detail = Detail::of(args.verbose);
-    let is_cut = !args.verbose && fleet.is_none() && report.plan.is_none();
-    let parts = if is_cut { render::parts::with_fitting_table(&answer.parts) } else { answer.parts.clone() };
+    let is_cut = !args.verbose && fleet.is_none() && report.plan.is_none() && !io.prefers_sentences;
+    let parts = if is_cut {
+        render::parts::with_fitting_table(
+            &render::parts::as_shown(&answer.parts, io),
+            recovery_table::is_harmless,
+        )
+    } else {
+        detail.parts_of(answer).clone()
+    };
     render::parts::print_answer(
         &parts,
         &|layout| render::answer::print_answer(answer, &[], layout),

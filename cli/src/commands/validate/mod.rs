@@ -167,7 +167,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
             render::findings::SECTION_NAMES,
             &|name, out| match name {
                 render::entries::SECTION => render::entries::print(&checkups.offered_entries, out),
-                _ => render::findings::print_section(&reports, colour, name, out),
+                _ => render::findings::print_section(&reports, &args.view.said(&answer), colour, name, out),
             },
             io,
         )?;
