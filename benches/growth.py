@@ -154,7 +154,7 @@ class Bench:
 
     def space(self, groups: int) -> None:
         calls = []
-        for has_space, expected in [(True, "stop after about"), (False, "free space was not checked")]:
+        for has_space, expected in [(True, "can stay down for about"), (False, "free space was not checked")]:
             name = f"space{groups}{has_space}"
             fleet.write([ClusterWithDatabases(groups, has_space)], self.folder / name, "folders")
             calls.append(Call(f"report {name}", expected))

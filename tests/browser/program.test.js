@@ -186,7 +186,7 @@ test("a folder of clusters becomes one report, which an earlier one turns into t
     }
     spawnSync(process.env.CALLBOARD, ["report", "week1"], { cwd: folder });
     await page.locator("#folder").setInputFiles(join(folder, "week2"));
-    assert.match(await shown(page).innerText(), /FIX NEEDED\s*of 4 clusters, 2 need a fix/);
+    assert.match(await shown(page).innerText(), /FIX NEEDED\s*in 2 of 4 clusters/);
     await idle(page);
     await give(page, join(folder, "week1.json"));
     assert.match(await shown(page).innerText(), /WORSE.*new in CLU04.*CLU05: no result/s);

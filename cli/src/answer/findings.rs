@@ -5,6 +5,7 @@ mod ssis_entries;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
+use callboard_validator::document::keys::Key;
 use callboard_validator::files::BUILT_IN_FILE_PREFIX;
 use callboard_validator::finding::{Finding, Report, Severity, SkipReason};
 
@@ -12,10 +13,11 @@ use self::ssis_entries::Entry;
 use super::checkup::ExaminedFile;
 use super::model::fetch::Source;
 use super::{Answer, Headline, Priority, Prominence, Statement, Unknown, checkup};
+use crate::cluster_exports::export_behind;
 use crate::json::accepted::AcceptancesV1;
 use crate::json::answer::{AnswerV1, TableV1};
 use crate::json::checkup::ProblemsV1;
-use crate::json::parts::{LabelV1, ToneV1};
+use crate::json::parts::{CommandV1, LabelV1, ToneV1};
 use crate::text::count_with_noun;
 use crate::text::phrases::{join_list, natural_key, quote_argument, singular_or_plural};
 
@@ -23,6 +25,9 @@ const MAX_TABLE_ROWS: usize = 12;
 /// Maximum number of warnings or notes per rule that are listed individually.
 const MAX_LISTED_PER_RULE: usize = 3;
 const MAX_LISTED_ERRORS: usize = 10;
+const UNREADABLE_XML_RULE: &str = "SSIS021";
+/// The rules that take the package folder from the configuration file.
+const RULES_NEEDING_XML: [&str; 2] = ["SSIS013", "SSIS014"];
 
 /// Returns every finding with its `file:line`, sorted by severity. Within a severity, syntax problems come
 /// first.
@@ -31,7 +36,10 @@ pub(crate) fn sorted_findings(reports: &[Report]) -> Vec<(String, &Finding, &Rep
         finding.place.map_or_else(
             || finding.object.clone(),
             |place| {
-                format!("{}:{}", report.sources.get(place.source).name, report.sources.position(place).line)
+                // The lines of an estate that was imported in memory are in no file of the user's.
+                let name = &report.sources.get(place.source).name;
+                export_behind(name)
+                    .map_or_else(|| format!("{name}:{}", report.sources.position(place).line), str::to_owned)
             },
         )
     };
@@ -153,20 +161,43 @@ pub(crate) fn validation_answer(
             format!("{} {have} an automatic fix: add --suggest to see it", count_with_noun(fixes, "finding"));
         answer.add(Statement::to_do(advice).weighing(Prominence::Verbose));
     }
-    let skipped = || {
-        reports
+    add_skipped_rules(&mut answer, reports);
+    answer.basis = "Only files were checked, not your cluster.".to_owned();
+    answer.finish()
+}
+
+fn add_skipped_rules(answer: &mut Answer, reports: &[Report]) {
+    let mut waiting = BTreeSet::new();
+    let mut others = Vec::new();
+    for report in reports {
+        let has_bad_xml = report
+            .findings
             .iter()
-            .flat_map(|report| &report.not_checked)
-            .filter(|one| one.why != SkipReason::NotApplicable)
-    };
+            .any(|one| one.code == UNREADABLE_XML_RULE && one.severity == Severity::Error);
+        for one in &report.not_checked {
+            match one.why {
+                SkipReason::Unknown if has_bad_xml && RULES_NEEDING_XML.contains(&one.code) => {
+                    waiting.insert(one.code);
+                }
+                SkipReason::Unknown | SkipReason::NeedsAnEstate => others.push(one),
+                SkipReason::NotApplicable => {}
+            }
+        }
+    }
+    if !waiting.is_empty() {
+        let rules = count_with_noun(waiting.len(), "more rule");
+        answer.state(LabelV1::Note, [format!("{rules} can run once the XML is valid")]);
+    }
+
+    let skipped = || others.iter();
     let mut needed_by: BTreeMap<&str, BTreeSet<String>> = BTreeMap::new();
     for one in skipped().filter(|one| one.why == SkipReason::Unknown) {
         needed_by.entry(&one.detail).or_default().insert(one.code.to_owned());
     }
     let unchecked: BTreeSet<&String> = needed_by.values().flatten().collect();
     let subject = format!(
-        "the facts needed to check {} fully (--show skipped)",
-        count_with_noun(unchecked.len(), "rule")
+        "whether the cluster passes {} (--show skipped)",
+        count_with_noun(unchecked.len(), "more rule")
     );
     // Another run on the same node would miss a node that is down again.
     let nodes =
@@ -182,8 +213,6 @@ pub(crate) fn validation_answer(
     if skipped().any(|one| one.why == SkipReason::NeedsAnEstate) {
         answer.lacks("whether the file fits its cluster; validate the estate file that refers to it");
     }
-    answer.basis = "Only files were checked, not your cluster.".to_owned();
-    answer.finish()
 }
 
 /// Pairs each examined file with its problems. Among several files, each problem names its own.
@@ -243,6 +272,7 @@ fn show_findings(answer: &mut Answer, reports: &[Report], examined: &[Option<Exa
     });
 
     let mut lines = Vec::new();
+    let mut imports = Vec::new();
     let mut previous = ((LabelV1::Note, ""), Vec::new());
     for Entry { listed, other_codes, leaves_fix_to_next } in entries {
         let ListedFinding { file_location, finding, report, omitted_findings_summary } = listed;
@@ -279,10 +309,27 @@ fn show_findings(answer: &mut Answer, reports: &[Report], examined: &[Option<Exa
         lines.push(say(label, &format!("{} {file_location}: {}{also}", finding.code, finding.message)));
         lines.extend(omitted_findings_summary.map(|more| say(label, &more)));
         lines.extend(advice.iter().cloned());
+        if weight == Prominence::Normal && !advice.is_empty() {
+            imports.extend(advise_import(finding, report));
+        }
         previous = ((label, finding.code), advice);
     }
     answer.add_group(lines);
+    answer.add_all(imports.into_iter().take(1));
     answer.tables = Some(Vec::new());
+}
+
+/// An export has no keys to edit, so a fix that names one needs an estate file first.
+fn advise_import(finding: &Finding, report: &Report) -> Option<Statement> {
+    let export = export_behind(&report.sources.get(finding.place?.source).name)?;
+    let mut quoted = finding.help.as_ref()?.split('`').skip(1).step_by(2);
+    let is_key = |text: &str| Key::ALL.iter().any(|key| text.split(' ').next() == Some(key.name()));
+
+    let import = CommandV1::callboard(format!("import {} -o estate", quote_argument(export)));
+    quoted.any(is_key).then(|| {
+        Statement::new(LabelV1::Note, "to set a key, first import the export, and edit its estate.toml")
+            .with_commands([import])
+    })
 }
 
 /// Returns a shipped file that does not fit the user's copy of an example. It cannot be edited in place.

@@ -151,6 +151,11 @@ pub(crate) fn without_needless_suffix(text: &str) -> String {
     result
 }
 
+/// Returns the name of the export, if an estate of this name was imported in memory.
+pub(crate) fn export_behind(estate: &str) -> Option<&str> {
+    estate.strip_suffix(IMPORTED_ESTATE_SUFFIX)?.strip_suffix('/')
+}
+
 /// Finds a cluster that has no folder of its own, by the path that `report` has printed for it.
 fn find_by_virtual_path(path: &Path, io: &Io<'_>) -> Option<grouping::ClusterExports> {
     let root = path.parent().filter(|root| !path.exists() && root.exists())?;

@@ -95,9 +95,15 @@ impl DiagnosisV1 {
         checkup::accepted::add_acknowledged(&mut answer, checkup);
         answer.state(LabelV1::Note, unknown::describe_reading(&checkup.exam.estate));
         unknown::add_scope(&mut answer, &checkup.exam.estate);
-        let contents =
-            if self.limits.is_empty() { "a replay of each failure" } else { "the manual recovery steps" };
-        answer.add(Statement::next(Priority::Look, format!("open the HTML report for {contents}")));
+        let contents = if self.limits.is_empty() {
+            "replays each failure"
+        } else {
+            "has the steps for each manual recovery"
+        };
+        let is_settled = self.status == StatusV1::NothingToFix && self.problems.other_warnings == 0;
+        let lead =
+            if is_settled { "nothing to fix now; the HTML report" } else { "open the HTML report, which" };
+        answer.add(Statement::next(Priority::Look, format!("{lead} {contents}")));
         answer
     }
 

@@ -27,7 +27,7 @@ mod lanes;
 mod paths;
 pub(crate) mod plan;
 mod recoveries;
-mod recovery_table;
+pub(crate) mod recovery_table;
 mod replay;
 mod roles;
 pub(crate) mod runs;
@@ -60,6 +60,7 @@ use crate::analysis::checkup::accepted::DEFAULT_ESTATE_NAME;
 use crate::answer::Answer;
 use crate::answer::fleet::Fleet;
 use crate::answer::phrases::wording;
+use crate::cluster_exports::export_behind;
 use crate::json::accepted::OfferedEntryV1;
 use crate::json::answer::AnswerV1;
 use crate::json::fleet::ClusterRowV1;
@@ -215,7 +216,7 @@ pub(crate) fn render_answer(parts: &serde_json::Value) -> String {
 
 /// Returns the name of an estate for a heading: the one in the list of examples, its own, its cluster's, or its file's.
 fn estate_display_name(estate: &Estate, path: &str) -> String {
-    let stem = Path::new(path).file_stem().and_then(|stem| stem.to_str());
+    let stem = Path::new(export_behind(path).unwrap_or(path)).file_stem().and_then(|stem| stem.to_str());
     let names =
         [crate::library::listed_name(path), Some(&estate.name[..]), Some(&estate.cluster.name[..]), stem];
     let stated = names.into_iter().flatten().find(|name| !name.is_empty() && *name != DEFAULT_ESTATE_NAME);

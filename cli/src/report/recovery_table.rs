@@ -1,14 +1,11 @@
 //! The table in the answer of `report`: each single failure with its recovery, RTO and RPO.
 
-use std::collections::BTreeSet;
-
 use callboard_sim::model::availability_group::DataLoss;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::NodeSet;
 use callboard_sim::model::time::Millis;
 use callboard_sim::model::verb::Action;
 use callboard_sim::verdict::diagnosis::lost_nodes;
-use callboard_sim::verdict::survival::ComponentKind;
 
 use super::design_limits::describe_condition;
 use super::replay::FailureTimelineV1;
@@ -24,6 +21,15 @@ use crate::text::headroom::name_absent;
 use crate::text::phrases::{join_list, name_few, quoted_name, rough_duration, whole_duration};
 
 type Row<'a> = FailureRow<'a, FailureTimelineV1>;
+
+const AUTOMATIC: &str = "automatic";
+const NO_LOSS: &str = "none";
+const LOG_FULL: &str = "log full";
+
+/// Whether a row of the table shows a failure that heals by itself, and costs no data.
+pub(crate) fn is_harmless(row: &[String]) -> bool {
+    matches!(row, [_, recovery, downtime, data] if recovery == AUTOMATIC && !downtime.contains(LOG_FULL) && data == NO_LOSS)
+}
 
 /// `estate` is the model of the sweep.
 pub(super) fn draw(exam: &Exam, estate: &Estate, rows: &[Row<'_>], outlook: &Outlook) -> TableV1 {
@@ -58,26 +64,13 @@ fn describe_failures(exam: &Exam, estate: &Estate, row: &Row<'_>) -> String {
         let names = name_few(names.collect(), "or");
         if count > 3 { format!("one of these fails: {names}") } else { format!("{names} fails") }
     } else {
-        let kinds =
-            BTreeSet::from_iter(row.components.iter().map(|part| singular_noun(part.kind).to_owned()));
-        format!("any other {} fails", join_list(kinds, "or"))
-    }
-}
-
-fn singular_noun(kind: ComponentKind) -> &'static str {
-    match kind {
-        ComponentKind::Server => "server",
-        ComponentKind::Site => "site",
-        ComponentKind::Network => "network link",
-        ComponentKind::Disk => "disk",
-        ComponentKind::Program => "service",
-        ComponentKind::Address => "address",
+        "any other component fails".to_owned()
     }
 }
 
 fn describe_recovery(estate: &Estate, recovery: RecoveryMode) -> String {
     match recovery {
-        RecoveryMode::Automatic => "automatic".to_owned(),
+        RecoveryMode::Automatic => AUTOMATIC.to_owned(),
         RecoveryMode::AtRetry => "automatic, on retry".to_owned(),
         RecoveryMode::Unknown => "unknown".to_owned(),
         RecoveryMode::ManualByChance => "may be manual".to_owned(),
@@ -123,12 +116,12 @@ fn describe_short_log(estate: &Estate, row: &Row<'_>, outlook: &Outlook) -> Opti
     let held = outlook.short_without(estate, lost).filter(|_| row.recovery == RecoveryMode::Automatic)?;
     let headroom = held.headroom.as_ref()?;
     let whose = if row.losses.len() > 1 { format!(" without {}", name_absent(held)) } else { String::new() };
-    Some(format!("; log full in {}{whose}", headroom.describe_time(headroom.time()?)))
+    Some(format!("; {LOG_FULL} in {}{whose}", headroom.describe_time(headroom.time()?)))
 }
 
 fn describe_data(risk: DataRisk) -> String {
     match risk {
-        DataRisk::OfFailover(DataLoss::None) => "none".to_owned(),
+        DataRisk::OfFailover(DataLoss::None) => NO_LOSS.to_owned(),
         DataRisk::OfFailover(DataLoss::Unknown) => "unknown".to_owned(),
         DataRisk::OfFailover(DataLoss::Possible { estimate: Some(lag) }) if lag > Millis::ZERO => {
             format!("about {}", whole_duration(lag))

@@ -28,6 +28,26 @@ pub(crate) fn is_ample(headroom: &Headroom) -> bool {
         && headroom.left_out.is_empty()
 }
 
+/// Says how long the replicas `absent` can stay down. `server` is the primary, ready for display.
+pub(crate) fn describe_allowance(absent: &str, headroom: &Headroom, server: &str) -> String {
+    let Some(time) = headroom.time().map(|time| headroom.describe_time(time)) else {
+        return format!("without {absent}, {}", describe(headroom, server));
+    };
+    if is_ample(headroom) {
+        return format!("{absent} can stay down for {time} before a transaction log is full (estimate)");
+    }
+
+    format!(
+        "{absent} can stay down for {time}{}; then {}, and writes on {server} stop (estimate)",
+        describe_peak(headroom),
+        headroom.limit().describe(quoted_name)
+    )
+}
+
+fn describe_peak(headroom: &Headroom) -> String {
+    headroom.describe_peak().map(|peak| format!(" ({peak} at peak load)")).unwrap_or_default()
+}
+
 /// Says when writes stop and why, or else how much room there is. `server` is the primary, ready for display.
 pub(crate) fn describe(headroom: &Headroom, server: &str) -> String {
     let limit = headroom.limit().describe(quoted_name);
@@ -38,20 +58,20 @@ pub(crate) fn describe(headroom: &Headroom, server: &str) -> String {
 
         return format!("{server} has room for {} more of log, until {limit}", describe_size(headroom.room));
     };
-    let peak = headroom.describe_peak().map(|peak| format!(" ({peak} at the peak rate)")).unwrap_or_default();
+    let peak = describe_peak(headroom);
     if is_ample(headroom) {
         return format!(
-            "the transaction logs on {server} keep growing, but have room for {} (estimated)",
+            "the transaction logs on {server} keep growing, but have room for {} (estimate)",
             headroom.describe_time(time)
         );
     }
-    format!("writes on {server} stop after {}{peak}, when {limit}", headroom.describe_time(time))
+    format!("writes on {server} stop after {}{peak}, when {limit} (estimate)", headroom.describe_time(time))
 }
 
 /// Says what the figure rests on, and what it leaves out.
 pub(crate) fn describe_basis(headroom: &Headroom) -> String {
     let basis = match headroom.time() {
-        Some(_) => format!("an estimate from {}, if nothing else grows", headroom.describe_basis()),
+        Some(_) => format!("based on {}, if nothing else grows", headroom.describe_basis()),
         None if !headroom.left_out.is_empty() => {
             "an estimate needs the size and the rate of every log".to_owned()
         }

@@ -93,15 +93,15 @@ pub(crate) fn describe(effect: &SideEffect, groups: &str, primary: &str, unused:
         ),
         SideEffect::OtherDifferences(count) => {
             const MAX_NAMED: usize = 3;
-            let mut names: Vec<String> = unused.iter().take(MAX_NAMED).map(name_object).collect();
-            names.extend(
-                (*count > MAX_NAMED).then(|| format!("{} more (`callboard validate`)", count - MAX_NAMED)),
-            );
             let [verb, them] = if *count == 1 { ["is", "it"] } else { ["are", "them"] };
-            format!(
-                "{} {verb} missing or different on {primary}, but no AG is known to need {them}",
-                join_list(names, "and")
-            )
+            if *count > MAX_NAMED {
+                return format!(
+                    "{count} server objects differ on {primary}, but no AG appears to use them; `callboard validate` names them"
+                );
+            }
+
+            let names = join_list(unused.iter().map(name_object), "and");
+            format!("{names} {verb} missing or different on {primary}, but no AG appears to use {them}")
         }
         SideEffect::NotCompared(kinds) => format!("it was not checked {}", describe_not_compared(kinds)),
     }

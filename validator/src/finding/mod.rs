@@ -167,11 +167,14 @@ impl std::fmt::Display for Acceptance {
 #[doc(hidden)]
 pub const ACCEPTED_FILE_NAME: &str = "callboard-accepted.toml";
 
-/// Returns the advice for a finding that may be intended. A collected cluster often has no estate file, and changes
-/// from week to week, so its owner should accept one cause and not the whole rule.
+/// The advice for a finding that may be intended.
 #[doc(hidden)]
-pub fn how_to_accept(code: &str, is_collected: bool) -> String {
-    if is_collected { format!("accept it in {ACCEPTED_FILE_NAME}") } else { format!("acknowledge {code}") }
+pub const ACCEPT_IT: &str = "accept it in callboard-accepted.toml";
+
+/// Returns that advice, if the finding has a cause that an entry can name. Otherwise only its rule can be acknowledged.
+#[doc(hidden)]
+pub fn how_to_accept(code: &str, has_cause: bool) -> String {
+    if has_cause { ACCEPT_IT.to_owned() } else { format!("acknowledge {code}") }
 }
 
 impl Finding {

@@ -1,6 +1,6 @@
 //! SSIS001: SSIS should run outside the cluster, as Microsoft recommends.
 
-use crate::finding::{Findings, Grade, Severity, SkipReason};
+use crate::finding::{ACCEPT_IT, Findings, Grade, Severity, SkipReason};
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::Survey;
 
@@ -29,9 +29,8 @@ fn check_ssis_is_clustered(survey: &Survey, findings: &mut Findings<'_>) {
             "Integration Services is clustered (resource `{}`), which Microsoft does not recommend",
             name.value
         );
-        let accept = survey.how_to_accept(RULE.code);
         findings
             .report(&name.value, name.place, message)
-            .help(format!("run SSIS on each node outside the cluster, or {accept}"));
+            .help(format!("run SSIS on each node outside the cluster, or {ACCEPT_IT}"));
     }
 }

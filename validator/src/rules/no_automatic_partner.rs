@@ -38,7 +38,7 @@ fn check_automatic_failover(survey: &Survey, findings: &mut Findings<'_>) {
             partners.iter().filter_map(|partner| explain_unready_partner(survey, partner)).collect();
         // A group without a secondary has no mode that could be accepted.
         let has_secondary = survey.replicas_of(resource).count() > 1;
-        let accept = how_to_accept(RULE.code, has_secondary && survey.is_from_export());
+        let accept = how_to_accept(RULE.code, has_secondary);
         let set_modes = &format!("{SET_MODES_HELP}; if manual failover is intended, {accept}")[..];
 
         let (reason, help) = if survey.is_primary_unknown(resource) {

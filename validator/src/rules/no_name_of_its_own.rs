@@ -1,6 +1,6 @@
 //! SSIS027: a resource in the SQL Server role should have its own network name and IP address.
 
-use crate::finding::{Findings, Grade, Severity, SkipReason};
+use crate::finding::{ACCEPT_IT, Findings, Grade, Severity, SkipReason};
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::{ResourceType, Survey};
 
@@ -40,10 +40,7 @@ fn check_own_network_name(survey: &Survey, findings: &mut Findings<'_>) {
         );
         findings
             .report(&name.value, name.place, message)
-            .help(format!(
-                "add an IP Address and a Network Name for SSIS alone, or {}",
-                survey.how_to_accept(RULE.code)
-            ))
+            .help(format!("add an IP Address and a Network Name for SSIS alone, or {ACCEPT_IT}"))
             .add_related(survey.resources[sql].name.place, "the SQL Server of the role");
     }
 }

@@ -1,6 +1,6 @@
 //! CLU009: a cluster should have at least two nodes.
 
-use crate::finding::{Findings, Grade, Severity};
+use crate::finding::{ACCEPT_IT, Findings, Grade, Severity};
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::Survey;
 
@@ -25,6 +25,6 @@ fn check_node_count(survey: &Survey, findings: &mut Findings<'_>) {
         let message = format!("`{}` is the only node, so nothing can fail over", node.name.value);
         findings
             .report(&node.name.value, node.name.place, message)
-            .help(format!("add a second node, or {}", survey.how_to_accept(RULE.code)));
+            .help(format!("add a second node, or {ACCEPT_IT}"));
     }
 }

@@ -72,11 +72,7 @@ fn check_other_objects(survey: &Survey, findings: &mut Findings<'_>) {
             }
         }
         let message = format!("the replicas of `{name}` have different server objects: {}", lists.join("; "));
-        let help = if survey.is_from_export() {
-            format!("copy each that the group uses, and accept the rest in {ACCEPTED_FILE_NAME}")
-        } else {
-            "set `needed = true` for each that the group uses, and acknowledge CLU060 for the rest".to_owned()
-        };
+        let help = format!("copy each that the group uses, and accept the rest in {ACCEPTED_FILE_NAME}");
         let finding = findings.report(name, first.name.place, message).help(help);
         others.iter().for_each(|object| add_parts(survey, object, finding));
     }

@@ -1,7 +1,7 @@
 //! CLU004: a failure of SSIS should not fail over SQL Server.
 
 use crate::finding::suggestion::{Edit, EstateTable};
-use crate::finding::{Findings, Grade, Severity, SkipReason};
+use crate::finding::{ACCEPT_IT, Findings, Grade, Severity, SkipReason};
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::{ResourceType, Survey};
 
@@ -39,10 +39,7 @@ fn check_ssis_restart_action(survey: &Survey, findings: &mut Findings<'_>) {
         );
         findings
             .report(&facts.name.value, written.place().unwrap_or(facts.name.place), message)
-            .help(format!(
-                "set `restart-action = 1` for SSIS, or {} if you want the failover",
-                survey.how_to_accept(RULE.code)
-            ))
+            .help(format!("set `restart-action = 1` for SSIS, or {ACCEPT_IT} if you want the failover"))
             .suggest(Edit::number(EstateTable::Listed("resource", ssis), "restart-action", 1))
             .add_related(sql.place, "would be interrupted");
     }

@@ -1,6 +1,6 @@
 //! SSIS008: SSIS must be in the role of SQL Server to depend on it.
 
-use crate::finding::{Findings, Grade, Severity, SkipReason};
+use crate::finding::{ACCEPT_IT, Findings, Grade, Severity, SkipReason};
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::{ResourceType, Survey};
 
@@ -58,8 +58,7 @@ fn check_ssis_start_order(survey: &Survey, findings: &mut Findings<'_>) {
                     .report(&facts.name.value, facts.name.place, message)
                     .severity(Severity::Warning)
                     .help(format!(
-                        "put SSIS in the role of SQL Server and let it depend on SQL Server, or {}",
-                        survey.how_to_accept(RULE.code)
+                        "put SSIS in the role of SQL Server and let it depend on SQL Server, or {ACCEPT_IT}"
                     ))
                     .add_related(survey.resources[sql].name.place, "the SQL Server it serves");
             }

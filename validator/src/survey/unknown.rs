@@ -91,18 +91,6 @@ impl Survey {
         self.document.node.iter().any(|node| node.value.read_at.0.is_some())
     }
 
-    /// Whether the estate comes from the collector or from the replica query.
-    pub(crate) fn is_from_export(&self) -> bool {
-        self.is_collected()
-            || self.document.only_availability_groups.value().is_some_and(|flag| flag.0)
-            || self.document.replica.iter().any(|replica| replica.value.read_at.0.is_some())
-    }
-
-    /// Returns the advice for a finding of a rule that may be intended.
-    pub(crate) fn how_to_accept(&self, code: &str) -> String {
-        crate::finding::how_to_accept(code, self.is_from_export())
-    }
-
     /// Whether a file could exist although the estate does not list it.
     pub(crate) fn may_have_unlisted_file(&self, at: FileLocation, path: &str) -> bool {
         if let Some(was_looked_for) = self.was_looked_for(at, path) {

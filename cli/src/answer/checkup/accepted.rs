@@ -178,13 +178,9 @@ pub(crate) fn add_acknowledged(answer: &mut Answer, checkup: &Checkup) {
 
     add_verbatim(answer, LabelV1::Accepted, serious_lines);
     if !advice.is_empty() {
-        let rules = BTreeSet::from_iter(advice.iter().map(|finding| finding.code.to_owned()));
         let objects = BTreeSet::from_iter(advice.iter().map(|finding| quoted_name(&finding.object)));
-        let clause = format!(
-            "{} on {}, because your estate file lists that under [[acknowledge]]",
-            join_list(rules, "and"),
-            join_list(objects, "and")
-        );
+        let clause =
+            format!("{} about {} (-v)", count_with_noun(advice.len(), "warning"), join_list(objects, "and"));
         answer.add(Statement::verbatim(LabelV1::Accepted, clause).with_details(advice_lines));
     }
 }

@@ -1,10 +1,10 @@
 //! Gives a finding the fix of the problem that it shows. A rule sees one fact, and not why the cluster has it.
 
-use callboard_validator::finding::{Finding, Severity, how_to_accept};
+use callboard_validator::finding::{ACCEPT_IT, Finding, Severity};
 use callboard_validator::rule::{Implication, RuleEffect};
 
 use super::statements::{side_effects, steps};
-use super::{describe_problem, describe_problems, is_collected};
+use super::{describe_problem, describe_problems};
 use crate::analysis::checkup::{Checkup, Fix, Problem, Symptom, WrongSetting};
 use crate::answer::Statement;
 use crate::json::checkup::{ProblemV1, ProblemsV1};
@@ -40,10 +40,7 @@ impl ExaminedFile {
                     .last_mut()
                     .filter(|_| may_be_meant && finding.implies(Implication::NoFailoverTarget))
                 {
-                    *last += &format!(
-                        " (or {}, if this is intended)",
-                        how_to_accept(finding.code, is_collected(&checkup.exam.estate))
-                    );
+                    *last += &format!(" (or {ACCEPT_IT}, if this is intended)");
                 }
                 causes.push((finding.clone(), words));
             }

@@ -247,11 +247,6 @@ pub(crate) fn name_loss(estate: &Estate, fault: &Action) -> String {
     }
 }
 
-/// Returns whether an estate comes from the collector or from the replica query.
-fn is_collected(estate: &Estate) -> bool {
-    estate.has_only_availability_groups || collection_date(estate).is_some()
-}
-
 pub(crate) fn fix_command(path: &str) -> CommandV1 {
     CommandV1::callboard(format!("plan {} --change fix", quote_argument(path)))
 }

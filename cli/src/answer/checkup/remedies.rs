@@ -256,10 +256,7 @@ fn describe_open_question(estate: &Naming<'_>, problem: &Problem) -> String {
             let rule = RULES.iter().find(|rule| rule.implies.contains(&Implication::NoAutomaticPartner))?;
             // An outage that no wrong fact explains has no cause to accept.
             let has_cause = !problem.facts(estate).is_empty();
-            Some(format!(
-                "{advice}, or {}",
-                how_to_accept(rule.code, has_cause && super::is_collected(estate))
-            ))
+            Some(format!("{advice}, or {}", how_to_accept(rule.code, has_cause)))
         }
         _ => None,
     });

@@ -72,7 +72,7 @@ pub(crate) fn add_to_run(
     let mut causes = Vec::new();
     let mut complications = Vec::new();
     let mut broken = Vec::new();
-    let mut unrelated = 0;
+    let mut others = Vec::new();
     let mut is_fix_next = false;
     // A problem of another role can stand for its repetition in the role that was asked about.
     let is_beside = |problem: &Problem| harms.is_beside(&checkup.exam.estate, problem);
@@ -106,10 +106,10 @@ pub(crate) fn add_to_run(
                 causes.push(at);
             }
             Involvement::Complication => complications.push(at),
-            Involvement::AlreadyBroken if may_omit && is_beside(problem) => unrelated += 1,
+            Involvement::AlreadyBroken if may_omit && is_beside(problem) => others.push(problem),
             Involvement::AlreadyBroken => broken.push(at),
             Involvement::Unrelated if is_in_offline_role(problem) => complications.push(at),
-            Involvement::Unrelated => unrelated += 1,
+            Involvement::Unrelated => others.push(problem),
         }
     }
 
@@ -119,15 +119,17 @@ pub(crate) fn add_to_run(
     };
     let mut warnings = worded.state(checkup, Presentation::AlreadyBroken, broken);
     warnings.extend(worded.state(checkup, Presentation::Complication, complications));
-    let has_more = unrelated > 0 || !warnings.is_empty();
+    let has_more = !others.is_empty() || !warnings.is_empty();
     answer.add_first(MAX_LISTED, worded.state(checkup, Presentation::Cause, causes));
     answer.add_first(MAX_LISTED, warnings);
     if let Some(label) = ssis_label {
         super::ssis::add_remedy(answer, path, checkup, label);
     }
-    if unrelated > 0 {
-        let count = count_with_noun(unrelated, "unrelated problem");
-        answer.state(LabelV1::Note, [format!("the cluster has {count}; `callboard report` lists all")]);
+    if let Some(first) = others.first() {
+        let count = count_with_noun(others.len(), "other problem");
+        let which = if others.len() > 1 { ", such as" } else { "" };
+        let summary = describe_problem(&checkup.exam, first).summary;
+        answer.state(LabelV1::Note, [format!("the cluster has {count}{which}: {summary}")]);
     }
     if is_fix_next {
         statements::suggest_fix_plan(answer, Priority::Fix, path);

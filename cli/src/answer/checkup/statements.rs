@@ -147,7 +147,7 @@ fn summary(label: LabelV1, lead: &str, one: &ProblemV1) -> Statement {
 }
 
 pub(super) fn missed_objective(one: &ProblemV1) -> &'static str {
-    if one.breaks_promise { "; this misses a recovery objective" } else { "" }
+    if one.breaks_promise { "; it misses a recovery objective" } else { "" }
 }
 
 /// Returns the fix of a problem, with its simulated result and its side effects.

@@ -104,7 +104,7 @@ pub(super) fn all(columns: &ValuePerEstateV1<Column>, result: &ComparisonV1) -> 
         Row {
             heading: "SSIS is up while SQL Server restarts",
             advantage: "SSIS spends less time without its SQL Server",
-            cells: with_figures(overlap, |_, cell| figure(cell)),
+            cells: with_figures(overlap, time_without_sql),
         },
     ]
 }
@@ -125,6 +125,14 @@ fn figure(cell: &CellV1) -> Cell {
             };
             Cell::ranked(text, *number)
         }
+    }
+}
+
+fn time_without_sql(_: &TradeOffMeasurements, cell: &CellV1) -> Cell {
+    match cell.value {
+        ValueV1::Number(0) => Cell::ranked("no", 0),
+        ValueV1::Number(_) => Cell::ranked("yes", 1),
+        ValueV1::Word(_) => figure(cell),
     }
 }
 

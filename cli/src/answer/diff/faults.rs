@@ -166,11 +166,14 @@ fn describe_objections(
         let node = NodeSet::of(one.node);
         if matches!(one.objection, Objection::NodeDown | Objection::NodePaused) {
             if !unavailable.contains(one.node) {
-                clauses.push(format!(
-                    "{}no role can move to {}, because {why}",
-                    direction.lead(),
-                    format_nodes(estate, node)
-                ));
+                let name = format_nodes(estate, node);
+                let state = if one.objection == Objection::NodeDown { "down" } else { "paused" };
+                clauses.push(match direction {
+                    Direction::New(file) => {
+                        format!("new in {file}: {name} is {state}, so no role can move to it")
+                    }
+                    Direction::Fixed(file) => format!("fixed in {file}: {name} is no longer {state}"),
+                });
             }
             unavailable = unavailable.union(node);
         } else if let Some((.., nodes)) =
@@ -189,7 +192,7 @@ fn describe_objections(
     clauses.extend(Groups::of(estate).fold(alike.into_iter().map(|(first, why, nodes)| {
         let nodes = format_nodes(estate, nodes);
         let what =
-            if first.objection.meaning().report == Listing::Warning { "a warning" } else { "an obstacle" };
+            if first.objection.meaning().report == Listing::Warning { "a warning" } else { "a problem" };
         Line::clause(&estate.groups[first.role].name, format!("{GROUP} on {nodes} {has} {what}: {why}"))
             .between(&direction.lead(), "")
     })));

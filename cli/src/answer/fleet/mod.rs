@@ -99,6 +99,10 @@ impl Fleet<'_> {
         let worst = self.clusters[0].status;
         checkup::headline(worst).saying(match worst {
             StatusV1::NothingToFix => format!("no problem found in {}", self.total()),
+            _ if counts.iter().flatten().count() == 1 => {
+                let count = self.clusters.iter().filter(|one| one.status == worst).count();
+                return checkup::headline(worst).continued(format!("in {count} of {}", self.total()));
+            }
             _ => format!("of {}, {}", self.total(), join_list(counts.into_iter().flatten(), "and")),
         })
     }

@@ -154,10 +154,10 @@ fn add_cause(answer: &mut Answer, path: &str, estate: &Estate, denied: &Row) {
             &refusal.map_or_else(|| reply.detail.to_owned(), ToString::to_string)
         }
         (_, RequestVerdict::DeniedPermission, RequestAction::Save) => {
-            "the user can list packages, but not save one"
+            "the user can list packages, but lacks Write to save one"
         }
         (_, RequestVerdict::DeniedPermission, RequestAction::Load) => {
-            "the user can list packages, but not open one"
+            "the user can list packages, but lacks Read to open one"
         }
         _ => return,
     };
@@ -268,7 +268,7 @@ fn denial_reason(hop: &PackageStoreRequestV1) -> &str {
 fn format_access_cell(pair: PackageStoreAccessResults<'_>) -> String {
     match (is_access_allowed(&pair[0]), pair[0].outcome) {
         (true, _) if !pair.iter().all(is_access_allowed) => "yes, until a failover".to_owned(),
-        (false, RequestVerdict::Allowed) => "probably not (Kerberos)".to_owned(),
+        (false, RequestVerdict::Allowed) => "probably not (double hop)".to_owned(),
         _ => format_access_verdict(pair[0].verdict),
     }
 }

@@ -156,7 +156,7 @@ pub(super) fn add_fix(answer: &mut Answer, chain: &ChainV1, best: &FixClauses, c
             let other = Statement::new(LabelV1::Or, &clauses.change)
                 .with_detail(format!("then {}", clauses.result))
                 .with_details(clauses.cautions.clone());
-            group.push(other.simulated().weighing(Prominence::Verbose));
+            group.push(other.simulated().weighing(Prominence::SentenceOnly));
         }
     }
     answer.add_group(group);
@@ -202,7 +202,7 @@ pub(super) fn add_defaults(answer: &mut Answer, file: &str, chain: &ChainV1) {
         answer.add(default_with_check(default).weighing(if rank < shown {
             Prominence::Normal
         } else {
-            Prominence::Verbose
+            Prominence::SentenceOnly
         }));
     }
     answer.add_all(other_assumptions(chain).map(|assumption| assumption.weighing(Prominence::Verbose)));

@@ -12,10 +12,11 @@ use callboard_sim::world::World;
 
 use super::wording::quoted_group_name;
 use crate::analysis::headroom::{Outlook, has_log_sizes};
-use crate::answer::{Answer, Statement};
-use crate::json::parts::LabelV1;
-use crate::text::headroom::is_ample;
-use crate::text::headroom::{describe, describe_basis, describe_unmeasured, name_absent, while_absent};
+use crate::answer::{Answer, Prominence, Statement};
+use crate::json::parts::{LabelV1, ToneV1};
+use crate::text::headroom::{
+    describe, describe_allowance, describe_basis, describe_unmeasured, is_ample, name_absent, while_absent,
+};
 use crate::text::phrases::{display_host, join_list, name_few, quoted_name};
 use crate::text::printable;
 
@@ -29,9 +30,33 @@ pub(crate) fn state(label: LabelV1, when: &str, held: &HeldLog) -> Option<Statem
     Some(with_basis(Statement::new(label, clause), headroom, Some(describe_basis(headroom))))
 }
 
-/// Adds what an estimate rests on. If there is ample room, only `-v` shows that.
+/// Says how long the absent replicas can stay down. Returns `None` if the free space is not known.
+pub(crate) fn state_allowance(label: LabelV1, held: &HeldLog) -> Option<Statement> {
+    if held.absent.is_empty() {
+        return state(label, &while_absent(held), held);
+    }
+
+    let headroom = held.headroom.as_ref()?;
+    let clause = describe_allowance(&name_absent(held), headroom, &display_host(&held.primary));
+    Some(with_basis(Statement::new(label, clause), headroom, Some(describe_basis(headroom))))
+}
+
+/// Beside a problem, ample room is a detail.
+fn weigh(answer: &Answer, headroom: Option<&Headroom>) -> Prominence {
+    if answer.tone() == ToneV1::Bad && headroom.is_some_and(is_ample) {
+        Prominence::Verbose
+    } else {
+        Prominence::Normal
+    }
+}
+
+/// Adds what an estimate rests on. Only `-v` shows that, unless something was not checked.
 fn with_basis(estimate: Statement, headroom: &Headroom, basis: Option<String>) -> Statement {
-    if is_ample(headroom) { estimate.with_details(basis) } else { estimate.with_remarks(basis) }
+    if headroom.time().is_some() && headroom.left_out.is_empty() {
+        estimate.with_details(basis)
+    } else {
+        estimate.with_remarks(basis)
+    }
 }
 
 pub(crate) fn state_unmeasured() -> Statement {
@@ -87,18 +112,18 @@ pub(crate) fn add_to_report(answer: &mut Answer, estate: &Estate, outlook: &Outl
         let is_one = alike.iter().all(|(held, ..)| held.primary == first.primary);
         let server = if is_one { display_host(&first.primary) } else { ANY_PRIMARY.to_owned() };
         // With room for a week, it does not matter which replica is meant.
-        let when = if alike.len() == known.len()
+        let who = if alike.len() == known.len()
             && alike.len() > 1
             && known.len() == outlook.after_loss.len()
             && is_ample(headroom)
         {
-            "while a replica is down".to_owned()
+            "a replica".to_owned()
         } else {
-            format!("without {absent}")
+            absent
         };
-        let clause = format!("{when}, {}", describe(headroom, &server));
+        let clause = describe_allowance(&who, headroom, &server);
         vec![with_basis(
-            Statement::new(LabelV1::Note, clause),
+            Statement::new(LabelV1::Note, clause).weighing(weigh(answer, Some(headroom))),
             headroom,
             bases.insert(basis).then(|| basis.clone()),
         )]
@@ -110,7 +135,9 @@ pub(crate) fn add_to_report(answer: &mut Answer, estate: &Estate, outlook: &Outl
 /// Adds the logs that are held at the end of a run.
 pub(crate) fn add_to_run(answer: &mut Answer, estate: &Estate, all: &[HeldLog]) {
     let Some(first @ HeldLog { headroom: Some(headroom), .. }) = all.first() else { return };
-    let risks = all.iter().map(|held| Vec::from_iter(state(LabelV1::Risk, &while_absent(held), held)));
+    let risks = all.iter().filter_map(|held| {
+        Some(vec![state_allowance(LabelV1::Risk, held)?.weighing(weigh(answer, held.headroom.as_ref()))])
+    });
     answer.add_first(MAX_LISTED, risks.collect());
     add_unread(answer, estate);
     if headroom.time().is_none_or(|time| time <= Headroom::HORIZON) {

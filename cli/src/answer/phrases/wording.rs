@@ -72,7 +72,7 @@ pub(crate) fn describe_refusal(verdict: RequestVerdict) -> &'static str {
         RequestVerdict::DeniedDoubleHop => "double hop",
         RequestVerdict::DeniedDcom => "no DCOM access",
         RequestVerdict::DeniedLogon => "the logon is refused",
-        RequestVerdict::DeniedPermission => "no rights on the folder",
+        RequestVerdict::DeniedPermission => "lacks a folder right",
         RequestVerdict::WrongStore => "SSIS uses another store",
         RequestVerdict::MissingPackage => "the package is not there",
         RequestVerdict::Unavailable => "not reachable",

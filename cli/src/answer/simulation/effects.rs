@@ -1,6 +1,7 @@
 //! The first statements about a run: what was asked, and its effects with the worst first.
 
 use callboard_sim::impact::RoleImpact;
+use callboard_sim::model::ids::GroupId;
 use callboard_sim::model::ids::NodeSet;
 use callboard_sim::model::time::{Millis, SimTime};
 use callboard_sim::model::verb::Action;
@@ -168,12 +169,29 @@ impl AssessedRun<'_> {
             } else {
                 Subject::Outage(estate.groups[role].name.clone())
             };
-            let why = failure_causes::describe_offline_cause(estate, role, cause);
+            let ordered = matches!(cause, OfflineCause::DerivedFromFinalState(_))
+                .then(|| self.describe_offline_order(role));
+            let why = ordered
+                .flatten()
+                .unwrap_or_else(|| failure_causes::describe_offline_cause(estate, role, cause));
             causes.push(vec![Statement::new(LabelV1::Cause, why).about(subject)]);
             advice.extend(failure_causes::advice_on_cause(estate, role, cause));
         }
         answer.add_first(MAX_EFFECTS_PER_KIND, causes);
         answer.add_all(advice.into_iter().take(MAX_EFFECTS_PER_KIND));
+    }
+
+    /// Says that the only step of the question took a role or one of its resources offline.
+    fn describe_offline_order(&self, role: GroupId) -> Option<String> {
+        let estate = self.estate();
+        let name = match self.injected_actions[..] {
+            [(_, Action::OfflineResource(one))] if estate.resources[*one].group == role => {
+                format_resource(estate, *one)
+            }
+            [(_, Action::OfflineGroup(one))] if *one == role => wording::format_role(estate, role),
+            _ => return None,
+        };
+        Some(format!("you took {name} offline, and whatever depends on it stops too"))
     }
 
     fn add_wrong_starts(&self, answer: &mut Answer) {

@@ -8,7 +8,6 @@ use crate::analysis::headroom::{after_each_loss, has_log_sizes};
 use crate::answer::Answer;
 use crate::answer::phrases::headroom;
 use crate::json::parts::LabelV1;
-use crate::text::headroom::name_absent;
 
 impl AssessedRun<'_> {
     pub(super) fn held_logs(&self) -> Vec<HeldLog> {
@@ -25,7 +24,7 @@ impl AssessedRun<'_> {
         if let Some(first) = after_each_loss(estate, self.initial_state, restarted).first()
             && at_end.iter().all(|held| first.urgency() < held.urgency())
         {
-            answer.add_all(headroom::state(LabelV1::Note, &format!("without {}", name_absent(first)), first));
+            answer.add_all(headroom::state_allowance(LabelV1::Note, first));
             headroom::add_unread(answer, estate);
         }
     }

@@ -4,16 +4,17 @@ use std::collections::BTreeSet;
 
 use callboard_sim::impact::{self, RoleImpact};
 use callboard_sim::model::assumptions::Assumption;
+use callboard_sim::model::estate::Estate;
 use callboard_sim::model::verb::Action;
-use callboard_sim::verdict::{ClusterStop, Verdict};
+use callboard_sim::verdict::{ClusterStop, HarmedObject, Verdict};
 
 use super::AssessedRun;
 use crate::answer::phrases::actions;
-use crate::answer::phrases::wording::{format_node, format_role};
+use crate::answer::phrases::wording::{format_node, format_resource, format_role, quoted_group_name};
 use crate::answer::{Answer, Headline, Statement};
 use crate::json::answer::TableV1;
 use crate::json::parts::LabelV1;
-use crate::text::phrases::rough_duration;
+use crate::text::phrases::{name_few, quoted_name, rough_duration, singular_or_plural};
 
 const MAX_LISTED_ROLES: usize = 6;
 
@@ -43,10 +44,10 @@ impl AssessedRun<'_> {
                 format!("nothing else fails, the cluster survives when {event}")
             }
             (Verdict::Unknown, None, Some(event)) => format!("whether the cluster survives if {event}"),
-            (Verdict::No, None, Some(event)) => format!(
-                "{} if {event}",
-                wait.take_if(|_| is_only_harm).as_deref().unwrap_or(self.worst_harm())
-            ),
+            (Verdict::No, None, Some(event)) => match wait.take_if(|_| is_only_harm) {
+                Some(wait) => format!("{wait} if {event}"),
+                None => self.describe_worst_harm(event),
+            },
             (Verdict::Yes, None, None) => "it works as currently configured".to_owned(),
             (Verdict::YesUnlessAnotherFailure, None, None) => {
                 "nothing fails, it works as configured".to_owned()
@@ -82,21 +83,56 @@ impl AssessedRun<'_> {
         self.effects().availability_group_effects.failovers_with_data_loss().next().is_some()
     }
 
-    fn worst_harm(&self) -> &'static str {
-        let effects = self.effects();
+    /// A name must not come first: after the word NO, the clause would read as its opposite.
+    fn describe_worst_harm(&self, event: &str) -> String {
+        let (estate, effects) = (self.estate(), self.effects());
+        let lost = effects.roles_left_offline.iter().filter(|lost| lost.recovers_at.is_none());
+        let lost = Vec::from_iter(lost.map(|lost| self.role_label(&lost.impact)));
+
         if self.loses_data() {
-            "you can lose committed data"
+            format!("you can lose committed data if {event}")
         } else if effects.cluster_stop == Some(ClusterStop::StillDownAtEnd) {
-            "the cluster does not survive"
-        } else if effects.roles_left_offline.iter().any(|lost| lost.recovers_at.is_none()) {
-            "you must recover manually"
-        } else if effects.has_wrong_configuration() {
-            "a service comes back misconfigured"
-        } else if effects.availability_group_effects.groups_not_working().next().is_some() {
-            "a role is Online but not working"
+            format!("the cluster does not survive if {event}")
+        } else if !lost.is_empty() {
+            format!("if {event}, you must recover {} manually", name_few(lost, "and"))
         } else {
-            "something stops working"
+            format!("if {event}, {}", self.describe_malfunction(estate))
         }
+    }
+
+    /// Names what does not work, although no role stays offline for good.
+    fn describe_malfunction(&self, estate: &Estate) -> String {
+        let effects = self.effects();
+        let say = |names: Vec<String>, one, several| {
+            let verb = singular_or_plural(names.len(), one, several);
+            (!names.is_empty()).then(|| format!("{} {verb}", name_few(names, "and")))
+        };
+        let wrong = effects.lasting_consequences.wrong_starts.keys().map(|one| format_resource(estate, *one));
+        let groups = BTreeSet::from_iter(effects.availability_group_effects.groups_not_working());
+        let groups = groups.into_iter().map(|one| quoted_group_name(estate, one));
+
+        let mut roles = Vec::new();
+        let mut clients = Vec::new();
+        for object in effects.harmed_objects(estate) {
+            match object {
+                HarmedObject::Role(role) => roles.push(format_role(estate, role)),
+                HarmedObject::Client(client) => clients.push(quoted_name(&estate.clients[client].name)),
+                HarmedObject::Cluster | HarmedObject::CommittedData(_) | HarmedObject::FailedCommand => {}
+            }
+        }
+
+        say(wrong.collect(), "loads the wrong configuration", "load the wrong configuration")
+            .or_else(|| say(groups.collect(), "is Online but not working", "are Online but not working"))
+            .or_else(|| (!effects.failed_commands.is_empty()).then(|| "a command fails".to_owned()))
+            .or_else(|| {
+                effects
+                    .broken_call_chains()
+                    .next()
+                    .map(|_| "a user's logon no longer gets through".to_owned())
+            })
+            .or_else(|| say(clients, "loses access to packages", "lose access to packages"))
+            .or_else(|| say(roles, "stops working", "stop working"))
+            .unwrap_or_else(|| "the cluster does not work as before".to_owned())
     }
 
     /// Adds what comes back: one role in a line, several in a table.

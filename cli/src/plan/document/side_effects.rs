@@ -111,9 +111,8 @@ pub(super) fn describe_short_log(
 pub(super) fn describe_held_log(StepHeldLog { step, held }: &StepHeldLog) -> String {
     let Some(estimate) = &held.headroom else { return to_sentence(&headroom::describe_unmeasured()) };
     to_sentence(&format!(
-        "{} in step {step}, {} ({})",
-        headroom::while_absent(held),
-        headroom::describe(estimate, &display_host(&held.primary)),
+        "in step {step}, {}; {}",
+        headroom::describe_allowance(&headroom::name_absent(held), estimate, &display_host(&held.primary)),
         headroom::describe_basis(estimate)
     ))
 }

@@ -102,7 +102,11 @@ fn ssis_placement_name(measured: &TradeOffMeasurements) -> &'static str {
 /// on resources that were not measured.
 fn comparison_notes(columns: &ValuePerEstateV1<Column>) -> Vec<String> {
     let wanted = ["same-group", "different-group", "stand-alone"];
-    let mut notes = Vec::new();
+    let of_each =
+        Vec::from_iter(columns.named().map(|(_, column)| unmeasured_resource_notes(&column.measured)));
+    let is_shared = |note: &String| of_each.iter().all(|own| own.contains(note));
+
+    let mut notes = Vec::from_iter(of_each[0].iter().filter(|note| is_shared(note)).cloned());
     for ((name, column), wanted) in columns.named().zip(wanted) {
         let measured = &column.measured;
         let found = ssis_placement_name(measured);
@@ -114,7 +118,12 @@ fn comparison_notes(columns: &ValuePerEstateV1<Column>) -> Vec<String> {
                 "{name}: the layout of this estate is {found}, not {wanted}; the results are shown anyway"
             ));
         }
-        notes.extend(unmeasured_resource_notes(measured).into_iter().map(|note| format!("{name}: {note}")));
+        notes.extend(
+            unmeasured_resource_notes(measured)
+                .into_iter()
+                .filter(|note| !is_shared(note))
+                .map(|note| format!("{name}: {note}")),
+        );
     }
     notes
 }
@@ -128,8 +137,7 @@ fn unmeasured_resource_notes(measured: &TradeOffMeasurements) -> Vec<String> {
     let sql = &estate.resources[subject.sql].name;
     let mut notes = Vec::new();
     if !subject.other_sql.is_empty() {
-        let why = if subject.is_served { "SSIS serves its msdb" } else { "it is the closest match" };
-        notes.push(format!("measured with {sql} ({why}), not with {}", names(&subject.other_sql)));
+        notes.push(format!("compared for {sql} only, not for {}", names(&subject.other_sql)));
     } else if !subject.is_served {
         notes.push(format!(
             "callboard assumes that SSIS serves the msdb of {sql}, the only SQL Server instance"
