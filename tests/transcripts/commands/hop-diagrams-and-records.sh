@@ -59,7 +59,7 @@ callboard hop estate.toml --client N1 --target msdb --as-stated | without_next
 #> Message  Login failed for user 'NT AUTHORITY\ANONYMOUS LOGON'. (18456)
 #> Note     Kerberos probably refuses it, although Microsoft's rule does not
 #> FROM     msdb of SQLV1
-#> node N1  probably not (Kerberos)
+#> node N1  probably not (double hop)
 
 ## A record that differs is shown with what was expected, what came, and the exchange that decided
 cat > record.json <<'END'

@@ -33,7 +33,7 @@ callboard validate estate.toml --format junit --only CLU009,CLU011
 #>         <testcase name="CLU009 one-node-cluster" classname="estate.toml" file="estate.toml" line="2">
 #>             <system-out>warning[CLU009]: `N1` is the only node, so nothing can fail over
 #>   --&gt; estate.toml:2:18
-#>   help: add a second node, or acknowledge CLU009</system-out>
+#>   help: add a second node, or accept it in callboard-accepted.toml</system-out>
 #>         </testcase>
 #>         <testcase name="CLU011 ambiguous-name" classname="estate.toml" file="estate.toml"/>
 #>         <testcase name="PROBLEM" classname="estate.toml" file="estate.toml">
@@ -89,7 +89,7 @@ callboard validate . --only CLU009 --format sarif | grep -e '"ruleId"' -e occurr
 #>           "ruleId": "PROBLEM",
 #>           "occurrenceCount": 1,
 callboard validate . --only CLU009 --format github
-#> ::warning file=estate.toml,line=2,col=18,title=CLU009 one-node-cluster::`N1` is the only node, so nothing can fail over%0Ahelp: add a second node, or acknowledge CLU009
+#> ::warning file=estate.toml,line=2,col=18,title=CLU009 one-node-cluster::`N1` is the only node, so nothing can fail over%0Ahelp: add a second node, or accept it in callboard-accepted.toml
 #> ::warning file=estate.toml,title=PROBLEM::the whole cluster can stop if N1 fails, because it has no other server%0Ahelp: Add a server, so that quorum survives any single failure (not simulated).
 
 ## SARIF describes only the rules that it mentions, and makes a notification of what was not checked

@@ -37,7 +37,7 @@ ask shipped:m3 offline G
 #> Problem  role G (App) stays offline until you act
 #> [exit 1]
 ask shipped:k2d file-edit 'P:\SSIS\MsDtsSrvr.ini.xml' then restart SSIS
-#> NO  a service comes back misconfigured if you delete "P:\SSIS\MsDtsSrvr.ini.xml" and you restart SSIS
+#> NO  if you delete "P:\SSIS\MsDtsSrvr.ini.xml" and you restart SSIS, SSIS loads the wrong configuration
 #> Problem  SSIS starts on N2 with the wrong configuration, yet shows Online
 #> Outage   ISG is offline for about 10 s, back on N2; SQLG stays online
 #> [exit 1]
@@ -110,7 +110,7 @@ callboard what-if estate.toml lose N1 | labelled Verdict Outage Impact
 
 ## No reason for a lost role is given while the cluster is still changing
 callboard what-if shipped:k2d lose N2 --horizon 15s | without_basis
-#> NO  something stops working if N2 loses power
+#> NO  if N2 loses power, ISG stops working
 #>
 #> Problem  role ISG (SSIS) stays offline until the cluster brings it back after 26.6 s
 #> Risk     until N2 is back, the whole cluster would stop if N1 or the witness failed
@@ -138,14 +138,14 @@ END
 }
 ask() { callboard what-if - "$@" | labelled Verdict Unknown Problem Outage; }
 estate 2008 | ask service-hang SQL
-#> NO  you must recover manually if SQL hangs
+#> NO  if SQL hangs, you must recover DB manually
 #> Problem  role DB (SQL) stays offline until you act
 #> Unknown  whether the cluster detects that SQL hangs; callboard does not know the health check of SQL Server 2008
 estate 2008 | ask move DB
 #> YES  you can move role DB
 #> Outage       DB is offline for about 20 s, N1 -> N2
 estate 2012 | ask service-hang SQL
-#> NO  you must recover manually if SQL hangs
+#> NO  if SQL hangs, you must recover DB manually
 #> Problem  role DB (SQL) stays offline until you act
 
 ## A refused move names the resources that bar it, and not an address that has an alternative
@@ -234,7 +234,7 @@ callboard what-if estate.toml client-list C1 store=file-system | labelled Verdic
 ## A lost access is told even when another role is lost as well
 callboard explain shipped:k2d | sed '0,/^dcom-access.*/s//dcom-access = []/' > estate.toml
 callboard what-if estate.toml move ISG then offline SQLG | labelled Verdict Problem Cause Outage
-#> NO  you must recover manually if you move role ISG and you take role SQLG offline
+#> NO  if you move role ISG and you take role SQLG offline, you must recover SQLG manually
 #> Problem  role SQLG ("SQL Server") stays offline until you act
 #>          afterwards client C1 can't list packages in the package folder (no DCOM access)
 #> Cause    for SQLG, it is set to stay offline (PersistentState 0)

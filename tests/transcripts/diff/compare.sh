@@ -35,7 +35,7 @@ group = 'Test'
 service-name = 'MsDtsServer140'
 END
 notes
-#> note: same: measured with SQL Server (SSIS serves its msdb), not with SQL Test
+#> note: same: compared for SQL Server only, not for SQL Test
 #> note: same: SSIS Test also run SSIS and were not measured
 
 ## An SSIS service that names no instance is measured with the nearest one, and the notes say so
@@ -52,7 +52,7 @@ callboard compare shipped:k2 shipped:k2d estate.toml --show measurements | grep 
 #>   standalone  cannot be moved: the service is not a cluster resource, so it stays on N1
 sed -i "s/^resource = \[/&{ name = 'SQL Test', type = 'SQL Server', group = 'Data', instance-name = 'TEST' }, /" estate.toml
 callboard compare shipped:k2 shipped:k2d estate.toml --show measurements | grep '^note'
-#> note: standalone: measured with SQL (it is the closest match), not with SQL Test
+#> note: standalone: compared for SQL only, not for SQL Test
 #> note: standalone: this estate runs Windows Server 2019 and the first runs 2012 R2, so their defaults can differ
 #> note: standalone: SQL Server takes 15 s/1 s to come online/go offline, but 20 s/10 s in the first estate, so the times are not comparable
 

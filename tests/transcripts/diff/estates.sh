@@ -116,5 +116,5 @@ END
 sed "s/svc-sql2/svc-sql1/; s/\"L:\"/'E:\\\\Log'/" a.toml > b.toml
 callboard diff a.toml b.toml | labelled Verdict Result
 #> PARTLY WORSE  new in b.toml: Log is mounted at "E:\Log" on Root, but does not depend on it, so its path can be missing while it is online (CLU037)
-#> Result   this problem is fixed in b.toml: Sales on N2 had an obstacle: authentication through the role breaks at a failover
+#> Result   this problem is fixed in b.toml: Sales on N2 had a problem: authentication through the role breaks at a failover
 #>          this problem is fixed in b.toml: authentication fails at the hop from Anna to Orders after a failover to N2

@@ -78,7 +78,7 @@ estate "unknown = ['depends-on']"
 estate "depends-on = ['IP East']"
 #> NO  do not take "IP West" offline yet
 #> Problem  "IP West" in Web stays offline until you act
-#> Cause    for Web, it is set to stay offline (PersistentState 0)
+#> Cause    you took "IP West" offline, and whatever depends on it stops too
 
 ## A file on a disk that is offline is refused for that reason
 callboard what-if shipped:k2 offline SQLG then file-edit 'S:\SSIS\MsDtsSrvr.ini.xml' | grep refuses

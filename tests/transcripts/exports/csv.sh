@@ -142,7 +142,7 @@ callboard validate exports | labelled Verdict Warning Unknown
 #> unknown = ["checkpoint", "directory", "network", "node", "resource"]
 #> 1 WARNING  in exports
 #> Warning  CLU041 exports/nodes.csv:4: a row was not read, so the estate may lack what it names; export this list as CSV
-#> Unknown  the facts needed to check 1 rule fully (--show skipped)
+#> Unknown  whether the cluster passes 1 more rule (--show skipped)
 #>          to collect it, run the collector on any node and import its output:
 #>            callboard import --collector -o collect.ps1
 #>            .\collect.ps1 -All

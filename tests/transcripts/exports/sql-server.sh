@@ -33,15 +33,15 @@ callboard report imported/estate.toml -o report.html | labelled Verdict Caution 
 #> UNKNOWN  no problem found in CLU1, but some facts are missing
 #> Unknown      whether the cluster survives the loss of subnet "198.51.100.0/24": `callboard what-if` shows what is missing
 #> Note         the primary's log grows while a replica is down; free space was not checked
-#> FAILURE                                           RECOVERY                                                DOWNTIME (RTO)    DATA LOSS (RPO)
-#> subnet "198.51.100.0/24" is lost                  manual: bring it back; "SQL Server (DR)" stays offline  until you act     none
-#> subnet "192.0.2.0/24" is lost                     forced failover to N3                                   until you act     possible
-#> N1 or N4 is lost                                  automatic                                               about 40 s        none
-#> N2, N3 or the witness is lost                     automatic                                               none              none
-#> network "192.0.2.0/24" fails                      forced failover to N3                                   until you act     about 25 s
-#> network "198.51.100.0/24" fails                   manual                                                  until you act     none
-#> the resource DLL of "File Share Witness" hangs    unknown                                                 unknown           unknown
-#> any other address, network link or service fails  automatic                                               up to about 80 s  none
+#> FAILURE                                         RECOVERY                                                DOWNTIME (RTO)    DATA LOSS (RPO)
+#> subnet "198.51.100.0/24" is lost                manual: bring it back; "SQL Server (DR)" stays offline  until you act     none
+#> subnet "192.0.2.0/24" is lost                   forced failover to N3                                   until you act     possible
+#> N1 or N4 is lost                                automatic                                               about 40 s        none
+#> N2, N3 or the witness is lost                   automatic                                               none              none
+#> network "192.0.2.0/24" fails                    forced failover to N3                                   until you act     about 25 s
+#> network "198.51.100.0/24" fails                 manual                                                  until you act     none
+#> the resource DLL of "File Share Witness" hangs  unknown                                                 unknown           unknown
+#> any other component fails                       automatic                                               up to about 80 s  none
 
 ## Each form in which the results are saved gives the same estate
 take tests/fixtures/replicas/all-results.txt
@@ -70,7 +70,7 @@ tables | grep -e quorum -e dns-name -e '^name'
 take tests/fixtures/replicas/all-results.txt
 sed -i 's/^N2 192.0.2.0/N2 203.0.113.0/' all-results.txt
 callboard what-if all-results.txt lose N1 | labelled Verdict Unknown Caution Problem Cause Outage
-#> NO  you must recover manually if N1 loses power
+#> NO  if N1 loses power, you must recover "Sales EU" manually
 #> Problem  role "Sales EU" stays offline until you act
 #> Cause    its listener has no address in the subnet of N2
 

@@ -47,11 +47,11 @@ for state in OFFLINE FAILED; do
     callboard report results.txt -o page.html | grep -e ^warning -e ^Problem
     verdict results.txt
 done
-#> CLU040 results.txt/as-imported:111: `Sales EU_saleslsn` of role `Sales EU` is Offline, but is meant to be online
+#> CLU040 results.txt: `Sales EU_saleslsn` of role `Sales EU` is Offline, but is meant to be online
 #> CLU040
 #> Problem      broken now: "Sales EU_saleslsn" of role "Sales EU" is offline
 #> unknown
-#> CLU040 results.txt/as-imported:90: `Sales EU_192.0.2.40` of role `Sales EU` is Failed
+#> CLU040 results.txt: `Sales EU_192.0.2.40` of role `Sales EU` is Failed
 #> CLU040
 #> Problem      broken now: "Sales EU_saleslsn" of role "Sales EU" is offline
 #> unknown
@@ -65,7 +65,7 @@ done
 #> NO ERRORS  in results.txt, and 1 note
 #> yes-if
 #> 1 WARNING  in results.txt, and 1 note
-#> Warning  CLU051 results.txt/as-imported:74: the distributed network name `1433` is not named as a free port, which SQL Server reads from its name
+#> Warning  CLU051 results.txt: the distributed network name `1433` is not named as a free port, which SQL Server reads from its name
 #> unknown
 
 ## SQL Server does not show probe ports, which decides only in one subnet of Azure

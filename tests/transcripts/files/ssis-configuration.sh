@@ -127,18 +127,15 @@ cat > ssis.xml <<'END'
 </DtsServiceConfiguration>
 END
 callboard validate ssis.xml -v | grep -e '^warning\[' -e '^[0-9] |' -e '\^' -e 'help:'
-#> warning[SSIS021]: the service ignores the text `old`
+#> warning[SSIS021]: ssis.xml
 #> 1 | <DtsServiceConfiguration>old&amp;new
 #>   |                          ^^^
-#>   = help: only elements belong here: delete the text; then restart SSIS
-#> warning[SSIS021]: the service ignores the text `&`
+#> warning[SSIS021]: ssis.xml
 #> 2 | <TopLevelFolders>&amp;
 #>   |                  ^^^^^
-#>   = help: only elements belong here: delete the text; then restart SSIS
-#> warning[SSIS021]: the service ignores the text `\`
+#> warning[SSIS021]: ssis.xml
 #> 3 | </TopLevelFolders>\
 #>   |                   ^
-#>   = help: remove the `\` before each `<`: the example in the Microsoft documentation shows Markdown escapes that do not belong to the file; then restart SSIS
 
 ## The reason why the service rejects its file is the error in it, and not a warning above that
 take scenarios/estates/k2.toml scenarios/estates/k2

@@ -172,7 +172,7 @@ printf "windows-server = '2003'\nnode = [{ name = 'N1' }]\n" > estate.toml
 callboard validate estate.toml | labelled Error Fix
 #> Error    SYN003 estate.toml:1: `2003` is not a valid value for this key
 #> Fix      one of: 2008, 2008 R2, 2012, 2012 R2, 2016, 2019, 2022, 2025
-#> Fix      add a second node, or acknowledge CLU009
+#> Fix      add a second node, or accept it in callboard-accepted.toml
 
 ## A merge conflict in the first line is TOML with a mistake, not XML
 printf '<<<<<<< HEAD\n' > estate.toml
@@ -183,7 +183,7 @@ callboard validate estate.toml | labelled Error Fix
 ## What the whole file lacks is reported at its start
 echo "node = [{ name = 'N1' }]" > estate.toml
 callboard validate estate.toml -v | grep -A4 '^error\['
-#> error[SYN005]: the estate has no `windows-server`
+#> error[SYN005]: windows-server
 #>  --> estate.toml:1:1
 #>   |
 #> 1 | node = [{ name = 'N1' }]

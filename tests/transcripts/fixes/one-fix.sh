@@ -6,7 +6,7 @@ callboard validate e.toml | labelled Fix
 #> Fix          set replica N2 of Sales to automatic failover:
 #>                ALTER AVAILABILITY GROUP [Sales] MODIFY REPLICA ON N'N2' WITH (FAILOVER_MODE = AUTOMATIC) -- Run on N1.
 #>              with this fix, Sales recovers automatically in about 25 s (simulated)
-#> Fix      set replica N2 of Sales to automatic failover (or acknowledge CLU042, if this is intended):
+#> Fix      set replica N2 of Sales to automatic failover (or accept it in callboard-accepted.toml, if this is intended):
 #>            ALTER AVAILABILITY GROUP [Sales] MODIFY REPLICA ON N'N2' WITH (FAILOVER_MODE = AUTOMATIC) -- Run on N1.
 
 ## A witness that is offline is not to be added

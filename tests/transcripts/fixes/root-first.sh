@@ -24,9 +24,9 @@ for fault in "$suspended" "$unjoined" "$stalled, endpoint-stopped = true" "$stal
     callboard what-if e.toml resume Sales node=N2 then failover Sales to N2 | labelled Verdict
 done
 #> YES  the cluster survives if you resume data movement of Sales to N2 and you fail over Sales to N2
-#> NO  something stops working if you resume data movement of Sales to N2 and you fail over Sales to N2
-#> NO  something stops working if you resume data movement of Sales to N2 and you fail over Sales to N2
-#> NO  something stops working if you resume data movement of Sales to N2 and you fail over Sales to N2
+#> NO  if you resume data movement of Sales to N2 and you fail over Sales to N2, a command fails
+#> NO  if you resume data movement of Sales to N2 and you fail over Sales to N2, a command fails
+#> NO  if you resume data movement of Sales to N2 and you fail over Sales to N2, a command fails
 
 ## A recovery does not resume a replica that has not joined
 trio '' '' "$unjoined" "$one_required"
@@ -39,9 +39,9 @@ callboard report e.toml 2> /dev/null | grep -A1 'cannot commit'
 #> Problem      broken now: role Sales is Online, but cannot commit
 #> Cause        too few secondaries are synchronized
 for fault in 'lose N1' 'reboot N1' 'service-kill Sales'; do callboard what-if e.toml $fault | labelled Verdict; done
-#> NO  you must recover manually if N1 loses power
+#> NO  if N1 loses power, you must recover Sales manually
 #> NO  do not restart N1 yet
-#> NO  you must recover manually if the SQL Server of Sales crashes
+#> NO  if the SQL Server of Sales crashes, you must recover Sales manually
 
 ## The table offers no forced failover to a copy that would not start
 trio '' "$stalled, reverting-databases = ['Cards']" "$stalled, suspect-databases = ['Cards']"

@@ -58,7 +58,7 @@ ask 'WESTCORP\ben' WS1.west.example
 callboard hop my.toml -v | grep -o -m 1 'the domain WESTCORP[^;]*'
 #> anonymous
 #> anonymous
-#> the domain WESTCORP is west.example, like the computer of its account (if not, write the account with the DNS name of its domain).
+#> the domain WESTCORP is west.example, like the computer of its account (if not, write the account with the DNS name of its domain)
 ask ben@mail.test WS1
 ask 'EAST\ben' WS1.west.example
 #> as-user

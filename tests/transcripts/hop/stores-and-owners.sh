@@ -11,7 +11,7 @@ printf "[[node]]\nname = 'N3'\nstate = 'Down'\n" >> k2d.toml
 callboard hop k2d.toml --target msdb | sed -n '/^FROM/,/^$/p'
 #> FROM             msdb of SQLV1
 #> client C1 on N2  yes, until a failover
-#> node N1          probably not (Kerberos)
+#> node N1          probably not (double hop)
 #> node N3          no (not reachable)
 #>
 callboard hop k2d.toml --target msdb --client C1 --show exchanges | grep '^  ISG on'

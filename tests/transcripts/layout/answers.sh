@@ -65,7 +65,7 @@ callboard what-if shipped:contoso patch SQL1
 #> Risk     while SQL1 is unavailable, Documents and Finance would stay offline and a forced failover could lose data if SQL2 failed
 #>          automatic failover is off during patching: if the primary fails, Orders stays offline until you act
 #> Assumed  a restart takes 60 s, not counting updates and resynchronization
-#> Note     without "SQL1\SHOP", the transaction logs on "SQL2\SHOP" keep growing, but have room for more than a week (estimated)
+#> Note     "SQL1\SHOP" can stay down for more than a week before a transaction log is full (estimate)
 #>
 #> Next     plan the fix:
 #>            callboard plan shipped:contoso --change fix
@@ -75,21 +75,22 @@ callboard what-if shipped:contoso patch SQL1
 callboard report shipped:contoso
 #> FIX NEEDED  Contoso does not survive the loss of SQL1
 #>
-#> Problem  "Import service" comes back on SQL2 with the wrong configuration if SQL1 fails; this misses a recovery objective
+#> Problem  "Import service" comes back on SQL2 with the wrong configuration if SQL1 fails; it misses a recovery objective
 #> Cause    "Import service" has no registry checkpoint for its configuration path, so each node can load a different file (SSIS010)
 #>          the configuration path on SQL2 is "C:\Program Files\Microsoft SQL Server\150\DTS\Binn\MsDtsSrvr.ini.xml", but on SQL1 it is "S:\SSIS\MsDtsSrvr.ini.xml" (SSIS018)
 #> Fix      add a registry checkpoint to Import service for `SOFTWARE\Microsoft\Microsoft SQL Server\150\SSIS\ServiceConfigFile`
 #>          with this fix, the service comes back correctly in about 50 s (simulated)
 #> Data     if site "Head office" loses power (SQL1 and SQL2 together): a failover to SQL3 can lose about 4 s of data in Orders
-#> Accepted SSIS001 and SSIS027 on "Import service", because your estate file lists that under [[acknowledge]]
-#> Note     while a replica is down, the transaction logs on the primary keep growing, but have room for more than a week (estimated)
+#> Accepted 2 warnings about "Import service" (-v)
 #>
-#> FAILURE                                   RECOVERY                                                     DOWNTIME (RTO)  DATA LOSS (RPO)
-#> SQL1 is lost                              Online, but not working                                      until you act   none
-#> site "Head office" is lost                forced failover to SQL3; Documents and Finance stay offline  until you act   about 4 s
-#> SQL2 is lost                              automatic                                                    about 35 s      none
-#> SQL3, the witness or site Branch is lost  automatic                                                    none            none
-#> ... and 5 more rows (-v)
+#> FAILURE                                               RECOVERY                                                     DOWNTIME (RTO)  DATA LOSS (RPO)
+#> SQL1 is lost                                          Online, but not working                                      until you act   none
+#> site "Head office" is lost                            forced failover to SQL3; Documents and Finance stay offline  until you act   about 4 s
+#> network "Head office LAN" fails                       forced failover to SQL3; Documents and Finance stay offline  until you act   about 25 s
+#> one of 4 disks fails                                  manual                                                       until you act   since last backup
+#> "Import service" hangs                                manual                                                       until you act   none
+#> "Network of SQL1" or "Cluster service of SQL1" fails  Online, but not working                                      until you act   none
+#> ... and 3 more rows (-v)
 #>
 #> Next     plan the fix:
 #>            callboard plan shipped:contoso --change fix
@@ -103,13 +104,13 @@ callboard report shipped:replica-pair
 #> Note         the primary's log grows while a replica is down; free space was not checked
 #> Not checked  whether logins, jobs and other server objects match on all replicas (run the replica query: `callboard import --query`)
 #>
-#> FAILURE                                           RECOVERY   DOWNTIME (RTO)    DATA LOSS (RPO)
-#> N1 is lost                                        automatic  about 30 s        none
-#> N2 or the witness is lost                         automatic  none              none
-#> network "Cluster Network 1" fails                 manual     until you act     none
-#> any other address, network link or service fails  automatic  up to about 80 s  none
+#> FAILURE                            RECOVERY   DOWNTIME (RTO)    DATA LOSS (RPO)
+#> N1 is lost                         automatic  about 30 s        none
+#> N2 or the witness is lost          automatic  none              none
+#> network "Cluster Network 1" fails  manual     until you act     none
+#> any other component fails          automatic  up to about 80 s  none
 #>
-#> Next         open the HTML report for the manual recovery steps
+#> Next         nothing to fix now; the HTML report has the steps for each manual recovery
 #> Simulated from shipped:replica-pair; your cluster was not touched. More: -v
 #> Wrote replica-pair.html; open it in a browser.
 
@@ -131,7 +132,7 @@ callboard plan shipped:contoso --change patch | sed '/^# /,/^$/d'
 #> Warning  From step 1 to step 14, Orders availability group has no automatic failover.
 #>          A recovery objective is missed, with or without this change: DBA can list packages in msdb within 180s after losing a node.
 #> Note     a failure right after steps 1 to 13 would miss a recovery objective
-#>          while "SQL3\SHOP" gets no data in step 4, the transaction logs on "SQL2\SHOP" keep growing, but have room for more than a week (estimated)
+#>          while "SQL3\SHOP" gets no data in step 4, the transaction logs on "SQL2\SHOP" keep growing, but have room for more than a week (estimate)
 #> Rollback steps 4, 6, 7 and 11 cannot be rolled back
 #>
 #> Next     plan the fix:
@@ -177,7 +178,7 @@ callboard what-if prod lose ALMA1
 callboard validate shipped:contoso | cut -c 1-100
 #> 2 ERRORS  in shipped:contoso, and 6 notes
 #>
-#> Problem  "Import service" comes back on SQL2 with the wrong configuration if SQL1 fails; this misses
+#> Problem  "Import service" comes back on SQL2 with the wrong configuration if SQL1 fails; it misses a
 #> Error    SSIS010 shipped:contoso:169: `Import service` has no registry checkpoint for its configurat
 #>          SSIS018 shipped:estates/contoso/default.reg:6: the configuration path on `SQL2` is `C:\Prog
 #> Fix      add a registry checkpoint to Import service for `SOFTWARE\Microsoft\Microsoft SQL Server\15

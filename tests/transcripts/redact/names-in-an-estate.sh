@@ -363,4 +363,13 @@ callboard redact estate.toml -o copy | labelled Note
 grep -iE 'zorblat|etl|databases|read-at|cdc|Speicher' copy/estate.toml
 callboard redact --restore copy.private.json copy/estate.toml | grep -E 'databases|cdc'
 callboard plan copy --change patch --override test | grep -o 'error 912'
-#>
+#> Note     it has the same 1 finding as the original
+#>          callboard-accepted.toml is left out, so the copy also reports what you have accepted
+#> databases = ["SSISDB", "name-1", "name-2", "d1-role_master"]
+#> read-at = "2026-06-01T12:00:00Z"
+#> read-at = "2026-06-01T12:00:00Z"
+#> name = "cdc.name-1_capture"
+#> name = "Verfügbarer Speicher"
+#> databases = ["SSISDB", "Zorblat", "SSISDB_Zorblat", "Etl_master"]
+#> name = "cdc.Zorblat_capture"
+#> error 912

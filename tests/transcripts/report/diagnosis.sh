@@ -3,12 +3,12 @@ cp "$PROJECT/scenarios/estates/two-data-centers.toml" e.toml
 diagnose
 callboard validate e.toml --only CLU007 | labelled Note Fix
 #> NOTHING TO FIX  "Two data centers" survives the loss of any one server, the witness or site Recovery
-#> FAILURE                                           RECOVERY               DOWNTIME (RTO)    DATA LOSS (RPO)
-#> site Main is lost                                 forced failover to N3  until you act     about 4 s
-#> N1 is lost                                        automatic              about 30 s        none
-#> N2, N3, the witness or site Recovery is lost      automatic              none              none
-#> network "Main network" fails                      forced failover to N3  until you act     about 25 s
-#> any other address, network link or service fails  automatic              up to about 80 s  none
+#> FAILURE                                       RECOVERY               DOWNTIME (RTO)    DATA LOSS (RPO)
+#> site Main is lost                             forced failover to N3  until you act     about 4 s
+#> N1 is lost                                    automatic              about 30 s        none
+#> N2, N3, the witness or site Recovery is lost  automatic              none              none
+#> network "Main network" fails                  forced failover to N3  until you act     about 25 s
+#> any other component fails                     automatic              up to about 80 s  none
 #> Note     CLU007 e.toml:8: the cluster can stop if it loses site `Main`
 #> Fix      practice forcing quorum; recovery from that loss is manual by design
 
@@ -19,13 +19,13 @@ diagnose
 #> Problem      the whole cluster can stop if site A fails
 #> Cause        too few votes are left for quorum, and there is no witness
 #> Fix          decide whether the other site must take over automatically; if so, give both sites the same number of votes, with a witness in a third site; if not, acknowledge CLU007 (not simulated)
-#> FAILURE                                           RECOVERY             DOWNTIME (RTO)    DATA LOSS (RPO)
-#> site A is lost                                    forced quorum on N2  until you act     none
-#> N1 is lost                                        automatic            about 30 s        none
-#> N3, N2 or site B is lost                          automatic            none              none
-#> network "Cluster Network 1" fails                 manual               until you act     none
-#> disk Disk is lost                                 manual               until you act     since last backup
-#> any other address, network link or service fails  automatic            up to about 75 s  none
+#> FAILURE                            RECOVERY             DOWNTIME (RTO)    DATA LOSS (RPO)
+#> site A is lost                     forced quorum on N2  until you act     none
+#> N1 is lost                         automatic            about 30 s        none
+#> N3, N2 or site B is lost           automatic            none              none
+#> network "Cluster Network 1" fails  manual               until you act     none
+#> disk Disk is lost                  manual               until you act     since last backup
+#> any other component fails          automatic            up to about 75 s  none
 
 ## A replica that gets no data comes first, with its lag
 cp "$PROJECT/scenarios/estates/two-data-centers.toml" e.toml
@@ -35,12 +35,12 @@ diagnose
 #> Problem      broken now: replica N3 of Orders is not synchronizing, and is at least 9 days behind
 #> Fix          find out why N3 is not synchronizing: check connected_state_desc in sys.dm_hadr_availability_replica_states and suspend_reason_desc in sys.dm_hadr_database_replica_states (not simulated)
 #> Risk         the primary's log cannot be truncated, and grows until N3 synchronizes again
-#> FAILURE                                           RECOVERY               DOWNTIME (RTO)    DATA LOSS (RPO)
-#> site Main is lost                                 forced failover to N3  until you act     about 9 days
-#> N1 is lost                                        automatic              about 30 s        none
-#> N2, N3, the witness or site Recovery is lost      automatic              none              none
-#> network "Main network" fails                      forced failover to N3  until you act     about 9 days
-#> any other address, network link or service fails  automatic              up to about 80 s  none
+#> FAILURE                                       RECOVERY               DOWNTIME (RTO)    DATA LOSS (RPO)
+#> site Main is lost                             forced failover to N3  until you act     about 9 days
+#> N1 is lost                                    automatic              about 30 s        none
+#> N2, N3, the witness or site Recovery is lost  automatic              none              none
+#> network "Main network" fails                  forced failover to N3  until you act     about 9 days
+#> any other component fails                     automatic              up to about 80 s  none
 
 ## A suspended partner is no mistake of the setup, and a patch plan names it
 pair '/server-name = "N2"/s/ }/, synchronization-state = "NOT SYNCHRONIZING" }/'
@@ -51,14 +51,14 @@ callboard plan e.toml --change patch | labelled Problem Cause
 #> Fix          find out why N2 is not synchronizing: check connected_state_desc in sys.dm_hadr_availability_replica_states and suspend_reason_desc in sys.dm_hadr_database_replica_states (not simulated)
 #> Risk         until what is broken now is repaired, the loss of N1 needs manual recovery
 #>              the primary's log cannot be truncated, and grows until N2 synchronizes again
-#> FAILURE                                           RECOVERY               DOWNTIME (RTO)    DATA LOSS (RPO)
-#> N1 is lost                                        forced failover to N2  until you act     possible
-#> N2 or the witness is lost                         automatic              none              none
-#> the network of N1 fails                           forced failover to N2  until you act     possible
-#> network "Cluster Network 1" fails                 manual                 until you act     none
-#> disk Disk is lost                                 manual                 until you act     since last backup
-#> the SQL Server of AG crashes                      manual                 until you act     none
-#> any other address, network link or service fails  automatic              up to about 35 s  none
+#> FAILURE                            RECOVERY               DOWNTIME (RTO)    DATA LOSS (RPO)
+#> N1 is lost                         forced failover to N2  until you act     possible
+#> N2 or the witness is lost          automatic              none              none
+#> the network of N1 fails            forced failover to N2  until you act     possible
+#> network "Cluster Network 1" fails  manual                 until you act     none
+#> disk Disk is lost                  manual                 until you act     since last backup
+#> the SQL Server of AG crashes       manual                 until you act     none
+#> any other component fails          automatic              up to about 35 s  none
 #> Problem  the step "Fail AG over to N2" cannot be done
 #> Cause    SQL Server refuses (41142): N2 is NOT SYNCHRONIZING; Sales stays online on N1
 
@@ -97,7 +97,7 @@ diagnose
 #> N2 or the witness is lost                                      automatic                                   none              none
 #> network "Cluster Network 1" fails, or the network of N1 fails  manual                                      until you act     none
 #> disk Disk is lost                                              manual                                      until you act     since last backup
-#> any other address, network link or service fails               automatic                                   up to about 75 s  none
+#> any other component fails                                      automatic                                   up to about 75 s  none
 
 ## A role for one node does not hide that the cluster needs a witness
 pair '/group = "Files" }/s/ }/, possible-owners = ["N1"] }/' '/Witness/d'
@@ -124,7 +124,7 @@ diagnose
 #> network "Cluster Network 1" fails, or the network of N1 fails  manual                 until you act     none
 #> disk Disk is lost                                              manual                 until you act     since last backup
 #> the SQL Server of AG crashes                                   manual                 until you act     none
-#> any other address, network link or service fails               automatic              up to about 35 s  none
+#> any other component fails                                      automatic              up to about 35 s  none
 
 ## Synchronous commit to another site is a decision, and is not planned
 pair 's/{ name = "N2" }/{ name = "N2", subnet = "far" }/' '/server-name = "N2"/s/"SYNC.*"/"ASYNCHRONOUS_COMMIT", failover-mode = "MANUAL"/'
@@ -151,13 +151,13 @@ callboard plan e.toml --change fix | labelled Verdict Caution Unknown
 #> UNKNOWN  no problem found in "e", but some facts are missing
 #> Unknown      whether the cluster survives the loss of N1
 #>              the possible owners of IP
-#> FAILURE                                           RECOVERY   DOWNTIME (RTO)    DATA LOSS (RPO)
-#> N1 is lost                                        unknown    unknown           unknown
-#> N2 or the witness is lost                         automatic  none              unknown
-#> network "Cluster Network 1" fails                 manual     until you act     unknown
-#> disk Disk is lost                                 manual     until you act     since last backup
-#> the network of N1 fails                           unknown    unknown           unknown
-#> any other address, network link or service fails  automatic  up to about 75 s  unknown
+#> FAILURE                            RECOVERY   DOWNTIME (RTO)    DATA LOSS (RPO)
+#> N1 is lost                         unknown    unknown           unknown
+#> N2 or the witness is lost          automatic  none              unknown
+#> network "Cluster Network 1" fails  manual     until you act     unknown
+#> disk Disk is lost                  manual     until you act     since last backup
+#> the network of N1 fails            unknown    unknown           unknown
+#> any other component fails          automatic  up to about 75 s  unknown
 #> NO STEPS  no problem was found, but some facts are missing
 #> Caution  Unknown: whether the cluster survives the loss of N1. That depends on a fact that was not collected (`possible-owners` of "IP").
 

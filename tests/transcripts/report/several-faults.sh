@@ -13,7 +13,7 @@ callboard diff both.toml second-node.toml | labelled Verdict Caution
 #> Fix      create the folder "T:\TempDB" on SQL2, with full control for the SQL Server service:
 #>            Invoke-Command -ComputerName 'SQL2' { New-Item -ItemType Directory -Path 'T:\TempDB'; icacls.exe 'T:\TempDB' /grant:r 'NT SERVICE\MSSQLSERVER:(OI)(CI)(F)' }
 #>          this clears the warning; a failover needs the other fixes too (simulated)
-#> BETTER  this problem is fixed in second-node.toml: Ledger on SQL2 had an obstacle: the node is not a possible owner of every resource
+#> BETTER  this problem is fixed in second-node.toml: Ledger on SQL2 had a problem: the node is not a possible owner of every resource
 
 ## A fix claims no failover while a fault without a simulated fix remains
 take scenarios/estates/replica-pair.toml
@@ -177,8 +177,8 @@ pair 's/{ name = "N2" }/{ name = "N2", state = "Down" }, { name = "N3" }/'
 sed 's/, state = "Down"//' e.toml > up.toml
 sed 's/name = "Disk",/& online-time = "90s",/' up.toml > slow.toml
 for files in 'e.toml up.toml' 'up.toml e.toml' 'e.toml slow.toml'; do callboard diff $files | labelled Verdict; done
-#> BETTER  this problem is fixed in up.toml: no role can move to N2, because the node is down
-#> WORSE  new in e.toml: no role can move to N2, because the node is down
+#> BETTER  fixed in up.toml: N2 is no longer down
+#> WORSE  new in e.toml: N2 is down, so no role can move to it
 #> PARTLY WORSE  slow.toml changes the result in 11 of 31 simulated cases: 6 worse, 2 better and 3 mixed
 
 ## A failover threshold of 0 is worse in diff, although the group did not fail over before

@@ -5,8 +5,8 @@ callboard what-if estate.toml service-hang "SQL Server" --format json | grep -m 
 callboard sweep estate.toml --only hangs | grep '"SQL Server" hangs'
 row "SQL Server"
 #>         "offline_ms": 170500,
-#> "SQL Server" hangs                           Sales            offline for 2 min 51 s
-#> any other address, network link or service fails affects Sales automatic up to about 3 min none Network of N1 Network of N2 4 more SQL Server Cluster service of N1 IP SQLV1
+#> "SQL Server" hangs                           Sales            offline for about 3 min
+#> any other component fails affects Sales automatic up to about 3 min none Network of N1 Network of N2 4 more SQL Server Cluster service of N1 IP SQLV1
 
 ## A fact that was not read leaves only the rows unknown that it can change
 sales '{ name = "N1", service = [{ name = "Loader" }] }, { name = "N2", unknown = ["service"] }, { name = "N3", node-weight = 0 }' \
@@ -60,9 +60,9 @@ callboard what-if estate.toml network-cut N1 | labelled Verdict Outage
 sed 's/replica-server-name = "N2"/&\nredo-time = 200/' "$PROJECT/scenarios/estates/replica-pair.toml" > estate.toml
 callboard report estate.toml | labelled Table
 grep -o 'Downtime (RTO)">[^<]*' estate.html | head -1
-#> FAILURE                                           RECOVERY   DOWNTIME (RTO)     DATA LOSS (RPO)
-#> N1 is lost                                        automatic  about 4 min        none
-#> N2 or the witness is lost                         automatic  none               none
-#> network "Cluster Network 1" fails                 manual     until you act      none
-#> any other address, network link or service fails  automatic  up to about 5 min  none
+#> FAILURE                            RECOVERY   DOWNTIME (RTO)     DATA LOSS (RPO)
+#> N1 is lost                         automatic  about 4 min        none
+#> N2 or the witness is lost          automatic  none               none
+#> network "Cluster Network 1" fails  manual     until you act      none
+#> any other component fails          automatic  up to about 5 min  none
 #> Downtime (RTO)">about 4 min

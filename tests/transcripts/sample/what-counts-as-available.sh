@@ -269,4 +269,9 @@ END
 callboard sample spare.toml --runs 5 | labelled Verdict
 callboard sample spare.toml --runs 5 --of Ledger | labelled Verdict
 callboard sweep spare.toml --only disks | labelled Verdict Table
-#>
+#> SAMPLED  an estimated 15 min 7 s of downtime a year for Ledger: 99.9971 % available
+#> SAMPLED  an estimated 15 min 7 s of downtime a year for Ledger: 99.9971 % available
+#> WEAK POINTS  2 of 21 single faults would leave a role offline; other outages end within about 20 s
+#> IF                                      ROLES   RESULT
+#> all nodes lose Data (+1 similar)        Ledger  offline until repaired
+#> N1 loses its path to Data (+2 similar)  Ledger  offline for about 20 s

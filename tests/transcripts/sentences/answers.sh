@@ -37,9 +37,9 @@ callboard report shipped:m2 -o report.html
 callboard validate shipped:k2
 #> 2 warnings in shipped:estates/k2.toml, and 3 notes.
 #> Warning: SSIS001 shipped:estates/k2.toml:123: Integration Services is clustered (resource `SSIS`), which Microsoft does not recommend
-#> Fix: run SSIS on each node outside the cluster, or acknowledge SSIS001
+#> Fix: run SSIS on each node outside the cluster, or accept it in callboard-accepted.toml
 #> Warning: SSIS027 shipped:estates/k2.toml:123: `SSIS` shares the network name of `SQL Server`, but one Microsoft page asks for a separate name
-#> Fix: add an IP Address and a Network Name for SSIS alone, or acknowledge SSIS027
+#> Fix: add an IP Address and a Network Name for SSIS alone, or accept it in callboard-accepted.toml
 #> SSIS033 shipped:estates/k2.toml:14: SSIS is installed on N1, N2: each node needs a SQL Server license
 #> Fix: check your licenses; include passive nodes, and nodes that only run packages
 #> SSIS029 shipped:estates/k2.toml:123: `SSIS` keeps its configuration file and packages on `Disk S`, a disk of SQL Server
@@ -124,7 +124,7 @@ callboard run shipped:s02-different-group-failover | head -n 2
 #> PASS  In its own role, SSIS fails over with the intended configuration, and the double hop remains: 14 of 14 expectations met
 #> Client C1 can't list packages in msdb (double hop).
 callboard sweep shipped:m2w --only nodes | head -n 1
-#> Swept: 0 of 4 single faults would leave a role offline; the longest downtime is 12.6 s.
+#> Swept: 0 of 4 single faults would leave a role offline; the longest downtime is about 15 s.
 callboard diff shipped:m2 shipped:m2w | head -n 1
 #> Partly worse: shipped:estates/m2w.toml is better than shipped:estates/m2.toml in 6 of 12 simulated cases, and worse in 1.
 callboard explain shipped:logs | head -n 1

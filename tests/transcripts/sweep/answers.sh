@@ -66,7 +66,7 @@ take scenarios/estates/k2.toml scenarios/estates/k2
 # Without the checkpoint N2 keeps the configuration that setup installed.
 sed -i '/^\[\[checkpoint/,/^key/d; s|k2/n2.reg|k2/default.reg|' k2.toml
 callboard sweep k2.toml --only nodes --show outages | grep -i 'wrong'
-#> Problem  2 faults would leave SSIS online with the wrong configuration
+#> WEAK POINTS  0 of 4 single faults would leave a role offline, and 2 would leave SSIS with the wrong configuration; other outages end within about 50 s
 #> N1 loses power (+1 similar)  SSIS in SQLG  online, wrong configuration
 #>   online, wrong configuration: wrong-file SSIS             after node-power-off N1 [wsfc:W-HB-02]
 #>   online, wrong configuration: wrong-file SSIS             after node-power-off N1 lasts 1s [wsfc:W-HB-02]
@@ -109,10 +109,10 @@ resource = [
 ]
 END
 callboard sweep estate.toml --only nodes --textbook | grep 'N1 loses power'
-#> N1 loses power (+1 similar)  Mail, Print and Web  offline for up to 21.6 s
+#> N1 loses power (+1 similar)  Mail, Print and Web  offline for up to about 25 s
 sed -i "/Modem/d; s/, { name = 'Fax'.*/]/" estate.toml
 callboard sweep estate.toml --only nodes --textbook | grep 'N1 loses power'
-#> N1 loses power (+1 similar)  all 3 roles  offline for up to 21.6 s
+#> N1 loses power (+1 similar)  all 3 roles  offline for up to about 25 s
 
 ## Sections with nothing to list say so
 cat > estate.toml <<'END'

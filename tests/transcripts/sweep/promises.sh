@@ -26,7 +26,7 @@ promise = [
 ]
 END
 callboard sweep estate.toml --only resources --show promises | grep 'kept \|BROKEN\|MISSED'
-#> OBJECTIVE MISSED  0 of 1 single fault would leave a role offline; the longest downtime is 20 min
+#> OBJECTIVE MISSED  0 of 1 single fault would leave a role offline; the longest downtime is about 20 min
 #>   kept   Site is Online within 1200s after any-one-fault
 #>   BROKEN Site is Online within 1199s after any-one-fault
 #>   BROKEN Site is Failed within 1200s after any-one-fault
@@ -106,7 +106,7 @@ group = [{ name = 'Files' }]
 resource = [{ name = 'Disk F', type = 'Physical Disk', group = 'Files', restart-period = '1s' }]
 END
 callboard sweep estate.toml --only disks --textbook | labelled Verdict
-#> WEAK POINTS  3 of 5 single faults would leave a role offline; other outages recover automatically within 6.5 s
+#> WEAK POINTS  3 of 5 single faults would leave a role offline; other outages end within about 7 s
 
 ## A resource that restarts without end even without a fault does not stop the sweep
 cat > estate.toml <<'END'
@@ -127,11 +127,11 @@ resource = [{ name = 'Site', type = 'Generic Application', group = 'Web', online
 promise = [{ group = 'Web', is = 'Online', within = '1min', after = 'any-one-fault' }]
 END
 callboard sweep estate.toml --only resources --max-states 2 | labelled Verdict Caution Result
-#> INCOMPLETE  so far, 0 of 1 single fault would leave a role offline; the longest downtime is 6.5 s
+#> INCOMPLETE  so far, 0 of 1 single fault would leave a role offline; the longest downtime is about 7 s
 #> Caution  not tested: 1 faults with random outcomes that were skipped
 #> Result   0 of 1 objective met; 1 could not be fully tested
 callboard sweep estate.toml --only resources --max-states 3 | labelled Verdict Caution Result
-#> SWEPT  0 of 1 single fault would leave a role offline; the longest downtime is 10.5 s
+#> SWEPT  0 of 1 single fault would leave a role offline; the longest downtime is about 15 s
 #> Result   the objective is met, for the faults that it names
 
 ## Two faults during a recovery of random length come to the same on any number of threads

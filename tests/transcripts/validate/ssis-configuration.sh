@@ -68,13 +68,13 @@ END
 #> Fix      set `ServerName` to `SQLV2\DWH`, then restart the SSIS service
 #> Error    SSIS015 c.xml:4: SSIS cannot reach msdb: in its configuration file, `ServerName` `.\TEST` points to `N1`, which has no stand-alone instance `MSSQL$TEST`
 #> Fix      list one folder for each instance, with its network name, then restart the SSIS service
-#> Unknown  the facts needed to check 1 rule fully (--show skipped)
+#> Unknown  whether the cluster passes 1 more rule (--show skipped)
 #>          to collect it, run the collector on any node and import its output:
 #>            callboard import --collector -o collect.ps1
 #>            .\collect.ps1 -All
 findings s.toml --only SSIS002 --show skipped
 #> NO ERRORS
-#> Unknown  the facts needed to check 1 rule fully (--show skipped)
+#> Unknown  whether the cluster passes 1 more rule (--show skipped)
 #>          to collect it, run the collector on any node and import its output:
 #>            callboard import --collector -o collect.ps1
 #>            .\collect.ps1 -All
@@ -124,7 +124,7 @@ configuration c.xml server=SQLV1 'store=T:\Packages'
 check SSIS013 shipped:k2 "change.resource = [{ name = 'Disk T', type = 'Physical Disk', group = 'SQLG', volumes = ['T'] }," \
     "{ name = 'Disk S', file = [{ path = 'S:\SSIS\MsDtsSrvr.ini.xml', from = 'c.xml' }], unset = ['folder'] }]"
 #> NO ERRORS
-#> Unknown  the facts needed to check 1 rule fully (--show skipped)
+#> Unknown  whether the cluster passes 1 more rule (--show skipped)
 #>          to collect it, run the collector on any node and import its output:
 #>            callboard import --collector -o collect.ps1
 #>            .\collect.ps1 -All
@@ -148,7 +148,7 @@ END
 #> Fix      with SSIS offline, set the entry to the full path of the shared file on every node, add a checkpoint, and bring SSIS online
 #> Error    SSIS016 c.xml:4: `StorePath` `D:\Old` is on a local disk (no clustered disk has `D:` among its volumes), so the packages do not fail over
 #> Fix      copy the packages to a folder of their own on a shared disk of the role, set `StorePath` to its full path, then restart the SSIS resource
-#> Unknown  the facts needed to check 1 rule fully (--show skipped)
+#> Unknown  whether the cluster passes 1 more rule (--show skipped)
 #>          to collect it, run the collector on any node and import its output:
 #>            callboard import --collector -o collect.ps1
 #>            .\collect.ps1 -All
@@ -196,7 +196,7 @@ change.resource = [
 ]
 END
 #> Warning  CLU004 s.toml:4: with RestartAction 2, repeated failures of `SSIS` fail over its whole role and interrupt `SQL Server`
-#> Fix      set `restart-action = 1` for SSIS, or acknowledge CLU004 if you want the failover
+#> Fix      set `restart-action = 1` for SSIS, or accept it in callboard-accepted.toml if you want the failover
 notes SSIS028
 #> info[SSIS028]: `SQL Server Agent` fails over the whole role when it reaches its restart threshold
 #>  --> s.toml:5:51
@@ -219,7 +219,7 @@ scenario shipped:k2 "change.resource = [{ name = 'SSIS', depends-on = '[SQL Serv
 findings s.toml --only CLU001,SSIS006,SSIS007 --show skipped
 #> Error    CLU001 s.toml:3: the dependency expression of `SSIS` is invalid: expected a name in square brackets or `(`, found the end
 #> Fix      write a list of names, or an expression such as `([a] or [b]) and [c]`
-#> Unknown  the facts needed to check 2 rules fully (--show skipped)
+#> Unknown  whether the cluster passes 2 more rules (--show skipped)
 #>          to collect it, run the collector on any node and import its output:
 #>            callboard import --collector -o collect.ps1
 #>            .\collect.ps1 -All

@@ -58,7 +58,7 @@ check SSIS015,SSIS017 shipped:k2 "$(steps "do = 'file-edit', target = 'S:\SSIS\M
 #> Fix      put the file on a shared disk of the role; then, with SSIS offline, remove its checkpoint, set the entry to the full path of the shared file on every node, add a checkpoint, and bring SSIS online
 #> Error    SSIS017 shipped:k2/n2.reg: the ServiceConfigFile entry on `N2` names the missing file `S:\SSIS\MsDtsSrvr.ini.xml`, so SSIS uses its defaults (event 272)
 #> Fix      put the file on a shared disk of the role; then, with SSIS offline, remove its checkpoint, set the entry to the full path of the shared file on every node, add a checkpoint, and bring SSIS online
-#> Unknown  the facts needed to check 1 rule fully (--show skipped)
+#> Unknown  whether the cluster passes 1 more rule (--show skipped)
 #>          to collect it, run the collector on any node and import its output:
 #>            callboard import --collector -o collect.ps1
 #>            .\collect.ps1 -All

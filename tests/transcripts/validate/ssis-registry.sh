@@ -12,7 +12,7 @@ check SSIS012 shipped:k2 "$OWN_EXPORTS"
 ## Rules that need the release of SQL Server say that they were skipped without it
 scenario shipped:k2 "change.unset = ['sql-server']" "change.resource = [{ name = 'SSIS', service-name = 'MsDtsSvc' }]"
 findings s.toml --only SSIS002,SSIS009,SSIS010,SSIS022 --show skipped
-#> Unknown  the facts needed to check 4 rules fully (--show skipped)
+#> Unknown  whether the cluster passes 4 more rules (--show skipped)
 #>          to collect it, run the collector on any node and import its output:
 #>            callboard import --collector -o collect.ps1
 #>            .\collect.ps1 -All

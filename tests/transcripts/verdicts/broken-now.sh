@@ -19,7 +19,7 @@ done
 sales_with_log 1000 LOG_BACKUP
 callboard sweep sales.toml | labelled Verdict Warning
 callboard explain placement sales.toml Sales | labelled Warning
-#> WEAK POINTS  1 of 32 single faults would leave a role offline; other outages recover automatically within 71.5 s; however, the log of Orders is already full
+#> WEAK POINTS  1 of 32 single faults would leave a role offline; other outages end within about 75 s; however, the log of Orders is already full
 #> Warning  already broken: the log of Orders on N1 is full and cannot grow, so writes fail (error 9002), because the log waits for LOG_BACKUP
 #> Warning  broken now: the log of Orders on N1 is full and cannot grow, so writes fail (error 9002), because the log waits for LOG_BACKUP
 

@@ -34,7 +34,7 @@ callboard report estate.toml -o report.html | labelled Verdict Unknown Problem T
 #> network "Cluster Network 1" fails                 manual     until you act     none
 #> disk Data is lost                                 manual     until you act     since last backup
 #> "Network of N1" or "Cluster service of N1" fails  unknown    unknown           unknown
-#> any other address or service fails                automatic  up to about 55 s  none
+#> any other component fails                         automatic  up to about 55 s  none
 
 ## Another account matters only on the replica that has it
 take scenarios/estates/two-data-centers.toml

@@ -17,7 +17,7 @@ pair
 verdict estate.toml lose Data | labelled Verdict Caution Problem Outage
 verdict estate.toml lose LAN | labelled Verdict Caution Problem Outage
 verdict estate.toml lose Data lasts=1s | labelled Verdict Caution Problem Outage
-#> NO  you must recover manually if all nodes lose Data
+#> NO  if all nodes lose Data, you must recover Sales manually
 #> Problem      role Sales ("SQL Server") stays offline until you act
 #> NO  the cluster does not survive if network LAN fails
 #> Problem  the whole cluster stops: role Sales ("SQL Server") stays offline until you act
