@@ -8,6 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use callboard_validator::document::keys::Key;
 use callboard_validator::files::BUILT_IN_FILE_PREFIX;
 use callboard_validator::finding::{Finding, Report, Severity, SkipReason};
+use callboard_validator::rules::{Implication, by_code};
 
 use self::ssis_entries::Entry;
 use super::checkup::ExaminedFile;
@@ -25,9 +26,6 @@ const MAX_TABLE_ROWS: usize = 12;
 /// Maximum number of warnings or notes per rule that are listed individually.
 const MAX_LISTED_PER_RULE: usize = 3;
 const MAX_LISTED_ERRORS: usize = 10;
-const UNREADABLE_XML_RULE: &str = "SSIS021";
-/// The rules that take the package folder from the configuration file.
-const RULES_NEEDING_XML: [&str; 2] = ["SSIS013", "SSIS014"];
 
 /// Returns every finding with its `file:line`, sorted by severity. Within a severity, syntax problems come
 /// first.
@@ -170,13 +168,13 @@ fn add_skipped_rules(answer: &mut Answer, reports: &[Report]) {
     let mut waiting = BTreeSet::new();
     let mut others = Vec::new();
     for report in reports {
-        let has_bad_xml = report
-            .findings
-            .iter()
-            .any(|one| one.code == UNREADABLE_XML_RULE && one.severity == Severity::Error);
+        let errors = report.findings.iter().filter(|one| one.severity == Severity::Error);
+        let bad_xml = errors.filter(|one| one.implies(Implication::UnreadableConfiguration));
+        let hidden =
+            BTreeSet::from_iter(bad_xml.filter_map(|one| by_code(one.code)).flat_map(|rule| rule.hides));
         for one in &report.not_checked {
             match one.why {
-                SkipReason::Unknown if has_bad_xml && RULES_NEEDING_XML.contains(&one.code) => {
+                SkipReason::Unknown if hidden.contains(&one.code) => {
                     waiting.insert(one.code);
                 }
                 SkipReason::Unknown | SkipReason::NeedsAnEstate => others.push(one),
@@ -327,7 +325,7 @@ fn advise_import(finding: &Finding, report: &Report) -> Option<Statement> {
 
     let import = CommandV1::callboard(format!("import {} -o estate", quote_argument(export)));
     quoted.any(is_key).then(|| {
-        Statement::new(LabelV1::Note, "to set a key, first import the export, and edit its estate.toml")
+        Statement::new(LabelV1::Note, "that setting goes into estate.toml, so create that file first")
             .with_commands([import])
     })
 }

@@ -5,6 +5,7 @@ use std::ops::Range;
 
 use annotate_snippets::{Annotation, AnnotationKind, Group, Level, Origin, Renderer, Snippet};
 use callboard_validator::finding::{Finding, Report, Severity};
+use callboard_validator::rules::by_code;
 use callboard_validator::source::{Place, Source};
 
 use super::layout::LayoutWriter;
@@ -91,7 +92,8 @@ fn build_diagnostic<'a>(finding: &'a Finding, report: &'a Report, note: String, 
         Severity::Info => Level::INFO,
     };
     let is_said = said.has(&finding.message);
-    let title = if is_said { &finding.object } else { &finding.message };
+    let title =
+        by_code(finding.code).filter(|_| is_said).map_or(finding.message.as_str(), |rule| rule.summary);
     let mut group = Group::with_title(level.primary_title(printable(title)).id(finding.code));
     let places = snippet_locations(finding);
     for place in places.iter().copied() {

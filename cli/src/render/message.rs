@@ -109,6 +109,13 @@ pub(crate) fn print_details(
         writeln!(layout.out)?;
         let Entry { cause, fix, .. } = explanation.entry;
         if cause.lines().chain(fix.lines()).all(|line| said.has(line)) {
+            let has_commands = !explanation.entry.powershell.is_empty()
+                || explanation.destructive.is_some_and(|advice| !advice.command.is_empty());
+            print_labeled_paragraphs("note", has_commands.then(|| EXAMPLE_COMMANDS_NOTE.to_owned()), layout)?;
+            let commands = [("check", explanation.entry.check), ("rehearse", explanation.entry.rehearse)];
+            for (label, command) in commands.into_iter().filter(|(_, command)| !said.has(command)) {
+                print_labeled_paragraphs(label, [command.to_owned()], layout)?;
+            }
             print_reference(&explanation.entry, layout)?;
         } else {
             print_known_message(query, &explanation, layout)?;

@@ -2,6 +2,7 @@
 
 use std::io::{self, Write};
 
+use super::said::Said;
 use crate::json::answer::AnswerV1;
 use crate::json::plan::{PlanChangeV1, PlanV1, SimulatedPlanStepV1};
 use crate::text::printable;
@@ -11,6 +12,7 @@ pub(crate) const SECTION_NAMES: &[&str] = &["steps", "failures", "order", "gate"
 pub(crate) fn print_section(
     plan: &PlanV1,
     answer: &AnswerV1,
+    said: &Said,
     name: &str,
     out: &mut dyn Write,
 ) -> io::Result<()> {
@@ -24,29 +26,36 @@ pub(crate) fn print_section(
             })
             .collect()
     };
+    let is_new = |text: &&String| !said.has(text);
     let lines = match name {
         "steps" => by_step(describe_step_changes),
         "failures" => by_step(describe_step_failures),
         "order" => plan
             .other_orders
             .iter()
+            .filter(is_new)
             .cloned()
             .chain(plan.phases.iter().map(|phase| format!("{}: {}.", phase.name, phase.state)))
             .collect(),
         "gate" => plan
             .gate
             .reason_texts()
+            .filter(is_new)
             .cloned()
-            .chain(plan.warnings.iter().map(|one| format!("Warning: {}", one.to_line())))
+            .chain(
+                plan.warnings
+                    .iter()
+                    .filter(|one| !said.has(&one.reason.text))
+                    .map(|one| format!("Warning: {}", one.to_line())),
+            )
             .chain(plan.older_errors.iter().map(|one| format!("Existing error {}", one.to_line())))
-            .chain(plan.preparations.iter().cloned())
-            .chain(plan.not_included.iter().cloned())
+            .chain(plan.preparations.iter().chain(&plan.not_included).filter(is_new).cloned())
             .collect(),
         _ => answer
             .assumed
             .iter()
             .map(|one| format!("Assumed: {one}"))
-            .chain(answer.unknown.iter().map(|one| format!("Unknown: {one}")))
+            .chain(answer.unknown.iter().filter(|_| said.is_empty()).map(|one| format!("Unknown: {one}")))
             .collect(),
     };
     if !lines.is_empty() {

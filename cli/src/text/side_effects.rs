@@ -49,14 +49,14 @@ pub(crate) fn describe(effect: &SideEffect, groups: &str, primary: &str, unused:
             singular_or_plural(jobs.len(), "it is", "they are")
         ),
         SideEffect::ClientsLeftBehind { hosts, server } => format!(
-            "{} {} {} instead of the listener, and {} not reconnect to {groups}",
+            "{} {} {} by its server name, and so {} not reach {groups}",
             list_hosts(hosts),
-            singular_or_plural(hosts.len(), "connects to", "connect to"),
+            singular_or_plural(hosts.len(), "still connects to", "still connect to"),
             display_host(server),
             singular_or_plural(hosts.len(), "does", "do")
         ),
         SideEffect::NoListener(server) => format!(
-            "there is no listener for {groups}: clients that connect to {} must be repointed to {primary}",
+            "clients that connect to {} must be repointed to {primary}, because there is no listener for {groups}",
             display_host(server)
         ),
         SideEffect::Redo(time) => format!(
@@ -81,7 +81,8 @@ pub(crate) fn describe(effect: &SideEffect, groups: &str, primary: &str, unused:
             quoted_name(job)
         ),
         SideEffect::ReplicationWaits { databases, replicas } => format!(
-            "replication or CDC of {} stalls until {} {} back or removed from {groups}",
+            "replication or CDC of {} {} stalls until {} {} back or removed from {groups}",
+            singular_or_plural(databases.len(), "database", "databases"),
             join_list(databases.iter().map(|name| quoted_name(name)), "and"),
             list_hosts(replicas),
             singular_or_plural(replicas.len(), "is", "are")

@@ -225,10 +225,14 @@ fn clusters_of_one_name_need_a_node_in_their_entries() {
     let files = TestFolder::between(&estate, &estate.replace("'N1'", "'T1'").replace("'N2'", "'T2'"));
     files.write(FILE, MANUAL_ARCHIVE);
     let said = report(&files, "@current.toml @desired.toml -v");
-    assert_says(&said, 1, &["2 need a fix", "cluster name is ambiguous"]);
+    assert_says(&said, 1, &["FIX NEEDED  in 2 of 2 clusters", "cluster name is ambiguous"]);
 
     files.write(FILE, printed_entries(&said).iter().find(|entry| entry.contains("CLU (N1)")).unwrap());
-    assert_says(&report(&files, "@current.toml @desired.toml"), 1, &["1 needs a fix; 1 accepted"]);
+    assert_says(
+        &report(&files, "@current.toml @desired.toml"),
+        1,
+        &["FIX NEEDED  in 1 of 2 clusters; 1 accepted"],
+    );
 }
 
 #[test]

@@ -380,8 +380,8 @@ fn an_answer_reads_cause_fix_message_rules_sources() {
     assert_eq!(said.code, 0);
     let places = [
         "M-3 · double hop",
-        "\ncause ",
-        "\nfix ",
+        "\nCause ",
+        "\nFix ",
         "\nmessage ",
         "\ncodes ",
         "\nrules     DEL001 ",

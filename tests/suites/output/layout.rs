@@ -96,7 +96,12 @@ fn assert_verbose_says_everything_once(case: &Case) {
         "estates/double-hop/k2.toml k2d as-imported; Hash, Run, Or, Then, Change, Time, -v";
     let verbose = ask(&case.question, &["-v"], None);
     let shown = words(&format!("{verbose} {ONLY_IN_SENTENCES}"));
-    for sentence in case.strings("sentences").chain(case.strings("to_do")).chain(case.strings("unknown")) {
+    // One run of the collector stands for the commands of several facts.
+    let has_collector = verbose.contains("collect.ps1");
+    let facts = case
+        .strings("unknown")
+        .map(|fact| if has_collector { fact.split("; run ").next().unwrap() } else { fact });
+    for sentence in case.strings("sentences").chain(case.strings("to_do")).chain(facts) {
         let missing = &words(sentence) - &shown;
         assert!(missing.is_empty(), "{}: {missing:?} of {sentence}\n{verbose}", case.question);
     }

@@ -88,7 +88,7 @@ resource = [{{ name = 'Witness', type = 'Cloud Witness', group = 'Cluster Group'
 }
 
 #[test]
-fn nodes_come_first_and_like_faults_of_many_roles_share_a_row() {
+fn the_worst_comes_first_and_like_faults_of_many_roles_share_a_row() {
     let each = |text: &str| {
         (1..=20).map(|number| text.replace('#', &number.to_string())).collect::<Vec<_>>().join(", ")
     };
@@ -98,11 +98,8 @@ fn nodes_come_first_and_like_faults_of_many_roles_share_a_row() {
     );
     let table = &json_of(&[&estate], "sweep a.toml --only disks,nodes")["answer"]["table"];
     let rows = table["rows"].as_array().unwrap();
-    assert!(rows[0][0].as_str().unwrap().starts_with("N1 loses power") && rows.len() < 8, "{table}");
-    assert!(
-        rows.iter().any(|row| row[1] == "the affected role" && row[2] == "offline until repaired"),
-        "{table}"
-    );
+    assert!(rows[1][0].as_str().unwrap().starts_with("N1 loses power") && rows.len() < 8, "{table}");
+    assert!(rows[0][1] == "the affected role" && rows[0][2] == "offline until repaired", "{table}");
 }
 
 #[test]

@@ -274,10 +274,7 @@ depends-on = ["A Disk", "AV1"]
     };
     let table = table(&[&with_second(K2), &with_second(K2D)]);
     let notes = table["notes"].to_string();
-    assert!(
-        notes.contains("measured with SQL Server (SSIS serves its msdb), not with A SQL Server"),
-        "{notes}"
-    );
+    assert!(notes.contains("compared for SQL Server only, not for A SQL Server"), "{notes}");
     let moves = (figure(&table, 5, "same").0, figure(&table, 5, "different").0);
     assert_eq!(moves, (json!(52_000), json!(22_000)));
     assert_eq!(figure(&table, 3, "different").0, 5_242_880);

@@ -126,7 +126,7 @@ cat > ssis.xml <<'END'
 </TopLevelFolders>\
 </DtsServiceConfiguration>
 END
-callboard validate ssis.xml -v | grep -e '^warning\[' -e '^[0-9] |' -e '\^' -e 'help:'
+callboard validate ssis.xml --show sources | grep -e '^warning\[' -e '^[0-9] |' -e '\^' -e 'help:'
 #> warning[SSIS021]: ssis.xml
 #> 1 | <DtsServiceConfiguration>old&amp;new
 #>   |                          ^^^

@@ -13,7 +13,7 @@ take scenarios/estates/k2.toml scenarios/estates/k2
 sed 's/\["SQL Server", "Disk S"\]/["Disk S"]/' k2.toml > new.toml
 callboard plan k2.toml new.toml | grep -e READY -e INTERRUPTS
 #> NOT READY  blocked by a safety check; do not run this plan
-callboard plan k2.toml new.toml -v | grep -c INTERRUPTS
+callboard plan k2.toml new.toml -v | grep -c '^steps'
 #> 0
 
 ## What is broken in one role is no warning for the move of another

@@ -2,7 +2,7 @@
 
 ## In an estate
 take scenarios/estates/k2.toml scenarios/estates/k2
-errors() { sed "$1" k2.toml > e.toml; callboard validate e.toml -v | grep -E '^error\[|help: did'; }
+errors() { sed "$1" k2.toml > e.toml; callboard validate e.toml --show sources | grep -E '^error\[|help: did'; }
 errors 's/\[\[group\]\]/[[role]]/'
 #> error[SYN002]: e.toml
 errors 's/depends-on = \["SQL IP"/depends_on = ["SQL IP"/'

@@ -72,7 +72,8 @@ fn check_other_objects(survey: &Survey, findings: &mut Findings<'_>) {
             }
         }
         let message = format!("the replicas of `{name}` have different server objects: {}", lists.join("; "));
-        let help = format!("copy each that the group uses, and accept the rest in {ACCEPTED_FILE_NAME}");
+        let help =
+            format!("copy the ones that the group uses, and accept the others in {ACCEPTED_FILE_NAME}");
         let finding = findings.report(name, first.name.place, message).help(help);
         others.iter().for_each(|object| add_parts(survey, object, finding));
     }

@@ -42,7 +42,6 @@ pub(crate) use self::statements::{Form, add_problems, add_remaining, add_to_plan
 use super::phrases::actions::describe_action;
 use super::phrases::wording::{format_node, format_site};
 use super::{Answer, Headline, Priority, Statement};
-use crate::analysis::checkup::accepted::collection_date;
 use crate::analysis::checkup::{Checkup, Exam, Problem, Remedy, Symptom, unready_nodes};
 use crate::analysis::findings::role_of_finding;
 use crate::answer::phrases::links;

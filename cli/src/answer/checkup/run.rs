@@ -126,10 +126,13 @@ pub(crate) fn add_to_run(
         super::ssis::add_remedy(answer, path, checkup, label);
     }
     if let Some(first) = others.first() {
-        let count = count_with_noun(others.len(), "other problem");
-        let which = if others.len() > 1 { ", such as" } else { "" };
+        let which = if others.len() > 1 {
+            format!("{} problems, such as", others.len())
+        } else {
+            "this problem".to_owned()
+        };
         let summary = describe_problem(&checkup.exam, first).summary;
-        answer.state(LabelV1::Note, [format!("the cluster has {count}{which}: {summary}")]);
+        answer.state(LabelV1::Note, [format!("the cluster also has {which}: {summary}")]);
     }
     if is_fix_next {
         statements::suggest_fix_plan(answer, Priority::Fix, path);

@@ -129,7 +129,7 @@ pub(crate) fn describe_other_roles(estate: &Estate) -> Option<String> {
 /// Says in the closing line that only availability groups are covered, and under `-v` why.
 pub(crate) fn add_scope(answer: &mut Answer, estate: &Estate) {
     if let Some(clause) = describe_other_roles(estate) {
-        answer.scope = Some("Covers availability groups only; paused nodes were not read.");
+        answer.scope = Some("Covers availability groups only, and cannot see paused nodes.");
         answer.add(Statement::new(LabelV1::Note, clause).weighing(Prominence::Verbose));
     }
 }

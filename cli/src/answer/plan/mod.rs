@@ -160,7 +160,7 @@ fn add_approval(
     free_folder: Option<&str>,
 ) {
     // The table shows the title of a single step, and line 1 announces a rolling patch and a fixed time.
-    let shown_if = |is_news| if is_news { Prominence::Normal } else { Prominence::Verbose };
+    let shown_if = |is_news| if is_news { Prominence::Normal } else { Prominence::SentenceOnly };
     let change = Statement::verbatim(LabelV1::Change, &document.title);
     let is_announced = plan.is_patch_night() || document.origin.problems.is_some();
     answer.add(change.weighing(shown_if(document.steps.len() > 1 && !is_announced)));
@@ -169,26 +169,30 @@ fn add_approval(
     // The line of the outage names a copy of packages.
     let waits =
         document.steps.iter().any(|step| step.is_manual() || !step.is_timed() && !step.copies_packages);
-    answer.add(time.weighing(shown_if(has_time && waits)));
+    answer.add(time.weighing(if has_time { shown_if(waits) } else { Prominence::Verbose }));
     if !document.phases.is_empty() {
         add_stored(answer, LabelV1::Note, document.other_orders.first());
     }
     let is_saved = matches!(place, PlanPlace::File(_));
-    answer.add(Statement::verbatim(LabelV1::Approve, &document.hash).weighing(shown_if(is_saved)));
+    answer.add(Statement::verbatim(LabelV1::Approve, &document.hash).weighing(if is_saved {
+        Prominence::Normal
+    } else {
+        Prominence::Verbose
+    }));
     if is_saved {
         // A line without a sentence: the hash covers the sentences, and must not depend on `-o`.
         let purpose = "put this hash into the change request; `callboard gate` checks it";
-        answer.add(Statement::new(LabelV1::Approve, purpose).weighing(Prominence::Count));
+        answer.add(Statement::new(LabelV1::Approve, purpose).weighing(Prominence::LineOnly));
         if document.scenarios.is_empty() {
             let hint = "no scenario guards this plan; --scenarios FOLDER adds your tests";
-            answer.add(Statement::new(LabelV1::Note, hint).weighing(Prominence::Count));
+            answer.add(Statement::new(LabelV1::Note, hint).weighing(Prominence::LineOnly));
         }
     }
 
     if is_saved && free_folder.is_some() {
         let warning =
             "the apply.ps1 beside this plan belongs to another plan; keep it for the rollback of that one";
-        answer.add(Statement::new(LabelV1::Warning, warning).weighing(Prominence::Count));
+        answer.add(Statement::new(LabelV1::Warning, warning).weighing(Prominence::LineOnly));
     }
     let apply = |file| script_command(file, free_folder);
     answer.add(match place {
@@ -286,13 +290,9 @@ fn describe_mirrored_risks(plan: &Plan) -> Option<String> {
 fn add_held_log(answer: &mut Answer, plan: &Plan) {
     use super::phrases::headroom;
     let Some(one) = &plan.safety_gate.held_log else { return };
-    match headroom::state(
-        LabelV1::Note,
-        &format!("{} in step {}", crate::text::headroom::while_absent(&one.held), one.step),
-        &one.held,
-    ) {
+    match headroom::state_allowance(LabelV1::Note, &one.held) {
         Some(estimate) => {
-            answer.add(estimate);
+            answer.add(estimate.introduced_by(&format!("in step {}, ", one.step)));
             headroom::add_unread(answer, plan.initial_cluster.estate());
         }
         None => answer.add(headroom::state_unmeasured()),

@@ -171,10 +171,8 @@ fn add_ssisdb_notes(answer: &mut Answer, estate: &Estate, effects: &RunEffects) 
 
     if !at_failover.is_empty() {
         let mut seen = BTreeSet::new();
-        let clauses = join_list(
-            at_failover.into_iter().filter(|clause| seen.insert(*clause)).map(str::to_owned),
-            "and",
-        );
+        at_failover.retain(|clause| seen.insert(*clause));
+        let clauses = at_failover.join("; ");
         answer.state(LabelV1::Note, [format!("when SSISDB fails over, {clauses}")]);
     }
 }

@@ -123,7 +123,9 @@ impl AssessedRun<'_> {
 
         say(wrong.collect(), "loads the wrong configuration", "load the wrong configuration")
             .or_else(|| say(groups.collect(), "is Online but not working", "are Online but not working"))
-            .or_else(|| (!effects.failed_commands.is_empty()).then(|| "a command fails".to_owned()))
+            .or_else(|| {
+                (!effects.failed_commands.is_empty()).then(|| "a step is refused or fails".to_owned())
+            })
             .or_else(|| {
                 effects
                     .broken_call_chains()

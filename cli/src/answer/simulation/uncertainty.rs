@@ -99,6 +99,11 @@ pub(super) fn add_random_outcomes(answer: &mut Answer, estate: &Estate, assessme
     let fix = |clause: &str, subject| Statement::new(LabelV1::Fix, clause).about(subject).not_simulated();
     if chance.choice_point == ChoicePoint::TieBreakerVote {
         answer.by_coin_toss = true;
+        let stops = chance.harmful_outcome_effects.as_ref().is_some_and(|worse| worse.cluster_stop.is_some());
+        answer.state(
+            LabelV1::Effect,
+            stops.then(|| "in the worst case, the cluster loses quorum, and every role stops".to_owned()),
+        );
         answer.unknown.push(unknown::read_on_any_node(
             "which node has lost its vote; the cluster picks one at random, and shows it as DynamicWeight 0",
             "Get-ClusterNode | Format-Table Name, DynamicWeight",

@@ -309,7 +309,7 @@ fn add_promise_results(answer: &mut Answer, sweep: &SweepResult, result: &SweepV
     };
     if result.promises.is_empty() {
         return answer.add(Statement::to_do(
-            "to check these times against an RTO, add it to your file; see docs/sweep.md",
+            "to check these times against an RTO, add a [[promise]] to your estate file; see docs/sweep.md",
         ));
     }
     let label = if count(Some(false)) > 0 { LabelV1::Problem } else { LabelV1::Result };

@@ -284,7 +284,7 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
             &answer,
             || &document,
             (render::plan::SECTION_NAMES, &|name, out| {
-                render::plan::print_section(&document, &answer, name, out)
+                render::plan::print_section(&document, &answer, &args.view.said(&answer), name, out)
             }),
             io,
         )

@@ -32,7 +32,7 @@ impl PlanV1 {
         if let count @ 1.. = updates.count() {
             let work = singular_or_plural(count, "installation and restart", "installations and restarts");
             let replicas = if self.sql.is_some() { ", plus resynchronization" } else { "" };
-            return format!("{count} {work}{replicas}; how long that takes is not estimated");
+            return format!("allow for {count} {work}{replicas} (not estimated)");
         }
         let is_timed = SimulatedPlanStepV1::is_timed;
         let seconds: u64 = self.steps.iter().filter(|step| is_timed(step)).map(|step| step.seconds).sum();
