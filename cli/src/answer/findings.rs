@@ -8,7 +8,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use callboard_validator::document::keys::Key;
 use callboard_validator::files::BUILT_IN_FILE_PREFIX;
 use callboard_validator::finding::{Finding, Report, Severity, SkipReason};
-use callboard_validator::rules::{Implication, by_code};
+use callboard_validator::rule::Implication;
+use callboard_validator::rules::by_code;
 
 use self::ssis_entries::Entry;
 use super::checkup::ExaminedFile;

@@ -125,11 +125,11 @@ group = [{ name = 'G' }]
 resource = [{ name = 'S', type = 'Generic Service', group = 'G', service-name = 'Feed' }]
 END
 callboard what-if estate.toml service-kill S | without_next
-#> NO  if S crashes, a command fails
+#> NO  if S crashes, a step is refused or fails
 #> Problem  the cluster refuses `service-kill`, because the service is not running
 #> Warning  broken now: S of role G is offline
 #>          in addition: the service Feed of S is not installed on N1 (CLU021)
-#> Note     the cluster has 1 other problem: the whole cluster can stop if N1 fails
+#> Note     the cluster also has this problem: the whole cluster can stop if N1 fails
 
 ## A service that crashes on the side that has lost does not harm its successor
 callboard what-if shipped:k2d node-hang N2 then service-kill MsDtsServer130 node=N2 at=1min --horizon 3min --format lines | tail -3

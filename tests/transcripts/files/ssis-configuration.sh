@@ -127,15 +127,18 @@ cat > ssis.xml <<'END'
 </DtsServiceConfiguration>
 END
 callboard validate ssis.xml --show sources | grep -e '^warning\[' -e '^[0-9] |' -e '\^' -e 'help:'
-#> warning[SSIS021]: ssis.xml
+#> warning[SSIS021]: the service ignores the text `old`
 #> 1 | <DtsServiceConfiguration>old&amp;new
 #>   |                          ^^^
-#> warning[SSIS021]: ssis.xml
+#>   = help: only elements belong here: delete the text; then restart SSIS
+#> warning[SSIS021]: the service ignores the text `&`
 #> 2 | <TopLevelFolders>&amp;
 #>   |                  ^^^^^
-#> warning[SSIS021]: ssis.xml
+#>   = help: only elements belong here: delete the text; then restart SSIS
+#> warning[SSIS021]: the service ignores the text `\`
 #> 3 | </TopLevelFolders>\
 #>   |                   ^
+#>   = help: remove the `\` before each `<`: the example in the Microsoft documentation shows Markdown escapes that do not belong to the file; then restart SSIS
 
 ## The reason why the service rejects its file is the error in it, and not a warning above that
 take scenarios/estates/k2.toml scenarios/estates/k2

@@ -183,7 +183,7 @@ callboard validate estate.toml | labelled Error Fix
 ## What the whole file lacks is reported at its start
 echo "node = [{ name = 'N1' }]" > estate.toml
 callboard validate estate.toml --show sources | grep -A4 '^error\['
-#> error[SYN005]: windows-server
+#> error[SYN005]: the estate has no `windows-server`
 #>  --> estate.toml:1:1
 #>   |
 #> 1 | node = [{ name = 'N1' }]

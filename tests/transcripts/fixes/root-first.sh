@@ -24,9 +24,9 @@ for fault in "$suspended" "$unjoined" "$stalled, endpoint-stopped = true" "$stal
     callboard what-if e.toml resume Sales node=N2 then failover Sales to N2 | labelled Verdict
 done
 #> YES  the cluster survives if you resume data movement of Sales to N2 and you fail over Sales to N2
-#> NO  if you resume data movement of Sales to N2 and you fail over Sales to N2, a command fails
-#> NO  if you resume data movement of Sales to N2 and you fail over Sales to N2, a command fails
-#> NO  if you resume data movement of Sales to N2 and you fail over Sales to N2, a command fails
+#> NO  if you resume data movement of Sales to N2 and you fail over Sales to N2, a step is refused or fails
+#> NO  if you resume data movement of Sales to N2 and you fail over Sales to N2, a step is refused or fails
+#> NO  if you resume data movement of Sales to N2 and you fail over Sales to N2, a step is refused or fails
 
 ## A recovery does not resume a replica that has not joined
 trio '' '' "$unjoined" "$one_required"

@@ -14,14 +14,14 @@ sed 's/\["SQL Server", "Disk S"\]/["Disk S"]/' k2.toml > new.toml
 callboard plan k2.toml new.toml | grep -e READY -e INTERRUPTS
 #> NOT READY  blocked by a safety check; do not run this plan
 callboard plan k2.toml new.toml -v | grep -c '^steps'
-#> 0
+#> 1
 
 ## What is broken in one role is no warning for the move of another
 take scenarios/estates/replica-pair.toml
 sed '/^replica-server-name = "N2"/a synchronization-state = "NOT SYNCHRONIZING"' replica-pair.toml > e.toml
 printf '%s\n' '[[group]]' 'name = "Web"' '[[resource]]' 'name = "App"' 'type = "Generic Application"' 'group = "Web"' >> e.toml
 callboard what-if e.toml move Web N2 | labelled Warning Note
-#> Note     the cluster has 1 other problem: replica N2 of Sales is not synchronizing
+#> Note     the cluster also has this problem: replica N2 of Sales is not synchronizing
 callboard what-if e.toml node-power-off N2 | labelled Warning
 #> Warning  broken now: replica N2 of Sales is not synchronizing
 

@@ -347,5 +347,8 @@ told
 file a/ERRORLOG; start 01:00:00 N1; primary 01:00:09; line 09:59:50 'LogWriter: Operating system error 21 encountered.'; leaves 10:00:00; secondary 10:00:05; waits 14:00:00; primary 14:00:02
 file b/ERRORLOG; start 01:00:00 N2; waits 10:00:00; primary 10:00:02; stop 14:00:00
 callboard explain . -v | grep -A 1 '^ *callboard what-if'
+#>            callboard what-if shipped:replica-pair fail "Sales AG" --then fail "Sales AG"
+#>          the rehearsal fails the AG instead of its disk, as the loss of a database does with DB_FAILOVER
+#> --
 #>     callboard what-if shipped:replica-pair service-kill "Sales AG"
 #> The rehearsal uses a crash instead of a clean stop; the result is the same, but the times differ.

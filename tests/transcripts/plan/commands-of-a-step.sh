@@ -35,7 +35,7 @@ callboard plan ag3.toml --change patch --update KB1 | without_next | grep -v ^Ap
 #>          While N1 is paused or down, the whole cluster could stop if N2 or N3 fails.
 #> To do    Before each drain, check that the replicas are synchronized, and fail availability groups over in SQL Server.
 #>          Role ends up on N2. Move it back yourself if you want to.
-#> Time     3 installations and restarts, plus resynchronization; how long that takes is not estimated
+#> Time     allow for 3 installations and restarts, plus resynchronization (not estimated)
 #> #  STEP                                             HOW           INTERRUPTS  ROLLBACK
 #> 1  Drain N2                                         manual        -           resume it
 #> 2  Install KB1 on N2 and restart                    manual on N2  -           uninstall KB1

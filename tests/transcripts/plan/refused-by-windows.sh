@@ -77,7 +77,7 @@ END
 #> "result":null
 #> "result":null
 callboard what-if shipped:k2 drain N2 --then drain N1 | labelled Verdict Problem Cause
-#> NO  if you drain N2 and you drain N1, a command fails
+#> NO  if you drain N2 and you drain N1, a step is refused or fails
 #> Problem  the cluster refuses `drain`, because no other node is Up to take its roles (error 5050)
 
 ## A load-balanced routing list needs SQL Server 2016, also in a new AG

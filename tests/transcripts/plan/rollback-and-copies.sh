@@ -126,9 +126,9 @@ callboard plan erp.json --change patch --format json | grep '"now"' | uniq
 #>       "now": "Nothing is offline. The cluster has 3 of 3 votes, and needs 2.",
 #>       "now": "Nothing is offline. ERP2 is paused. The cluster has 3 of 3 votes, and needs 2.",
 #>       "now": "Nothing is offline. The cluster has 3 of 3 votes, and needs 2.",
-#>       "now": "Nothing is offline. MON01 connects to ERP1 instead of the listener, and does not reconnect to Erp. The cluster has 3 of 3 votes, and needs 2.",
-#>       "now": "Nothing is offline. ERP1 is paused. MON01 connects to ERP1 instead of the listener, and does not reconnect to Erp. The cluster has 3 of 3 votes, and needs 2.",
-#>       "now": "Nothing is offline. MON01 connects to ERP1 instead of the listener, and does not reconnect to Erp. The cluster has 3 of 3 votes, and needs 2.",
+#>       "now": "Nothing is offline. MON01 still connects to ERP1 by its server name, and so does not reach Erp. The cluster has 3 of 3 votes, and needs 2.",
+#>       "now": "Nothing is offline. ERP1 is paused. MON01 still connects to ERP1 by its server name, and so does not reach Erp. The cluster has 3 of 3 votes, and needs 2.",
+#>       "now": "Nothing is offline. MON01 still connects to ERP1 by its server name, and so does not reach Erp. The cluster has 3 of 3 votes, and needs 2.",
 ## Of four groups whose clients are cut off, a step names two and counts the others, as each one fails over.
 group_estate 2019 'databases = ["Sales"]' | sed '/Sales/{h;p;s/Sales/Stock/g;p;g;s/Sales/Staff/g;p;g;s/Sales/Shop/g;}' > e.toml
 callboard plan e.toml --change patch --format json | grep '"now"' | grep -o 'listener for [A-Za-z]*\|[0-9] more warnings* about clients' | sort -u

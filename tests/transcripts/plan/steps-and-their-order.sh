@@ -129,7 +129,7 @@ callboard plan now.toml --change patch --since 2026-03-14T20:00Z | without_next 
 #> To do    Update N4 yourself: it is down.
 #>          G ends up on N2. Move it back yourself if you want to.
 #> Rollback steps 2, 5 and 8 cannot be rolled back
-#> Time     3 installations and restarts; how long that takes is not estimated
+#> Time     allow for 3 installations and restarts (not estimated)
 #> #  STEP                   HOW           INTERRUPTS  ROLLBACK
 #> 1  Drain N2               script        -           resume it
 #> 2  Update and restart N2  manual on N2  -           no rollback

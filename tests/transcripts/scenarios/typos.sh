@@ -4,16 +4,21 @@
 take scenarios/estates/k2.toml scenarios/estates/k2
 errors() { sed "$1" k2.toml > e.toml; callboard validate e.toml --show sources | grep -E '^error\[|help: did'; }
 errors 's/\[\[group\]\]/[[role]]/'
-#> error[SYN002]: e.toml
+#> error[SYN002]: unknown key `role`
+#>    = help: did you mean `group`?
 errors 's/depends-on = \["SQL IP"/depends_on = ["SQL IP"/'
-#> error[SYN002]: e.toml
+#> error[SYN002]: unknown key `depends_on`
+#>     = help: did you mean `depends-on`?
 errors 's/Generic Service"$/Generic Servce"/'
-#> error[SYN006]: SSIS
+#> error[SYN006]: `Generic Servce` is not a resource type that callboard simulates
+#>     = help: did you mean `Generic Service`?
 errors '0,/group = "SQLG"/s//group = "SQLH"/'
-#> error[SYN006]: SQLH
+#> error[SYN006]: no role is named `SQLH`
+#>    = help: did you mean `SQLG`?
 errors 's/service-name/servicename/; /depends-on = \["SQL IP"/d'
-#> error[SYN002]: e.toml
-#> error[CLU016]: SQLV1
+#> error[SYN002]: unknown key `servicename`
+#>     = help: did you mean `service-name`?
+#> error[CLU016]: Network Name `SQLV1` cannot come online, because it depends on no IP Address
 
 ## In a scenario
 errors() { printf "title = 'A'\nestate = 'shipped:k2'\n$1\n" > s.toml; callboard run s.toml | grep -E '^error\[|help: did'; }

@@ -56,8 +56,8 @@ callboard plan m2w.toml --change patch --update KB1 -o plan.json | tee answer
 #> "App" is offline for about 2 s.
 #> Risk: While N2 is paused or down, the whole cluster could stop if N1 or the witness fails.
 #> Risk: While N1 is paused or down, the whole cluster could stop if N2 or the witness fails.
-#> Time: 2 installations and restarts; how long that takes is not estimated.
-#> Hash to approve: fc3c54bb51fddf77fb03f3c6f12709f9e46b9d16e5ba7a9abf41e7bd0f442f74
+#> Time: allow for 2 installations and restarts (not estimated).
+#> Hash to approve: 3b07a14322f0cb6ad86f8be57336ae1e4200d31ddadf7a841e6a57cc323fe7c7
 #> To do: Write the script and the checklist: callboard apply plan.json --backend script
 #>        G ends up on N2. Move it back yourself if you want to.
 #>

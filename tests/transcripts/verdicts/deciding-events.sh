@@ -42,7 +42,7 @@ callboard what-if estate.toml patch N2 | without_basis
 #> Risk     until N2 is back, the whole cluster would stop if N1 or the witness failed
 #> To do    bring N2 back
 #> Assumed  a restart takes 60 s, not counting updates
-#> Note     the cluster has 1 other problem: the Cluster service on N2 is set to Manual, so the node stays Down after a restart until somebody starts the service (CLU038)
+#> Note     the cluster also has this problem: the Cluster service on N2 is set to Manual, so the node stays Down after a restart until somebody starts the service (CLU038)
 #>
 #> Next     see all problems and their fixes:
 #>            callboard report estate.toml
@@ -74,7 +74,7 @@ callboard validate estate.toml | without_next | grep -A 1 CLU048
 #> To do    start SQL Server on N2; the cluster will not do it for you
 #> Assumed  a restart takes 60 s, not counting updates and resynchronization
 #> Note     the transaction logs of N1 keep growing at least until N2 is back or removed from Orders
-#>          the cluster has 1 other problem: service MSSQLSERVER on N2 has the startup type Manual, so replica N2 stays down after a restart (CLU048)
+#>          the cluster also has this problem: service MSSQLSERVER on N2 has the startup type Manual, so replica N2 stays down after a restart (CLU048)
 #>
 #> Next     see all problems and their fixes:
 #>            callboard report estate.toml

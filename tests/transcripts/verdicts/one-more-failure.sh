@@ -84,4 +84,4 @@ callboard plan shipped:contoso --change patch | labelled Risk Warning Data Note
 #> Warning  From step 1 to step 14, Orders availability group has no automatic failover.
 #>          A recovery objective is missed, with or without this change: DBA can list packages in msdb within 180s after losing a node.
 #> Note     a failure right after steps 1 to 13 would miss a recovery objective
-#>          while "SQL3\SHOP" gets no data in step 4, the transaction logs on "SQL2\SHOP" keep growing, but have room for more than a week (estimate)
+#>          in step 4, "SQL3\SHOP" can stay down for more than a week before a transaction log is full (estimate)

@@ -12,7 +12,6 @@ use crate::analysis::checkup::{Checkup, Problem, Symptom};
 use crate::answer::{Answer, Priority, Statement, Subject};
 use crate::json::checkup::{ProblemV1, ProblemsV1, RemedyV1};
 use crate::json::parts::LabelV1;
-use crate::text::count_with_noun;
 use crate::text::phrases::quote_argument;
 
 /// The problems of one checkup in words. A report keeps them for all its runs, which mostly name the same ones.

@@ -163,7 +163,12 @@ fn add_approval(
     let shown_if = |is_news| if is_news { Prominence::Normal } else { Prominence::SentenceOnly };
     let change = Statement::verbatim(LabelV1::Change, &document.title);
     let is_announced = plan.is_patch_night() || document.origin.problems.is_some();
-    answer.add(change.weighing(shown_if(document.steps.len() > 1 && !is_announced)));
+    let has_own_title = document.steps.len() > 1;
+    answer.add(change.weighing(if has_own_title && is_announced {
+        Prominence::Verbose
+    } else {
+        shown_if(has_own_title)
+    }));
     let time = Statement::new(LabelV1::Time, document.describe_total_time());
     let has_time = document.steps.iter().any(|step| !step.is_manual());
     // The line of the outage names a copy of packages.
