@@ -11,10 +11,14 @@ pub(crate) fn edits_of_section(section: Key, from: &LiveCluster, to: &LiveCluste
     edits
 }
 
-/// Names what differs, such as `certificate of node N1, service MSSQLSERVER`.
+/// Names what differs, such as `certificate of service MSSQLSERVER of node N1`.
 pub(crate) fn name_edit(edit: &Edit) -> String {
-    let parts = Vec::from_iter(edit.setting.object.split(", ").filter(|part| *part != Key::Directory.name()));
-    let object = if parts.is_empty() { "the domain".to_owned() } else { parts.join(", ") };
+    let path = edit.setting.object.strip_prefix("directory, ").unwrap_or(&edit.setting.object);
+    let object = match (&edit.setting.holder, path.split_once(", ")) {
+        (Some((group, rest)), _) if rest.contains(' ') => format!("{rest} of {group}"),
+        (None, Some((outer, inner))) if !edit.name.contains(", ") => format!("{inner} of {outer}"),
+        _ => path.to_owned(),
+    };
     match &edit.setting.key {
         Some(key) => format!("{key} of {object}"),
         None => object,

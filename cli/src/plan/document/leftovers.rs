@@ -2,20 +2,19 @@
 
 use std::collections::BTreeSet;
 
-use callboard_validator::change::{ClusterDescription, Key};
-use callboard_validator::keys::TableKind;
+use callboard_validator::change::{Key, LiveCluster};
 use callboard_validator::settings::edits::Edit;
-use callboard_validator::words::resource_types::ResourceType;
 
 use crate::json::plan::{LeftOutV1, PlanV1};
 use crate::plan::planner::Plan;
+use crate::plan::planner::leftovers::is_misplaced;
 use crate::text::count_with_noun;
 use crate::text::edits::{describe_edit, name_edit};
 use crate::text::phrases::name_few;
 
 pub(super) fn to_json(plan: &Plan) -> LeftOutV1 {
     let left = &plan.leftovers;
-    let describe = |edit: &Edit| match explain(edit, plan.final_cluster.description()) {
+    let describe = |edit: &Edit| match explain(edit, &plan.final_cluster) {
         Some(why) => format!("{}; {why}", describe_edit(edit)),
         None => describe_edit(edit),
     };
@@ -32,11 +31,9 @@ pub(super) fn to_json(plan: &Plan) -> LeftOutV1 {
 }
 
 /// Says why no step can make an edit, or what it takes by hand.
-fn explain(edit: &Edit, estate: &ClusterDescription) -> Option<&'static str> {
+fn explain(edit: &Edit, cluster: &LiveCluster) -> Option<&'static str> {
     let key = edit.key?;
-    if key.row().table == TableKind::Resource
-        && key.is_misplaced_on(ResourceType::named(estate.type_of(&edit.name)))
-    {
+    if is_misplaced(edit, cluster) {
         return Some("that key belongs to another type of resource, which `callboard validate` names");
     }
 

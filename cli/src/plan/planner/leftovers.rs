@@ -11,10 +11,12 @@ use callboard_validator::change::{Key, Kind, LiveCluster, ReplicaOperation, Sett
 use callboard_validator::keys::KeyKind;
 use callboard_validator::settings::edits::Edit;
 use callboard_validator::words::names::{folded, same_name};
+use callboard_validator::words::resource_types::ResourceType;
 
 use super::differences::replicas::is_derived_from_replicas;
 use super::differences::{Differences, is_specified_in_estate};
 use super::order::Order;
+use super::services::{WindowsServiceKind, resources_of_service};
 use super::step::PlanStep;
 
 /// The keys whose value follows from others if they are omitted. The planner compares that value, so it has a step
@@ -62,7 +64,9 @@ impl Leftovers {
         let plan = Coverage { differences, end, changed: &order.changed_settings };
 
         for edit in start.edits_to(&desired.stated_settings()) {
-            if !made.contains(&identity(&edit)) && !asks_nothing(&edit) && !plan.covers(&edit) {
+            if !made.contains(&identity(&edit))
+                && (is_misplaced(&edit, &differences.desired) || !asks_nothing(&edit) && !plan.covers(&edit))
+            {
                 leftovers.add(edit);
             }
         }
@@ -90,6 +94,12 @@ impl Leftovers {
             KeyKind::Setting | KeyKind::Fault => self.omitted.push(edit),
         }
     }
+}
+
+/// Returns whether an edit gives a resource the key of another type. Even a default was then meant for another object.
+pub(crate) fn is_misplaced(edit: &Edit, cluster: &LiveCluster) -> bool {
+    let resource_type = ResourceType::named(cluster.description().type_of(&edit.name));
+    edit.key.is_some_and(|key| key.is_misplaced_on(resource_type))
 }
 
 /// Returns whether an edit only states or omits what holds anyway.
@@ -127,6 +137,11 @@ impl Coverage<'_> {
             Key::Accounts => directory.retired.contains(&edit.name),
             Key::ServerObjects => is_removed && has_step(&|one| matches!(one, Setting::ReplicaTaskDone(_))),
 
+            // Setup installs and removes these with their instance.
+            Key::Services => {
+                self.differences.service_class(&edit.name) == WindowsServiceKind::ClusteredSqlInstance
+                    && [current, desired].iter().any(|one| resources_of_service(one, &edit.name).is_empty())
+            }
             Key::Roles => {
                 self.end.read(&Setting::Role(edit.name.clone()))
                     == desired.read(&Setting::Role(edit.name.clone()))

@@ -25,7 +25,7 @@ pub(crate) mod dr_test;
 mod drift;
 pub(crate) mod gate;
 pub(crate) mod health;
-mod leftovers;
+pub(crate) mod leftovers;
 mod open_work;
 pub(crate) mod order;
 pub(crate) mod other_source;
