@@ -239,10 +239,9 @@ impl Outcome {
 
     /// Returns the warnings about the test itself that it does not expect.
     pub(crate) fn warnings(&self) -> impl Iterator<Item = &Finding> {
-        self.report
-            .findings
-            .iter()
-            .filter(|finding| finding.is_about_scenario() && !self.expects(finding.code))
+        self.report.findings.iter().filter(|finding| {
+            (finding.is_about_scenario() || finding.is_misplaced_key()) && !self.expects(finding.code)
+        })
     }
 }
 

@@ -201,4 +201,10 @@ impl Finding {
     pub fn is_about_scenario(&self) -> bool {
         self.code.starts_with("EXP")
     }
+
+    /// Whether it is about a key that the simulation ignores, because its resource has another type.
+    #[doc(hidden)]
+    pub fn is_misplaced_key(&self) -> bool {
+        self.code == crate::finding::codes::SYN013.rule_code
+    }
 }

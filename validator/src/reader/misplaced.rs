@@ -2,7 +2,7 @@
 
 use super::Reader;
 use crate::document::keys::{Key, TableKind};
-use crate::survey::script::asked::COMMAND_LINE;
+use crate::source::COMMAND_LINE;
 use crate::syntax::tree::{Node, Tree};
 use crate::words::names::same_name;
 use crate::words::resource_types::ResourceType;
@@ -56,7 +56,11 @@ fn describe_holder(key: Key, resource: &Tree, all: &[Tree]) -> String {
         .filter(|one| same_name(text_of(one, Key::OwnerGroup), role) && types.contains(&type_of(one)));
     let holders = Vec::from_iter(holders.take(3).map(|one| format!("`{}`", text_of(one, Key::ResourceName))));
 
-    if !holders.is_empty() {
+    let runs_own_service =
+        matches!(type_of(resource), ResourceType::GenericService | ResourceType::SqlServerAgent);
+    if key == Key::SqlServiceAccount && runs_own_service {
+        "its service has an `account` on each node; change that in a copy of the estate, and run `callboard plan`".to_owned()
+    } else if !holders.is_empty() {
         format!("set it on {}", holders.join(" or "))
     } else if key == Key::SqlServiceAccount && type_of(resource) == ResourceType::AvailabilityGroup {
         "each replica has its own `account`; change that in a copy of the estate, and run `callboard plan`"

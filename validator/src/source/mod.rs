@@ -17,6 +17,10 @@ use memchr::memchr_iter;
 
 use text::{Decoded, Encoding};
 
+/// The file name under which the command line appears in [`crate::source::Sources`]. Paths in it are relative
+/// to the working directory.
+pub(crate) const COMMAND_LINE: &str = "command line";
+
 /// The index of a file in [`Sources`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct SourceId(u32);

@@ -106,6 +106,11 @@ pub(crate) fn plan_answer(
         add_stored(&mut answer, LabelV1::ToDo, &document.preparations);
         if !document.steps.is_empty() {
             add_approval(&mut answer, plan, document, place, free_folder);
+        } else if !document.left_out.settings.is_empty() {
+            answer.add(Statement::next(
+                Priority::Proceed,
+                "make these changes by hand, or take them out of the desired estate",
+            ));
         }
         add_stored(&mut answer, LabelV1::ToDo, &document.not_included);
     } else if let Some(arguments) = plan_with_group {

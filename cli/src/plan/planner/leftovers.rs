@@ -149,6 +149,10 @@ impl Coverage<'_> {
             Key::Resources => [current, desired].iter().any(|one| {
                 one.resource(&edit.name).is_ok_and(|id| one.estate().resources[id].is_part_of_windows())
             }),
+            // Each database has a step, except the system databases of a contained group.
+            Key::Databases => {
+                edit.setting.a.is_some() && !is_removed && current.availability_group(&edit.name).is_some()
+            }
             Key::QuorumResource => self.is_as_desired(&Setting::Witness),
             Key::SystemFolders | Key::TempdbFolders | Key::DataFolders => has_step(
                 &|one| matches!(one, Setting::SqlFilePathsUpdated(sql) if same_name(sql, &edit.name)),
@@ -185,10 +189,7 @@ impl Coverage<'_> {
         };
 
         if is_derived_from_replicas(&setting, [current, desired]) {
-            // SQL Server sets the owners anew with each change of the replicas.
-            let changes_replicas =
-                self.changed.iter().any(|one| matches!(one, Setting::ReplicaTaskDone(_) | Setting::Owner(_)));
-            return key != Key::Replicas && (edit.setting.b.is_none() || changes_replicas);
+            return key != Key::Replicas && edit.setting.b.is_none();
         }
         self.is_as_desired(&setting)
     }

@@ -65,6 +65,8 @@ fn set_items(table: &mut Json, key: Key, items: &[String], are_listed: bool) {
 fn name_keys<T>(entries: &[(Key, T)]) -> String {
     match entries {
         [(Key::ServicePrincipalName, _)] => "SPNs".to_owned(),
+        [(Key::MemberOf, _)] => "group memberships".to_owned(),
+        [(Key::AllowedToDelegateTo, _)] => "delegation targets".to_owned(),
         [(Key::Trusts, _)] => "the trusts".to_owned(),
         _ => Vec::from_iter(entries.iter().map(|(key, _)| key.row().windows_name.unwrap_or(key.name())))
             .join(" and "),
@@ -78,13 +80,12 @@ impl DirectoryTask {
         match &self.operation {
             DirectoryOperation::Create(_) => format!("Create the account {account} in Active Directory"),
             DirectoryOperation::Check(_) => format!("Check the account {account} in Active Directory"),
+            DirectoryOperation::Set(_) if self.deletes_account() => format!("Delete the account {account}"),
             DirectoryOperation::Set(keys) if account.is_empty() => {
                 format!("Set {} in Active Directory", name_keys(keys))
             }
             DirectoryOperation::Set(keys) => format!("Set {} of the account {account}", name_keys(keys)),
-            DirectoryOperation::Add(lists) => {
-                format!("Extend the {} of the account {account}", name_keys(lists))
-            }
+            DirectoryOperation::Add(lists) => format!("Add {} to the account {account}", name_keys(lists)),
             DirectoryOperation::Remove(lists) => {
                 format!("Remove old {} from the account {account}", name_keys(lists))
             }
@@ -92,6 +93,12 @@ impl DirectoryTask {
                 format!("Move the SPNs of {host} from {from} to {account}")
             }
         }
+    }
+
+    /// Returns whether the task states `exists = false`.
+    pub fn deletes_account(&self) -> bool {
+        let DirectoryOperation::Set(keys) = &self.operation else { return false };
+        keys.iter().any(|(key, [_, to])| *key == Key::AccountExists && key.to_windows_number(to) == Some(0))
     }
 
     fn apply(&self, directory: &mut Json, is_undo: bool) {

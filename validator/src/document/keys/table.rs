@@ -457,7 +457,7 @@ keys! {
 
     Ssis ["ssis"] {
         SsisResource "resource" as Input => changed_with_table(Text(M::Resource)),
-        SsisPlacement "placement" as Setting => changed_with_table(NamedEnum(&[&["same-group", "same-role"], &["different-group", "different-role"]])),
+        SsisPlacement "placement" as Input => changed_with_table(NamedEnum(&[&["same-group", "same-role"], &["different-group", "different-role"]])),
         SsisRole "group" as Input => changed_with_table(Text(Role)),
         Intended "intended" as Input => changed_with_table(Table(T::Intended)),
     }

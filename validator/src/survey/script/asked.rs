@@ -7,15 +7,11 @@ use callboard_sim::model::verb::VERBS;
 use super::losses;
 use crate::document::scenario::ScriptDocument;
 use crate::reader::Reader;
-use crate::source::{Located, Place, SourceId};
+use crate::source::{COMMAND_LINE, Located, Place, SourceId};
 use crate::survey::Survey;
 use crate::syntax::nearest::nearest;
 use crate::syntax::tree::{Node, Table, Tree, parse_value};
 use crate::words::{keywords, lists};
-
-/// The file name under which the command line appears in [`crate::source::Sources`]. Paths in it are relative
-/// to the working directory.
-pub(crate) const COMMAND_LINE: &str = "command line";
 
 /// An unparsed action from the command line, such as `move SQLG to=N2`.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]

@@ -2,12 +2,11 @@
 
 use callboard_sim::model::effect::SettingSideEffects;
 
-use super::asked::COMMAND_LINE;
 use super::{Step, StepParser};
 use crate::document::keys::{Key, TableKind, UNREAD_KEYS_LIST_KEY};
 use crate::document::spelling::normalize_value;
 use crate::reader::names::report_unknown_name;
-use crate::source::Located;
+use crate::source::{COMMAND_LINE, Located};
 use crate::survey::{ResourceType, folded, same_name};
 use crate::syntax::tree::{Node, Tree};
 

@@ -23,7 +23,7 @@ pub(super) fn describe_blocker(blocker: &EditBlocker) -> SafetyCheckProblemV1 {
             "account-in-use",
             &[account],
             format!(
-                "The desired estate deletes the account {account}, which is still used by {}. Keep its table, or leave out all of [directory].",
+                "The desired estate deletes the account {account}, which is still used by {}. Keep its table as it is, or leave out all of [directory].",
                 list(users)
             ),
         ),

@@ -50,7 +50,13 @@ pub(crate) enum EditWarning {
 impl SafetyGate {
     pub(super) fn check_edits(&mut self, differences: &Differences, steps: &[PlanStep], end: &LiveCluster) {
         let [before, after] = [&differences.current, end].map(LiveCluster::description);
-        for account in &differences.directory.retired {
+        let deleted = differences
+            .directory
+            .tasks
+            .iter()
+            .filter(|task| task.deletes_account())
+            .map(|task| &task.account);
+        for account in differences.directory.retired.iter().chain(deleted) {
             let users = after.users_of_account(account);
             if !users.is_empty() {
                 self.block_edit(EditBlocker::AccountStillUsed { account: account.clone(), users });
@@ -183,12 +189,13 @@ fn last_copies(task: &ReplicaTask, cluster: &LiveCluster, desired: &LiveCluster)
         return Vec::new();
     };
     let needed = view.group.server_objects.iter().filter(|object| object.is_needed || object.is_need_unknown);
-    let stated =
-        desired.availability_group(&task.availability_group).map_or(&[][..], |one| &one.group.server_objects);
+    let tables = desired.description().value("", Key::ServerObjects).as_array().into_iter().flatten();
+    let waived =
+        Vec::from_iter(tables.filter(|one| Key::Needed.to_windows_number(&one[Key::Needed]) == Some(0)));
     let lost = needed.filter(|object| {
         let has_it = |id| object.difference_on(id).is_none_or(|one| one == Difference::Disabled);
         view.group.replicas.iter().all(|id| has_it(*id) == (*id == leaving))
-            && !stated.iter().any(|one| one.name == object.name && !one.is_needed && !one.is_need_unknown)
+            && !waived.iter().any(|one| one[Key::ServerObjectName] == object.name)
     });
     lost.map(|object| format!("the {} {}", object.kind.info().name, object.name)).collect()
 }
