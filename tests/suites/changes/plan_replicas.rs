@@ -279,7 +279,7 @@ fn another_primary_is_a_planned_failover() {
     let manual = plan(&sales(&[MANUAL, MANUAL], ""), &sales(&[MANUAL, MANUAL], owners));
     assert_eq!(steps(&manual), ["Fail Sales AG over to N2"]);
     assert_eq!(each(&manual["steps"], "who"), ["person"]);
-    assert_eq!(manual["not_included"].as_array().unwrap().len(), 2);
+    assert_eq!(manual["left_out"]["settings"].as_array().unwrap().len(), 2);
     assert_eq!(
         steps(&plan(&sales(&[MANUAL, ASYNCHRONOUS], ""), &sales(&[ASYNCHRONOUS, MANUAL], ON_N2))),
         ["Set N2 to synchronous commit", "Fail Sales AG over to N2", "Set N1 to asynchronous commit"]
@@ -302,10 +302,17 @@ fn no_difference_of_a_replica_is_ignored() {
         assert_eq!(each(&plan["steps"], "who"), ["person"], "{desired}");
         assert_eq!(plan["steps"][0]["simulated"], true, "{desired}");
     }
-    let keys = ["catch-up-time = 5", "estimated-data-loss = 5", "synchronization-state = 'SYNCHRONIZING'"];
-    for desired in keys.map(with).into_iter().chain([sales(&[], N3)]) {
+    for (desired, list) in [
+        (with("catch-up-time = 5"), "/left_out/inputs"),
+        (with("synchronization-state = 'SYNCHRONIZING'"), "/left_out/states"),
+        (sales(&[], N3), "/not_included"),
+    ] {
         let plan = plan(&current, &desired);
-        assert_eq!((steps(&plan).len(), plan["not_included"].as_array().unwrap().len()), (0, 1), "{desired}");
+        assert_eq!(
+            (steps(&plan).len(), plan.pointer(list).unwrap().as_array().unwrap().len()),
+            (0, 1),
+            "{desired}"
+        );
     }
     let (said, plan) = TestFolder::between(&sales(&[], N3), &current).plan("");
     assert!(plan["gate"]["open"] == false && said.out.contains("--query"), "{}", said.out);

@@ -354,12 +354,13 @@ fn other_figures_and_failed_statements_change_no_verdict() {
     says(&change, "plan @all.json --change patch -o @plan.json", &[]);
     let plan: Value = change.read("plan.json").parse().unwrap();
     let gate = format!("gate @plan.json --approved {} --current @later.json", plan["hash"].as_str().unwrap());
-    for (later, is_news) in [
-        (capped(30), false),
-        (uneven(8), true),
-        (orders(20).volume(&SERVERS, 250, 20), true),
-        (capped(20).failing("space", 1222), false),
-        (capped(20).failing("space", 297).failing("log-rate", 207), false),
+    // The limit of a log is a setting, and its other figures are readings.
+    for (later, is_news, compared) in [
+        (capped(30), false, "DIFFERENT"),
+        (uneven(8), true, "DIFFERENT"),
+        (orders(20).volume(&SERVERS, 250, 20), true, "DIFFERENT"),
+        (capped(20).failing("space", 1222), false, "SAME"),
+        (capped(20).failing("space", 297).failing("log-rate", 207), false, "SAME"),
     ] {
         change.write("later.json", &later.to_json().replace("2024-10-04", "2024-10-11"));
         says(
@@ -367,7 +368,7 @@ fn other_figures_and_failed_statements_change_no_verdict() {
             "report @later.json --since @week1.json --fail-on new -o @page.html",
             &["NOTHING TO FIX"],
         );
-        says(&change, "diff @all.json @later.json", &["SAME"]);
+        says(&change, "diff @all.json @later.json", &[compared]);
         let out = says(&change, &gate, &["GO"]);
         assert_eq!(labelled(&out, &["Warning"]).is_empty(), !is_news, "{out}");
     }

@@ -220,7 +220,7 @@ callboard what-if app3.toml fail App --seed 1 --format lines | grep resource=App
 #> t=700 resource=App node=N2 action=online-pending rule=wsfc:W-DEP-03
 #> t=900 resource=App node=N2 action=online rule=wsfc:W-RES-02
 
-## A new service account stops no resource but SQL Server
+## Only SQL Server has a service account of its own
 callboard what-if shipped:k2 set SSIS property=service-account 'value=CONTOSO\svc' | labelled Verdict Unknown Caution Problem Cause Outage
 #> YES  you can set service-account of SSIS to "CONTOSO\svc"
 #> Outage   no role is interrupted

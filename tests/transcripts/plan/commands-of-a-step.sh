@@ -136,7 +136,7 @@ group = [{ name = 'G', priority = 1000 }]
 group-set = [{ name = 'First', groups = ['G'], startup-delay = 10 }]
 END
 sed 's/1000/3000/; s/delay = 10/delay = 30/' now.toml > new.toml
-callboard plan now.toml new.toml --format checklist | grep ': change '
+callboard plan now.toml new.toml --format checklist | grep 'Do:.*startup-delay'
 #> - [ ] **Do:** The setting group-set: change group-set First, startup-delay from 10 to 30.
 #> - [ ] **Do:** The setting group-set: change group-set First, startup-delay from 30 to 10.
 

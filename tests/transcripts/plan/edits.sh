@@ -110,12 +110,12 @@ callboard plan now.toml new.toml --show steps | grep -o 'If SAN.*disks when\|[a-
 take tests/fixtures/edits/group.toml
 callboard what-if group.toml set Sales_SALESLSN property=address value=198.51.100.9
 sed 's/dns-name = "SALESLSN"/&, address = "198.51.100.9"/' group.toml > misplaced.toml
-callboard validate misplaced.toml --format lines | grep SYN013
+callboard validate misplaced.toml | grep SYN013
 cat > test.toml <<'END'
 title = "A misplaced key"
 estate = "group.toml"
 script = [{ at = "1s", do = "set", target = "Sales_SALESLSN", property = "address", value = "198.51.100.9" }]
-expect = { final = { Sales_SALESLSN = "Online" } }
+expect = { final = { Sales_SALESLSN = "Online" }, validate = ["CLU058", "CLU060"] }
 END
 callboard run test.toml | labelled Verdict Warning Exit
 
