@@ -230,17 +230,15 @@ fn describe_steps<'a>(target: CallChainWithFix<'a>, fix: &'a CallChainFix) -> Ve
     for repair in &fix.repairs {
         let other =
             CallChainWithFix { call_route: &repair.route, role_placement: &repair.role_placement, ..target };
-        let kept = match repair.is_for_chain {
-            true => format_chain_path(repair.route.client_and_service_names()),
-            false => "PowerShell remoting (with -IncludePortInSPN)".to_owned(),
+        let path = || format_chain_path(repair.route.client_and_service_names());
+        let purpose = match (repair.is_for_chain, repair.works_today) {
+            (false, _) => ", for remoting (-IncludePortInSPN)".to_owned(),
+            (true, true) => format!(" to keep {} working", path()),
+            (true, false) => format!("; that is for {}", path()),
         };
         for changes in repair.changes.chunk_by(belong_to_same_step) {
             let mut step = Step::new(other, changes);
-            step.clause += &if repair.works_today {
-                format!(" to keep {kept} working")
-            } else {
-                format!("; that is for {kept}")
-            };
+            step.clause += &purpose;
             steps.push(step);
         }
     }
