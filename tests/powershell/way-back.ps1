@@ -156,6 +156,13 @@ function Test-FailedInstance {
     Assert-Same (Get-Placement) "$Instance Online on N1"
 }
 
+function Test-ResumeAfterPause {
+    Open-Trip
+    Assert-End (Invoke-Once) 0 '^DONE'
+    Start-Update N2
+    Assert-End (Invoke-Once -Undo) 0 '(?s)^UNDONE.*Warning: +N2 has a pending restart'
+}
+
 function Test-MoveBack {
     Open-Trip
     Assert-End (Invoke-Once) 0 '^DONE\. The step is complete\.\n'

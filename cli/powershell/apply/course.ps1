@@ -48,6 +48,7 @@ function Assert-LaterTarget([hashtable[]]$Due, [switch]$WarnsOnly) {
         if ($Undo -and $s.ChangesTargets) { return }
         if ($s.Kind -eq 'Update') { $outlook.Restarted += $s.Node }
         $outlook.IsAfterStep = -not $Undo
+        $outlook.IsLater = $true
     }
 }
 
@@ -118,7 +119,6 @@ function Enter-Step([hashtable]$s) {
     $conditions = @(Get-Condition $s | Where-Object { $moved -notcontains $_.What })
     if ($Undo) { $s.UndoRequires = $conditions } else { $s.Requires = $conditions }
 
-    if ($isCurrent -and $s.Kind -in 'Drain', 'Resume' -and (Test-Restoring $s)) { Show-PendingRestart $s.Node }
     if ($s.Kind -eq 'Mode') { Enter-ModeStep $s $isCurrent }
     # The conditions wait for SYNCHRONIZED, which needs synchronous commit.
     if ($Deviations.ResetModes -and (Test-CommitModeReset) -and ($s.Kind -eq 'Move' -or -not (Test-Restoring $s))) { Set-ModeAgain $s }

@@ -39,12 +39,13 @@ function Find-FailoverRisk([hashtable]$s, [switch]$IsAdvice) {
     # Why the replica of a step must not get automatic failover now. A pending restart is only named.
     $Run.Readings = @{}
     foreach ($node in Get-PartnerNode $s) {
-        $newer = Find-VersionFault $s.Role $node | Where-Object { $_.IsNewer }
         # The plan has rehearsed the maintenance around a mode that is new.
         $isRehearsed = -not $IsAdvice -and -not (Test-Restoring $s)
-        if ($newer -and -not $newer.IsGuess -and ($IsAdvice -or -not $s.AcceptsNewer)) { $newer }
+        $fault = Find-VersionFault $s.Role $node
+        $isUnplanned = $fault.IsNewer -and -not $s.AcceptsNewer -and -not ($fault.IsGuess -and $isRehearsed)
+
+        if ($fault -and ($IsAdvice -or $isUnplanned)) { $fault }
         elseif (-not $isRehearsed -and (Test-InMaintenance $node)) { New-Fault "$node is in the middle of its update" "finish the work on $node, and resume it" }
-        elseif ($newer -and -not $isRehearsed -and ($IsAdvice -or -not $s.AcceptsNewer)) { $newer }
         else { Show-PendingRestart $node }
     }
 }

@@ -18,12 +18,16 @@ function Test-Offline([string]$Role) {
     $offline.Count -eq $all.Count -or $offline.HasDatabases -contains $true
 }
 
-function Test-Intended([hashtable]$Workload) { $Workload.IsInterrupted -and -not ($Plan.Nodes | Where-Object { $_ -and [string](Find-Node $_).State -eq 'Down' }) }
+function Test-NodeLost { [bool]($Plan.Nodes | Where-Object { $_ -and [string](Find-Node $_).State -eq 'Down' }) }
+
+function Test-Intended([hashtable]$Workload) { $Workload.IsInterrupted -and -not (Test-NodeLost) }
 
 function Assert-Primary {
     # Windows can give an offline role to any node, so its owner would be mistaken for a planned failover.
-    $lost = if ($Run.Nearest) { Find-Outage | Where-Object { $Steps.Group -contains $_.Resource -and -not (Test-Intended $_) } }
-    if ($lost) { Stop-Run 3 'The plan cannot continue or be rolled back without a primary.' }
+    $lost = if ($Run.Nearest) { Find-Outage | Where-Object { $Steps.Group -contains $_.Resource } }
+    # Unless a node is down, the cause may be a changed setting, which the rollback must be free to restore.
+    $isRoutine = -not ($Steps | Where-Object { -not $_.Kind -and -not $_.IsPause })
+    if ($lost -and ($isRoutine -or (Test-NodeLost))) { Stop-Run 3 'The plan cannot continue or be rolled back without a primary.' }
 }
 
 function Get-Candidate([hashtable]$Workload) {
@@ -147,5 +151,8 @@ function Read-Outage([bool]$IsStop) {
 function Add-Outage([string[]]$Lines) {
     # Puts the outages right below the first line of a message.
     if ($null -eq $Run.Outage) { Read-Outage $false }
+    if ($Result.exit -eq 3010 -and $Run.Advised.Count) {
+        $Run.Outage += 'Caution:          after these commands, the task below may no longer be safe. Run this script again first.'
+    }
     @($Lines[0]) + $Run.Outage + @($Lines | Select-Object -Skip 1)
 }

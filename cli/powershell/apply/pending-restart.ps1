@@ -19,5 +19,10 @@ function Find-RestartFault([hashtable]$Target) {
 
 function Show-PendingRestart([string]$Node) {
     # For a node that is resumed, or becomes an automatic partner. That is still better than having no partner.
-    if (-not (Test-NodeDown $Node) -and (Read-PendingRestart $Node -IsQuiet)) { Add-Warning "$Node has a pending restart. Restart it before a role fails over to it." }
+    if ([string](Find-Node $Node).State -notin 'Up', 'Paused' -or -not (Read-PendingRestart $Node -IsQuiet)) { return }
+    $Run.Notes += "Warning:          $Node has a pending restart. Restart it before a role fails over to it."
+}
+
+function Show-ResumedNode([hashtable]$s) {
+    if ($s.Kind -eq $(if ($Undo) { 'Drain' } else { 'Resume' })) { Show-PendingRestart $s.Node }
 }

@@ -180,6 +180,7 @@ function Invoke-Step($s, $Due) {
     if ($Plan.HasPartners -and $isCurrent -and -not $Undo) { Assert-Partner $s }
     if ($Plan.HasMoves -and $isCurrent) { Assert-Target $s }      # last, because the conditions may wait for hours
     if (-not $isBegun -and $StopBefore -split ',' -contains $s.Id) { $Result.stopped_before = $s.Id; Stop-Run 3 'This step was held back.' }
+    if ($Plan.PausesNodes -and $isCurrent) { Show-ResumedNode $s }
     if ($Plan.HasWork) { Start-WorkStep $s }
     if (-not $Preview) { $report.outcome = 'failed' }      # until all of it is done
     foreach ($change in $Due) {

@@ -95,7 +95,11 @@ function Find-Refusal([hashtable]$Target, [hashtable]$Move, [hashtable]$Outlook)
         if ($fault.IsRestart) { $mayPass = $isDown -or $Move.IsRestart -or ($Move.Drained -and $Target.AcceptsRestart -and -not $Undo) }
         if ($mayPass) { Add-Warning "$($fault.Problem). To fix it, $($fault.Fix)."; continue }
         Format-Fault $fault
-        if ($fault.IsRestart) { $fault.Bypass; $Result.differences = @([ordered]@{ setting = "Pending restart of $($Target.Node)"; expected = 'none'; found = 'pending' }) }
+        if (-not $fault.IsRestart) { continue }
+
+        $Result.differences = @([ordered]@{ setting = "Pending restart of $($Target.Node)"; expected = 'none'; found = 'pending' })
+        if (-not $Outlook.IsLater) { if (@(Find-Obstacle $Target).Count -eq 1) { $fault.Bypass } }
+        elseif ($Undo) { 'Or:               to go on without that restart, roll back with -Step up to that step, which then prints its move.' }
     }
     if ($lines) { "$($Target.Node) is not ready for $($Target.Role):"; $lines }
 }

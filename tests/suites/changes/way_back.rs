@@ -58,7 +58,9 @@ fn a_patch_of_an_instance_can_be_abandoned_before_each_step() {
 fn slow_no_rollback_moves_a_working_role_to_a_node_that_awaits_its_restart() {
     let instance = fixture("instance");
     let moved = instance.replace(r#")", owner-node = "N1""#, r#")", owner-node = "N2""#);
+    let paused = instance.replace(r#"{ name = "N2","#, r#"{ name = "N2", state = "Paused","#);
     assert_cases(&[
+        ("Test-ResumeAfterPause", &TestFolder::between(&instance, &paused).handed_over("")),
         ("Test-PendingRestart", &planned("two-primaries", PATCH)),
         ("Test-MoveBack", &TestFolder::between(&instance, &moved).handed_over("")),
     ]);
@@ -84,7 +86,7 @@ fn no_fix_resumes_an_automatic_partner_that_was_upgraded_after_the_plan() {
         let faulty = three_equal_replicas().replace(place, &format!("{place} {fault},"));
         TestFolder::between(&faulty, "").handed_over("--change fix")
     };
-    let suspended = "synchronization-state = 'NOT SYNCHRONIZING', suspended-databases = ['OrdDb']";
+    let suspended = "synchronization-state = 'NOT SYNCHRONIZING', suspend-reason = 'SUSPEND_FROM_USER', suspended-databases = ['OrdDb']";
     assert_cases(&[
         ("Test-UpgradedPartner", &fix(r#"{ name = "N2","#, "state = 'Paused'")),
         ("Test-UpgradedPartner; Test-PartnerMadeManual", &fix(r#"server-name = "N2","#, suspended)),

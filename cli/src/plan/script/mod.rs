@@ -280,12 +280,7 @@ fn plan_to_powershell(plan: &PlanV1, summary: &ChangeSummary<'_>) -> Vec<String>
     if has_way_out(plan) || moves_databases(plan) {
         lines.extend(installations::plan_entries(plan));
     }
-    let names_update =
-        plan.steps.iter().flat_map(|step| &step.changes).any(|one| one.read.reads_named_update());
-    let checks_builds = names_update && !plan.safeguards.installations.is_empty();
-    lines.extend(checks_builds.then(|| "    ChecksBuilds = $true".to_owned()));
-    let has_partners = plan.safeguards.steps.iter().any(|step| !step.partners.is_empty());
-    lines.extend(has_partners.then(|| "    HasPartners = $true".to_owned()));
+    lines.extend(safeguards::check_flags(plan));
 
     let conditions = [
         ("Needs", &plan.needs, &WarningConditions::new()),

@@ -1,7 +1,9 @@
 //! Renders the targets and voters of a plan, and the kinds, moves and hazards of its steps.
 
 use super::{flag, list_literal, table_list, text_entries};
-use crate::json::plan::{GuardedMove, MoveKind, MoveTarget, PlacementHazard, PlanSafeguards, StepSafeguards};
+use crate::json::plan::{
+    GuardedMove, MoveKind, MoveTarget, PlacementHazard, PlanSafeguards, PlanV1, StepSafeguards,
+};
 use crate::json::routine::Routine;
 
 pub(super) fn targets_to_powershell(targets: &[MoveTarget]) -> Vec<String> {
@@ -28,6 +30,22 @@ pub(super) fn targets_to_powershell(targets: &[MoveTarget]) -> Vec<String> {
     }
     lines.push("    )".to_owned());
     lines
+}
+
+/// Renders the flags of `$Plan` that bring the checks of builds, partners and resumed nodes into a script.
+pub(super) fn check_flags(plan: &PlanV1) -> impl Iterator<Item = String> {
+    let PlanSafeguards { steps, installations, .. } = &*plan.safeguards;
+    let names_update =
+        plan.steps.iter().flat_map(|step| &step.changes).any(|one| one.read.reads_named_update());
+    let is_pause =
+        |step: &StepSafeguards| matches!(step.routine, Some(Routine::Drain { .. } | Routine::Resume { .. }));
+
+    let flags = [
+        ("ChecksBuilds", names_update && !installations.is_empty()),
+        ("HasPartners", steps.iter().any(|step| !step.partners.is_empty())),
+        ("PausesNodes", steps.iter().any(is_pause)),
+    ];
+    flags.into_iter().filter(|(_, is_set)| *is_set).map(|(key, _)| format!("    {key} = $true"))
 }
 
 /// Renders the entries of `$Plan` with which a script finds its way out of a disturbed run.
