@@ -29,7 +29,7 @@ Invoke-Apply 0 '(?s)^DONE.*Not checked'
 # Reading decides, whatever a command answers.
 Open-Cluster
 function Add-ClusterCheckpoint { }
-Assert-Same (Invoke-Apply 1 '(?s)STOPPED. Step 9.*reported no error.*SSIS is offline').steps[8, 9].outcome 'failed not-reached'
+Assert-Same (Invoke-Apply 1 '(?s)STOPPED. Step 9[^\n]*\nOutage: +SSIS is offline.*reported no error').steps[8, 9].outcome 'failed not-reached'
 function Add-ClusterCheckpoint { $input | FailoverClusters\Add-ClusterCheckpoint @args; throw 'The answer was lost.' }
 Invoke-Apply 0 '^DONE'
 

@@ -111,11 +111,30 @@ function Test-OutageInUpgrade {
     Open-Trip
     foreach ($turn in 1, 2) { $null = Invoke-Person (Invoke-Once); Start-Sleep 600 }
     Assert-End (Invoke-Once) 3010 'On N1, run the Setup'
+    Assert-End (Invoke-Once -Undo) 1 'N1 keeps manual failover in Ord, because N1 runs an older version'
     Stop-Primary N1
     $result = Invoke-Once
     Assert-End $result 3 '(?s)^STOPPED(?!.*irreversible)'
     $null = Invoke-Advice $result.message
     Assert-Same (Get-Placement) 'Ord Online on N3'
+}
+
+function Test-RemovedReplica {
+    Open-Trip
+    $null = Invoke-Person (Invoke-Once); Start-Sleep 600
+    Invoke-Sqlcmd -ServerInstance N1 "ALTER AVAILABILITY GROUP Ord REMOVE REPLICA ON 'N2'"
+    $result = Invoke-Once -Undo
+    Assert-End $result 3 'N2 is no longer a replica'
+    $null = Invoke-Advice $result.message
+}
+
+function Test-NodeResumedByHand {
+    Open-Trip
+    Assert-End (Invoke-Once) 3010 'on N2'
+    Update-Node N2
+    $null = Resume-ClusterNode N2
+    Invoke-Sqlcmd -ServerInstance N1 "ALTER AVAILABILITY GROUP Ord MODIFY REPLICA ON 'N1' WITH (FAILOVER_MODE = AUTOMATIC)"
+    Assert-End (Invoke-Once -Undo) 3010 'Remove KB5040001 on N2'
 }
 
 function Test-UpgradedPartner {

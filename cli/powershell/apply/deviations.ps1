@@ -73,7 +73,7 @@ function Get-Deviation([hashtable]$Setting, [int]$Point, [int]$Recorded, [bool]$
     elseif ($s.Kind -in 'Drain', 'Resume') { if ($Setting.Now -eq 'Down' -and $Plan.Nodes -contains $s.Node) { 'down' } }
     elseif ($s.Kind -eq 'Mode') { if ($wasReached -and $isRestored) { 'reset' } }
     # An update that is the very next change is ordinary progress: its node is drained, and must be resumed.
-    elseif ($first.Restarts -and -not $wasReached -and $first.Number -gt $Point + 1) { 'updated' }
+    elseif ($first.Restarts -and -not $wasReached -and $first.Number -gt [Math]::Max($Point, $Recorded) + 1) { 'updated' }
 }
 
 function Test-WindingUp([int]$Point) {

@@ -223,7 +223,7 @@ function Invoke-Change($Change, $Way, $Report) {
 }
 
 function Register-Command {
-    # Called right before anything is sent that may change the cluster, so that the last lines can list it.
+    # Call this before any change, so that the last lines can list it.
     $Run.Began = $Run.IsWithin = $true
     if ($Run.Sent -notcontains $Run.Current) { $Run.Sent += $Run.Current }
 }
@@ -397,7 +397,6 @@ function Write-Stop([string]$Why) {
     if ($Result.differences -and $Result.exit -eq 3 -and $next -like 'To *') {
         $next += "                  Or make a new plan$(if ($isStarted) { ', which will not restore what this one has changed' })."
     }
-    # The usual cause is that of a command that fails, not of a check.
     if ($Result.exit -eq 1 -and $Run.IsWithin) { $lines += "Usual cause:      $($Run.Current.Risk)" }
     $summary = @(Get-Summary)
 
@@ -461,6 +460,7 @@ function Get-Rollback {
 }
 
 function Write-End([string[]]$Lines) {
+    if ($Plan.HasDowntime) { $Lines = Add-Interruption $Lines }
     if ($Plan.Workloads) { $Lines = Add-Outage $Lines }
     $Lines += $Run.Faults + @($Run.Notes | Select-Object -Unique)
     if ($Plan.HasWork) { $Lines += @(Get-SqlNote) }

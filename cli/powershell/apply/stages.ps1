@@ -84,6 +84,17 @@ function Get-StagedStanding {
     if ($isPartial) { "$text One more may be partly done." } else { $text }
 }
 
+function Add-Interruption([string[]]$Lines) {
+    # Names what the steps that were read as done have stopped, and only a later one starts.
+    $last = $Steps | Where-Object { $null -ne $Result.changes_made -and $_.Changes[-1].Number -le $Run.Position } | Select-Object -Last 1
+    $names = @($last.Offline | Where-Object { $_ -and -not ($Run.Outage -and $Plan.Workloads.Resource -contains $_) })
+    $names = try { $names | Where-Object { [string](Find-Resource $_).State -ne 'Online' } } catch { $names }
+    $outages = @($names | Where-Object { $_ } | ForEach-Object { "Outage:           $_ is offline, because this plan has stopped it. To end that, continue or roll back." })
+
+    # A manual task stays first, because it is the way to end the outage.
+    if ($Result.exit -eq 3010) { $Lines + $outages } else { @($Lines[0]) + $outages + @($Lines | Select-Object -Skip 1) }
+}
+
 function Write-Stage([int]$Standing) {
     $next = if ($Undo) { $Steps[$Standing - 1] } else { $Steps[$Standing] }
     $lines = @("Done up to step $Standing of $($Steps.Count).") + (Get-Summary) + @(Format-Changed @(Find-Changed -AsPlanned) 10)

@@ -7,7 +7,7 @@ function Read-Update([string]$Node, [string]$Id) {
     if ($Plan.ChecksBuilds -and $isProgram) { $listed = Test-Build $Node $Id }
     if ($Plan.ChecksBuilds -and -not $isProgram) { $Progress.Marks.Remove("build $((Get-UpdateStep $Node).Id)") }
 
-    if ($Undo) { $listed = $listed -or ((Read-Node $Node) -eq 'Paused' -and (Read-PendingRestart $Node)) }
+    if ($Undo) { $listed = ((Read-Node $Node) -eq 'Paused' -and (Read-PendingRestart $Node)) -or $listed }
     if ($listed -and ($Undo -or -not (Read-PendingRestart $Node))) { 'done' }
 }
 

@@ -69,6 +69,7 @@ function Get-ResumeAdvice([hashtable]$s) {
 
 function Get-ModeAdvice([hashtable]$s, [bool]$IsAway) {
     $action = @($s.Changes[0].UndoWork.Sql)[0]
+    if ((Get-MainPart $s).Setting.Now -eq 'none') { return @{ Remark = "By hand:          $($s.Server) is no longer a replica of $($s.Group). Add it again first." } }
     $risk = if ($action.Is -eq 'AUTOMATIC') { @(Find-FailoverRisk $s -IsAdvice)[0] }
     if ($risk) { return @{ Remark = "Later:            $($s.Server) keeps manual failover in $($s.Group), because $($risk.Problem). The script restores it afterwards." } }
 
@@ -76,7 +77,10 @@ function Get-ModeAdvice([hashtable]$s, [bool]$IsAway) {
     $needsCommitMode = $Steps | Where-Object { $_.Kind -eq 'Mode' -and $_.Group -eq $s.Group -and $_.Server -eq $s.Server -and (Get-MainPart $_).To -like '*_COMMIT' }
     $risk = if ($action.Is -eq 'ASYNCHRONOUS_COMMIT') { Find-CommitRisk $s }
     $primary = Get-AdvisedPrimary $s
-    if ($IsAway -and $needsCommitMode) { @{ Remark = "Later:            once $($s.Group) has failed back, run on its primary: $($action.Statement);" } }
+    $original = ($Changes | Where-Object { $_.What -eq "Owner node of $($s.Role)" } | Select-Object -First 1).From
+    $takesPart = -not $primary -or $primary -eq $s.Server -or @($original; $Result.differences.expected) -contains $s.Node
+
+    if ($IsAway -and $needsCommitMode -and $takesPart) { @{ Remark = "Later:            once $($s.Group) has failed back, run on its primary: $($action.Statement);" } }
     elseif ($risk) { @{ Remark = "Later:            $($risk.Fix). Then run on the primary: $($action.Statement);" } }
     elseif ($Run.Advised["Owner node of $($s.Role)"]) { @{ Remark = "Later:            once $($s.Group) is online again, run on its primary: $($action.Statement);" } }
     elseif ($primary) { @{ Command = "On ${primary}:  $($action.Statement);" } }

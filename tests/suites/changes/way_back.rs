@@ -21,6 +21,12 @@ fn three_equal_replicas() -> String {
     fixture("mixed-versions").replace(r#", sql-server = "2022""#, "")
 }
 
+fn upgrade() -> TestFolder {
+    let old = three_equal_replicas();
+    let new = old.replace(r#"sql-server = "2019""#, r#"sql-server = "2022""#);
+    TestFolder::between(&old, &new).handed_over("")
+}
+
 /// Runs functions of `way-back.ps1`, each in the folder of its change.
 fn assert_cases(cases: &[(&str, &TestFolder)]) {
     let calls = cases.iter().map(|(test, one)| format!("Open-Folder '{}'; {test}\n", one.0.path().display()));
@@ -69,13 +75,20 @@ fn slow_no_rollback_moves_a_working_role_to_a_node_that_awaits_its_restart() {
 #[test]
 #[ignore = "long: in .ci/full"]
 fn the_printed_commands_end_an_outage_without_upgrading_the_databases() {
-    let old = three_equal_replicas();
-    let new = old.replace(r#"sql-server = "2019""#, r#"sql-server = "2022""#);
     assert_cases(&[
         ("Test-OutageOfTwoGroups", &planned("two-primaries", PATCH)),
         ("Test-NewerReplicaComesLast", &planned("mixed-versions", NAMED_PATCH)),
-        ("Test-OutageInUpgrade", &TestFolder::between(&old, &new).handed_over("")),
+        ("Test-OutageInUpgrade", &upgrade()),
         ("Test-FailedInstance", &planned("instance", NAMED_PATCH)),
+    ]);
+}
+
+#[test]
+#[ignore = "long: in .ci/full"]
+fn a_rollback_allows_for_what_was_done_by_hand() {
+    assert_cases(&[
+        ("Test-NodeResumedByHand", &planned("mixed-versions", NAMED_PATCH)),
+        ("Test-RemovedReplica", &upgrade()),
     ]);
 }
 

@@ -98,6 +98,8 @@ pub(crate) struct StepSafeguards {
     pub(crate) undo: Safeguards,
     pub(crate) routine: Option<Routine>,
     pub(crate) partners: Vec<RepairedPartner>,
+    /// The workloads that are offline after the step, until a later one starts them.
+    pub(crate) offline: Vec<String>,
     pub(crate) warning_results: WarningConditions,
     /// Whether the step can be rolled back while those after it stay.
     pub(crate) stands_alone: bool,

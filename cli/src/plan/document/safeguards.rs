@@ -43,6 +43,7 @@ fn find(plan: &Plan, reads_sql: bool) -> PlanSafeguards {
     let restarted = targets.add_restarted_nodes();
 
     let initial = &plan.initial_cluster;
+    let retired = plan.workloads.offline(&plan.final_cluster);
     let both = forward.into_iter().zip(undo.into_iter().rev());
     let steps = Vec::from_iter(plan.steps.iter().zip(both).map(|(rehearsed, (forward, undo))| {
         let routine = routine_of(&rehearsed.step, initial);
@@ -55,6 +56,12 @@ fn find(plan: &Plan, reads_sql: bool) -> PlanSafeguards {
                 .collect(),
             routine,
             partners: installations::repaired_partners(&rehearsed.step),
+            offline: plan
+                .workloads
+                .offline(rehearsed.step.cluster_after())
+                .difference(&retired)
+                .cloned()
+                .collect(),
             stands_alone: stands_alone(&rehearsed.step),
             keeps_targets: keeps_targets(&rehearsed.step),
         }

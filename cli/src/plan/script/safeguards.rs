@@ -32,7 +32,7 @@ pub(super) fn targets_to_powershell(targets: &[MoveTarget]) -> Vec<String> {
     lines
 }
 
-/// Renders the flags of `$Plan` that bring the checks of builds, partners and resumed nodes into a script.
+/// Renders the flags of `$Plan` that bring the checks of builds, downtime, partners and resumed nodes into a script.
 pub(super) fn check_flags(plan: &PlanV1) -> impl Iterator<Item = String> {
     let PlanSafeguards { steps, installations, .. } = &*plan.safeguards;
     let names_update =
@@ -42,6 +42,7 @@ pub(super) fn check_flags(plan: &PlanV1) -> impl Iterator<Item = String> {
 
     let flags = [
         ("ChecksBuilds", names_update && !installations.is_empty()),
+        ("HasDowntime", steps.iter().any(|step| !step.offline.is_empty())),
         ("HasPartners", steps.iter().any(|step| !step.partners.is_empty())),
         ("PausesNodes", steps.iter().any(is_pause)),
     ];
@@ -96,8 +97,9 @@ fn join_positions(targets: &[usize]) -> String {
 }
 
 pub(super) fn step_entries(safeguards: &StepSafeguards) -> impl Iterator<Item = String> {
-    let StepSafeguards { forward, undo, .. } = safeguards;
+    let StepSafeguards { forward, undo, offline, .. } = safeguards;
     let lists = [
+        (!offline.is_empty()).then(|| format!("Offline = {}", list_literal(offline))),
         table_list("Moves", forward.moves.iter().map(move_entries)),
         table_list("UndoMoves", undo.moves.iter().map(move_entries)),
         table_list("Hazards", forward.hazards.iter().map(hazard_entries)),
