@@ -136,7 +136,7 @@ run
 run --yes --step
 #> Warning: the collector failed (Access is denied.), so today's cluster was not checked.
 #> To check it, run collect.ps1 -All yourself, signed if this server requires that, and pass its file with --current.
-#> PowerShell ended (exit status: 0) without a result for this plan, so it is unknown what was changed.
+#> PowerShell ended (exit status: 0) without a result for this plan, so it is unknown what was changed. Today's cluster was not checked: the collector failed (Access is denied.).
 #> Run the same command with --what-if: it shows how far the plan has come.
 #> started with -NoProfile -NonInteractive -File FOLDER/apply.ps1 -Json -Step
 #> [exit 1]
@@ -169,7 +169,7 @@ callboard apply plan.json --backend powershell --powershell ./powershell --what-
 #> Warning: the collector failed without a message, so today's cluster was not checked.
 #> To check it, run collect.ps1 -All yourself, signed if this server requires that, and pass its file with --current.
 #> Wrote apply.ps1, checklist.md and ansible.yml.
-#> Nothing was changed.
+#> Nothing was changed. Today's cluster was not checked: the collector failed without a message.
 #> Step 1, preview: Drain N2
 #>   Node N2: Up -> Paused
 
