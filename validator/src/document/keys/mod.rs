@@ -73,6 +73,9 @@ impl Key {
         let types = self.row().resource_types;
         let is_shared = match resource_type {
             ResourceType::Other => true,
+            // callboard reads these keys on a related type too.
+            ResourceType::GenericApplication => self == Key::ServiceName,
+            ResourceType::FileServer => types.contains(&ResourceType::PhysicalDisk),
             ResourceType::SqlServerAgent => matches!(self, Key::InstanceName | Key::VirtualServerName),
             ResourceType::DistributedNetworkName => types.contains(&ResourceType::NetworkName),
             _ => false,

@@ -347,11 +347,11 @@ keys! {
             .with_default(DerivedFromOtherKeys("1 for Generic Application and IP Address, else 0")),
         VetoesMoves "vetoes-moves" as Input => non_windows_key(Flag).default_to_number(0),
         MsdbPackages "packages" as Input => non_windows_key(UnorderedList(M::Package)).for_resource_types(SQL_SERVER_TYPES).not_settable("use `client-save`"),
-        SqlSystemState "system-state" as Input => non_windows_key(SQL_DIAGNOSTICS_STATE_ENUM).with_unnormalized_keywords(DIAGNOSTICS_STATE_NAMES).for_resource_types(SQL_SERVER_TYPES).with_default(default_keyword("clean")),
-        SqlResourceState "resource-state" as Input => non_windows_key(SQL_DIAGNOSTICS_STATE_ENUM).with_unnormalized_keywords(DIAGNOSTICS_STATE_NAMES).for_resource_types(SQL_SERVER_TYPES).with_default(default_keyword("clean")),
-        SqlQueryProcessingState "query-processing-state" as Input => non_windows_key(SQL_DIAGNOSTICS_STATE_ENUM).with_unnormalized_keywords(DIAGNOSTICS_STATE_NAMES).for_resource_types(SQL_SERVER_TYPES).with_default(default_keyword("clean")),
-        SqlIoSubsystemState "io-subsystem-state" as Input => non_windows_key(SQL_DIAGNOSTICS_STATE_ENUM).with_unnormalized_keywords(DIAGNOSTICS_STATE_NAMES).for_resource_types(SQL_SERVER_TYPES).with_default(default_keyword("clean")),
-        SqlEventsState "events-state" as Input => non_windows_key(SQL_DIAGNOSTICS_STATE_ENUM).with_unnormalized_keywords(DIAGNOSTICS_STATE_NAMES).for_resource_types(SQL_SERVER_TYPES).with_default(default_keyword("clean")),
+        SqlSystemState "system-state" as Input => non_windows_key(SQL_DIAGNOSTICS_STATE_ENUM).with_unnormalized_keywords(DIAGNOSTICS_STATE_NAMES).for_resource_types(TYPES_WITH_SQL_DIAGNOSTICS).with_default(default_keyword("clean")),
+        SqlResourceState "resource-state" as Input => non_windows_key(SQL_DIAGNOSTICS_STATE_ENUM).with_unnormalized_keywords(DIAGNOSTICS_STATE_NAMES).for_resource_types(TYPES_WITH_SQL_DIAGNOSTICS).with_default(default_keyword("clean")),
+        SqlQueryProcessingState "query-processing-state" as Input => non_windows_key(SQL_DIAGNOSTICS_STATE_ENUM).with_unnormalized_keywords(DIAGNOSTICS_STATE_NAMES).for_resource_types(TYPES_WITH_SQL_DIAGNOSTICS).with_default(default_keyword("clean")),
+        SqlIoSubsystemState "io-subsystem-state" as Input => non_windows_key(SQL_DIAGNOSTICS_STATE_ENUM).with_unnormalized_keywords(DIAGNOSTICS_STATE_NAMES).for_resource_types(TYPES_WITH_SQL_DIAGNOSTICS).with_default(default_keyword("clean")),
+        SqlEventsState "events-state" as Input => non_windows_key(SQL_DIAGNOSTICS_STATE_ENUM).with_unnormalized_keywords(DIAGNOSTICS_STATE_NAMES).for_resource_types(TYPES_WITH_SQL_DIAGNOSTICS).with_default(default_keyword("clean")),
     }
 
     Service ["service"] in L::Services {
