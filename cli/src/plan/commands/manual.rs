@@ -118,7 +118,7 @@ pub(super) fn manual_instruction(transition: &SettingTransition<'_>, plan: &Plan
             Key::SqlServiceAccount => format!(
                 "With all nodes up, open SQL Server Configuration Manager on the node that owns {name}, \
                  and let its service log on as {to}. Do not use services.msc. Move its SPNs to that \
-                 account, unless a step does. If {name} has come online by that, take it offline again."
+                 account, unless the next step does. If {name} has come online by that, take it offline again."
             ),
             _ => return None,
         },

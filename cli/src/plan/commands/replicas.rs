@@ -87,7 +87,7 @@ impl GroupWork<'_> {
             (Key::GrantedToSystem, _) => self.set_permissions(replica),
             _ => self.work.note(format!(
                 "In SQL Server Configuration Manager, let the instance {replica} log on as {}, and let it \
-                 restart. Do not use services.msc. Move its SPNs to that account, unless a step does.",
+                 restart. Do not use services.msc. Move its SPNs to that account, unless the next step does.",
                 to.as_str().unwrap_or("its old account")
             )),
         }

@@ -130,6 +130,11 @@ impl Coverage<'_> {
         let has_step = |is_wanted: &dyn Fn(&Setting) -> bool| self.changed.iter().any(is_wanted);
 
         match key {
+            // `[ssis]` says what these steps are for, and the safety checks hold them to it.
+            _ if edit.section == Some(Key::Ssis) => has_step(&|one| {
+                matches!(one, Setting::Resource(_) | Setting::RegistryValue { .. } | Setting::File(..))
+            }),
+
             // Each of these gets a to-do of its own, or a copy.
             Key::NodeFiles | Key::NodeFolders | Key::DiskFiles | Key::DiskFolders => {
                 is_removed || is_made_by_setup(&edit.name)
