@@ -356,7 +356,7 @@ fn other_figures_and_failed_statements_change_no_verdict() {
     let gate = format!("gate @plan.json --approved {} --current @later.json", plan["hash"].as_str().unwrap());
     // The limit of a log is a setting, and its other figures are readings.
     for (later, is_news, compared) in [
-        (capped(30), false, "DIFFERENT"),
+        (capped(30), false, "SAME"),
         (uneven(8), true, "DIFFERENT"),
         (orders(20).volume(&SERVERS, 250, 20), true, "DIFFERENT"),
         (capped(20).failing("space", 1222), false, "SAME"),

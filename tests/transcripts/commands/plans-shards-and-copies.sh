@@ -54,6 +54,8 @@ sed 's/"CleanUp"/&, "Archive"/' now.toml > desired.toml
 callboard plan now.toml desired.toml | without_basis
 #> NO STEPS  nothing to change by script; the rest is manual work
 #>
+#> Note     the estates also differ in 1 simulation input, which no step sets: packages
+#>
 #> Next     Copy the packages that you need to P:\Packages.
 
 ## A promise about a configuration that the estate does not show is unknown in a plan, not kept

@@ -222,8 +222,7 @@ callboard what-if app3.toml fail App --seed 1 --format lines | grep resource=App
 
 ## Only SQL Server has a service account of its own
 callboard what-if shipped:k2 set SSIS property=service-account 'value=CONTOSO\svc' | labelled Verdict Unknown Caution Problem Cause Outage
-#> YES  you can set service-account of SSIS to "CONTOSO\svc"
-#> Outage   no role is interrupted
+#> error: `service-account` has no effect on `SSIS`, whose type is Generic Service; its service has an `account` on each node; change that in a copy of the estate, and run `callboard plan`
 
 ## Resources that fail with their monitor on a paused node start once their role has arrived
 cat > estate.toml <<'END'

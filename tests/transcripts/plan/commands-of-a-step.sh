@@ -137,8 +137,8 @@ group-set = [{ name = 'First', groups = ['G'], startup-delay = 10 }]
 END
 sed 's/1000/3000/; s/delay = 10/delay = 30/' now.toml > new.toml
 callboard plan now.toml new.toml --format checklist | grep 'Do:.*startup-delay'
-#> - [ ] **Do:** The setting group-set: change group-set First, startup-delay from 10 to 30.
-#> - [ ] **Do:** The setting group-set: change group-set First, startup-delay from 30 to 10.
+#> - [ ] **Do:** Change startup-delay of group-set First from 10 to 30.
+#> - [ ] **Do:** Change startup-delay of group-set First from 30 to 10.
 
 ## Only the steps for SSIS count as those of Microsoft's procedure
 printf '%s\n' 'Windows Registry Editor Version 5.00' '[HKEY_LOCAL_MACHINE\SOFTWARE\App]' '"Mode"="old"' > old.reg
@@ -197,5 +197,5 @@ sed "s/{ name = 'N2' }/&, { name = 'N3' }/; s/\['N1'\]/['N2', 'N3']/" now.toml >
 callboard plan now.toml new.toml --format json | grep -E '^ {6}"title"|"also"'
 #>       "title": "Add the node N3",
 #>           "also": [],
-#>       "title": "Change the setting nodes of the network Backup",
+#>       "title": "Set nodes of the network Backup to N2, N3",
 #>           "also": [],

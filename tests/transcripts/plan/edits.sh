@@ -43,7 +43,7 @@ sed '/^.directory/,$d' instance.toml > without.toml
 callboard plan instance.toml without.toml | grep 'NOTHING\|omits'
 
 #> NOT READY  blocked by a safety check; do not run this plan
-#> Problem  The desired estate deletes the account svc-old, which is still used by SQL Server. Keep its table, or leave out all of [directory].
+#> Problem  The desired estate deletes the account svc-old, which is still used by SQL Server. Keep its table as it is, or leave out all of [directory].
 #> [exit 1]
 #> NOTHING TO DO  the cluster has all that the desired estate states
 #> Note     kept, although the desired estate omits it: domain of directory and account svc-old
@@ -69,7 +69,8 @@ callboard plan needed.toml lost.toml | labelled Verdict Problem
 #>   2. Copy login "report_ro" from RPT to N2 (manual on N2, 1 s)
 #>   3. Remove the replica RPT from Sales (T-SQL on N1, 1 s)
 #>   4. Evict the node RPT (script, 2 s)
-#> READY  2 steps, no outage, no full rollback; however, login "report_ro" is already locked out
+#> NOT READY  blocked by a safety check; do not run this plan
+#> Problem  RPT leaves with the only copy of the login report_ro. In the desired estate, write `missing-on = []` for a copy, or `needed = false`.
 ## A new node gets SSIS with its file and DCOM access
 take tests/fixtures/edits/ssis.toml tests/fixtures/edits/config.xml
 sed s/N2/N3/ ssis.toml > new.toml
@@ -121,7 +122,9 @@ callboard run test.toml | labelled Verdict Warning Exit
 
 #> error: `address` has no effect on `Sales_SALESLSN`, whose type is Network Name; set it on `Sales_192.0.2.50`
 #> [exit 2]
-#> PASS  A misplaced key: 1 of 1 expectation met
+#> Warning  SYN013 misplaced.toml:16: `address` has no effect on `Sales_SALESLSN`, whose type is Network Name
+#> PASS  A misplaced key: 3 of 3 expectations met
+#> Warning  test.toml:3: `address` has no effect on `Sales_SALESLSN`, whose type is Network Name (SYN013)
 ## A stored plan that takes away an account in use, or copies what is not needed, does not begin
 for name in account copies spns; do
     gzip -dc "$PROJECT/tests/fixtures/edits/plan-$name.json.gz" > plan.json

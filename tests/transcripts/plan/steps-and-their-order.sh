@@ -17,12 +17,13 @@ resource = [
 ]
 END
 callboard plan now.toml new.toml | without_basis
-#> NO STEPS  nothing to change by script; the rest is manual work
+#> NO STEPS  the plan leaves out 3 settings that you edited
 #>
-#> To do    Check `persistent-state` of B afterwards: no step sets it to 0. To stop or start a resource, change its `state`.
-#>          Set the recovery of the services on N1 yourself: no step changes `restart-service-after`.
+#> Caution  Left out, and not rehearsed: change restart-service-after of service Agent of node N1 to 60s.
+#>          Left out, and not rehearsed: change persistent-state of resource B to 0; to stop or start a resource, change its `state`.
+#>          Left out, and not rehearsed: change default-owner of role G to N2; the cluster sets that itself.
 #>
-#> Next     Check `default-owner` of G afterwards: no step sets it to "N2".
+#> Next     make these changes by hand, or take them out of the desired estate
 
 ## The same share under another name is the same witness
 cat > now.toml <<'END'

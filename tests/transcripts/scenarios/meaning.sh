@@ -67,4 +67,4 @@ callboard apply plan.json --backend powershell --powershell ./powershell --undo 
 echo 'change 1=done' > "progress-$(sed -n 's/^  "hash": "\(.\{12\}\).*/\1/p' plan.json).txt"
 callboard apply plan.json | labelled Verdict Note Exit
 #> READY  rehearsed again, and nothing blocks the plan: 11 steps
-#> Note         that scenario passed wrongly when the plan was made; a change that has begun may still be finished or rolled back
+#> Note         a scenario passed wrongly when this plan was made; a change that has begun may still be finished or rolled back
