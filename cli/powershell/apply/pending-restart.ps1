@@ -11,7 +11,7 @@ function Read-PendingRestart([string]$Node, [switch]$IsQuiet) {
 function Find-RestartFault([hashtable]$Target) {
     $node = $Target.Node
     $key = "restart of $node"
-    if (-not $Run.Readings.ContainsKey($key)) { $Run.Readings[$key] = Read-PendingRestart $node -IsQuiet }
+    if (-not $Run.Readings.ContainsKey($key) -and (Find-Node $node)) { $Run.Readings[$key] = Read-PendingRestart $node -IsQuiet }
     if (-not $Run.Readings[$key]) { return }
     $bypass = "Or:               to go on without that restart, move the role yourself, and then continue. $($Target.Command)"
     (New-Fault "$node has a pending restart" "restart $node first") + @{ IsRestart = $true; EndsWithRestart = $true; Bypass = $bypass }

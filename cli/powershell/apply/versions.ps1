@@ -3,7 +3,7 @@
 
 function Read-InstalledVersion([string]$Node, [string]$Service, [switch]$IfRunning) {
     # From the folder of the program, such as MSSQL16.SALES, so the instance need not run.
-    $found = try { if ([string](Find-Node $Node).State -ne 'Down') { Find-Service $Node $Service } } catch { $null }
+    $found = try { if ([string](Find-Node $Node).State -in 'Up', 'Paused') { Find-Service $Node $Service } } catch { $null }
     if ($IfRunning -and $found.State -ne 'Running') { return 0 }
     if ($found.PathName -match '\\MSSQL(\d+)[_.][^\\]*\\MSSQL\\Binn\\') { [int]$Matches[1] } else { 0 }
 }
