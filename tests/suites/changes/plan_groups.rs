@@ -339,7 +339,10 @@ fn the_page_of_a_patch_plan_serves_a_change_board() {
     assert_eq!(page["cluster"], "Two data centers");
     assert!(items(&page["warnings"]).iter().all(|one| one.to_string().contains("was not checked")), "{page}");
     assert!(
-        page["time"].as_str().unwrap().starts_with("3 installations and restarts, plus resynchronization")
+        page["time"]
+            .as_str()
+            .unwrap()
+            .starts_with("Allow for 3 installations and restarts, plus resynchronization")
     );
     assert!(page["protection"].to_string().contains("N3 can take over, but may lack the latest data"));
     assert!(page["risks"].to_string().contains("has no automatic failover"));

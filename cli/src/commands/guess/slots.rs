@@ -37,7 +37,7 @@ pub(super) fn fill(template: &str, guess: &Guess<'_>) -> Option<Steps> {
     for word in template.split(' ') {
         match word.strip_suffix('}').and_then(|word| word.split_once('{')) {
             Some((prefix, slot)) => {
-                words.extend(filler.words_for(slot)?.iter().map(|value| format!("{prefix}{value}")))
+                words.extend(filler.words_for(slot)?.iter().map(|value| format!("{prefix}{value}")));
             }
             None => words.push(word.to_owned()),
         }

@@ -157,7 +157,7 @@ impl Comparison<'_> {
         let exists = !self.current.users_of_account(name).is_empty();
         match self.desired.holder_of_computer_account(name) {
             Some((kind, _)) => {
-                self.push(name, DirectoryOperation::Check(table), !exists && kind != Kind::Node)
+                self.push(name, DirectoryOperation::Check(table), !exists && kind != Kind::Node);
             }
             None if exists => self.push(name, DirectoryOperation::Check(table), false),
             None => self.push(name, DirectoryOperation::Create(table), false),

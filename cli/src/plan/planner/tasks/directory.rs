@@ -24,7 +24,7 @@ pub(super) fn with_directory_tasks(mut others: Vec<Task>, differences: &Differen
             // Whatever waits for the new account waits for its SPNs too.
             Some(at) => moves.push((at, Task { provided: others[at].provided.clone(), ..task })),
             None if work.is_late => {
-                late.push(task.requires(PhaseDone, "cluster").requires(PhaseDone, "directory"))
+                late.push(task.requires(PhaseDone, "cluster").requires(PhaseDone, "directory"));
             }
             None => early.push(task.provides(PhaseDone, "directory")),
         }
