@@ -121,3 +121,8 @@ callboard report less.toml --since last.json -o page.html | labelled Verdict Pro
 #> Problem  new in less.toml: Sales stays offline if N1 fails
 #> Cause    NT AUTHORITY\SYSTEM lacks permissions on N2
 #>          this may be older: the earlier report did not check it
+
+## A group that has lost its primary is told to fail over
+group_estate 2019 'state = "Offline", persistent-state = 1' | sed 's/AUTOMATIC/MANUAL/; s/{ name = "N1" }/{ name = "N1", state = "Down" }/
+    s/owner-node = "N1"/owner-node = "N2"/; s/server-name = "N2"/&, reported-role = "RESOLVING"/' > lost.toml
+callboard report lost.toml -o page.html | grep -A1 'was the primary'

@@ -72,8 +72,10 @@ fn check_other_objects(survey: &Survey, findings: &mut Findings<'_>) {
             }
         }
         let message = format!("the replicas of `{name}` have different server objects: {}", lists.join("; "));
+        let is_undecided = others.iter().any(|object| object.is_need_unknown) && !survey.is_collected();
+        let action = if is_undecided { "set `needed = true` for" } else { "copy" };
         let help =
-            format!("copy the ones that the group uses, and accept the others in {ACCEPTED_FILE_NAME}");
+            format!("{action} the ones that the group uses, and accept the others in {ACCEPTED_FILE_NAME}");
         let finding = findings.report(name, first.name.place, message).help(help);
         others.iter().for_each(|object| add_parts(survey, object, finding));
     }

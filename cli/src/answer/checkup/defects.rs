@@ -31,6 +31,7 @@ use crate::text::phrases::{display_duration, display_host, join_list, singular_o
 use crate::text::printable;
 use crate::text::side_effects::describe_gaps;
 use crate::text::takeover::{describe_fix, describe_flaw};
+use crate::text::tsql;
 
 pub(super) const HOP_ADVICE: &str = "choose one of the fixes that `callboard hop` simulates";
 
@@ -69,6 +70,7 @@ pub(super) fn describe(estate: &Naming<'_>, defect: &Defect, problem: &mut Probl
             .extend(failed.map(|one| format!("{} has failed", format_resource(estate, one))));
         problem.command = Some("Get-ClusterLog -TimeSpan 60".to_owned());
         add_start_obstacles(estate, named, problem);
+        add_manual_failover(estate, named, problem);
     } else if let Defect::LogFull(primary, log) = defect {
         problem.cause = full_logs::describe_waits(&log.waits(&estate.replicas[*primary].health));
     } else if let Defect::LogNearlyFull(primary, held) = defect {
@@ -80,6 +82,29 @@ pub(super) fn describe(estate: &Naming<'_>, defect: &Defect, problem: &mut Probl
     } else if let Defect::WitnessOffline(witness) = defect {
         problem.fix.splice(..0, fixes::precautions(estate, &[Fix::BringOnline(*witness)]));
     }
+}
+
+/// Offers a failover if a group has no primary while the server of a synchronous replica is down. No export says which
+/// replica was the primary, so this is not simulated. SQL Server refuses the statement if it would lose data.
+fn add_manual_failover(estate: &Estate, offline: &[ResourceId], problem: &mut ProblemV1) {
+    let Some(group) = offline.iter().find_map(|id| estate.availability_group(*id)) else { return };
+    let nodes = |id: ReplicaId| estate.replica_nodes(id).iter().map(|node| &estate.cluster.nodes[node]);
+    let synchronous =
+        || group.replicas.iter().copied().filter(|id| estate.replicas[*id].modes.is_synchronous());
+    let lost = synchronous().find(|id| nodes(*id).all(|node| !node.starts_up));
+    let waiting = synchronous().find(|id| {
+        estate.replicas[*id].health.reported_role == Some(ReportedRole::Resolving)
+            && nodes(*id).any(|node| node.starts_up)
+    });
+    let Some((lost, waiting)) = lost.zip(waiting) else { return };
+
+    let [old, new] = [lost, waiting].map(|id| display_host(&estate.replicas[id].server_name));
+    let resume =
+        if nodes(waiting).all(|node| node.starts_paused) { "resume the paused node, and " } else { "" };
+    problem.fix = vec![format!(
+        "if {old} was the primary and stays down, {resume}run this on {new}; SQL Server refuses that if data would be lost"
+    )];
+    problem.command = Some(tsql::failover_statement(&estate.resources[group.resource].name));
 }
 
 /// Replaces the advice to find out why services are offline, where the estate shows what they wait for or lack.

@@ -108,7 +108,12 @@ pub(crate) fn add_to_report(answer: &mut Answer, estate: &Estate, outlook: &Outl
     let mut bases = BTreeSet::new();
     let notes = known.chunk_by(|one, other| one.2 == other.2).map(|alike| {
         let (first, headroom, [_, basis]) = &alike[0];
-        let absent = join_list(BTreeSet::from_iter(alike.iter().map(|(held, ..)| name_absent(held))), "or");
+        let servers = alike.iter().flat_map(|(held, ..)| &held.absent).map(|server| display_host(server));
+        let absent = if alike.len() == 1 || first.absent.is_empty() {
+            name_absent(first)
+        } else {
+            join_list(BTreeSet::from_iter(servers), "or")
+        };
         let is_one = alike.iter().all(|(held, ..)| held.primary == first.primary);
         let server = if is_one { display_host(&first.primary) } else { ANY_PRIMARY.to_owned() };
         // With room for a week, it does not matter which replica is meant.

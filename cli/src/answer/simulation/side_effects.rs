@@ -94,7 +94,7 @@ pub(crate) fn add_side_effects(answer: &mut Answer, estate: &Estate, effects: &R
         answer.add(to_statement(estate, effect, format!("meanwhile, {clause}")));
     }
     let all = availability.side_effects.iter().chain(&availability.passing_side_effects);
-    answer.add_all(all.flat_map(|one| advice_on(estate, &one.effect)).take(2 * MAX_CURES));
+    answer.add_all(all.flat_map(|one| advice_on(estate, one)).take(2 * MAX_CURES));
 }
 
 fn to_statement(estate: &Estate, effect: &SideEffect, clause: String) -> Statement {
@@ -150,8 +150,8 @@ fn describe_together<'a>(
     alike.into_iter().map(clause).collect()
 }
 
-fn advice_on(estate: &Estate, effect: &SideEffect) -> Vec<Statement> {
-    match effect {
+fn advice_on(estate: &Estate, one: &GroupSideEffect) -> Vec<Statement> {
+    match &one.effect {
         SideEffect::NotWorking(gaps) => {
             let when = |gap: &Gap| {
                 if gap.cdc_job().is_some() { "after the failover" } else { "before the failover" }
@@ -163,7 +163,16 @@ fn advice_on(estate: &Estate, effect: &SideEffect) -> Vec<Statement> {
         }
         SideEffect::ClientsLeftBehind { hosts, .. } => {
             let hosts = join_list(hosts.iter().map(|host| display_host(host)), "and");
-            vec![Statement::to_do(format!("point {hosts} at the listener"))]
+            let lacks_listener =
+                estate.availability_group(one.availability_group).is_some_and(|group| group.lacks_listener);
+            vec![Statement::to_do(if lacks_listener {
+                format!(
+                    "give {} a listener, and point {hosts} at it",
+                    quoted_group_name(estate, one.availability_group)
+                )
+            } else {
+                format!("point {hosts} at the listener")
+            })]
         }
         SideEffect::NoListener(_)
         | SideEffect::Redo(_)
