@@ -109,7 +109,9 @@ impl Case {
     }
 
     fn fits_a_console(&self) -> bool {
-        let Some(lines) = self.printed_lines() else { return true };
+        // With `-v`, the user asks for all that a screen has no room for.
+        let is_verbose = self.question.split(' ').any(|word| word == "-v");
+        let Some(lines) = self.printed_lines().filter(|_| !is_verbose) else { return true };
         let rows: usize = lines.iter().map(|line| line.chars().count().div_ceil(COLUMNS).max(1)).sum();
         let steps = if self.question.starts_with("plan") { shown_rows(&self.answer).count() } else { 0 };
         rows <= ROWS + 2 * steps

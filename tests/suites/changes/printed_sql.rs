@@ -68,6 +68,7 @@ fn in_script(script: &str) -> Vec<String> {
         ("$(Format-SqlText $Database)", "N'D'"),
         ("$(Format-SqlName $database.name)", "[D]"),
         ("$($missing -join \"', '\")", "CONNECT SQL"),
+        ("$(Format-SqlText $Mode)", "N'MANUAL'"),
         ("$ofGroup", "WHERE 1 = 1"),
         ("$sid", "0x01"),
     ];

@@ -263,7 +263,7 @@ fn slow_the_weekly_job_with_sqlcmd_fails_only_for_what_is_new() {
             $null = Get-Item $i
             Copy-Item "servers$week/$S.txt" $o
         }
-        foreach ($week in 1, 2) { (./weekly.ps1) -cmatch '^[A-Z ]+  (since \S+ )?of '; $LASTEXITCODE }"#;
+        foreach ($week in 1, 2) { (./weekly.ps1) -cmatch '^[A-Z ]+  (since \S+ )?(in|of) '; $LASTEXITCODE }"#;
     let done = shell.args(["-Command", script]).current_dir(&folder.0).output().unwrap();
     let printed = String::from_utf8(done.stdout).unwrap();
     let words: Vec<_> = printed.lines().filter_map(|line| line.split("  ").next()).collect();
