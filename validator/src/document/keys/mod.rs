@@ -75,6 +75,7 @@ impl Key {
             ResourceType::Other => true,
             // callboard reads these keys on a related type too.
             ResourceType::GenericApplication => self == Key::ServiceName,
+            ResourceType::GenericService => self == Key::CommandLine,
             ResourceType::FileServer => types.contains(&ResourceType::PhysicalDisk),
             ResourceType::SqlServerAgent => matches!(self, Key::InstanceName | Key::VirtualServerName),
             ResourceType::DistributedNetworkName => types.contains(&ResourceType::NetworkName),
