@@ -138,3 +138,18 @@ done
 #> [exit 1]
 #> WRITTEN  the script is apply.ps1, with checklist.md and ansible.yml beside it
 #> Warning  The step in Active Directory takes SPNs from svc-old while services still run under it, so Windows logons fail. Move them with the restart instead.
+
+## Such a plan can go on once it has begun
+gzip -dc "$PROJECT/tests/fixtures/edits/plan-account.json.gz" > plan.json
+echo 'change 1=done' > "progress-$(sed -n 's/^  "hash": "\(.\{12\}\).*/\1/p' plan.json).txt"
+callboard apply plan.json --backend script | labelled Verdict Warning Exit
+
+#> WRITTEN  the script is apply.ps1, with checklist.md and ansible.yml beside it
+#> Warning  The step in Active Directory deletes the account svc-old while it is used by SQL Server. Keep that account until the end.
+#>          The step in Active Directory takes SPNs from svc-old while services still run under it, so Windows logons fail. Move them with the restart instead.
+## Files whose drive goes away get a place that the user is told of
+take tests/fixtures/edits/instance.toml
+sed '/name = "Data"/{p;s/Data/Spare/;s/E:/F:/}; s/"SQLFIN", "Data"/&, "Spare"/' instance.toml > now.toml
+sed '/name = "Data"/d; s/"Data", //' now.toml > new.toml
+callboard plan now.toml new.toml -v | grep 'but not its drive'
+#> To do    The desired estate keeps E:\Temp, but not its drive, so the plan moves those files to Spare. Check that you want them there, and that they fit.

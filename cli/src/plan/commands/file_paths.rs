@@ -1,7 +1,7 @@
 //! The instructions for giving the files of an instance new paths. SQL Server accepts only a path that exists, so
 //! after a change of drive letter, in either direction, that takes a minimal start.
 
-use callboard_validator::change::{Key, Setting, Value};
+use callboard_validator::change::{Key, Kind, Setting, Value};
 use callboard_validator::words::names::same_name;
 
 use crate::plan::planner::Plan;
@@ -26,7 +26,27 @@ pub(in crate::plan) fn preparations(plan: &Plan) -> Vec<String> {
              parameters just before {sql} goes offline, and again before a rollback. The cluster reverts later changes."
         )
     };
-    offline_instances(plan).map(describe).collect()
+    offline_instances(plan).map(describe).chain(describe_unchosen_places(plan)).collect()
+}
+
+/// Says where the plan puts the database folders that the desired estate leaves on a drive that goes away.
+fn describe_unchosen_places(plan: &Plan) -> impl Iterator<Item = String> {
+    let [old, new] = [&plan.initial_cluster, &plan.final_cluster].map(|one| one.description());
+    plan.changed_settings.iter().filter_map(move |setting| {
+        let Setting::DiskFilesMoved { from, to, .. } = setting else { return None };
+        let resources = new.names(Kind::Resource);
+        let mut lost = old.mount_points(from);
+        lost.retain(|root| resources.iter().all(|disk| !new.mount_points(disk).contains(root)));
+
+        let keys = [Key::SystemFolders, Key::DataFolders, Key::TempdbFolders];
+        let mut folders = resources.iter().flat_map(|sql| keys.map(|key| new.text_values(sql, key)).concat());
+        let folder = folders.find(|path| lost.iter().any(|root| path.to_lowercase().starts_with(root)))?;
+        Some(format!(
+            "The desired estate keeps {folder}, but not its drive, so the plan moves those files to {}. Check that you \
+             want them there, and that they fit.",
+            to.first()?
+        ))
+    })
 }
 
 pub(super) fn instruction(sql: &str, plan: &Plan, is_undo: bool) -> String {
