@@ -90,6 +90,51 @@ function Test-OutageOfTwoGroups {
     Assert-Same (Get-Placement) 'Crm Online on N1 Hr Online on N1'
 }
 
+# The plan upgrades N1 first. Setup may be running there, so the group that works must not be sent to it.
+function Test-OutageWhileSetupIsDue {
+    Open-Trip
+    Assert-End (Invoke-Once) 3010 'On N1, run the Setup'
+    $null = Stop-ClusterGroup Crm
+    $result = Invoke-Once
+    Assert-End $result 3 'Hr cannot move back to N1 now: N1 is in the middle of its update'
+    $null = Invoke-Advice $result.message
+    Assert-Same (Get-Placement) 'Crm Online on N2 Hr Online on N2'
+}
+
+# N1 must take the group that is offline, but its update is still open.
+function Test-OutageBesideWorkingGroup {
+    Open-Trip
+    Assert-End (Invoke-Once) 3010 'on N1'
+    Start-Update N1
+    Invoke-Command N2 { Stop-Service 'MSSQL$HR' -Force }; Start-Sleep 120
+    $result = Invoke-Once
+    Assert-End $result 3 'N1 keeps manual failover in Crm, because N1 is in the middle of its update'
+    $null = Invoke-Advice $result.message
+    Assert-Same (Get-Placement) 'Crm Online on N2 Hr Online on N1'
+    Assert-End (Invoke-Once) 1 'N1 has a pending restart. Restart it first, once its roles run on another node'
+}
+
+function Test-HalfInstalledUpdate {
+    Open-Trip
+    Assert-End (Invoke-Once) 3010 'on N1'
+    Invoke-Command N1 {
+        $key = 'HKLM:\SOFTWARE\Microsoft\Windows\CurrentVersion\Uninstall\KB5040001'
+        $null = New-Item $key -Force
+        Set-ItemProperty $key DisplayVersion 15.0.9000.1
+    }
+    Assert-End (Invoke-Once) 3010 'MSSQLSERVER has the older build'
+    Assert-End (Invoke-Once -Undo) 3010 'Remove KB5040001 on N1'
+}
+
+function Test-LostQuorum {
+    Open-Trip
+    Assert-End (Invoke-Once) 3010 'on N1'
+    $null = Stop-ClusterResource Witness
+    Get-ClusterNode | Where-Object Name -NE $env:COMPUTERNAME | ForEach-Object { Stop-Computer $_.Name -Force }
+    Start-Sleep 120
+    Assert-End (Invoke-Once) 2 '(?s)^STOPPED[^\n]*\nOutage: +possible.*start the nodes that are down'
+}
+
 # ---- Cases for three replicas ----
 
 function Test-NewerReplicaComesLast {
@@ -159,6 +204,7 @@ function Test-ExportOfStoppedInstance {
     Open-Trip stopped.state
     Invoke-Command N2 { Stop-Service MSSQLSERVER -Force }; Start-Sleep 60
     $null = & $env:CALLBOARD_PROGRAM serve current.toml --state stopped.state --export stopped 2>&1
+    Assert-Same (& $env:CALLBOARD_PROGRAM report stopped/estate.toml -o stopped.html 2>&1 | Select-String -Quiet 'SQL Server is stopped on N2') True
     Open-Replay stopped/estate.toml
     Assert-Same (Invoke-Command N1, N2 { "$((Get-Service MSSQLSERVER).Status)" }) 'Running Stopped'
     $env:CALLBOARD_CLUSTER = 'current.toml'
@@ -173,6 +219,16 @@ function Test-FailedInstance {
     Assert-End $result 3 '(?s)^STOPPED[^\n]*\nOutage: (?!.*Nothing is offline)'
     Assert-Same (Invoke-Advice $result.message) 3
     Assert-Same (Get-Placement) "$Instance Online on N1"
+}
+
+# The instance waits on the upgraded N2, which cannot run it. That is not the move which Setup would make.
+function Test-LostNodeInUpgrade {
+    Open-Trip
+    $null = Invoke-Person (Invoke-Once); Start-Sleep 600
+    Assert-End (Invoke-Once) 3010 'on N1'
+    $env:COMPUTERNAME = 'N2'
+    Stop-Computer N1 -Force; Start-Sleep 300
+    Assert-End (Invoke-Once -Undo) 3 '(?s)^STOPPED[^\n]*\nOutage: (?!.*point of no return)'
 }
 
 function Test-ResumeAfterPause {

@@ -23,7 +23,7 @@ function Read-InstanceBuild([hashtable]$Installation) {
     if ($id) { Read-Registry $Installation.Node "$root\$id\Setup" 'PatchLevel' }
 }
 
-function Find-BuildGap([string]$Node, [string]$Id) {
+function Compare-Build([string]$Node, [string]$Id) {
     $installations = @($Plan.Installations | Where-Object { $_.Node -eq $Node -and -not $_.HostRole } | Sort-Object -Property { $_.Service } -Unique)
     $listed = Read-UpdateBuild $Node $Id
     $wanted = "$listed" -as [version]
@@ -37,6 +37,7 @@ function Find-BuildGap([string]$Node, [string]$Id) {
         $start = "$Node lists $Id (build $listed), but"
         if (-not $build) { @{ Text = "$start the build of its instance $($installation.Service) cannot be read." } }
         elseif ($build.Build -lt $wanted.Build) { @{ Text = "$start its instance $($installation.Service) has the older build $build."; IsOlder = $true } }
+        else { @{ IsUpdated = $true } }
     }
 }
 
@@ -48,12 +49,15 @@ function Test-Build([string]$Node, [string]$Id) {
     $key = "build $($s.Id)"
     $marks = $Progress.Marks
     $BuildGaps.Remove($Node)
-    $gaps = @(Find-BuildGap $Node $Id)
+    $instances = @(Compare-Build $Node $Id)
+    $gaps = @($instances | Where-Object { -not $_.IsUpdated })
     if (-not $gaps) { $marks[$key] = 'read'; return $true }
 
     # An instance that has stopped answering has not lost its update.
     $mayBeInstalled = $Undo -and (Get-RecordedPosition) -ge $s.Changes[0].Number - 1
     if ($gaps.IsOlder -notcontains $true -and ($marks[$key] -eq 'read' -or $mayBeInstalled)) { return $true }
+    # A rollback must remove it from the instances that got it.
+    if ($mayBeInstalled -and $instances.IsUpdated -contains $true) { return $true }
 
     if ($Done -and $marks[$key] -eq "asked $($marks.way)" -and -not $Progress.Asked) {
         Write-Log "Confirmed with -Done: $key"

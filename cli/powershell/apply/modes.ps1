@@ -45,7 +45,7 @@ function Find-FailoverRisk([hashtable]$s, [switch]$IsAdvice) {
         $isUnplanned = $fault.IsNewer -and -not $s.AcceptsNewer -and -not ($fault.IsGuess -and $isRehearsed)
 
         if ($fault -and ($IsAdvice -or $isUnplanned)) { $fault }
-        elseif (-not $isRehearsed -and (Test-InMaintenance $node)) { New-Fault "$node is in the middle of its update" "finish the work on $node, and resume it" }
+        elseif (-not $isRehearsed -and (Test-InMaintenance $node)) { Find-Maintenance $node }
         else { Show-PendingRestart $node }
     }
 }

@@ -28,6 +28,10 @@ function Assert-Primary {
     # Unless a node is down, the cause may be a changed setting, which the rollback must be free to restore.
     $isRoutine = -not ($Steps | Where-Object { -not $_.Kind -and -not $_.IsPause })
     if ($lost -and ($isRoutine -or (Test-NodeLost))) { Stop-Run 3 'The plan cannot continue or be rolled back without a primary.' }
+    # Setup moves an instance too, so its new owner would be mistaken for the point of no return.
+    if ($Run.Nearest -and $Steps.UpgradesSql -contains $true -and (Test-NodeLost) -and @(Find-Outage).HasDatabases -contains $true) {
+        Stop-Run 3 'The upgrade cannot continue or be rolled back until the node that is down is back.'
+    }
 }
 
 function Get-Candidate([hashtable]$Workload) {
@@ -59,15 +63,13 @@ function Get-Offer([hashtable]$Workload) {
         $Run.Notes = @()
         $faults = @(Find-Obstacle $target)
         if ($faults.IsUnfit -contains $true) { continue }
-        $isBusy = $faults.IsPause -contains $true
-        if ($Plan.HasWayOut -and (Test-InMaintenance $target.Node)) { $isBusy = $true }
         $isOwner = -not $Workload.IsGroup -and $role.OwnerNode.Name -eq $target.Node
         $target + @{
             Upgrade   = $faults | Where-Object { $_.IsNewer }
             Restart   = $faults | Where-Object { $_.IsRestart }
-            Repairs   = @($faults | Where-Object { -not ($_.IsNewer -or $_.IsRestart -or $_.IsPause) })
+            Repairs   = @($faults | Where-Object { -not ($_.IsNewer -or $_.IsRestart -or $_.IsPause -or $_.IsBusy) })
             IsPaused  = $faults.IsPause -contains $true
-            IsBusy    = $isBusy
+            IsBusy    = [bool]($faults | Where-Object { $_.IsPause -or $_.IsBusy })
             Notes     = $Run.Notes
             IsOwner   = $isOwner
             HasFailed = $isOwner -and [string]$role.State -eq 'Failed'
@@ -102,7 +104,7 @@ function Format-Offer([hashtable]$Offer) {
     if ($Offer.Repairs | Where-Object { -not $_.Command }) { "After that fix:   $((Get-OfferCommand $Offer) -join '; ')" }
     else {
         Get-OfferCommand $Offer | ForEach-Object { "  $_" }
-        $Run.Advised["Node $node"] = 'Up'
+        $Run.Advised["Node $node"] = 'Used'      # its update may still be open
         $Run.Advised["Owner node of $($Offer.Role)"] = $node
     }
     if ($Offer.Restart) { "Warning:          $($Offer.Restart.Problem), which will interrupt $($Offer.Role) again." }
@@ -115,7 +117,7 @@ function Format-Recovery([hashtable]$Workload) {
     $offers = @(Get-Offer $Workload)
     $best = $offers | Where-Object { -not $_.Upgrade } | Select-Object -First 1
     if ($best) { Format-Offer $best }
-    elseif (-not $Workload.IsGroup) { 'To end it:        start the node on which it ran.' }
+    elseif (-not $Workload.IsGroup) { 'To end it:        start the node that is down. No other node can run it.' }
     elseif ($offers) { 'To end it:        start the last primary.' }
     else { 'To end it:        start the last primary. No other replica is known to be ready, so a forced failover could lose data.' }
 
@@ -146,6 +148,7 @@ function Read-Outage([bool]$IsStop) {
     # Runs before any other advice is written, because that must allow for these commands.
     $Run.Readings = @{}
     $Run.Outage = @(if ($Run.IsRead) { try { Format-Outage $IsStop } catch { "Cannot read the roles: $_" } })
+    if ($Plan.HasWayOut) { $Run.Outage = @(Format-SilentCluster) + $Run.Outage }
 }
 
 function Add-Outage([string[]]$Lines) {

@@ -4,7 +4,7 @@ function Read-PendingRestart([string]$Node, [switch]$IsQuiet) {
     $keys = 'Component Based Servicing\RebootPending', 'WindowsUpdate\Auto Update\RebootRequired'
     try { $found = $keys | Where-Object { Read-Folder $Node "HKLM:\SOFTWARE\Microsoft\Windows\CurrentVersion\$_" } }
     catch { $Run.Notes += "Not checked: whether $Node has a pending restart. It does not answer PowerShell remoting." }
-    if ($found -and -not $IsQuiet) { $Run.Notes += "$Node has a pending restart. Restart it first." }
+    if ($found -and -not $IsQuiet) { $Run.Notes += "$Node has a pending restart. Restart it first, once its roles run on another node." }
     if ($found) { 'pending' }
 }
 

@@ -259,12 +259,14 @@ function Set-Setting($Change, $Way) {
 
 # ---- Is this the right place, and how far has the plan got? ------------------
 
+# These identifiers mean High and System integrity, in every language of Windows.
+function Test-Administrator { (whoami.exe /groups) -match 'S-1-16-(12288|16384)' }
+
 function Assert-Place {
     if (-not (Get-Service -Name 'ClusSvc' -ErrorAction SilentlyContinue | Where-Object { [string]$_.Status -eq 'Running' })) {
         Stop-Run 2 "The Cluster service is not running on ${env:COMPUTERNAME}. Run this file on a node of the cluster $($Plan.Cluster)."
     }
-    # These identifiers mean High and System integrity, in every language of Windows.
-    if (-not (whoami.exe /groups | Where-Object { $_ -match 'S-1-16-(12288|16384)' })) {
+    if (-not (Test-Administrator)) {
         Stop-Run 2 'Administrator rights are required. Start Windows PowerShell with "Run as administrator".'
     }
     if ($Plan.NoRunSql) { Assert-NoRunSql }

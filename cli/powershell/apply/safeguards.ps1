@@ -155,6 +155,9 @@ function Find-Obstacle([hashtable]$Target) {
         if ($Plan.HasWayOut -and (Test-UpdateDue $node)) { $command = '' }
         (New-Fault "$node is paused" 'finish any update there, and resume it' $command) + @{ IsPause = $true }
     }
+    else {
+        if ($Plan.HasWayOut) { Find-Maintenance $node }
+    }
     if ($Plan.Installations) { Find-VersionFault $Target.Role $node }
     if ($Target.Server) { Find-SyncFault $Target.Group $Target.Server }
 }

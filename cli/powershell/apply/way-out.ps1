@@ -8,11 +8,15 @@ function Get-FurthestPosition { [Math]::Max($Run.Position, (Get-RecordedPosition
 function Test-InMaintenance([string]$Node) {
     # True from the drain of a node to its resume, and while the script waits for an upgrade there.
     $reached = Get-FurthestPosition
-    if ($Run.Advised["Node $Node"]) { return $false }
+    if ($Run.Advised["Node $Node"] -eq 'Up') { return $false }
     if (-not $Undo -and (Test-UpdateDue $Node)) { return $true }
     $own = @($Steps | Where-Object { (Test-Same $_.Node $Node) -and -not $_.Changes[0].IsRepaired })
     $last = $own | Where-Object { $_.Kind -in 'Drain', 'Resume' -and $_.Changes[0].Number -le $reached } | Select-Object -Last 1
     $own.Kind -contains 'Update' -and $last.Kind -eq 'Drain' -and (-not $Run.IsRead -or [string](Find-Node $Node).State -ne 'Up')
+}
+
+function Find-Maintenance([string]$Node) {
+    if (Test-InMaintenance $Node) { (New-Fault "$Node is in the middle of its update" "finish the work on $Node, and resume it") + @{ IsBusy = $true } }
 }
 
 function Test-UpdateDue([string]$Node) {
@@ -131,6 +135,14 @@ function Get-SafeStep([int]$Made) {
         $own = $s.Changes | Where-Object { $_.Number -le $Made -and -not $_.IsRepaired -and -not $_.Removal }
         $own | Sort-Object -Property { $_.Number } -Descending | ForEach-Object { Get-UndoCommand $_ }
     }
+}
+
+function Format-SilentCluster {
+    # A cluster without quorum answers no question, so its outage cannot be read from the roles.
+    $hasBegun = $Run.Nearest -or $Run.HasHistory -or $Run.Began
+    if (-not $hasBegun -or $Plan.Nodes -notcontains $env:COMPUTERNAME -or -not (Test-Administrator)) { return }
+    try { $null = Get-ClusterNode; return } catch { "Outage:           possible, because the cluster does not answer on ${env:COMPUTERNAME}. Without quorum, every role is offline." }
+    'To end it:        start the nodes that are down, or bring back the witness. If another node still runs the cluster, continue there.'
 }
 
 function Format-LostVoter([string[]]$Said) {

@@ -21,10 +21,27 @@ fn three_equal_replicas() -> String {
     fixture("mixed-versions").replace(r#", sql-server = "2022""#, "")
 }
 
-fn upgrade() -> TestFolder {
-    let old = three_equal_replicas();
+/// The group Hr has instances of its own, with a newer build.
+fn patch_of_two_instances() -> TestFolder {
+    let engines = r#"service = [{ name = "MSSQL$HR", start-type = "Automatic" }, "#;
+    let estate = fixture("two-primaries").replace("service = [", engines);
+    let estate = ["N1", "N2"].iter().fold(estate, |text, node| {
+        let replica = r#""Hr", replica-server-name = "#;
+        text.replace(
+            &format!(r#"{replica}"{node}""#),
+            &format!(r"{replica}'{node}\HR', product-version = '15.0.9000.1'"),
+        )
+    });
+    TestFolder::between(&estate, "").handed_over(NAMED_PATCH)
+}
+
+fn upgrade_of(old: &str) -> TestFolder {
     let new = old.replace(r#"sql-server = "2019""#, r#"sql-server = "2022""#);
-    TestFolder::between(&old, &new).handed_over("")
+    TestFolder::between(old, &new).handed_over("")
+}
+
+fn upgrade() -> TestFolder {
+    upgrade_of(&three_equal_replicas())
 }
 
 /// Runs functions of `way-back.ps1`, each in the folder of its change.
@@ -85,6 +102,17 @@ fn the_printed_commands_end_an_outage_without_upgrading_the_databases() {
 
 #[test]
 #[ignore = "long: in .ci/full"]
+fn the_advice_for_an_outage_endangers_nothing_else() {
+    assert_cases(&[
+        ("Test-OutageWhileSetupIsDue", &upgrade_of(&fixture("two-primaries"))),
+        ("Test-OutageBesideWorkingGroup", &patch_of_two_instances()),
+        ("Test-LostQuorum", &planned("two-primaries", PATCH)),
+        ("Test-LostNodeInUpgrade", &upgrade_of(&fixture("instance"))),
+    ]);
+}
+
+#[test]
+#[ignore = "long: in .ci/full"]
 fn a_rollback_allows_for_what_was_done_by_hand() {
     assert_cases(&[
         ("Test-NodeResumedByHand", &planned("mixed-versions", NAMED_PATCH)),
@@ -113,6 +141,7 @@ fn an_update_of_sql_server_counts_only_if_the_instances_have_its_build() {
     assert_cases(&[
         ("Test-SqlUpdate 15.0.4385.2", &planned("instance", NAMED_PATCH)),
         ("Test-SqlUpdate 15.0.2000.0", &planned("two-primaries", NAMED_PATCH)),
+        ("Test-HalfInstalledUpdate", &patch_of_two_instances()),
     ]);
 }
 
