@@ -56,3 +56,10 @@ sales_with_log 1000 LOG_BACKUP
 sed -i 's/^group = ./&{ name = "Files", owner-node = "N3" }, /; s/^resource = ./&{ name = "F", type = "Physical Disk", group = "Files" }, /' sales.toml
 callboard what-if sales.toml lose N3 | labelled Outage
 #> Outage   Files is offline for about 30 s, N3 -> N1
+## A stopped instance gets no data, whatever state its replica had
+take tests/fixtures/way-back/two-primaries.toml
+sed -i '/name = "N2", subnet/s/"MSSQLSERVER"/&, stopped = true/; s/"Crm", owner-node = "N2"/"Crm", owner-node = "N1"/' two-primaries.toml
+callboard report two-primaries.toml -o page.html | labelled Verdict Cause
+
+#> BROKEN NOW  CLU has 2 active problems
+#> Cause        SQL Server is stopped on N2

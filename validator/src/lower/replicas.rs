@@ -298,7 +298,7 @@ impl Lowering<'_, '_> {
             disk_space: space::disks_of(document),
             reported_role: parse_sql_keyword(self.reader, &document.reported_role, ReportedRole::NAMED),
             endpoint_fault: parse_sql_keyword(self.reader, &document.endpoint_fault, EndpointFault::NAMED),
-            is_instance_stopped: self.survey.is_instance_stopped(facts),
+            is_instance_stopped: self.survey.is_instance_stopped(facts.instance),
             suspect_states: names(&document.suspect_states),
             redo_lag: self.duration_if_set(Key::RedoLag, &document.redo_lag),
         }

@@ -124,6 +124,12 @@ impl Survey {
         Some(&self.document.node[node].value.service[service].value)
     }
 
+    /// Returns whether a stand-alone database engine is stopped on a node that runs.
+    pub(crate) fn is_instance_stopped(&self, instance: InstanceRef) -> bool {
+        let InstanceRef::StandAlone(node, service) = instance else { return false };
+        self.document.node[node].value.service[service].value.stopped.value().is_some_and(|flag| flag.0)
+    }
+
     /// Iterates over the replicas of an availability group, in file order.
     pub(crate) fn replicas_of(&self, resource: usize) -> impl Iterator<Item = &ReplicaFacts> + Clone {
         let first = self.replicas.partition_point(|replica| replica.availability_group < resource);
@@ -250,12 +256,12 @@ impl Survey {
         let availability = parse_sql_keyword(reader, &document.availability_mode, AvailabilityMode::NAMED);
         let failover = parse_sql_keyword(reader, &document.failover_mode, FailoverMode::NAMED);
         let stated = parse_sql_keyword(reader, &document.synchronization_state, SynchronizationState::NAMED);
-        let stated =
-            if document.missing_databases.is_empty() && document.unusable_databases().next().is_none() {
-                stated
-            } else {
-                Some(SynchronizationState::NotSynchronizing)
-            };
+        let is_unread = lists_as_unknown(&document.unknown, SYNCHRONIZATION_STATE_KEY, "replica", reader);
+        let is_stopped = !is_unread && instance.is_some_and(|one| self.is_instance_stopped(one));
+        let is_cut_off = is_stopped
+            || !document.missing_databases.is_empty()
+            || document.unusable_databases().next().is_some();
+        let stated = if is_cut_off { Some(SynchronizationState::NotSynchronizing) } else { stated };
         let modes = ReplicaModes { availability_mode: availability?, failover_mode: failover? };
         let default_state = match modes.is_synchronous() {
             true => SynchronizationState::Synchronized,
@@ -268,12 +274,7 @@ impl Survey {
             instance: instance?,
             availability_and_failover_modes: modes,
             synchronization_state: stated.unwrap_or(default_state),
-            is_sync_state_unknown: lists_as_unknown(
-                &document.unknown,
-                SYNCHRONIZATION_STATE_KEY,
-                "replica",
-                reader,
-            ) && stated.is_none(),
+            is_sync_state_unknown: is_unread && stated.is_none(),
             service_account: self.resolve_service_account(instance?, &document.account, reader),
             missing_permissions: find_missing_permissions(document, reader),
             release: None,

@@ -8,18 +8,10 @@ use super::instances::has_start_type;
 use super::{FlawSearch, Placement};
 use crate::document::estate::ServiceDocument;
 use crate::document::replica::ReplicaDocument;
-use crate::survey::Survey;
 use crate::survey::replicas::{InstanceRef, ReplicaFacts};
 
 fn takes_log_backups(replica: &ReplicaDocument) -> bool {
     replica.log_backups.value().is_some_and(|databases| !databases.is_empty())
-}
-
-impl Survey {
-    /// Returns whether the database engine of a replica is stopped on a node that runs.
-    pub(crate) fn is_instance_stopped(&self, replica: &ReplicaFacts) -> bool {
-        self.engine_of(replica).and_then(|engine| engine.stopped.value()).is_some_and(|flag| flag.0)
-    }
 }
 
 impl<'a> FlawSearch<'a> {
@@ -92,7 +84,7 @@ impl<'a> FlawSearch<'a> {
             }
         } else if let Some(stopped) = agent.stopped.located().filter(|flag| flag.value.0) {
             // Agent stops together with its instance, which is then the one fault.
-            if !self.survey.is_instance_stopped(replica) {
+            if !self.survey.is_instance_stopped(replica.instance) {
                 self.add(at, FlawKind::AgentStopped, name.value, stopped.place);
             }
         } else if has_start_type(agent, "Manual")
