@@ -298,7 +298,9 @@ fn describe_missing_information(estate: &Estate, missing: &MissingEvidence) -> (
         MissingEvidence::AddressNotRegisteredInDns(name) => {
             ("dns-registration", vec![resource_id_to_object(name)])
         }
-        MissingEvidence::SettingChangeNotSimulated(of) => ("setting-not-simulated", vec![of]),
+        MissingEvidence::SettingChangeNotSimulated(of) | MissingEvidence::FileMoveNotSimulated(of) => {
+            ("setting-not-simulated", vec![of])
+        }
         MissingEvidence::NewValidationError => ("new-error", vec![]),
         MissingEvidence::UnknownCallChainResult(one) => ("chain", vec![role_id_to_object(one)]),
         MissingEvidence::UnknownReplicaNodes(group) => ("replicas", vec![resource_id_to_object(group)]),

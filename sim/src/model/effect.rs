@@ -40,4 +40,7 @@ pub struct SettingSideEffects {
     /// The property, if any, that the cluster also overwrites at runtime (such as DefaultOwner) and that
     /// changing the setting resets, even if the estate already had the new value.
     pub overwritten_property: Option<RuntimeProperty>,
+    /// Whether a person must also create folders or move files, which is not simulated.
+    #[doc(hidden)]
+    pub moves_files: bool,
 }

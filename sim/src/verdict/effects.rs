@@ -364,6 +364,9 @@ impl RunEffects {
             {
                 Some(MissingEvidence::SettingChangeNotSimulated(setting.of.object()))
             }
+            Action::Set(setting) if setting.side_effects.moves_files => {
+                Some(MissingEvidence::FileMoveNotSimulated(setting.of.object()))
+            }
             _ => None,
         }));
         let uncertain = self

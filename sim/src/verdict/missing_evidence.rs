@@ -57,6 +57,9 @@ pub enum MissingEvidence {
     /// The SSIS service of this node takes over packages, and it or its configuration was not read.
     #[doc(hidden)]
     UnknownUnclusteredSsis(NodeId),
+    /// This instance gets new database folders, of which only the restart is simulated.
+    #[doc(hidden)]
+    FileMoveNotSimulated(Object),
 }
 
 impl MissingEvidence {

@@ -167,6 +167,9 @@ pub(crate) fn add_undetermined_results(assessed: &AssessedRun<'_>, answer: &mut 
                     "the effect of the change itself is not simulated",
                 ));
             }
+            MissingEvidence::FileMoveNotSimulated(_) => answer.lacks(
+                "whether every node can reach the new folders, and how long moving the files takes; only the restart is simulated",
+            ),
             // `validation::add_new_findings` names the error.
             MissingEvidence::NewValidationError => {
                 clauses.push("the change causes a configuration error, so `plan` would block it".to_owned());

@@ -147,11 +147,16 @@ impl AssessedWhatIf {
         let effects = &self.assessment.effects;
         let concerns_all = |missing: &MissingEvidence| {
             use MissingEvidence::{
-                NewValidationError, RunUnfinished, SettingChangeNotSimulated, TooManyRandomOutcomes,
+                FileMoveNotSimulated, NewValidationError, RunUnfinished, SettingChangeNotSimulated,
+                TooManyRandomOutcomes,
             };
             matches!(
                 missing,
-                RunUnfinished | TooManyRandomOutcomes | NewValidationError | SettingChangeNotSimulated(_)
+                RunUnfinished
+                    | TooManyRandomOutcomes
+                    | NewValidationError
+                    | SettingChangeNotSimulated(_)
+                    | FileMoveNotSimulated(_)
             )
         };
         match self.assessment.verdict {

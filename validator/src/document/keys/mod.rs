@@ -58,6 +58,8 @@ impl Key {
         SettingSideEffects {
             when_applied: if applies { row.takes_effect } else { SettingEffect::AppliesImmediately },
             overwritten_property: replaces,
+            moves_files: applies
+                && matches!(self, Key::SystemFolders | Key::DataFolders | Key::TempdbFolders),
         }
     }
 

@@ -206,6 +206,7 @@ impl RoleMoveAssessment {
             | UnknownDcomAccess(_)
             | UnknownUnclusteredSsis(_)
             | SettingChangeNotSimulated(_)
+            | FileMoveNotSimulated(_)
             | NewValidationError
             | UnknownCallChainResult(_) => {
                 Some(PlanUncertainty::IncompleteSimulation { step: self.first_step })
