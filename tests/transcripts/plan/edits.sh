@@ -76,7 +76,7 @@ take tests/fixtures/edits/ssis.toml tests/fixtures/edits/config.xml
 sed s/N2/N3/ ssis.toml > new.toml
 callboard plan ssis.toml new.toml | labelled 'To do'
 
-#> To do    Before you start, give N3 Windows, its networks and its storage as the desired estate has them, and run Test-Cluster with it.
+#> To do    Before you start, give N3 Windows, its networks and its storage as the desired estate has them, and run Test-Cluster with it. Leave out the storage tests, which take disks offline.
 #>          Before you start, give N3 the SSIS service MsDtsServer160 (Automatic, as CORP\svc-etl); the file C:\Program Files\Microsoft SQL Server\160\DTS\Binn\MsDtsSrvr.ini.xml, with the content that the estate names; DCOM access to SSIS for CORP\ETL.
 #>          First pause the SSIS jobs, and let running packages finish. SSIS stops in step 4, which cancels them.
 #>          At the end, resume the SSIS jobs.
@@ -153,3 +153,17 @@ sed '/name = "Data"/{p;s/Data/Spare/;s/E:/F:/}; s/"SQLFIN", "Data"/&, "Spare"/' 
 sed '/name = "Data"/d; s/"Data", //' now.toml > new.toml
 callboard plan now.toml new.toml -v | grep 'but not its drive'
 #> To do    The desired estate keeps E:\Temp, but not its drive, so the plan moves those files to Spare. Check that you want them there, and that they fit.
+## New database folders need more than the restart that is simulated
+take tests/fixtures/edits/instance.toml
+callboard what-if instance.toml set 'SQL Server' 'system-folders=["Z:\\System"]' | labelled Verdict Unknown
+
+#> UNKNOWN  whether the cluster survives if you set system-folders of "SQL Server" to "['Z:\\System']" and you restart "SQL Server"
+#> Unknown  whether every node can reach the new folders, and how long moving the files takes; only the restart is simulated
+## SSIS may come online with the package folder that the desired estate intends
+take scenarios/estates/k2.toml scenarios/estates/k2
+sed 's/S:\\Packages/S:\\ETL/' k2/MsDtsSrvr.ini.xml > k2/new.xml
+sed 's/S:\\Packages/S:\\ETL/; s,k2/MsDtsSrvr.ini.xml,k2/new.xml,' k2.toml > new.toml
+printf '[ssis.intended]\nstore-path = "S:\\\\ETL"\n' >> new.toml
+callboard plan k2.toml new.toml | labelled Verdict Problem
+
+#> READY  5 steps, with an outage, can be rolled back

@@ -91,12 +91,24 @@ impl Pair<'_> {
         a != b
     }
 
+    /// A growth in percent is stated in MB, rounded up, so it follows the size of the log file.
+    fn grows_by_same_percentage(&self) -> bool {
+        let grows_by = |table: &SettingsTable, percent: u64| {
+            let number = |key: Key| table.settings.get(key.name())?.comparison_form.parse::<u64>().ok();
+            let sizes = number(Key::LogSizeMb).zip(number(Key::LogGrowthMb));
+            sizes.is_some_and(|(size, growth)| {
+                size.saturating_mul(percent).div_ceil(100).abs_diff(growth) <= 1
+            })
+        };
+        self.differs(Key::LogSizeMb.name())
+            && (1..=100).any(|percent| self.tables.iter().all(|table| grows_by(table, percent)))
+    }
+
     fn edit_of_value(&self, name: &str) -> Option<Edit> {
         let values = self.tables.map(|table| table.settings.get(name));
         let key = self.tables.iter().find_map(|table| table.kind?.key(name));
         let kind = match key {
-            // A growth in percent is stated in MB, so it follows the size of the file.
-            Some(Key::LogGrowthMb) if self.differs(Key::LogSizeMb.name()) => KeyKind::Reading,
+            Some(Key::LogGrowthMb) if self.grows_by_same_percentage() => KeyKind::Reading,
             Some(key) => key.kind(),
             None if self.section == Some(Key::Checkpoints) => Key::CheckpointCopy.kind(),
             None => self.kind,

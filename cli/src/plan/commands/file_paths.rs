@@ -5,6 +5,7 @@ use callboard_validator::change::{Key, Kind, Setting, Value};
 use callboard_validator::words::names::same_name;
 
 use crate::plan::planner::Plan;
+use crate::plan::planner::differences::folders::{FOLDER_KEYS, moves_folders};
 
 const MINIMAL_START: &str =
     "start its service outside the cluster with only master (net start SERVICE /f /T3608)";
@@ -38,8 +39,7 @@ fn describe_unchosen_places(plan: &Plan) -> impl Iterator<Item = String> {
         let mut lost = old.mount_points(from);
         lost.retain(|root| resources.iter().all(|disk| !new.mount_points(disk).contains(root)));
 
-        let keys = [Key::SystemFolders, Key::DataFolders, Key::TempdbFolders];
-        let mut folders = resources.iter().flat_map(|sql| keys.map(|key| new.text_values(sql, key)).concat());
+        let mut folders = resources.iter().flat_map(|sql| FOLDER_KEYS.map(|key| new.text_values(sql, key)).concat());
         let folder = folders.find(|path| lost.iter().any(|root| path.to_lowercase().starts_with(root)))?;
         Some(format!(
             "The desired estate keeps {folder}, but not its drive, so the plan moves those files to {}. Check that you \
@@ -65,7 +65,7 @@ pub(super) fn instruction(sql: &str, plan: &Plan, is_undo: bool) -> String {
         ),
         (true, false) => format!(
             "On the owner of {sql}, {MINIMAL_START}. Give each file in sys.master_files whose drive is gone its new \
-             path (ALTER DATABASE ... MODIFY FILE). Then stop the service.{folders}"
+             drive letter, in the same folder (ALTER DATABASE ... MODIFY FILE). Then stop the service.{folders}"
         ),
         (true, true) => {
             "Only confirm this. The old paths follow as soon as the old drive letter is back.".to_owned()
@@ -92,9 +92,9 @@ fn describe_folders(sql: &str, plan: &Plan) -> String {
         (Key::DataFolders, "The user databases belong", ""),
         (Key::TempdbFolders, "The files of tempdb belong", " A local folder must exist on every node."),
     ] {
-        let [old, new] =
-            [&plan.initial_cluster, &plan.final_cluster].map(|one| one.description().text_values(sql, key));
-        if old != new {
+        let clusters = [&plan.initial_cluster, &plan.final_cluster];
+        let [old, new] = clusters.map(|one| one.description().text_values(sql, key));
+        if old != new && moves_folders(clusters, &plan.changed_settings, sql, key) {
             text += &format!(" {files} in {}.{hint}", new.join(" and "));
         }
     }

@@ -236,8 +236,8 @@ pub(super) fn preparations(plan: &Plan) -> Vec<String> {
             Setting::ReplicaTaskDone(task) => {
                 if let ReplicaOperation::SetEstateKey { key: Key::ReplicaAccount, to, .. } = &task.operation {
                     all.push(format!(
-                        "Before you start, give {} a login and CONNECT on the endpoint of each replica of \
-                         {}.",
+                        "Before the first restart, give {} a login and CONNECT on the endpoint of each replica \
+                         of {}.",
                         to.as_str().unwrap_or_default(),
                         task.availability_group
                     ));

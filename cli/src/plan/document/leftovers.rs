@@ -46,6 +46,7 @@ fn explain(edit: &Edit, cluster: &LiveCluster) -> Option<&'static str> {
         }
         Key::NodeId | Key::DefaultOwner => Some("the cluster sets that itself"),
         Key::TempdbFolders => Some("that needs a restart, and a local folder must exist on every node"),
+        Key::SystemFolders | Key::DataFolders => Some("those files must be moved while they are offline"),
         Key::MissingDatabases if edit.setting.a.is_some() => {
             Some("restore or seed each database there, and join it to the group")
         }

@@ -13,6 +13,7 @@ use callboard_validator::settings::edits::Edit;
 use callboard_validator::words::names::{folded, same_name};
 use callboard_validator::words::resource_types::ResourceType;
 
+use super::differences::folders::moves_folders;
 use super::differences::replicas::is_derived_from_replicas;
 use super::differences::{Differences, is_specified_in_estate};
 use super::order::Order;
@@ -159,9 +160,9 @@ impl Coverage<'_> {
                 edit.setting.a.is_some() && !is_removed && current.availability_group(&edit.name).is_some()
             }
             Key::QuorumResource => self.is_as_desired(&Setting::Witness),
-            Key::SystemFolders | Key::TempdbFolders | Key::DataFolders => has_step(
-                &|one| matches!(one, Setting::SqlFilePathsUpdated(sql) if same_name(sql, &edit.name)),
-            ),
+            Key::SystemFolders | Key::TempdbFolders | Key::DataFolders => {
+                moves_folders([current, desired], self.changed, &edit.name, key)
+            }
             Key::NodeAddresses => {
                 has_step(&|one| matches!(one, Setting::Adapter(moved) if same_name(&moved.node, &edit.name)))
             }

@@ -1,5 +1,6 @@
 //! Finds what in an estate depends on an account.
 
+use callboard_sim::delegation::spn::SpnParts;
 use callboard_sim::model::call::short_host_name;
 
 use super::name_of;
@@ -26,6 +27,14 @@ impl ClusterDescription {
         let is_protected = |group| same_name(Account::of(text_or_empty(group)).name, PROTECTED_USERS_GROUP);
         let accounts = list_items(&self.value("", Key::Directory)[Key::Accounts]).iter();
         accounts.filter(move |one| list_items(&one[Key::MemberOf]).iter().any(is_protected)).map(name_of)
+    }
+
+    /// Returns whether a listed account has an SPN of SQL Server for a host.
+    pub fn has_sql_spn(&self, host: &str) -> bool {
+        let accounts = list_items(&self.value("", Key::Directory)[Key::Accounts]).iter();
+        let spns = accounts.flat_map(|one| list_items(&one[Key::ServicePrincipalName]));
+        spns.filter_map(|spn| SpnParts::parse(text_or_empty(spn)))
+            .any(|spn| same_name(spn.class, "MSSQLSvc") && same_name(spn.short_host(), host))
     }
 
     /// Names the services that log on with an account, and the node or network name that it stands for.

@@ -74,6 +74,13 @@ pub(super) fn describe_warning(warning: &EditWarning) -> SafetyCheckProblemV1 {
                 "The step in Active Directory takes SPNs from {account} while services still run under it, so Windows logons fail. Move them with the restart instead."
             ),
         ),
+        EditWarning::LastSpnsRemoved(hosts) => (
+            &hosts[0],
+            format!(
+                "Afterwards SQL Server on {} has no SPN, so its clients fall back to NTLM, and double hops to it fail.",
+                name_few(hosts.clone(), "and")
+            ),
+        ),
         EditWarning::NotASuspension(replica) => (
             replica,
             format!(

@@ -76,7 +76,8 @@ pub(super) fn describe_uncertainty(uncertainty: &PlanUncertainty) -> SafetyCheck
                 role,
                 format!(
                     "On {node}, the listener of {GROUP} runs under another account. Move its SPNs to that \
-                     account at the failover, or Kerberos logons through it fail."
+                     account at the failover, or Kerberos logons through it fail. If the account is new, move them in \
+                     [directory] of the desired estate, and plan again."
                 ),
             ),
         ),

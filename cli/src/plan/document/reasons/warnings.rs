@@ -322,9 +322,9 @@ pub(super) fn describe_plan_warning(caution: &PlanWarning, objectives: &Objectiv
             "ssisdb-in-group",
             &[group],
             format!(
-                "SSISDB is in {group}. For an update of SQL Server, take it out first and put it back \
-                 when every node is updated: otherwise the instance may not start (error 912). Updates of \
-                 Windows alone do not need that."
+                "SSISDB is in {group}. For an update of SQL Server, take it out first, and plan again from a \
+                 new export. Put it back when every node is updated. Otherwise the instance may not start (error \
+                 912). Updates of Windows alone do not need that."
             ),
         ),
         PlanWarning::NoAutomaticFailover { step, until, group } => safety_problem_at_step(

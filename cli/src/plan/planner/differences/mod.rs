@@ -1,6 +1,7 @@
 //! Stage 1: finds the objects to rename and the settings to change. A setting that the desired estate does
 //! not specify keeps its current value.
 
+pub(crate) mod folders;
 pub(crate) mod groups;
 mod new_nodes;
 pub(crate) mod packages;
@@ -356,6 +357,7 @@ impl Differences {
                         && matches!(setting, Setting::StartType { .. })
                         && ![&from, &to].contains(&&Value::None)
                 }
+                Setting::Service { node, service } if self.keeps_running(node, service) => false,
                 Setting::ServiceAccount { service, .. }
                     if self.service_class(service) == WindowsServiceKind::ClusterService =>
                 {
@@ -393,6 +395,17 @@ impl Differences {
                 }
                 _ => differs || !current.is_known(setting),
             }
+    }
+
+    /// Returns whether a running service only gets the startup type Manual. The desired cluster has just booted, so it
+    /// shows that service as stopped, although nobody asked for a stop.
+    fn keeps_running(&self, node: &str, service: &str) -> bool {
+        let (node, service) = (node.to_owned(), service.to_owned());
+        let start_type = Setting::StartType { node: node.clone(), service: service.clone() };
+        self.current.description().accounts_for_edits()
+            && self.service_class(&service) == WindowsServiceKind::NotSimulated
+            && self.desired.read(&start_type).is_equivalent_to(&Value::Text("Manual".to_owned()))
+            && self.current.read(&Setting::Service { node, service }) == Value::RUNNING
     }
 
     /// Returns true if the disk is the current witness but not the desired one, so that it leaves the core
@@ -448,7 +461,7 @@ impl Differences {
             Setting::Node(node) if !old.has(Kind::Node, node) => {
                 self.manual_preparations.push(format!(
                     "Before you start, give {node} Windows, its networks and its storage as the desired \
-                     estate has them, and run Test-Cluster with it."
+                     estate has them, and run Test-Cluster with it. Leave out the storage tests, which take disks offline."
                 ));
                 return self.manual_preparations.extend(self.needs_of_new_node(node));
             }

@@ -4,7 +4,9 @@
 use callboard_sim::model::network::NetworkRole;
 use callboard_sim::model::server_object::Difference;
 use callboard_validator::change::directory::{DirectoryDifferences, DirectoryOperation};
-use callboard_validator::change::{Adapter, Key, LiveCluster, ReplicaOperation, ReplicaTask, Setting};
+use callboard_validator::change::{
+    Adapter, ClusterDescription, Key, Kind, LiveCluster, ReplicaOperation, ReplicaTask, Setting,
+};
 use callboard_validator::words::names::same_name;
 
 use super::SafetyGate;
@@ -41,6 +43,8 @@ pub(crate) enum EditWarning {
     },
     /// SPNs leave this account while services still run under it.
     SpnsMovedEarly(String),
+    /// These servers lose their last SPN for SQL Server.
+    LastSpnsRemoved(Vec<String>),
     /// A step resumes or suspends this replica, although the edit is about more than that.
     NotASuspension(String),
     /// This instance gets paths on a drive letter that a later step assigns.
@@ -72,6 +76,9 @@ impl SafetyGate {
                     users,
                 });
             }
+        }
+        if !differences.directory.tasks.is_empty() {
+            self.check_removed_spns(before, end);
         }
 
         for change in steps.iter().flat_map(|step| &step.changes) {
@@ -111,6 +118,19 @@ impl SafetyGate {
 
     fn warn_of_edit(&mut self, warning: EditWarning) {
         self.warnings.push(PlanWarning::Edit(warning));
+    }
+
+    /// Checks the nodes and the clustered instances. CLU068 reports a listener without an SPN.
+    fn check_removed_spns(&mut self, before: &ClusterDescription, end: &LiveCluster) {
+        let after = end.description();
+        let instances = after.dns_names().filter(|(role, _)| end.availability_group_in_role(role).is_none());
+        let mut hosts = after.names(Kind::Node);
+        hosts.extend(instances.map(|(_, name)| name.to_owned()));
+
+        hosts.retain(|host| before.has_sql_spn(host) && !after.has_sql_spn(host));
+        if !hosts.is_empty() {
+            self.warn_of_edit(EditWarning::LastSpnsRemoved(hosts));
+        }
     }
 
     /// Checks the single step for all of Active Directory that plans had before 0.2.6.

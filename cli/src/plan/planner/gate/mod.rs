@@ -22,7 +22,7 @@ mod updates;
 use std::collections::{BTreeMap, BTreeSet};
 
 use callboard_sim::impact::{lost_coordinators, overloads, wrong_configurations};
-use callboard_validator::change::{LiveCluster, Setting, Value};
+use callboard_validator::change::{Key, LiveCluster, Setting, Value};
 use callboard_validator::finding::{Finding, Severity};
 use callboard_validator::rule::Implication;
 use callboard_validator::rules::{blocks_change_plan, is_runtime_state_rule};
@@ -115,7 +115,7 @@ impl SafetyGate {
             gate.check_findings_and_promises(&rehearsal.before, &rehearsal.after);
             gate.overridable_blockers
                 .extend(rehearsal.bad_owners.iter().cloned().map(OverridableBlocker::BadOwner));
-            gate.check_ssis_configurations(start, steps, &rehearsal.bad_owners);
+            gate.check_ssis_configurations(differences, steps, &rehearsal.bad_owners);
             gate.check_overloads(start, steps, end);
             gate.check_coordinators(start, end);
             gate.check_edits(differences, steps, end);
@@ -193,7 +193,7 @@ impl SafetyGate {
     /// error existed before.
     fn check_ssis_configurations(
         &mut self,
-        start: &LiveCluster,
+        Differences { current: start, desired, .. }: &Differences,
         steps: &[PlanStep],
         bad_owners: &[BadOwner],
     ) {
@@ -212,7 +212,16 @@ impl SafetyGate {
             .zip(steps)
             .filter(|(_, one)| !matches!(one.last_change().setting, Setting::ObjectName { .. }))
         {
-            let new = wrong(one.cluster_after())
+            // Between the steps, a configuration is right if either estate intends it.
+            let mut new = wrong(one.cluster_after());
+            if !new.is_empty() && desired.description().has_explicit_value("", Key::Ssis) {
+                let mut judged = one.cluster_after().clone();
+                if judged.copy_annotations_from(desired.description()).is_ok() {
+                    new.retain(|found| wrong(&judged).contains(found));
+                }
+            }
+
+            let new = new
                 .into_iter()
                 .filter(|(resource, _)| !keeps_running(one, resource) && known.insert(resource.clone()));
             self.overridable_blockers.extend(

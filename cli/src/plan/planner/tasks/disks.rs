@@ -13,6 +13,7 @@ use callboard_validator::words::names::same_name;
 use super::Milestone::*;
 use super::resources::{contains_name, transitive_dependencies};
 use super::{Task, setting_task};
+use crate::plan::planner::differences::folders::keeps_files_in_place;
 use crate::plan::planner::differences::{Differences, read_setting_even_offline};
 use crate::plan::planner::services::is_sql_instance;
 
@@ -115,10 +116,10 @@ fn plan_file_migration(differences: &Differences, disk: &str) -> Option<FileMigr
             && (is_retired || stays_in_role(user))
             && !contains_name(&required_disks(&differences.desired, user), disk)
     });
-    if !is_undeclared
-        && copies.is_empty()
-        && !users.iter().any(|user| is_retired || is_sql_server_resource(&differences.current, user))
-    {
+    let has_databases = |user: &String| {
+        is_sql_server_resource(&differences.current, user) && !keeps_files_in_place([old, new], user, disk)
+    };
+    if !is_undeclared && copies.is_empty() && !users.iter().any(|user| is_retired || has_databases(user)) {
         return None;
     }
 
@@ -253,7 +254,9 @@ impl DiskChanges {
             (required_disks(&differences.current, sql), required_disks(&differences.desired, sql));
         let kept: Vec<String> =
             after.iter().flat_map(|disk| differences.desired.description().mount_points(disk)).collect();
-        let loses_paths = |disk: &String| match &differences.current.description().mount_points(disk)[..] {
+        let estates = [&differences.current, &differences.desired].map(LiveCluster::description);
+        let loses_paths = |disk: &String| match &estates[0].mount_points(disk)[..] {
+            _ if keeps_files_in_place(estates, sql, disk) => false,
             [] => !contains_name(&after, disk),
             roots => roots.iter().any(|root| !kept.contains(root)),
         };

@@ -138,6 +138,10 @@ fn changed_services<'a>(differences: &'a Differences) -> Vec<NodeService<'a>> {
     services
 }
 
+fn is_disabled(start_type: &Value) -> bool {
+    start_type.is_equivalent_to(&Value::Text("Disabled".to_owned()))
+}
+
 pub(super) fn service_tasks(differences: &Differences) -> Vec<Task> {
     let (mut tasks, restarted) =
         (Vec::new(), reconfigured_services(differences).map(NodeService::label).collect::<Vec<_>>());
@@ -168,6 +172,16 @@ pub(super) fn service_tasks(differences: &Differences) -> Vec<Task> {
                     task(format!("Install {name}"))
                         .with_write(start_type, to)
                         .provides(ServicesInstalled, ""),
+                );
+            }
+            // A rollback can start a disabled service only after it has restored the startup type.
+            Some(to)
+                if stops && differences.current.description().accounts_for_edits() && is_disabled(&to) =>
+            {
+                tasks.push(
+                    task(format!("Disable {name}"))
+                        .with_write(start_type, to)
+                        .requires(ServiceStopped, &name),
                 );
             }
             Some(to) if stops => {
