@@ -93,7 +93,7 @@ pub(super) const CHANGES: &[Change] = &[
         &["certificate"],
         "a change of certificates or encryption",
         NotSimulated(
-            "Install a new certificate on every node first. TLS needs a restart of SQL Server, which `patch all` includes; an endpoint's certificate does not.",
+            "For TLS, install it on every node, let the service read its private key, and restart SQL Server. An endpoint's certificate needs no restart.",
         ),
     ),
     change(
@@ -140,10 +140,19 @@ pub(super) const CHANGES: &[Change] = &[
         "a new port",
         Edit("set `port` in the listener's [[resource]], or `tcp-port` in that of an FCI"),
     ),
+    change(
+        &["letter|volumes change|rename"],
+        "a new drive letter",
+        Edit("change `volumes` of the disk's [[resource]], and that letter in the folders of SQL Server"),
+    ),
     change(&["key !add"], "this setting", Set(None)),
     change(&["vote add|give|restore|1"], "a node with a vote", Simulate(&["set {node} node-weight=1"])),
     change(&["vote"], "a node without a vote", Simulate(&["set {node} node-weight=0"])),
-    change(&["ttl"], "a new DNS time to live, in seconds", Set(Some(Key::HostRecordTtl))),
+    change(
+        &["ttl", "time live !migrate"],
+        "a new DNS time to live, in seconds",
+        Set(Some(Key::HostRecordTtl)),
+    ),
     change(&["lease"], "a new lease timeout", Set(Some(Key::LeaseTimeout))),
     change(
         &["heartbeat change|timeout|threshold !switch"],

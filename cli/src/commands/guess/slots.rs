@@ -84,6 +84,8 @@ impl<'a> Filler<'a> {
         let owned = |names: &[&str]| Vec::from_iter(names.iter().map(|name| (*name).to_owned()));
         let nodes = self.meant_nodes();
         Some(match slot {
+            // A list of all nodes says nothing about their order, and `patch all` chooses the best one.
+            "named-nodes" if nodes.len() == self.nodes().len() => vec!["all".to_owned()],
             "nodes" | "named-nodes" if !nodes.is_empty() => owned(&nodes),
             "nodes" if self.guess.matches("all|site") => owned(&self.nodes()),
             "named-nodes" if !self.guess.matches("node !nodes !servers !all !sql !windows") => Vec::new(),

@@ -35,6 +35,8 @@ pub(super) fn report_unknown_verb(word: Located<&String>, survey: &Survey, reade
             "write the verb alone, and its `target` separately".to_owned()
         }
         _ if is_target => format!("the verb comes first, as in `lose {}`", word.value),
+        // The nearest verb would do the opposite.
+        _ if word.value.ends_with("power-on") => "did you mean `node-start`?".to_owned(),
         Some(near) => format!("did you mean `{near}`?"),
         None => {
             format!("try {} or failover; `callboard what-if --help` lists all", EVERYDAY_WORDS.join(", "))
