@@ -373,3 +373,11 @@ callboard plan copy --change patch --override test | grep -o 'error 912'
 #> databases = ["SSISDB", "Zorblat", "SSISDB_Zorblat", "Etl_master"]
 #> name = "cdc.Zorblat_capture"
 #> error 912
+## A reply with T-SQL gets its names back
+callboard redact shipped:replica-pair -o copy > /dev/null
+callboard plan copy --change patch --show steps | grep -m 1 -o 'ALTER AVAILABILITY GROUP .* FAILOVER;\?$' > reply.txt
+grep -c Sales reply.txt
+callboard redact --restore copy.private.json reply.txt
+
+#> 0
+#> ALTER AVAILABILITY GROUP [Sales AG] FAILOVER;

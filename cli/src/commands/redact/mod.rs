@@ -61,7 +61,7 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
 
     if let Some(list) = &args.restore {
         return restore::print_with_original_names(
-            &inputs::resolve_file(&args.file, io)?,
+            &portable_file_name(&args.file),
             &portable_file_name(list),
             io,
         );
