@@ -77,6 +77,9 @@ pub(crate) fn diff_answer(
     add_tables(&mut answer, &summary.rows, groups, causes.map(|causes| causes.after.observation.estate()));
     if let Some(causes) = causes {
         add_notes(&mut answer, diff, summary, causes);
+        if verdict == DiffVerdict::Better {
+            answer.state_first(MAX_LISTED, LabelV1::Warning, faults::describe_new_warnings(&diff.b, causes));
+        }
     }
     if summary.worse_case_count > 0 {
         answer.add(Statement::to_do("check the rows marked worse before you make this change"));

@@ -118,3 +118,11 @@ callboard diff a.toml b.toml | labelled Verdict Result
 #> PARTLY WORSE  new in b.toml: Log is mounted at "E:\Log" on Root, but does not depend on it, so its path can be missing while it is online (CLU037)
 #> Result   this problem is fixed in b.toml: Sales on N2 had a problem: authentication through the role breaks at a failover
 #>          this problem is fixed in b.toml: authentication fails at the hop from Anna to Orders after a failover to N2
+## A faster failover does not hide the warning that it brings
+take scenarios/estates/ag2w.toml
+sed 's/threshold = 10/threshold = 20/' ag2w.toml > old.toml
+sed 's/threshold = 10/threshold = 3/' ag2w.toml > new.toml
+callboard diff old.toml new.toml | labelled Verdict Warning
+
+#> BETTER  new.toml is better than old.toml in 3 of 17 simulated cases, and worse in none
+#> Warning  new in new.toml: AG can have two primaries: half of its LeaseTimeout (10 s) is not shorter than the heartbeat timeout (3 s) (CLU024)

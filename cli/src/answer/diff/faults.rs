@@ -98,6 +98,17 @@ impl FaultClauses {
     }
 }
 
+/// Names the new warnings that no simulated case shows, so that a better result does not hide its cost.
+pub(super) fn describe_new_warnings(file: &str, causes: &CauseChanges) -> Vec<String> {
+    let [old, new] = [&causes.before, &causes.after].map(|side| &side.observation.checkup.exam.findings);
+    let warnings = new.iter().filter(|one| {
+        one.severity == Severity::Warning
+            && one.stated_causes.is_empty()
+            && !old.iter().chain(&causes.after.own.findings).any(|known| known.covers(one))
+    });
+    warnings.map(|one| Direction::New(file).lead() + &finding_clause(one)).collect()
+}
+
 /// The findings that an answer has room for.
 struct NamedFindings<'a> {
     /// Only the first is named, and the others are counted.
