@@ -342,6 +342,7 @@ fn propose_next_step(answer: &mut Answer, names: &[String], reports: &[Report]) 
     let findings = sorted_findings(reports);
     let mut grave =
         findings.iter().map(|(_, finding, _)| finding).filter(|one| one.severity > Severity::Info);
+    let worst_severity = grave.clone().map(|finding| finding.severity).max();
     let only = match (names, reports) {
         ([name], [report]) => Some((quote_argument(name), report)),
         _ => None,
@@ -354,7 +355,9 @@ fn propose_next_step(answer: &mut Answer, names: &[String], reports: &[Report]) 
         );
         answer.suggest(Priority::Objection, &clause, format!("example {}", quote_argument(file)));
     } else if let Some((name, _)) = &only
-        && grave.clone().any(|finding| !finding.suggestion.is_empty())
+        && grave
+            .clone()
+            .any(|finding| !finding.suggestion.is_empty() && Some(finding.severity) == worst_severity)
     {
         answer.suggest(Priority::Proceed, "see the automatic fixes", format!("validate {name} --suggest"));
     } else if let Some(worst) = grave.next() {

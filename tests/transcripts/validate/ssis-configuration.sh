@@ -240,3 +240,14 @@ check SYN shipped:k2 "change.ssis.intended = { configuration-file = 'C:\a.xml', 
 check SYN shipped:stand-alone "change.ssis.intended = { store-path = 'S:\Packages', server-name = 'SQLV1' }"
 #> Note     SYN003 s.toml:3: `S:\Packages` is not checked, because no resource runs SSIS
 #> Fix      for SSIS outside the cluster, state only `server-name`, with a failover cluster instance of the estate
+## An instance name that only the name of the resource shows is no mistake
+take scenarios/estates/k2.toml scenarios/estates/k2
+without_engine k2.toml
+sed -i 's/name = "SQL Server"/name = "SQL Server (FIN)"/; /depends-on/s/"SQL Server"/"SQL Server (FIN)"/' k2.toml
+sed -i 's/>SQLV1</>SQLV1\\FIN</' k2/MsDtsSrvr.ini.xml
+callboard validate k2.toml | grep -c SSIS015
+sed -i 's/FIN/HR/' k2/MsDtsSrvr.ini.xml
+callboard validate k2.toml | grep -c SSIS015
+
+#> 0
+#> 1

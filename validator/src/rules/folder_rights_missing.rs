@@ -22,6 +22,9 @@ pub(super) static RULE: Rule = rule! {
     implies: [ConcernsSsis],
 };
 
+const GRANT_TO_GROUP: &str =
+    "grant List Folders, Read and Write on the folder to a domain group of the users";
+
 fn check_package_folder_rights(survey: &Survey, findings: &mut Findings<'_>) {
     for resource in survey.ssis_resources() {
         let mut checked = 0;
@@ -73,7 +76,11 @@ fn check_folder_grants(survey: &Survey, ssis: usize, folder: &FolderFacts, findi
             (true, _) if held.read => {}
             (true, _) => report_missing_read_right(folder, &user.user, findings),
             (false, true) => report_missing_rights(folder, message, Severity::Info, findings),
-            (false, false) => report_missing_rights(folder, message, Severity::Error, findings),
+            (false, false) => {
+                findings.report(&folder.path.value, folder.path.place, message).help(format!(
+                    "{GRANT_TO_GROUP}; if the user is in such a group, list it in `groups` of the [[client]]"
+                ));
+            }
         }
     }
     check_service_account(survey, ssis, folder, findings);
@@ -87,7 +94,7 @@ fn report_missing_rights(
     findings: &mut Findings<'_>,
 ) {
     let help = match severity {
-        Severity::Error => "grant List Folders, Read and Write on the folder to a domain group of the users",
+        Severity::Error => GRANT_TO_GROUP,
         _ => "grant List Folders and Write if this user must save packages",
     };
     findings.report(&folder.path.value, folder.path.place, message).severity(severity).help(help);

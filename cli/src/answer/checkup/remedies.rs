@@ -105,7 +105,7 @@ pub(super) fn add_ssis_plan(estate: &Estate, problem: &Problem, described: &mut 
         && !is_mistyped
         && let Some((last, layout)) = described.fix.last_mut().zip(ssis_layout(estate))
     {
-        *last += &format!("; `callboard plan --change ssis --ssis {layout}` has the steps");
+        *last += &format!("; `plan` with `--change ssis --ssis {layout}` has the steps");
     }
 }
 

@@ -164,8 +164,15 @@ impl Survey {
 
     /// Checks the instance name or the port. A client that is given a port ignores the instance name.
     fn msdb_of_clustered_instance(&self, sql: usize, name: ServerName<'_>) -> Msdb {
+        // Setup names the resource after its instance, and a typed estate may state the instance nowhere else.
+        let is_named_so = self.document.resource[sql].value.instance_name.value().is_none()
+            && same_name(
+                &self.resources[sql].name.value,
+                &format!("SQL Server ({})", name.instance_or_default()),
+            );
         let has_right_name =
             same_name(self.instance_name_of(InstanceRef::Clustered(sql)), name.instance_or_default())
+                || is_named_so
                 || self.is_unknown(EstateTableRef::Resource(sql), "instance-name");
 
         match (name.port, self.document.resource[sql].value.tcp_port.value()) {
