@@ -63,3 +63,15 @@ callboard report two-primaries.toml -o page.html | labelled Verdict Cause
 
 #> BROKEN NOW  CLU has 2 active problems
 #> Cause        SQL Server is stopped on N2
+## A stopped primary serves nobody, and no plan takes the stop for a suspension
+take tests/fixtures/way-back/two-primaries.toml
+sed '/name = "N2", subnet/s/"MSSQLSERVER"/&, stopped = true/' two-primaries.toml >stopped.toml
+callboard report stopped.toml -o page.html | labelled Problem Cause
+callboard plan two-primaries.toml stopped.toml | labelled Verdict
+callboard plan stopped.toml two-primaries.toml | labelled Verdict
+#> Problem      broken now: Crm of role Crm is offline
+#> Cause        SQL Server is stopped on N2
+#> Problem      broken now: replica N2 of Hr is not synchronizing
+#> Cause        SQL Server is stopped on N2
+#> NO STEPS  the plan leaves out 1 setting that you edited
+#> NO STEPS  the plan leaves out 1 setting that you edited

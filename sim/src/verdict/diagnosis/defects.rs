@@ -246,7 +246,15 @@ pub fn cannot_commit(estate: &Estate, resource: ResourceId) -> bool {
 
 fn offline_resources(estate: &Estate, world: &World, role: GroupId) -> Option<Defect> {
     let group = &estate.groups[role];
-    let is_down = |one: &ResourceId| !world.serving(estate, *one) && !estate.is_helper(*one);
+    // Nothing serves a group whose primary is stopped, whatever the state of its resource says.
+    let has_stopped_primary = |one: ResourceId| {
+        estate
+            .availability_group(one)
+            .is_some_and(|group| estate.replicas[group.initial_primary].health.is_instance_stopped)
+    };
+    let is_down = |one: &ResourceId| {
+        (!world.serving(estate, *one) || has_stopped_primary(*one)) && !estate.is_helper(*one)
+    };
     let mut down: Vec<ResourceId> = impact::services(estate, role).into_iter().filter(is_down).collect();
     if down.is_empty() {
         let is_wanted = |one: &ResourceId| {

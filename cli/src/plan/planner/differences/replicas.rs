@@ -75,9 +75,11 @@ pub(crate) fn replica_key_changes(
 
 /// Returns whether a replica gets no data for a reason that SUSPEND does not cause, and RESUME does not end.
 pub(crate) fn is_more_than_suspended(cluster: &LiveCluster, group: &str, replica: &str) -> bool {
-    cluster
-        .find_replica(group, replica)
-        .is_ok_and(|(view, id)| view.needs_more_than_resume(id) || view.has_unusable_copy(id))
+    cluster.find_replica(group, replica).is_ok_and(|(view, id)| {
+        view.needs_more_than_resume(id)
+            || view.has_unusable_copy(id)
+            || view.estate.replicas[id].health.is_instance_stopped
+    })
 }
 
 /// Returns a sentence for each difference between availability groups that no step removes.
