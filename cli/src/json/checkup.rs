@@ -193,6 +193,10 @@ pub struct ProblemV1 {
     #[doc(hidden)]
     #[serde(skip)]
     pub is_ssis_remedy: bool,
+    /// The word for `--ssis`, if the plan of `--change ssis` would end it.
+    #[doc(hidden)]
+    #[serde(skip)]
+    pub ssis_plan_layout: Option<&'static str>,
 }
 
 /// The kind of a remedy.

@@ -251,3 +251,11 @@ callboard validate k2.toml | grep -c SSIS015
 
 #> 0
 #> 1
+## A local package folder leads to the plan that moves it
+take scenarios/estates/k2.toml scenarios/estates/k2
+sed -i 's/>S:/>C:/' k2/MsDtsSrvr.ini.xml
+sed -i 's/S:.Packages/S:\\Logs/' k2.toml
+callboard plan k2.toml --change fix | grep 'callboard plan'
+callboard report k2.toml -o page.html | grep 'callboard plan'
+#>            callboard plan k2.toml --change ssis --ssis same-role
+#>            callboard plan k2.toml --change ssis --ssis same-role

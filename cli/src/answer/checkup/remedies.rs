@@ -106,6 +106,7 @@ pub(super) fn add_ssis_plan(estate: &Estate, problem: &Problem, described: &mut 
         && let Some((last, layout)) = described.fix.last_mut().zip(ssis_layout(estate))
     {
         *last += &format!("; `plan` with `--change ssis --ssis {layout}` has the steps");
+        described.ssis_plan_layout = Some(layout);
     }
 }
 

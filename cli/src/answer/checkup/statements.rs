@@ -1,6 +1,7 @@
 //! The statements about a problem: what is wrong, why, and its fix.
 
 use super::{MAX_LISTED, fix_command};
+use crate::answer::phrases::packages::ssis_plan_command;
 use crate::answer::{Answer, Priority, Prominence, Statement, Subject};
 use crate::json::advice::AdviceV1;
 use crate::json::checkup::{ProblemV1, ProblemsV1, RemedyV1};
@@ -45,8 +46,18 @@ pub(crate) fn add_problems(answer: &mut Answer, path: &str, problems: &ProblemsV
         suggest_fix_plan(answer, Priority::Fix, path);
     } else if problems.has_cure() {
         answer.add(Statement::to_do("plan the fix for the configuration").with_commands([fix_command(path)]));
+    } else {
+        suggest_ssis_plan(answer, path, problems);
     }
     answer.problems = Some(problems.clone());
+}
+
+/// Gives the command for the plan of `--change ssis`, if that would end one of the problems.
+pub(crate) fn suggest_ssis_plan(answer: &mut Answer, path: &str, problems: &ProblemsV1) {
+    if let Some(layout) = problems.shown().into_iter().flatten().find_map(|one| one.ssis_plan_layout) {
+        let command = ssis_plan_command(path, layout);
+        answer.add(Statement::next(Priority::Fix, "plan the fix for SSIS").with_commands([command]));
+    }
 }
 
 pub(super) fn suggest_fix_plan(answer: &mut Answer, priority: Priority, path: &str) {

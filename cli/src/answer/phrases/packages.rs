@@ -89,10 +89,13 @@ pub(crate) fn ssis_layout(estate: &Estate) -> Option<&'static str> {
     })
 }
 
+pub(crate) fn ssis_plan_command(path: &str, layout: &str) -> CommandV1 {
+    CommandV1::callboard(format!("plan {} --change ssis --ssis {layout}", quote_argument(path)))
+}
+
 /// Points to the plan that sets up SSIS correctly in the layout that it has.
 pub(crate) fn advise_ssis_plan(path: &str, estate: &Estate) -> Option<Statement> {
-    let layout = ssis_layout(estate)?;
-    let plan = CommandV1::callboard(format!("plan {} --change ssis --ssis {layout}", quote_argument(path)));
+    let plan = ssis_plan_command(path, ssis_layout(estate)?);
     Some(
         Statement::to_do("plan the same SSIS configuration for every node")
             .with_commands([plan])

@@ -62,6 +62,8 @@ pub(crate) struct Hints<'a> {
     pub(crate) free_folder: Option<&'a str>,
     /// For a blocked SSIS plan, the arguments with the `--ssis-group` that makes it READY.
     pub(crate) plan_with_group: Option<&'a str>,
+    /// The name of the current estate, unless a stored plan was read.
+    pub(crate) estate_name: Option<&'a str>,
 }
 
 pub(crate) fn plan_answer(
@@ -69,7 +71,7 @@ pub(crate) fn plan_answer(
     document: &PlanV1,
     remaining: Option<&Remaining>,
     place: PlanPlace<'_>,
-    Hints { free_folder, plan_with_group }: Hints<'_>,
+    Hints { free_folder, plan_with_group, estate_name }: Hints<'_>,
 ) -> AnswerV1 {
     let verdict = plan_verdict(plan, document);
     let mut answer = Answer::new(headline::headline(document, verdict));
@@ -111,6 +113,8 @@ pub(crate) fn plan_answer(
                 Priority::Proceed,
                 "make these changes by hand, or take them out of the desired estate",
             ));
+        } else if let Some((path, problems)) = estate_name.zip(document.origin.problems.as_ref()) {
+            checkup::suggest_ssis_plan(&mut answer, path, problems);
         }
         add_stored(&mut answer, LabelV1::ToDo, &document.not_included);
     } else if let Some(arguments) = plan_with_group {

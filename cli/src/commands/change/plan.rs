@@ -261,7 +261,7 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let mut document = PlanV1::from_plan(&plan, origin, PLAN_WORDING);
     let estate_name =
         (args.change.is_some() || args.desired.is_some()).then(|| portable_file_name(&args.current));
-    let remaining = list_remaining_problems(&plan, &document, estate_name, io);
+    let remaining = list_remaining_problems(&plan, &document, estate_name.clone(), io);
     let plan_with_group = find_unblocking_group(args, &plan, &document, io);
     drop(progress);
     let stored_as = args.plan_output_file().map(|path| portable_file_name(path));
@@ -276,7 +276,11 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     ));
     let folder = args.plan_output_file().and_then(|path| path.parent()).unwrap_or(Path::new(""));
     let free_folder = suggest_free_folder(folder, &document.hash);
-    let hints = Hints { free_folder: free_folder.as_deref(), plan_with_group: plan_with_group.as_deref() };
+    let hints = Hints {
+        free_folder: free_folder.as_deref(),
+        plan_with_group: plan_with_group.as_deref(),
+        estate_name: estate_name.as_deref(),
+    };
     let answer = answer::plan::plan_answer(&plan, &document, remaining.as_ref(), place, hints);
     let show = |format, io: &mut Io<'_>| {
         args.view.write_answer(
