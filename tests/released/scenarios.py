@@ -18,6 +18,7 @@ RELEASES: dict[str, list[str]] = {
         "ssis/installation/s04-not-installed-on-the-passive-node.toml",
     ],
     "2f286231": [],
+    "3ca6dbec": [],
 }
 
 
