@@ -1,12 +1,28 @@
-//! Runs the scripts of `tests/tables`.
+//! Runs the scripts of `tests/tables` and `tests/random`.
 
 use crate::platform::python_or_skip;
 use crate::{program, workspace};
 
 /// Asserts that a script such as `every-store/check.py` finds no miss. Skips it without Python.
 pub fn assert_holds(script: &str, arguments: &[&str]) {
+    assert_succeeds(&format!("tests/tables/{script}"), arguments);
+}
+
+/// Asserts that a generator such as `any-ssis` finds no miss on seeds such as `1-20`. Skips it without Python.
+pub fn assert_seeds_hold(generator: &str, seeds: &str) {
+    assert_succeeds(&format!("tests/random/{generator}/check.py"), &["--seeds", seeds]);
+}
+
+/// Returns the 200 seeds of a long run, which begin at `FIRST_SEED` or else at 1.
+pub fn long_seed_range() -> String {
+    let first =
+        std::env::var("FIRST_SEED").map_or(1, |text| text.parse::<u64>().expect("FIRST_SEED is a number"));
+    format!("{first}-{}", first + 199)
+}
+
+fn assert_succeeds(script: &str, arguments: &[&str]) {
     let Some(mut python) = python_or_skip() else { return };
-    python.arg(workspace().join("tests/tables").join(script)).arg(program()).args(arguments);
+    python.arg(workspace().join(script)).arg(program()).args(arguments);
 
     let ran = python.output().expect("Python was found");
     assert!(ran.status.success(), "{}", String::from_utf8_lossy(&[ran.stdout, ran.stderr].concat()));
