@@ -11,6 +11,7 @@ use super::object::{
     ClusterObject, ObjectMetadata, UnsimulatedState, find_or_insert_table, json_table, list_as_strings,
     list_items, list_items_mut, text_or_empty,
 };
+use super::plan_rules::PlanRules;
 use super::registry::Registry;
 use super::setting::{Dependencies, TextFile};
 use crate::document::estate::EstateDocument;
@@ -139,11 +140,7 @@ pub struct ClusterDescription {
     pub(super) file_contents: BTreeMap<String, Arc<TextFile>>,
     /// The bytes from which each of the `file_contents` was decoded, for the drives of the mock cluster.
     pub(super) file_bytes: BTreeMap<String, Arc<[u8]>>,
-    pub(super) has_earlier_defaults: bool,
-    pub(super) has_earlier_store_moves: bool,
-    pub(super) has_earlier_ssis_start: bool,
-    pub(super) takes_unread_as_absent: bool,
-    pub(super) accounts_for_edits: bool,
+    pub(super) rules: PlanRules,
     pub(super) forbids_shortcuts: bool,
 }
 

@@ -3,7 +3,7 @@
 
 use callboard_sim::model::version::WindowsVersion;
 
-use super::{ClusterDescription, LiveCluster, Setting, Value};
+use super::{LiveCluster, Setting, Value};
 use crate::document::keys::Key;
 
 /// Returns the earlier and the present default of a key, in the unit of Windows.
@@ -16,14 +16,6 @@ pub(super) fn both_defaults(key: Key, windows: WindowsVersion) -> Option<[u64; 2
         Key::RetryPeriodOnFailure => Some(releases.map(|one| one.retry_period_on_failure().0)),
         Key::ClusSvcHangTimeout => Some(releases.map(|one| one.hang_timeout().0 / 1000)),
         _ => None,
-    }
-}
-
-impl ClusterDescription {
-    /// Returns the description as a stored plan of an earlier version has read it.
-    #[doc(hidden)]
-    pub fn with_earlier_defaults(self) -> ClusterDescription {
-        ClusterDescription { has_earlier_defaults: true, ..self }
     }
 }
 

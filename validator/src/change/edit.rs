@@ -62,13 +62,8 @@ impl ClusterDescription {
 
 #[doc(hidden)]
 impl ClusterDescription {
-    /// Marks an estate of a plan for a user's edits. Plans before 0.2.6 lack the mark, and keep their steps.
-    pub fn with_edits_accounted_for(self, accounts_for_edits: bool) -> ClusterDescription {
-        ClusterDescription { accounts_for_edits, ..self }
-    }
-
     pub fn accounts_for_edits(&self) -> bool {
-        self.accounts_for_edits
+        self.rules.accounts_for_edits
     }
 
     pub fn stated_settings(&self) -> StatedSettings {

@@ -104,11 +104,7 @@ impl ClusterDescription {
             checkpoints,
             file_contents,
             file_bytes: _,
-            has_earlier_defaults: _,
-            has_earlier_store_moves: _,
-            has_earlier_ssis_start: _,
-            takes_unread_as_absent: _,
-            accounts_for_edits: _,
+            rules: _,
             forbids_shortcuts: _,
         } = self;
         let edited = objects.iter().zip(other.objects.values()).filter(|((_, a), b)| !Arc::ptr_eq(a, b));

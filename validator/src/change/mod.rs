@@ -30,6 +30,7 @@ mod manual;
 mod networks;
 mod object;
 mod options;
+mod plan_rules;
 mod properties;
 mod read;
 mod recent_models;
@@ -64,6 +65,8 @@ pub use groups::{GROUP_KINDS, GroupOperation, GroupSpec, GroupTask};
 pub use listeners::{AddressSpec, ListenerResources, ListenerSpec, listener_resource_name};
 pub use object::UnsimulatedState;
 pub use options::SqlOption;
+#[doc(hidden)]
+pub use plan_rules::PlanRules;
 pub use properties::{PROPERTIES, Property};
 pub use registry::{Registry, RegistryData};
 pub use releases::Software;

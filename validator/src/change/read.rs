@@ -211,7 +211,7 @@ impl LiveCluster {
             self.description.metadata(property.of, name).default_values.get(&property.estate_key()),
         );
         let earlier_default = both_defaults(property.estate_key(), self.estate().cluster.windows)
-            .filter(|_| self.description.has_earlier_defaults)
+            .filter(|_| !self.description.rules.has_defaults_of_2022)
             .map(|[earlier, _]| earlier);
         let number = match (&object[property.estate_key()], row.default) {
             _ if object.is_null() && property.of != Kind::Cluster => return None,

@@ -17,15 +17,6 @@ impl Key {
 
 #[doc(hidden)]
 impl ClusterDescription {
-    /// Versions before 0.2.3 took what was not read as absent, and their plans must keep their steps.
-    pub fn with_unread_as_absent(self, takes_unread_as_absent: bool) -> ClusterDescription {
-        ClusterDescription { takes_unread_as_absent, ..self }
-    }
-
-    pub fn takes_unread_as_absent(&self) -> bool {
-        self.takes_unread_as_absent
-    }
-
     pub fn is_collected(&self) -> bool {
         self.all(Kind::Node).any(|node| !node[Key::ReadAt].is_null())
     }
@@ -39,7 +30,7 @@ impl ClusterDescription {
     /// Whether the estate lacks a file, folder or registry value that the collector did not look for.
     pub fn is_unseen(&self, setting: &Setting) -> bool {
         match setting {
-            _ if self.takes_unread_as_absent => false,
+            _ if !self.rules.keeps_unread => false,
             Setting::Folder(volume, path) | Setting::File(volume, path) => {
                 self.file_or_folder_value(setting).is_none()
                     && self.was_looked_for(volume, path) == Some(false)
@@ -63,7 +54,7 @@ impl ClusterDescription {
             let is_typed =
                 self.lists_files(volume) && !self.is_marked_unknown(name, volume.estate_key_for_files());
             let is_collected =
-                !self.takes_unread_as_absent && self.has(volume.kind(), name) && self.is_collected();
+                self.rules.keeps_unread && self.has(volume.kind(), name) && self.is_collected();
             return (is_collected && !is_typed).then_some(false);
         }
         let path = canonical(path);

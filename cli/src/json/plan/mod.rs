@@ -398,6 +398,18 @@ pub(crate) struct PlanInputsV1 {
     /// them. Plans that were approved without it keep their steps.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(crate) accounts_for_edits: bool,
+    /// Whether the plan accounts for each SSIS package store, and takes Setup's configuration file to exist. Plans that
+    /// were approved without it keep their steps.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) accounts_for_stores: bool,
+    /// Whether the order of steps follows from the state that the earlier steps leave. Plans that were approved without it
+    /// keep their steps.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) checks_each_step: bool,
+    /// Whether a group whose primary instance is stopped counts as not online. Plans that were approved without it keep
+    /// their steps.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) fails_stopped_primaries: bool,
     /// What `--change ssis` has set up in the desired estate. Missing in every other plan.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) ssis: Option<SsisChangeV1>,

@@ -1,7 +1,7 @@
 //! The estates and options that are embedded in a plan file. The commands `apply` and `gate` rebuild the plan
 //! from them, so that they need not trust the rest of the file.
 
-use callboard_validator::change::{ClusterDescription, ESTATE_FILE, Refusal};
+use callboard_validator::change::{ClusterDescription, ESTATE_FILE, PlanRules, Refusal};
 use callboard_validator::check;
 use callboard_validator::files::MemoryFiles;
 use callboard_validator::import::is_from_answers;
@@ -85,6 +85,9 @@ impl PlanInputsV1 {
             copies_from_all_nodes: false,
             renews_checkpoints: false,
             accounts_for_edits: false,
+            accounts_for_stores: true,
+            checks_each_step: true,
+            fails_stopped_primaries: true,
             makes_repairs: false,
             ssis: None,
             decisions: DecisionsV1::default(),
@@ -140,13 +143,20 @@ impl PlanInputsV1 {
     }
 
     fn describe(&self, estate: &EmbeddedEstateV1) -> Result<ClusterDescription, Refusal> {
-        let description = estate
-            .to_cluster_description()?
-            .with_earlier_store_moves(!self.copies_from_all_nodes)
-            .with_edits_accounted_for(self.accounts_for_edits)
-            .with_earlier_ssis_start(!self.renews_checkpoints)
-            .with_unread_as_absent(self.desired.is_some() && !self.keeps_unread);
-        let is_earlier = self.desired.is_some() && !self.has_defaults_of_2022;
-        Ok(if is_earlier { description.with_earlier_defaults() } else { description })
+        Ok(estate.to_cluster_description()?.with_rules(self.rules()))
+    }
+
+    fn rules(&self) -> PlanRules {
+        // A patch and a DR test compare no settings, so they have never stored the first two flags.
+        PlanRules {
+            has_defaults_of_2022: self.has_defaults_of_2022 || self.desired.is_none(),
+            keeps_unread: self.keeps_unread || self.desired.is_none(),
+            copies_from_all_nodes: self.copies_from_all_nodes,
+            renews_checkpoints: self.renews_checkpoints,
+            accounts_for_edits: self.accounts_for_edits,
+            accounts_for_stores: self.accounts_for_stores,
+            checks_each_step: self.checks_each_step,
+            fails_stopped_primaries: self.fails_stopped_primaries,
+        }
     }
 }

@@ -9,7 +9,9 @@ use callboard_sim::decisions::availability::AvailabilityGroupView;
 use callboard_sim::model::ids::ReplicaId;
 use callboard_sim::model::version::ssis_versions_of_service;
 use callboard_validator::change::ssis::stores::is_made_by_setup;
-use callboard_validator::change::{ClusterDescription, Key, LiveCluster, Setting, SqlOption, Value, Witness};
+use callboard_validator::change::{
+    ClusterDescription, Key, LiveCluster, PlanRules, Setting, SqlOption, Value, Witness,
+};
 use callboard_validator::words::names::same_name;
 
 use super::Plan;
@@ -30,12 +32,13 @@ pub(super) fn find_drift(
 ) -> Vec<SettingMismatch> {
     let planned: BTreeSet<String> = plan.changed_settings.iter().map(Setting::identity).collect();
     let changes = plan.steps.iter().flat_map(|step| &step.step.changes);
+    let initial = plan.initial_cluster.description();
     let sides = Sides {
         plan,
         planned_state,
         export,
         touched_roles: changes.filter_map(|change| change.role()).map(str::to_lowercase).collect(),
-        as_read: plan.initial_cluster.description().clone().with_unread_as_absent(false),
+        as_read: initial.clone().with_rules(PlanRules { keeps_unread: true, ..initial.rules() }),
     };
 
     union_of_settings(planned_state, export)

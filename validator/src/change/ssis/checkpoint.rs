@@ -9,18 +9,9 @@ use callboard_sim::model::version::SSIS_RELEASE_NAMES;
 
 use super::entry::find_entry;
 use crate::change::description::CheckpointDescription;
-use crate::change::{ClusterDescription, LiveCluster, Setting, Value};
+use crate::change::{LiveCluster, Setting, Value};
 use crate::survey::paths::unc_host;
 use crate::words::names::same_name;
-
-impl ClusterDescription {
-    /// Makes plans start an offline SSIS as versions before 0.2.6 did, whose stored plans must keep their commands. Those
-    /// versions trusted its checkpoint, and overlooked the packages on passive nodes if its service name was wrong.
-    #[doc(hidden)]
-    pub fn with_earlier_ssis_start(self, has_earlier_ssis_start: bool) -> ClusterDescription {
-        ClusterDescription { has_earlier_ssis_start, ..self }
-    }
-}
 
 #[doc(hidden)]
 impl LiveCluster {
@@ -54,7 +45,7 @@ impl LiveCluster {
             .ok()
             .and_then(|id| effective_config(desired.estate(), desired.simulation.world(), id));
 
-        !self.description.has_earlier_ssis_start
+        self.description.rules.renews_checkpoints
             && !is_current
             && names_shared_file
             && loaded.is_some_and(|one| !one.is_wrong())

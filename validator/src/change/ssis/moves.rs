@@ -3,24 +3,14 @@
 use callboard_sim::impact::wrong_configurations;
 
 use super::stores::{PackageFolder, ServedFolder, StoreMove};
-use crate::change::Volume;
-use crate::change::{ClusterDescription, LiveCluster};
+use crate::change::{LiveCluster, Volume};
 use crate::words::names::same_name;
-
-#[doc(hidden)]
-impl ClusterDescription {
-    /// Makes plans find the package folders as versions before 0.2.5 did, whose stored plans must keep their
-    /// commands. Those versions ignored passive nodes, and paired folders only by display name.
-    pub fn with_earlier_store_moves(self, has_earlier_store_moves: bool) -> ClusterDescription {
-        ClusterDescription { has_earlier_store_moves, ..self }
-    }
-}
 
 #[doc(hidden)]
 impl LiveCluster {
     /// Pairs each folder that SSIS no longer serves in `desired` with those that take its place.
     pub fn store_moves(&self, desired: &LiveCluster) -> Vec<StoreMove> {
-        if !self.description.has_earlier_store_moves {
+        if self.description.rules.copies_from_all_nodes {
             return self.store_moves_of_all_nodes(desired);
         }
 

@@ -191,7 +191,7 @@ impl LiveCluster {
     fn meant_service(&self, resource: ResourceId, node: NodeId) -> Option<ServiceId> {
         let estate = self.estate();
         let is_misnamed = estate.cluster.nodes.ids().all(|any| estate.service_of(resource, any).is_none());
-        if is_misnamed && !self.description.has_earlier_ssis_start {
+        if is_misnamed && self.description.rules.renews_checkpoints {
             return estate.services.ids().find(|id| estate.is_ssis(*id) && estate.services[*id].node == node);
         }
         estate.service_of(resource, node)

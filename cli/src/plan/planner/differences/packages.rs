@@ -39,7 +39,7 @@ pub(crate) fn describe_sources(moved: &StoreMove) -> String {
 impl Differences {
     /// Whether the plan copies packages whenever their store moves. Those of earlier versions keep their steps.
     pub(in crate::plan::planner) fn copies_stores(&self) -> bool {
-        !self.current.description().takes_unread_as_absent()
+        self.current.description().rules().keeps_unread
     }
 
     /// A folder on a file share stays with a person, because a remote session cannot open it (double hop).

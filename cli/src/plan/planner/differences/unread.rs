@@ -11,7 +11,7 @@ impl Differences {
     pub(super) fn leaves_alone(&mut self, setting: &Setting) -> bool {
         let (old, new) = (self.current.description(), self.desired.description());
         match setting {
-            _ if old.takes_unread_as_absent() => false,
+            _ if !old.rules().keeps_unread => false,
             Setting::RegistryValue { .. } if old.is_unseen(setting) => {
                 let wanted = self.desired.read(setting);
                 self.manual_follow_ups.push(format!(
