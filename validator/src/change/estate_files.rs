@@ -21,6 +21,7 @@ use crate::finding::{Finding, Report, Severity};
 use crate::source::files::MemoryFiles;
 use crate::source::text::{Encoding, encode};
 use crate::survey::DEFAULT_NETWORK_NAME;
+use crate::survey::build::EARLIER_PLAN_HEADER;
 use crate::survey::paths::canonical;
 use crate::syntax::to_toml_string;
 
@@ -160,6 +161,10 @@ impl ClusterDescription {
 impl EstateWriter<'_> {
     fn write_estate(&mut self) {
         let description = self.description;
+        if !description.rules.accounts_for_stores {
+            self.toml.push_str(EARLIER_PLAN_HEADER);
+        }
+
         let top = description.get(Kind::Estate, "");
         let (tables, plain): (Vec<_>, Vec<_>) =
             non_null_entries(top).partition(|(_, value)| value.is_object() || value[0].is_object());

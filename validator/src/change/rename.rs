@@ -7,6 +7,7 @@ use serde_json::{Value as Json, json};
 use super::cluster::{LiveCluster, Refusal};
 use super::description::Kind;
 use crate::document::keys::{Key, StringKind, ValueType};
+use crate::survey::instance_names::instance_in_resource_name;
 use crate::words::names::same_name;
 
 impl LiveCluster {
@@ -35,6 +36,14 @@ impl LiveCluster {
             && let Some(dns_name) = object.metadata.default_values.remove(&Key::DnsName)
         {
             object.estate_table[Key::DnsName] = dns_name;
+        }
+        // The same holds for the name of an instance.
+        if kind == Kind::Resource
+            && object.estate_table[Key::InstanceName].is_null()
+            && instance_in_resource_name(old) != instance_in_resource_name(new)
+            && let Some(instance) = self.instance_name(old)
+        {
+            object.estate_table[Key::InstanceName] = json!(instance);
         }
         next.insert_object(kind, object);
         for ((object_kind, _), object) in &mut next.objects {

@@ -1,6 +1,7 @@
 //! Tells what a cluster lacks from what nobody has looked for.
 
 use callboard_sim::model::registry::is_at_or_below;
+use callboard_sim::model::resource::ResourceKind;
 
 use super::ssis::stores::is_made_by_setup;
 use super::{ClusterDescription, Key, Kind, LiveCluster, Setting, Volume};
@@ -93,6 +94,14 @@ impl LiveCluster {
                 Volume::Local(node) => !is_made_by_setup(path) || self.lacks_ssis(node),
                 Volume::Disk(disk) => !description.is_marked_unknown(disk, Key::Volumes),
             }
+    }
+
+    /// Returns the name of a clustered instance; `None` if it was not read, and in a plan of an earlier version.
+    pub fn instance_name(&self, resource: &str) -> Option<&str> {
+        let kind = &self.estate().resources[self.resource(resource).ok()?].kind;
+        let ResourceKind::SqlServer { instance_name, .. } = kind else { return None };
+        let is_read = !self.description.is_marked_unknown(resource, Key::InstanceName);
+        (is_read && self.description.rules.accounts_for_stores).then_some(instance_name)
     }
 
     /// Whether the services of a node are known, and SSIS is not among them.

@@ -170,9 +170,7 @@ fn setting_consumers_for_resource(
 }
 
 fn case_folded_instance_name(survey: &Survey, sql: usize) -> String {
-    folded(names::parse_instance_name(
-        survey.document.resource[sql].value.instance_name.text().unwrap_or_default(),
-    ))
+    folded(names::parse_instance_name(survey.instance_name(sql).unwrap_or_default()))
 }
 
 fn collect_registry_settings(survey: &Survey) -> BTreeMap<RegistrySettingConsumer, ValuesByNode<'_>> {

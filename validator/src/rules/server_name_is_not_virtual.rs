@@ -12,7 +12,7 @@ use crate::finding::suggestion::Edit;
 use crate::finding::{Finding, Findings, Grade, Severity, SkipReason, Subject};
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::Survey;
-use crate::survey::package_stores::{MsdbFolder, ResolvedConfiguration};
+use crate::survey::package_stores::{Absence, MsdbFolder, ResolvedConfiguration};
 use crate::survey::server_names::is_local_server_name;
 
 pub(super) static RULE: Rule = rule! {
@@ -151,7 +151,10 @@ impl FileCheck<'_> {
         let finding = self.report(folder, fault.nodes(self.configuration), message, findings);
         finding.severity(fault.severity(self.survey, self.configuration, folder));
         match replacement {
-            Some(sql) => self.suggest_replacement(finding, folder, sql),
+            Some(sql) => self.suggest_name(finding, folder, &self.survey.server_name_of(sql)),
+            None if matches!(fault, NameFault::Absent { why: Absence::NamedDefault, .. }) => {
+                self.suggest_name(finding, folder, &folder.resolved.as_written.computer);
+            }
             None => {
                 finding.help(fault.advice(self.survey, self.configuration));
             }
@@ -174,7 +177,7 @@ impl FileCheck<'_> {
         };
         let finding = self.report(folder, &[], format!("{fact}; expected `{wanted}`"), findings);
         if self.replacement(folder) == Some(sql) {
-            return self.suggest_replacement(finding, folder, sql);
+            return self.suggest_name(finding, folder, &wanted);
         }
 
         let all = self.configuration.file.configuration.as_ref().map_or(&[][..], |file| &file.folders);
@@ -202,13 +205,12 @@ impl FileCheck<'_> {
             .caused_by(self.configuration.causes(self.survey, RULE.code, &folder.title, nodes))
     }
 
-    fn suggest_replacement(&self, finding: &mut Finding, folder: &MsdbFolder, sql: usize) {
-        let wanted = self.survey.server_name_of(sql);
+    fn suggest_name(&self, finding: &mut Finding, folder: &MsdbFolder, wanted: &str) {
         // The place of an empty element includes its tags.
         let has_text = !folder.written.value.trim().is_empty();
         finding
             .help(format!("set `ServerName` to `{wanted}`, then {}", self.configuration.restart_advice()))
-            .suggest(has_text.then(|| Edit::element_text(folder.written.place, &wanted)));
+            .suggest(has_text.then(|| Edit::element_text(folder.written.place, wanted)));
     }
 
     fn check_has_msdb_folder(&self, findings: &mut Findings<'_>) {

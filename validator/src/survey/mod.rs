@@ -20,6 +20,7 @@ pub(crate) mod flaws;
 mod heartbeats;
 mod hosts;
 pub(crate) mod identifiers;
+pub(crate) mod instance_names;
 mod intent;
 pub(crate) mod keys;
 pub(crate) mod package_stores;
@@ -157,6 +158,8 @@ pub struct Survey {
     pub name_problems: Vec<NameProblem>,
     /// The source location for findings about the estate file as a whole.
     pub place: Place,
+    /// Whether the estate belongs to a stored plan without the flag `accounts_for_stores`.
+    is_of_earlier_plan: bool,
     /// The indexes of the resources that run SSIS. Cached, because every SSIS rule needs them.
     ssis_resource_indexes: Vec<usize>,
     /// Maps a lowercase service name to its installations, as (node index, service index) in node order.

@@ -139,14 +139,13 @@ impl Survey {
     pub(super) fn find_sql_servers(&self) -> Vec<(usize, String, String)> {
         self.resources_of_type(ResourceType::SqlServer)
             .map(|resource| {
-                let document = &self.document.resource[resource].value;
-                let instance = document.instance_name.text().unwrap_or("MSSQLSERVER").to_owned();
+                let instance = self.find_instance_name(resource).to_owned();
                 (resource, self.virtual_server_name(resource), instance)
             })
             .collect()
     }
 
-    fn virtual_server_name(&self, sql: usize) -> String {
+    pub(super) fn virtual_server_name(&self, sql: usize) -> String {
         let stated = self.document.resource[sql]
             .value
             .virtual_server_name

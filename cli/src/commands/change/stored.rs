@@ -3,7 +3,7 @@
 use std::path::Path;
 use std::sync::Arc;
 
-use callboard_validator::change::{ClusterDescription, LiveCluster};
+use callboard_validator::change::{ClusterDescription, LiveCluster, PlanRules};
 use callboard_validator::files::FileNameOrigin;
 
 use super::retest::{RunState, state_scenarios};
@@ -244,6 +244,8 @@ impl LoadedPlan {
         }
         let export =
             export.with_relevant_registry_keys(&[start, self.rehearsed_plan.final_cluster.description()]);
+        let rules = PlanRules { accounts_for_stores: start.rules().accounts_for_stores, ..export.rules() };
+        let export = export.with_rules(rules);
         let export = LiveCluster::new(export, ClusterDescription::default())?;
         let planned = [&self.rehearsed_plan.initial_cluster, &self.rehearsed_plan.final_cluster];
         let export = other_source::with_names_of(export, planned);

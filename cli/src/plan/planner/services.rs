@@ -76,9 +76,13 @@ pub(super) fn is_sql_instance(resource: &Resource) -> bool {
     matches!(resource.kind, ResourceKind::SqlServer { .. })
 }
 
-/// Returns a SQL Server resource's instance name, from the estate or from a default name like
-/// `SQL Server (NAME)`.
+/// Returns a SQL Server resource's instance name. For one that was not read, and in a plan of an earlier version, the
+/// script tries the name that Setup has put into that of the resource.
 pub(crate) fn sql_instance_name(cluster: &LiveCluster, resource: &str) -> Option<String> {
+    if let Some(name) = cluster.instance_name(resource) {
+        return Some(name.to_owned());
+    }
+
     let stated =
         Setting::Other { kind: Kind::Resource, name: resource.to_owned(), key: Key::InstanceName.name() };
     non_empty_text(cluster.read(&stated)).or_else(|| match resource.strip_prefix("SQL Server")? {

@@ -4,15 +4,17 @@ use std::collections::BTreeMap;
 
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::ResourceId;
-use callboard_sim::model::service::ServiceKind;
+use callboard_sim::model::service::{ServiceKind, server_name_of};
 use callboard_sim::model::ssis::{FolderStore, NameMistake};
 
 use super::Layout;
-use super::choice::Choice;
+use super::choice::{Choice, Instance};
 use super::configuration::{
     add_folder, folders, location_of, name_of, of_setup, remove_folder, set_location, usual_name,
 };
 use crate::artefact::service_configuration::{Folder, FolderKind};
+use crate::change::Key;
+use crate::survey::server_names::split_server_name;
 use crate::words::names::same_name;
 
 /// An msdb folder of a file, with the meaning that its `ServerName` has in the cluster today.
@@ -62,10 +64,20 @@ impl Choice<'_> {
         let replaceable =
             all.iter().filter(|one| one.mistake.is_some_and(|mistake| mistake.may_become(sql.id)));
         match replaceable.min_by_key(|one| !same_name(name_of(&one.folder), title)) {
-            Some(one) => set_location(text, &one.folder, &sql.server_name()),
+            Some(one) => set_location(text, &one.folder, &self.corrected_name(sql, &one.folder)),
             None if self.works_without_instance(all.is_empty()) => {}
             None => add_folder(text, FolderKind::SqlServer, title, &sql.server_name()),
         }
+    }
+
+    /// Returns the `ServerName` of an instance. If its name was not read, the folder keeps the one that it has.
+    fn corrected_name(&self, sql: Instance<'_>, folder: &Folder) -> String {
+        let resource = &self.cluster.estate().resources[sql.id].name;
+        let is_unread = self.cluster.description().is_marked_unknown(resource, Key::InstanceName);
+        let (_, written) = split_server_name(location_of(folder));
+        written
+            .filter(|_| is_unread)
+            .map_or_else(|| sql.server_name(), |name| server_name_of(sql.host, &name))
     }
 
     /// Whether SSIS keeps its layout, and was set up there without the msdb of the instance.

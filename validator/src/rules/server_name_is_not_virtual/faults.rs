@@ -204,6 +204,9 @@ fn describe_absence(
                 (false, _) => format!("points to `{node}`, which has no stand-alone instance `{service}`"),
             }
         }
+        Absence::NamedDefault => {
+            "names the default instance, which clients accept only with a port".to_owned()
+        }
         Absence::ClusterName => "is the name of the cluster, not of SQL Server".to_owned(),
         Absence::NotAtAccessPoint(resource) => {
             format!("leads to `{}`, where no SQL Server listens", survey.resources[*resource].name.value)

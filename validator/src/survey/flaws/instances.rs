@@ -76,12 +76,6 @@ impl<'a> FlawSearch<'a> {
         Some(self.find_service(self.owner_of(role)?, name)?.1)
     }
 
-    fn instance_name(&self, sql: usize) -> Option<&'a str> {
-        let stated = self.survey.document.resource[sql].value.instance_name.text();
-        let is_read = !self.survey.is_unknown(EstateTableRef::Resource(sql), "instance-name");
-        stated.or(is_read.then_some("MSSQLSERVER"))
-    }
-
     /// Returns the nodes on which a clustered instance is checked. If one list of possible owners leaves its role nowhere
     /// to go, that must not hide what its other nodes lack.
     fn intended_owners(&self, role: usize) -> Vec<usize> {
@@ -92,7 +86,8 @@ impl<'a> FlawSearch<'a> {
         }
         let sql =
             survey.resources_in(role).find(|one| survey.resources[*one].kind == ResourceType::SqlServer);
-        let engine = sql.and_then(|sql| self.instance_name(sql)).map(engine_service_name).unwrap_or_default();
+        let engine =
+            sql.and_then(|sql| survey.instance_name(sql)).map(engine_service_name).unwrap_or_default();
         let is_intended = |node: &usize| match self.find_service(*node, &engine) {
             // An engine that starts by itself is a stand-alone instance of the same name.
             Some((_, service)) => {
@@ -110,7 +105,7 @@ impl<'a> FlawSearch<'a> {
     pub(super) fn check_clustered_instance(&mut self, resource: usize, role: usize) {
         let survey = self.survey;
         let document = &survey.document.resource[resource].value;
-        let instance = self.instance_name(resource);
+        let instance = survey.instance_name(resource);
         let name = instance.map(engine_service_name).unwrap_or_default();
         let usual_account = survey.clustered_sql_account(resource, instance.unwrap_or_default());
         let on_owner = self.service_on_owner(role, &name);
@@ -158,7 +153,9 @@ impl<'a> FlawSearch<'a> {
         let survey = self.survey;
         let sql =
             survey.resources_in(role).find(|one| survey.resources[*one].kind == ResourceType::SqlServer);
-        let Some(name) = sql.and_then(|sql| self.instance_name(sql)).map(agent_service_name) else { return };
+        let Some(name) = sql.and_then(|sql| survey.instance_name(sql)).map(agent_service_name) else {
+            return;
+        };
         for node in self.intended_owners(role) {
             let at = Placement { resource, node };
             self.check_service(at, role, &name);

@@ -67,6 +67,8 @@ pub(crate) enum Absence {
     NotAtAccessPoint(usize),
     /// The host is that of this failover cluster instance, whose instance name is missing or wrong.
     InstanceName(usize),
+    /// The name ends in `\MSSQLSERVER`, which clients refuse unless they have a port.
+    NamedDefault,
     /// The host is that of a failover cluster instance, which listens on `port` instead.
     Port {
         sql: usize,
@@ -110,12 +112,20 @@ impl Survey {
 
         let own_host =
             computer_name.filter(|_| form == NameForm::Local).and_then(|one| self.host_name_of(one));
-        let msdb = self.find_msdb(ServerName { host: own_host.unwrap_or(name.host), ..name });
+        let mut msdb = self.find_msdb(ServerName { host: own_host.unwrap_or(name.host), ..name });
         let clustered = msdb.same().and_then(Msdb::clustered_instance);
+        let mut mistake = self.find_mistake(name, &msdb);
+
+        let names_default =
+            name.port.is_none() && name.instance.is_some_and(|own| same_name(own, DEFAULT_INSTANCE));
+        if names_default && mistake.is_none() && !self.is_of_earlier_plan {
+            mistake = clustered.map(NameMistake::PartOf);
+            msdb = ByNode::Same(Msdb::Absent(Absence::NamedDefault));
+        }
 
         ResolvedServerName {
             form,
-            mistake: self.find_mistake(name, &msdb),
+            mistake,
             is_default_of_setup: form == NameForm::Local && name.instance.is_none() && name.port.is_none(),
             assumed_port: name.port.filter(|port| clustered.is_some_and(|sql| !self.listens_on(sql, *port))),
             identity: comparable_server_name(
@@ -164,16 +174,7 @@ impl Survey {
 
     /// Checks the instance name or the port. A client that is given a port ignores the instance name.
     fn msdb_of_clustered_instance(&self, sql: usize, name: ServerName<'_>) -> Msdb {
-        // Setup names the resource after its instance, and a typed estate may state the instance nowhere else.
-        let is_named_so = self.document.resource[sql].value.instance_name.value().is_none()
-            && same_name(
-                &self.resources[sql].name.value,
-                &format!("SQL Server ({})", name.instance_or_default()),
-            );
-        let has_right_name =
-            same_name(self.instance_name_of(InstanceRef::Clustered(sql)), name.instance_or_default())
-                || is_named_so
-                || self.is_unknown(EstateTableRef::Resource(sql), "instance-name");
+        let has_right_name = self.may_have_instance_name(sql, name.instance_or_default());
 
         match (name.port, self.document.resource[sql].value.tcp_port.value()) {
             (Some(written), Some(&port)) if written != port => Msdb::Absent(Absence::Port { sql, port }),
@@ -260,7 +261,7 @@ impl Survey {
             InstanceRef::StandAlone(node, service) => {
                 instance_of_engine_service(&self.nodes[node].services[service].name.value)
             }
-            InstanceRef::Clustered(sql) => self.document.resource[sql].value.instance_name.text(),
+            InstanceRef::Clustered(sql) => self.instance_name(sql),
         };
         name.unwrap_or(DEFAULT_INSTANCE)
     }
