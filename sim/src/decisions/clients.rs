@@ -558,6 +558,7 @@ fn find_ssis_service(
         .services_on(node)
         .filter(|service| estate.is_ssis(*service))
         .filter_map(|service| world.services[service].map(|running| (service, running)))
+        .filter(|(service, running)| running.by.is_some() || !estate.services[*service].is_idle)
         .filter(|(_, running)| {
             is_wanted(running)
                 && !running.hung

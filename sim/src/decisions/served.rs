@@ -193,18 +193,33 @@ pub(crate) fn has_unread_services(estate: &Estate, node: NodeId) -> bool {
         && estate.unknown.iter().any(|fact| fact.of == Object::Node(node) && fact.key == "service")
 }
 
-/// Iterates over the stores of a configuration as a node sees them when a scenario starts. `None` is a `ServerName` at
-/// which nothing answers.
+/// Iterates over the stores of a configuration as a node sees them when a scenario starts. `None` is a folder that leads
+/// nowhere.
 pub fn listed_stores(
     estate: &Estate,
     content: ContentId,
     by: Option<ResourceId>,
     node: NodeId,
 ) -> impl Iterator<Item = Option<StoreId>> {
-    estate.configuration(content).folders.iter().filter_map(move |folder| match &folder.store {
-        FolderStore::FileSystem { folder, .. } => Some(Some(folder.as_ref()?.on(node))),
-        FolderStore::SqlServer { .. } => Some(ssis::sql_target(estate, &folder.store, by, node)?.store()),
-    })
+    estate
+        .configuration(content)
+        .folders
+        .iter()
+        .map(move |folder| initial_store(estate, &folder.store, by, node))
+}
+
+/// Returns the store that a folder leads to when a scenario starts.
+#[doc(hidden)]
+pub fn initial_store(
+    estate: &Estate,
+    folder: &FolderStore,
+    by: Option<ResourceId>,
+    node: NodeId,
+) -> Option<StoreId> {
+    match folder {
+        FolderStore::FileSystem { folder, .. } => Some(folder.as_ref()?.on(node)),
+        FolderStore::SqlServer { .. } => ssis::sql_target(estate, folder, by, node)?.store(),
+    }
 }
 
 /// Returns the server name that a client uses for one store.

@@ -1,6 +1,6 @@
 //! The SSIS packages that clients lose in a run.
 
-use crate::decisions::clients::{Answer, RequestVerdict};
+use crate::decisions::clients::{Answer, ConnectOutcome, RequestVerdict};
 use crate::decisions::served::{ServedStores, Serving};
 use crate::model::estate::Estate;
 use crate::model::ids::{ClientId, NodeSet};
@@ -52,7 +52,7 @@ fn serving_afterwards(before: State<'_>, after: State<'_>) -> Vec<(ClientId, Ser
             continue;
         }
         names.push(name);
-        for (store, _) in before.0.stores.pairs().filter(|(_, store)| !store.is_unused_default) {
+        for (store, _) in before.0.stores.pairs().filter(|(_, store)| store.matters()) {
             if earlier.serving(id, store) == Serving::Served {
                 all.push((id, later.serving(id, store)));
             }
@@ -67,10 +67,17 @@ fn new_refusals(before: State<'_>, after: State<'_>) -> Vec<Answer> {
     for (id, client) in before.0.clients.pairs().filter(|(_, client)| !client.is_assumed) {
         let kinds = [StoreName::Msdb, StoreName::FileSystem];
         for listing in kinds.into_iter().flat_map(|kind| list_each_folder(before, after, id, kind)) {
-            let was_allowed = listing.before.is_some_and(|answer| answer.verdict == RequestVerdict::Allowed);
+            let Some(earlier) = listing.before.filter(|answer| answer.verdict == RequestVerdict::Allowed)
+            else {
+                continue;
+            };
             let answer = listing.after;
+            let loses_nothing = answer.connect == ConnectOutcome::Ok
+                && answer.request.store == StoreName::FileSystem
+                && matches!(answer.verdict, RequestVerdict::WrongStore | RequestVerdict::Unavailable)
+                && earlier.store.is_some_and(|store| before.0.stores[store].is_unused_default);
             let tries_elsewhere = client.has_assumed_server && answer.verdict == RequestVerdict::Unavailable;
-            if was_allowed
+            if !loses_nothing
                 && answer.verdict.is_refusal()
                 && !tries_elsewhere
                 && refusals.last() != Some(&answer)

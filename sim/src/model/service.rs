@@ -31,6 +31,9 @@ pub struct Service {
     /// Whether the service was seen to be stopped.
     #[doc(hidden)]
     pub was_stopped: bool,
+    /// Whether the service is the SSIS of another version, which nobody is known to use.
+    #[doc(hidden)]
+    pub is_idle: bool,
 }
 
 /// The identity that a service has on the network (`delegation:D-37`).

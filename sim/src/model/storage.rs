@@ -96,6 +96,19 @@ pub struct Store {
     /// Whether the estate leaves it open that the store exists.
     #[doc(hidden)]
     pub is_unverified: bool,
+    /// The store's entry in a file that a node names, or that clustered SSIS is meant to read.
+    #[doc(hidden)]
+    pub listing: Option<Listing>,
+}
+
+/// The entry of a store in an SSIS configuration file.
+#[derive(Debug, Clone)]
+#[doc(hidden)]
+pub struct Listing {
+    /// The folder name that users see.
+    pub title: String,
+    /// Whether a checkpoint keeps SSIS from reading any file that has the entry.
+    pub is_overridden: bool,
 }
 
 /// The server to which SSIS connects for a file share or an unlisted msdb.
@@ -131,13 +144,34 @@ impl std::fmt::Display for UnlistedInstance {
 }
 
 impl Store {
+    /// Returns a store without packages, which no file lists.
+    #[doc(hidden)]
+    pub fn new(kind: StoreKind) -> Store {
+        Store {
+            kind,
+            packages: Vec::new(),
+            is_unused_default: false,
+            is_unread: false,
+            host: None,
+            is_unverified: false,
+            listing: None,
+        }
+    }
+
+    /// Whether users would miss the store: a file lists it, and it is more than an unused default of Setup.
+    #[doc(hidden)]
+    pub fn matters(&self) -> bool {
+        self.listing.is_some() && !self.is_unused_default
+    }
+
     /// Whether it is a folder on another computer. Each node opens a Cluster Shared Volume by a local path.
     pub(crate) fn is_on_file_server(&self) -> bool {
         matches!(self.kind, StoreKind::Folder { .. }) && self.host.is_some()
     }
 
     /// Whether the store is a folder that is known not to exist.
-    pub(crate) fn is_missing(&self) -> bool {
+    #[doc(hidden)]
+    pub fn is_missing(&self) -> bool {
         matches!(self.kind, StoreKind::Folder { exists: false, .. }) && !self.is_unverified
     }
 

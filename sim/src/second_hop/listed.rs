@@ -84,12 +84,16 @@ fn of_clustered_service(estate: &Estate, world: &World, intended: &IntendedConfi
     let mut folders =
         of_configuration(estate, world, content, Some(resource), world.owner_of(estate, resource));
 
-    // An empty folder in the place of the intended store is one fault, which the request for that store shows.
-    let has_no_packages = |one: &ListedFolder| {
-        one.store.map(|store| &estate.stores[store]).is_none_or(|store| {
-            store.is_missing() || store.is_unused_default && one.folder.kind == StoreName::FileSystem
-        })
-    };
+    // Setup's unused folder counts only if users have no other one in which to save a package.
+    let is_unused = |listed: &ListedFolder| listed.store.is_some_and(|store| !estate.stores[store].matters());
+    let is_folder = |listed: &ListedFolder| listed.folder.kind == StoreName::FileSystem;
+    if intended.store.is_some() || folders.iter().any(|listed| is_folder(listed) && !is_unused(listed)) {
+        folders.retain(|listed| !is_folder(listed) || !is_unused(listed));
+    }
+
+    // A dead entry in the place of the intended store is one fault, which the request for that store shows.
+    let has_no_packages =
+        |listed: &ListedFolder| listed.store.is_none_or(|store| estate.stores[store].is_missing());
     for (kind, wanted) in
         [(StoreName::Msdb, intended.sql.and_then(SqlTarget::store)), (StoreName::FileSystem, intended.store)]
     {
@@ -105,7 +109,8 @@ fn of_clustered_service(estate: &Estate, world: &World, intended: &IntendedConfi
 
 fn of_unclustered_service(estate: &Estate, world: &World, node: NodeId) -> Vec<ListedFolder> {
     let running = clients::ssis_service_on_node(estate, world, node).map(|(service, _)| service);
-    let Some(service) = running.or_else(|| estate.services_on(node).find(|service| estate.is_ssis(*service)))
+    let mut installed = estate.services_on(node).filter(|service| estate.is_ssis(*service));
+    let Some(service) = running.or_else(|| installed.find(|service| !estate.services[*service].is_idle))
     else {
         return Vec::new();
     };

@@ -1,11 +1,13 @@
 //! Converts SSIS configuration files to the simulator's model, with each folder as the survey resolves it.
 
+use callboard_sim::decisions::served::initial_store;
+use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::*;
 use callboard_sim::model::ssis::{
     BUILT_IN_SERVER_NAME, BUILT_IN_STORE_PATH, Configuration, FolderStore, NameMistake, ServiceConfig,
-    SqlTarget, TopLevelFolder,
+    SqlTarget, TopLevelFolder, built_in_defaults,
 };
-use callboard_sim::model::storage::StoreHost;
+use callboard_sim::model::storage::{Listing, StoreHost};
 
 use super::storage::MsdbStores;
 use super::{Lowering, indexes_in_id_order};
@@ -22,6 +24,32 @@ impl Lowering<'_, '_> {
         let mut contents = vec![ServiceConfig::Valid(self.default_ssis_configuration(msdb))];
         contents.extend(files.iter().map(|file| self.lower_configuration_file(file, msdb)));
         IdVec::from_vec(contents)
+    }
+
+    /// Marks each store that a configuration file in use lists.
+    pub(super) fn mark_listed_stores(&mut self, estate: &mut Estate) {
+        let mut files = self.survey.files_in_use();
+        files.sort_by_key(|file| file.is_overridden);
+        for file in files {
+            let content = file.content.map(|content| self.interned_storage.intern_file_content(content));
+            let content = content.filter(|id| matches!(estate.contents[*id], ServiceConfig::Valid(_)));
+            let resource = file.resource.map(|ssis| self.ids.resources[ssis]);
+            let node = self.ids.nodes[file.node];
+
+            let mut found = Vec::new();
+            for folder in &estate.configuration(content.unwrap_or_else(built_in_defaults)).folders {
+                let store = initial_store(estate, &folder.store, resource, node);
+                if let Some(store) = store.filter(|store| estate.stores[*store].listing.is_none()) {
+                    found.push((
+                        store,
+                        Listing { title: folder.name.clone(), is_overridden: file.is_overridden },
+                    ));
+                }
+            }
+            for (store, listing) in found {
+                estate.stores[store].listing.get_or_insert(listing);
+            }
+        }
     }
 
     fn default_ssis_configuration(&mut self, msdb: &MsdbStores) -> Configuration {

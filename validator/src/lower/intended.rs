@@ -8,9 +8,8 @@ use super::Lowering;
 use super::storage::MsdbStores;
 use crate::finding::Severity;
 use crate::reader::names::report_unknown_name;
-use crate::survey::files::{FileFacts, FileLocation, FolderFacts};
-use crate::survey::package_stores::{FileFolder, PathForm};
-use crate::survey::paths::{canonical, file_name};
+use crate::survey::files::{FileFacts, FileLocation};
+use crate::survey::paths::canonical;
 use crate::syntax::field::Field;
 
 impl Lowering<'_, '_> {
@@ -66,7 +65,11 @@ impl Lowering<'_, '_> {
         let store = match stated.store_path.text() {
             Some(path) => Some(path.to_owned()),
             None => self
-                .derive_package_folder(ssis)
+                .survey
+                .main_package_folder(
+                    ssis,
+                    self.derive_configuration_file(ssis).and_then(|file| file.content.as_ref()),
+                )
                 .inspect(|path| derivation.push(format!("package store {path} (on the role's disk)"))),
         };
         let store = store.and_then(|path| match self.resolve_folder_path(&path) {
@@ -137,59 +140,5 @@ impl Lowering<'_, '_> {
         let on_own_disk =
             self.survey.files.iter().find(|file| self.survey.is_configuration_on_own_disk(ssis, file));
         named.or(on_own_disk).or(shared.first().copied())
-    }
-
-    /// Derives the package folder that SSIS should use if the estate states none: `Packages` on a disk of its
-    /// role, the only folder there, or the first `StorePath` of its configuration file.
-    fn derive_package_folder(&self, ssis: usize) -> Option<String> {
-        let own_disk = |folder: &&FolderFacts| matches!(folder.at, FileLocation::Disk(disk) if self.survey.shares_group(disk, ssis));
-        let folders: Vec<&FolderFacts> = self.survey.folders.iter().filter(own_disk).collect();
-        let file = self.derive_configuration_file(ssis).and_then(|file| file.content.as_ref());
-        let configured = file.map_or_else(Vec::new, |file| {
-            self.survey.resolve_configuration(file, Some(ssis), Vec::new()).file_folders
-        });
-
-        // An export also lists the folder of the configuration file, and folders that SSIS has nothing to do with.
-        if self.survey.is_collected() {
-            let is_on_own_disk =
-                |one: &&FileFolder| folders.iter().any(|own| one.resolved.leads_to(&own.path.value));
-            let is_shared_instead = |one: &&FileFolder| {
-                matches!(one.resolved.form, PathForm::Share(_) | PathForm::SharedVolume)
-                    && self.survey.only_packages_folder(ssis).is_none()
-            };
-            let evident = (configured.iter().find(is_on_own_disk))
-                .or_else(|| configured.iter().find(is_shared_instead))
-                .map(|one| one.written.value.clone())
-                .or_else(|| self.survey.usual_packages_folder(ssis));
-            if evident.is_some() {
-                return evident;
-            }
-        }
-        // Among several, the order of the disks in the estate must not decide.
-        let packages = folders
-            .iter()
-            .filter(|folder| file_name(&folder.path.value).eq_ignore_ascii_case("Packages"))
-            .min_by_key(|folder| {
-                let position = configured.iter().position(|one| one.resolved.leads_to(&folder.path.value));
-                (position.unwrap_or(usize::MAX), canonical(&folder.path.value))
-            });
-
-        // An empty `Packages` that the file does not name is a leftover if the packages are in a folder that it names.
-        let is_named =
-            |folder: &FolderFacts| configured.iter().any(|one| one.resolved.leads_to(&folder.path.value));
-        let is_empty =
-            |folder: &FolderFacts| folder.packages.is_empty() && folder.package_count.unwrap_or(0) == 0;
-        let is_leftover = packages.is_some_and(|folder| is_empty(folder) && !is_named(folder));
-        let packages =
-            folders.iter().find(|folder| is_leftover && is_named(folder) && !is_empty(folder)).or(packages);
-
-        let only = if folders.len() == 1 { folders.first() } else { None };
-        // With two SSIS services in the role, only the configuration file shows which folder belongs to
-        // which.
-        packages
-            .or(only)
-            .filter(|_| self.survey.other_ssis_in_role(ssis).next().is_none())
-            .map(|folder| folder.path.value.clone())
-            .or_else(|| configured.first().map(|one| one.written.value.clone()))
     }
 }

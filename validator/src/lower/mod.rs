@@ -332,6 +332,7 @@ impl Lowering<'_, '_> {
         self.add_flaws(&mut estate);
         self.mark_standby_addresses_persistent(&mut estate);
         estate.call_graph = self.lower_call_graph(&estate);
+        self.mark_listed_stores(&mut estate);
         Some(estate)
     }
 
@@ -365,6 +366,7 @@ impl Lowering<'_, '_> {
                     account: document.account.text().unwrap_or("NT AUTHORITY\\NETWORK SERVICE").to_owned(),
                     recovery,
                     start_blocker: None,
+                    is_idle: self.survey.is_idle_ssis(node, &service.name.value),
                     was_stopped: document.stopped.value().is_some_and(|flag| flag.0),
                     is_assumed: self
                         .survey

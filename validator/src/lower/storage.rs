@@ -14,7 +14,7 @@ use callboard_sim::model::storage::{
 use super::{Lowering, MAX_IDS_PER_KIND, indexes_in_id_order, push_within_id_limit};
 use crate::survey::files::{ConfigurationFile, FileLocation, FolderFacts};
 use crate::survey::package_stores::{ByNode, Existence, ResolvedFolder, StoreServer};
-use crate::survey::paths::{PathKind, canonical, expand, is_same_setup_path};
+use crate::survey::paths::{PathKind, canonical, expand};
 use crate::survey::rights::ReadAccess;
 use crate::survey::script::{Script, Step};
 use crate::syntax::nearest::nearest;
@@ -80,7 +80,7 @@ impl InternedStorage {
         let is_unused_default = matches!(kind, StoreKind::LocalMsdb(_));
         push_within_id_limit(
             &mut self.package_stores,
-            Store { kind, packages, is_unused_default, is_unread: false, host: None, is_unverified: false },
+            Store { packages, is_unused_default, ..Store::new(kind) },
             &mut self.exceeds_size_limit,
         )
     }
@@ -105,18 +105,7 @@ impl InternedStorage {
         *self.folder_ids.entry((volume, canonical(path))).or_insert_with(|| {
             let kind =
                 StoreKind::Folder { volume, path: path.to_owned(), exists, rights: vec![None; clients] };
-            push_within_id_limit(
-                stores,
-                Store {
-                    kind,
-                    packages: Vec::new(),
-                    is_unused_default: false,
-                    is_unread: false,
-                    host: None,
-                    is_unverified: false,
-                },
-                is_over_limit,
-            )
+            push_within_id_limit(stores, Store::new(kind), is_over_limit)
         })
     }
 }
@@ -203,11 +192,10 @@ impl Lowering<'_, '_> {
         for service in services.iter() {
             if let ServiceKind::Ssis(version) = service.kind {
                 let path = version.default_packages_folder();
-                let mut used = self.survey.folders.iter().filter(|folder| folder.has_packages());
                 let id =
                     self.interned_storage.intern_folder(Volume::Local(service.node), &path, true, clients);
                 self.interned_storage.package_stores[id].is_unused_default =
-                    !used.any(|folder| is_same_setup_path(&folder.path.value, &path));
+                    !self.survey.is_setup_folder_used(version);
                 self.interned_storage.package_stores[id].is_unread =
                     self.survey.is_setup_folder_unread(nodes[service.node.index()], &path);
             }

@@ -101,9 +101,11 @@ fn check_configuration(survey: &Survey, configuration: &ResolvedConfiguration, f
     let is_unused = |path: &str| !folders.iter().any(|folder| folder.resolved.leads_to(path));
     let problems: Vec<_> = match configuration.resource {
         Some(ssis) => {
-            let usual = survey
-                .only_packages_folder(ssis)
-                .map(|path| UsualFolder { path, is_unused: is_unused(path) });
+            let usual = survey.only_packages_folder(ssis).map(|path| UsualFolder {
+                path,
+                is_unused: is_unused(path),
+                has_packages: has_packages(survey, path),
+            });
             folders.iter().map(|folder| problem_in_role(survey, ssis, folder, usual)).collect()
         }
         None => {
@@ -131,6 +133,13 @@ fn check_configuration(survey: &Survey, configuration: &ResolvedConfiguration, f
             .caused_by(configuration.causes(survey, RULE.code, &folder.title, &configuration.nodes))
             .severity(if is_further_folder { Severity::Warning } else { problem.severity });
 
+        if is_spare_default(survey, configuration, folder) {
+            finding.severity(Severity::Warning).help(format!(
+                "check that the folder is empty on each node, remove its entry, then {}",
+                configuration.restart_advice()
+            ));
+            continue;
+        }
         if let Some(path) = unlisted.take() {
             let all = configuration.file.configuration.as_ref().map_or(&[][..], |file| &file.folders);
             let title = unused_folder_name("File System", all);
@@ -164,12 +173,31 @@ fn unlisted_packages_folder<'a>(
     configuration: &ResolvedConfiguration,
 ) -> Option<&'a str> {
     let ssis = configuration.resource?;
-    let path = survey.only_packages_folder(ssis)?;
+    let path = survey.only_packages_folder(ssis).filter(|path| has_packages(survey, path))?;
     let is_stated =
         survey.intended_configuration_for(ssis).is_some_and(|one| one.store_path.text().is_some());
     let is_other_share =
         |one: &FileFolder| matches!(one.resolved.form, PathForm::Share(_)) && !one.resolved.leads_to(path);
     (!is_stated && configuration.file_folders.iter().all(is_other_share)).then_some(path)
+}
+
+fn has_packages(survey: &Survey, path: &str) -> bool {
+    survey.folders.iter().any(|folder| folder.path.value == path && folder.has_packages())
+}
+
+/// Whether a folder is Setup's unused one, beside another that fails over and is all that SSIS must serve.
+fn is_spare_default(survey: &Survey, configuration: &ResolvedConfiguration, folder: &FileFolder) -> bool {
+    let Some(ssis) = configuration.resource.filter(|ssis| survey.is_unused_setup_folder(*ssis, folder))
+    else {
+        return false;
+    };
+    let stated = survey.intended_configuration_for(ssis).and_then(|intent| intent.store_path.text());
+    let main =
+        stated.map(str::to_owned).or_else(|| survey.main_package_folder(ssis, Some(&configuration.file)));
+    let mut working = configuration.file_folders.iter().filter(|other| survey.fails_over_with(ssis, other));
+    main.is_some_and(|path| {
+        working.any(|other| other.written.value == path || other.resolved.leads_to(&path))
+    })
 }
 
 /// Whether a folder could hold packages. A typed estate rarely lists the local folders of its nodes.
@@ -202,6 +230,7 @@ struct UsualFolder<'a> {
     path: &'a str,
     /// Whether no `StorePath` of the file leads to the folder.
     is_unused: bool,
+    has_packages: bool,
 }
 
 fn problem_in_role(
@@ -286,7 +315,7 @@ fn wrong_folder_problem(disk: &str, folder: &FileFolder, usual: UsualFolder<'_>)
 
     let predicate = match resolved.existence {
         Existence::Listed(_) | Existence::Unverified => return None,
-        Existence::Implied | Existence::Assumed if !usual.is_unused => return None,
+        Existence::Implied | Existence::Assumed if !usual.is_unused || !usual.has_packages => return None,
         _ if is_root => format!("is the root of `{disk}`, not the folder `{missed}`"),
         Existence::Implied | Existence::Assumed => format!("is not the package folder `{missed}`"),
         Existence::Missing if usual.is_unused => {

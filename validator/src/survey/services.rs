@@ -48,7 +48,17 @@ impl Survey {
 
     /// Returns the registry value that names the configuration file of a node's unclustered SSIS service.
     pub fn unclustered_ssis_path_value(&self, node: usize) -> Option<&RegistryValue> {
-        let entries = Survey::configuration_path_entries(self.ssis_release_on(node)?);
+        self.path_value(node, self.ssis_release_on(node)?)
+    }
+
+    /// Returns the path of the file that a node's own registry gives to its SSIS service.
+    pub(super) fn named_path(&self, node: usize, version: SqlVersion) -> String {
+        let entry = self.path_value(node, version);
+        entry.map_or_else(|| version.default_configuration_file(), |value| value.data.clone())
+    }
+
+    fn path_value(&self, node: usize, version: SqlVersion) -> Option<&RegistryValue> {
+        let entries = Survey::configuration_path_entries(version);
         self.nodes[node].registry.iter().find(|value| {
             !value.data.trim().is_empty()
                 && entries.iter().any(|(key, name)| value.has_key_and_name(key, name))
@@ -73,9 +83,6 @@ impl Survey {
     }
 
     pub(crate) fn stand_alone_file(&self, node: usize) -> Option<&FileFacts> {
-        let release = self.ssis_release_on(node)?;
-        let entry = self.unclustered_ssis_path_value(node);
-        let path = entry.map_or_else(|| release.default_configuration_file(), |value| value.data.clone());
-        self.file_at(&path, node)
+        self.file_at(&self.named_path(node, self.ssis_release_on(node)?), node)
     }
 }

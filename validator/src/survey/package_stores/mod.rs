@@ -4,6 +4,7 @@
 //! not describe. Rules read the result here, and the planner reads it from the model. Neither interprets a name.
 
 mod double_hops;
+mod in_use;
 mod paths;
 mod servers;
 mod similar_names;
