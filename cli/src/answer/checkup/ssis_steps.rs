@@ -18,8 +18,11 @@ struct Work {
 
 /// Returns an imperative clause for each step; `None` if the planner finds no order that works.
 pub(super) fn describe<'a>(estate: &Estate, remedy: &'a SsisRemedy) -> Option<&'a Vec<String>> {
-    let find = || ordered_steps(&remedy.stated, &remedy.desired(estate)?).filter(|steps| !steps.is_empty());
-    remedy.steps.get_or_init(|| Some(describe_steps(&find()?))).as_ref()
+    let clauses = remedy.steps.get_or_init(|| {
+        let preview = ordered_steps(&remedy.stated, &remedy.desired(estate)?)?;
+        Some([preview.rescues, describe_steps(&preview.steps)].concat())
+    });
+    clauses.as_ref()
 }
 
 /// The same work on one node after the other is said once.

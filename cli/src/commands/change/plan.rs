@@ -517,7 +517,12 @@ fn read_stored_plan_inputs(args: &Args, io: &mut Io<'_>) -> Result<PlanInputsV1,
                 .to_owned(),
     }
     };
-    match stored::read_plan_file(&args.current, io) {
+    let stored = stored::read_plan_file(&args.current, io);
+    if let Ok((_, Ok(file))) = &stored {
+        refuse_lost_stores(&file.origin)?;
+    }
+
+    match stored {
         Ok((_, Ok(file))) => Ok(PlanInputsV1 {
             overridden: args.overridden.clone(),
             has_defaults_of_2022: file.origin.desired.is_some(),
@@ -535,4 +540,19 @@ fn read_stored_plan_inputs(args: &Args, io: &mut Io<'_>) -> Result<PlanInputsV1,
         Ok((_, Err(PlanFileError::NotAPlan))) | Err(_) => Err(usage()),
         Ok((name, Err(defect))) => Err(stored::plan_file_error(&name, defect)),
     }
+}
+
+/// Fails if an earlier version has derived a desired estate without a working SSIS store. No new plan can correct that.
+fn refuse_lost_stores(origin: &PlanInputsV1) -> Result<(), Error> {
+    let is_suspect = !origin.accounts_for_stores && origin.desires_ssis();
+    let Some(advice) = origin.advise_fresh_plan().filter(|_| is_suspect) else { return Ok(()) };
+    let plan = origin.rebuild_plan()?;
+
+    let lost = Vec::from_iter(plan.safety_gate.lost_stores()).join(" and ");
+    if lost.is_empty() {
+        return Ok(());
+    }
+    Err(Error::Refused {
+        why: printable(&format!("this plan takes {lost} away from SSIS; {advice}")).to_string(),
+    })
 }

@@ -18,6 +18,7 @@ use crate::json::apply::{ApplyResultV1, SettingMismatchV1};
 use crate::json::parts::{CommandV1, LabelV1};
 use crate::json::plan::{PlanV1, SafetyCheckProblemV1};
 use crate::plan::catching_up::caught_up;
+use crate::plan::document::packages::trusted_checkpoints;
 use crate::plan::export_age::ExportAge;
 use crate::plan::harms;
 use crate::plan::planner::unseen_work::UnseenWork;
@@ -298,10 +299,16 @@ impl LoadedPlan {
                 format!("the commands also interrupt {}, which the plan does not say", join_list(new, "and"));
             risks.push(Statement::new(LabelV1::Caution, clause));
         }
-        if !self.stored_plan.origin.accounts_for_edits {
-            let faulty = self.regenerated_json.warnings.iter().filter(|one| one.reason.is_about_edit());
-            risks.extend(faulty.map(|one| one.reason.to_statement(LabelV1::Warning)));
+        for warning in self.regenerated_json.warnings.iter().map(|warning| &warning.reason) {
+            if warning.is_about_lost_store()
+                || warning.is_about_edit() && !self.stored_plan.origin.accounts_for_edits
+            {
+                risks.push(warning.to_statement(LabelV1::Warning));
+            }
         }
+        risks.extend(
+            trusted_checkpoints(&self.rehearsed_plan).map(|text| Statement::verbatim(LabelV1::Warning, text)),
+        );
         risks.extend(
             self.rehearsed_plan.missing_copies.iter().map(|copy| Statement::verbatim(LabelV1::ToDo, copy)),
         );
@@ -321,11 +328,10 @@ impl LoadedPlan {
 
     fn replan_advice(&self) -> Statement {
         // Its desired estate holds the fix that is now known to do harm.
-        if self.rehearsed_plan.is_fix && !self.regenerated_json.gate.open {
-            return Statement::next(
-                Priority::Proceed,
-                "make a new plan with `--change fix`, from a fresh export",
-            );
+        if let Some(advice) = self.stored_plan.origin.advise_fresh_plan()
+            && !self.regenerated_json.gate.open
+        {
+            return Statement::next(Priority::Proceed, advice);
         }
         let replan =
             CommandV1::callboard(format!("plan {} -o new-plan.json", quote_argument(&self.file_name)));

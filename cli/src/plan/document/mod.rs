@@ -9,7 +9,7 @@ mod leftovers;
 mod objectives;
 mod origin;
 mod package_checks;
-mod packages;
+pub(crate) mod packages;
 mod procedure;
 mod purpose;
 mod reasons;

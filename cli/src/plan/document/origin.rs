@@ -115,6 +115,12 @@ impl PlanInputsV1 {
         self.desired.is_some() && self.problems.is_none() && self.ssis.is_none()
     }
 
+    /// Says how to derive the desired estate again; `None` unless callboard has derived it.
+    pub(crate) fn advise_fresh_plan(&self) -> Option<String> {
+        let change = self.problems.as_ref().map(|_| "fix").or(self.ssis.as_ref().map(|_| "ssis"))?;
+        Some(format!("make a new plan with `--change {change}`, from a fresh export"))
+    }
+
     pub(crate) fn desires_ssis(&self) -> bool {
         self.desired
             .as_ref()

@@ -62,7 +62,7 @@ pub(super) fn after_rollback(plan: &Plan) -> Vec<String> {
 }
 
 /// Asks to check each unread checkpoint with which a step starts SSIS, as in the stored plans of earlier versions.
-fn trusted_checkpoints(plan: &Plan) -> impl Iterator<Item = String> {
+pub(crate) fn trusted_checkpoints(plan: &Plan) -> impl Iterator<Item = String> {
     let start = &plan.initial_cluster;
     let trusted = start.description().checkpoints().filter(|(resource, key, _)| {
         let checkpoint = Setting::Checkpoint { resource: (*resource).to_owned(), key: (*key).to_owned() };

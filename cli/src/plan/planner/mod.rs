@@ -221,6 +221,10 @@ pub(crate) fn build_plan(
 
     let is_edited = matches!(goal, PlanGoal::ReachDesiredEstate { is_edited: true, .. });
     let leftovers = if is_edited { Leftovers::find(&differences, &order) } else { Leftovers::default() };
+    let mut manual_preparations = differences.manual_preparations.clone();
+    if matches!(kind, PlanKind::Change) && order.blocked.is_none() {
+        manual_preparations.extend(safety_gate.check_package_stores(&differences, &rehearsal.end, is_edited));
+    }
     let outages = order.workloads.outages(&order.steps);
     let steps =
         order.steps.into_iter().zip(rehearsal.checks).zip(rehearsal.failures).zip(rehearsal.conditions);
@@ -245,7 +249,7 @@ pub(crate) fn build_plan(
         leftovers,
         store_moves: differences.current.store_moves(&differences.desired),
         omitted_store_moves: differences.current.omitted_store_moves(&differences.desired),
-        manual_preparations: differences.manual_preparations,
+        manual_preparations,
         manual_follow_ups: differences.manual_follow_ups,
         safety_gate,
         kind,

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use callboard_sim::model::availability_group::ReplicaInstance;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{GroupId, NodeId, ResourceId};
 use callboard_sim::model::registry::is_at_or_below;
@@ -155,7 +156,11 @@ fn choose_instance<'a>(cluster: &'a LiveCluster, request: Request<'_>) -> Result
         request.names_a_disk() && disks_of(cluster, one.role).iter().any(|disk| request.admits(disk))
     };
     let is_served = |one: &Instance<'_>| {
-        cluster.top_level_folders().any(|(_, folder)| folder.store.names_instance(one.id))
+        let mut listed = estate
+            .stores
+            .iter()
+            .filter(|store| store.listing.as_ref().is_some_and(|entry| !entry.is_overridden));
+        listed.any(|store| store.instance() == Some(ReplicaInstance::Clustered(one.id)))
     };
     let has_ssis = |one: &Instance<'_>| {
         estate

@@ -5,6 +5,7 @@ mod choice;
 pub mod configuration;
 mod entry;
 mod files;
+pub mod listed;
 mod merge;
 mod moves;
 pub mod repair;

@@ -2,7 +2,7 @@
 
 use callboard_sim::impact::wrong_configurations;
 
-use super::stores::{PackageFolder, ServedFolder, StoreMove};
+use super::stores::{PackageFolder, ServedFolder, StoreMove, is_made_by_setup};
 use crate::change::{LiveCluster, Volume};
 use crate::words::names::same_name;
 
@@ -11,7 +11,11 @@ impl LiveCluster {
     /// Pairs each folder that SSIS no longer serves in `desired` with those that take its place.
     pub fn store_moves(&self, desired: &LiveCluster) -> Vec<StoreMove> {
         if self.description.rules.copies_from_all_nodes {
-            return self.store_moves_of_all_nodes(desired);
+            let mut moves = self.store_moves_of_all_nodes(desired);
+            if self.description.rules.accounts_for_stores {
+                self.add_moves_of_listed_folders(desired, &mut moves);
+            }
+            return moves;
         }
 
         let folders = FolderChange { old: self.served_folders(), new: desired.served_folders() };
@@ -31,6 +35,25 @@ impl LiveCluster {
         }
         omitted.retain(|moved| !moved.from.is_empty());
         omitted
+    }
+
+    /// Adds the folders of the files that no service has loaded, such as the shared file of an SSIS that started at boot.
+    fn add_moves_of_listed_folders(&self, desired: &LiveCluster, moves: &mut Vec<StoreMove>) {
+        let [old, mut new] = [self, desired].map(|cluster| {
+            let in_effect = cluster.listed_stores().into_iter().filter(|store| !store.is_overridden);
+            Vec::from_iter(in_effect.filter_map(|store| store.folder))
+        });
+        new.retain(|target| target.exists && !is_made_by_setup(&target.folder.path));
+        let folders = FolderChange { old, new };
+
+        let dropped = self.stores_dropped_in(desired).into_iter().filter(|store| store.can_be_lost);
+        for old in dropped.filter_map(|store| store.folder) {
+            if !moves.iter().any(|moved| moved.from.contains(&old.folder)) {
+                folders
+                    .successors(&old, folders.new_name_of(&old))
+                    .for_each(|to| add_source(moves, &old.folder, to));
+            }
+        }
     }
 
     fn store_moves_of_all_nodes(&self, desired: &LiveCluster) -> Vec<StoreMove> {

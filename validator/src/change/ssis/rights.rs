@@ -81,7 +81,8 @@ impl ClusterDescription {
 /// Gives each new package folder the rights that users had on the old ones.
 pub(super) fn carry_over(cluster: &LiveCluster, desired: &mut ClusterDescription) {
     let current = cluster.description();
-    let mut old_folders = cluster.served_folders().into_iter().chain(cluster.folders_of_passive_nodes());
+    let mut old_folders =
+        cluster.listed_stores().into_iter().filter_map(|store| store.folder).chain(cluster.served_folders());
     if old_folders.all(|one| current.grants_to_users(&one.folder).is_empty()) {
         return;
     }

@@ -5,9 +5,8 @@ use std::fmt;
 use callboard_sim::model::ids::{NodeId, ResourceId, ServiceId};
 use callboard_sim::model::service::ServiceKind;
 use callboard_sim::model::ssis::{FolderStore, TopLevelFolder};
-use callboard_sim::model::storage::{self, StoreKind};
+use callboard_sim::model::storage::{self, Store, StoreKind};
 use callboard_sim::model::version::{SSIS_RELEASE_NAMES, SqlVersion, ssis_versions_of_service};
-use callboard_sim::second_hop::target::StoreTarget;
 use callboard_sim::ssis::config_if_started_now;
 use callboard_sim::world::{LoadedSsisConfig, SsisConfigOrigin};
 
@@ -124,25 +123,14 @@ impl LiveCluster {
         self.served_folders().iter().any(|one| one.folder.is_same(folder))
     }
 
-    /// Names the msdb databases that SSIS serves.
-    pub fn served_msdbs(&self) -> Vec<String> {
-        let estate = self.estate();
-        let mut names = Vec::new();
-        for (service, folder) in self.top_level_folders() {
-            let FolderStore::SqlServer { on_node, .. } = &folder.store else { continue };
-            let instance = on_node[estate.services[service].node];
-            names.extend(
-                instance
-                    .store()
-                    .map(|_| StoreTarget::Msdb(instance).name(estate))
-                    .filter(|name| !names.contains(name)),
-            );
-        }
-        names
+    /// Whether a service is an SSIS whose folders a plan must consider.
+    fn is_ssis_in_use(&self, service: ServiceId) -> bool {
+        let is_idle = self.estate().services[service].is_idle && self.description.rules.accounts_for_stores;
+        self.estate().is_ssis(service) && !is_idle
     }
 
     /// Iterates over the folders of the clustered services on their owner nodes, and of the others on every node.
-    pub(super) fn top_level_folders(&self) -> impl Iterator<Item = (ServiceId, &TopLevelFolder)> {
+    fn top_level_folders(&self) -> impl Iterator<Item = (ServiceId, &TopLevelFolder)> {
         let (estate, world) = (self.estate(), self.simulation.world());
         let serves = move |service: &ServiceId| {
             let node = estate.services[*service].node;
@@ -154,7 +142,7 @@ impl LiveCluster {
                 .filter(runs_it)
                 .map(|ssis| world.owner_of(estate, ssis))
                 .collect();
-            estate.is_ssis(*service) && (owners.is_empty() || owners.contains(&node))
+            self.is_ssis_in_use(*service) && (owners.is_empty() || owners.contains(&node))
         };
         estate.services.ids().filter(serves).flat_map(move |service| {
             let loaded = self.configuration_of(service);
@@ -192,7 +180,10 @@ impl LiveCluster {
         let estate = self.estate();
         let is_misnamed = estate.cluster.nodes.ids().all(|any| estate.service_of(resource, any).is_none());
         if is_misnamed && self.description.rules.renews_checkpoints {
-            return estate.services.ids().find(|id| estate.is_ssis(*id) && estate.services[*id].node == node);
+            return estate
+                .services
+                .ids()
+                .find(|id| self.is_ssis_in_use(*id) && estate.services[*id].node == node);
         }
         estate.service_of(resource, node)
     }
@@ -243,21 +234,31 @@ impl LiveCluster {
             else {
                 continue;
             };
-            let StoreKind::Folder { volume, path, exists, .. } = &estate.stores[folder.on(service.node)].kind
-            else {
-                continue;
-            };
-            let program = self.description.file_of_setup(&estate.cluster.nodes[service.node].name, *version);
-            let path = match parent_of(&program).and_then(parent_of) {
-                Some(installed) if is_made_by_setup(path) => format!(r"{installed}\Packages"),
-                _ => path.trim_end_matches('\\').to_owned(),
-            };
-            let shared = || super::choice::disk_with(self, &path).map(|disk| Volume::Disk(disk.name));
-            let folder = PackageFolder { volume: self.volume_by_name(*volume).or_else(shared), path };
-            if !all.iter().any(|known| known.folder.is_same(&folder)) {
-                all.push(ServedFolder { name: name.clone(), folder, exists: *exists });
-            }
+            let store = &estate.stores[folder.on(service.node)];
+            let located = self.locate_folder(store, name, Some((service.node, *version)));
+            all.extend(located.filter(|folder| !folder.is_among(&all)));
         }
         all
+    }
+
+    /// Finds the volume and path of a store; `None` for an msdb. `installation` says where Setup has put its folder.
+    pub(super) fn locate_folder(
+        &self,
+        store: &Store,
+        name: &str,
+        installation: Option<(NodeId, SqlVersion)>,
+    ) -> Option<ServedFolder> {
+        let StoreKind::Folder { volume, path, exists, .. } = &store.kind else { return None };
+        let nodes = &self.estate().cluster.nodes;
+        let program =
+            installation.map(|(node, version)| self.description.file_of_setup(&nodes[node].name, version));
+        let path = match program.as_deref().and_then(parent_of).and_then(parent_of) {
+            Some(installed) if is_made_by_setup(path) => format!(r"{installed}\Packages"),
+            _ => path.trim_end_matches('\\').to_owned(),
+        };
+
+        let shared = || super::choice::disk_with(self, &path).map(|disk| Volume::Disk(disk.name));
+        let folder = PackageFolder { volume: self.volume_by_name(*volume).or_else(shared), path };
+        Some(ServedFolder { name: name.to_owned(), folder, exists: *exists })
     }
 }

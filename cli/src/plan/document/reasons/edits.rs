@@ -8,17 +8,31 @@ use crate::text::phrases::name_few;
 const ACCOUNT_REMOVED: &str = "account-removed";
 const UNNEEDED_COPIES: &str = "unneeded-copies";
 const FAULTY_STEP: &str = "faulty-step";
+const STORE_LOST: &str = "package-store-lost";
 
 impl SafetyCheckProblemV1 {
     /// Returns whether earlier versions planned this harm, and did not report it.
     pub(crate) fn is_about_edit(&self) -> bool {
-        [ACCOUNT_REMOVED, UNNEEDED_COPIES, FAULTY_STEP].contains(&self.kind)
+        [ACCOUNT_REMOVED, UNNEEDED_COPIES, FAULTY_STEP, STORE_LOST].contains(&self.kind)
     }
+
+    pub(crate) fn is_about_lost_store(&self) -> bool {
+        self.kind == STORE_LOST
+    }
+}
+
+fn describe_lost_store(store: &String) -> SafetyCheckProblemV1 {
+    problem(
+        STORE_LOST,
+        &[store],
+        format!("Afterwards SSIS no longer serves {store}, and no step copies its packages."),
+    )
 }
 
 pub(super) fn describe_blocker(blocker: &EditBlocker) -> SafetyCheckProblemV1 {
     let list = |names: &[String]| name_few(names.to_vec(), "and");
     match blocker {
+        EditBlocker::StoreLost(store) => describe_lost_store(store),
         EditBlocker::AccountStillUsed { account, users } => problem(
             "account-in-use",
             &[account],
@@ -55,6 +69,7 @@ pub(super) fn describe_blocker(blocker: &EditBlocker) -> SafetyCheckProblemV1 {
 
 pub(super) fn describe_warning(warning: &EditWarning) -> SafetyCheckProblemV1 {
     let (object, text) = match warning {
+        EditWarning::StoreLost(store) => return describe_lost_store(store),
         EditWarning::ProtectedServiceAccount { account, users } => (
             account,
             format!(

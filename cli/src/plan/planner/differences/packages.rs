@@ -1,8 +1,11 @@
 //! Finds the SSIS packages that must be copied: off a disk before it leaves its role, and to a new store.
 
 use callboard_sim::second_hop::target::StoreTarget;
+use callboard_validator::change::ssis::listed::ListedStore;
 use callboard_validator::change::ssis::stores::{PackageFolder, StoreMove};
-use callboard_validator::change::{AVAILABLE_STORAGE, ClusterDescription, Key, Kind, Setting, Volume};
+use callboard_validator::change::{
+    AVAILABLE_STORAGE, ClusterDescription, Key, Kind, LiveCluster, Setting, Volume,
+};
 use callboard_validator::words::names::same_name;
 
 use super::Differences;
@@ -34,6 +37,25 @@ pub(crate) fn describe_sources(moved: &StoreMove) -> String {
         join_list(std::iter::once(folders[0].to_string()).chain(nodes), "and")
     };
     join_list(moved.from.chunk_by(|one, next| one.path == next.path).map(describe), "and")
+}
+
+fn describe_manual_copy(store: &ListedStore, heir: &str) -> String {
+    format!("Before you start, copy the packages in {} to {heir}, with dtutil /COPY.", store.name)
+}
+
+/// Asks a person to save the packages of a store that no step copies, in one that SSIS serves at the `end`.
+pub(in crate::plan::planner) fn describe_rescue(lost: &ListedStore, end: &LiveCluster) -> String {
+    let mut heirs = end.listed_stores();
+    heirs.retain(|store| {
+        store.is_working()
+            && store.folder().map_or(store.can_be_lost, |own| !matches!(own.volume, Some(Volume::Local(_))))
+    });
+    let heir = heirs.iter().min_by_key(|store| store.folder().is_some() != lost.folder().is_some());
+    let heir = heir.map_or("a store that fails over", |store| &store.name);
+    format!(
+        "copy the packages in {} to {heir}, with dtutil /COPY, because SSIS will no longer show them",
+        lost.name
+    )
 }
 
 impl Differences {
@@ -105,18 +127,49 @@ impl Differences {
             self.store_moves.extend((!from.is_empty()).then_some(StoreMove { from, to, is_scripted }));
         }
         self.manual_follow_ups.extend(self.missing_copies());
-        let (old, new) = (self.current.served_msdbs(), self.desired.served_msdbs());
-        // An instance that gets another name keeps its msdb.
-        let desired = self.desired.estate();
-        let remains = |name: &String| {
-            desired.stores.ids().any(|store| StoreTarget::of_store(desired, store).name(desired) == *name)
-        };
-        if let Some(heir) = new.iter().find(|name| !old.contains(name)) {
-            let left = old.iter().filter(|name| !new.contains(name) && remains(name));
-            self.manual_preparations.extend(left.map(|name| {
-                format!("Before you start, copy the packages in {name} to {heir}, with dtutil /COPY.")
-            }));
+        for (store, heir) in self.replaced_msdbs() {
+            self.manual_preparations.push(describe_manual_copy(&store, &heir));
         }
+    }
+
+    /// Pairs each msdb that stays in the cluster, but not in the configuration, with the name of the one in its place.
+    fn replaced_msdbs(&self) -> Vec<(ListedStore, String)> {
+        let added = self.desired.stores_dropped_in(&self.current);
+        let Some(heir) = added.iter().find(|store| store.folder().is_none() && store.is_working()) else {
+            return Vec::new();
+        };
+
+        let desired = self.desired.estate();
+        let remaining =
+            Vec::from_iter(desired.stores.ids().map(|id| StoreTarget::of_store(desired, id).name(desired)));
+        let mut dropped = self.current.stores_dropped_in(&self.desired);
+        dropped.retain(|store| {
+            store.folder().is_none() && store.is_working() && remaining.contains(&store.name)
+        });
+        dropped.into_iter().map(|store| (store, heir.name.clone())).collect()
+    }
+
+    /// Lists the stores that matter today, that SSIS has lost at the `end` of the steps, and that nothing copies.
+    pub(in crate::plan::planner) fn lost_stores(&self, end: &LiveCluster) -> Vec<ListedStore> {
+        let mut lost = self.current.stores_dropped_in(end);
+        lost.retain(|store| store.can_be_lost);
+        if lost.is_empty() {
+            return lost;
+        }
+
+        let omitted = self.current.omitted_store_moves(&self.desired);
+        let msdbs = self.replaced_msdbs();
+        lost.retain(|store| match store.folder() {
+            Some(folder) => {
+                !self.store_moves.iter().chain(&omitted).any(|moved| moved.from.contains(folder))
+                    && !self
+                        .package_copies
+                        .iter()
+                        .any(|copy| folder.is_at(&Volume::Disk(copy.disk.clone()), &copy.from))
+            }
+            None => !msdbs.iter().any(|(copied, _)| copied.is_same(store)),
+        });
+        lost
     }
 
     /// Leaves a folder to the step that moves all files off its disk, and returns whether there is such a step.

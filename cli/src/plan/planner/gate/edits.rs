@@ -20,6 +20,8 @@ use crate::plan::planner::tasks::disks::gets_new_letter;
 
 #[derive(PartialEq)]
 pub(crate) enum EditBlocker {
+    /// SSIS stops serving this store, and nothing copies its packages.
+    StoreLost(String),
     /// The desired estate deletes an account that is in use afterwards.
     AccountStillUsed { account: String, users: Vec<String> },
     /// A step deletes an account that is in use at that time.
@@ -32,6 +34,8 @@ pub(crate) enum EditBlocker {
 
 #[derive(PartialEq)]
 pub(crate) enum EditWarning {
+    /// SSIS stops serving this store, and nothing copies its packages.
+    StoreLost(String),
     ProtectedServiceAccount {
         account: String,
         users: Vec<String>,

@@ -9,6 +9,7 @@ mod harms;
 pub(crate) mod held_logs;
 mod moves;
 mod names;
+mod package_stores;
 mod ports;
 mod readers;
 pub(crate) mod reasons;
