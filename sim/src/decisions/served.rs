@@ -222,6 +222,20 @@ pub fn initial_store(
     }
 }
 
+/// Lists one client for each server name, since SSIS serves the same stores to all who use that name.
+pub(crate) fn first_client_of_each_name(estate: &Estate) -> Vec<ClientId> {
+    let mut names = Vec::new();
+    let mut clients = Vec::new();
+    for (id, client) in estate.clients.pairs() {
+        let name = (client.connects_to.as_ref().map(|name| name.target), client.has_assumed_server);
+        if !names.contains(&name) {
+            names.push(name);
+            clients.push(id);
+        }
+    }
+    clients
+}
+
 /// Returns the server name that a client uses for one store.
 pub fn server_for(estate: &Estate, client: ClientId, store: StoreId) -> Option<ConnectName> {
     let client = &estate.clients[client];

@@ -1,7 +1,7 @@
 //! The SSIS packages that clients lose in a run.
 
 use crate::decisions::clients::{Answer, ConnectOutcome, RequestVerdict};
-use crate::decisions::served::{ServedStores, Serving};
+use crate::decisions::served::{ServedStores, Serving, first_client_of_each_name};
 use crate::model::estate::Estate;
 use crate::model::ids::{ClientId, NodeSet};
 use crate::model::verb::{RequestAction, StoreName};
@@ -44,14 +44,8 @@ pub(crate) fn nodes_with_unknown_stores(before: State<'_>, after: State<'_>) -> 
 /// Follows each store that was served, for the first client of each server name.
 fn serving_afterwards(before: State<'_>, after: State<'_>) -> Vec<(ClientId, Serving)> {
     let [mut earlier, mut later] = [before, after].map(|(estate, world)| ServedStores::new(estate, world));
-    let mut names = Vec::new();
     let mut all = Vec::new();
-    for (id, client) in before.0.clients.pairs() {
-        let name = (client.connects_to.as_ref().map(|name| name.target), client.has_assumed_server);
-        if names.contains(&name) {
-            continue;
-        }
-        names.push(name);
+    for id in first_client_of_each_name(before.0) {
         for (store, _) in before.0.stores.pairs().filter(|(_, store)| store.matters()) {
             if earlier.serving(id, store) == Serving::Served {
                 all.push((id, later.serving(id, store)));

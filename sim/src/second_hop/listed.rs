@@ -1,14 +1,16 @@
 //! Finds the top-level folders that the SSIS services list today, and those of them that clients ask for.
 
 use crate::decisions::clients;
-use crate::decisions::served::{server_for, store_of};
+use crate::decisions::served::{
+    ServedStores, Serving, UnservedCause, UnservedStore, first_client_of_each_name, server_for, store_of,
+};
 use crate::decisions::ssis::{self, EffectiveConfig};
 use crate::model::client::NameTarget;
 use crate::model::estate::Estate;
 use crate::model::ids::*;
 use crate::model::scenario::{Scenario, StoreName};
 use crate::model::ssis::{FolderStore, IntendedConfig, SqlTarget, TopLevelFolder};
-use crate::model::storage::{StoreKind, Volume};
+use crate::model::storage::{Store, StoreKind, Volume};
 use crate::world::World;
 
 /// The address of a top-level folder among the configurations of an estate.
@@ -48,6 +50,44 @@ pub fn listed_folders(estate: &Estate) -> Vec<ListedFolder> {
     } else {
         estate.intended.iter().flat_map(|intended| of_clustered_service(estate, &world, intended)).collect()
     }
+}
+
+/// Returns a store for each node whose SSIS, outside the cluster, turns clients away before any failover.
+///
+/// A stopped service or another configuration counts for a single store. A missing folder or a disk on another node
+/// counts only if it leaves the client with no store at all, because rules report those.
+pub(crate) fn unserved_now(estate: &Estate, world: &World) -> Vec<UnservedStore> {
+    if !estate.intended.is_empty() || !estate.stores.iter().any(Store::matters) {
+        return Vec::new();
+    }
+    let nodes = estate.cluster.nodes.ids();
+    let folders = Vec::from_iter(nodes.flat_map(|node| of_unclustered_service(estate, world, node)));
+    let mut served = ServedStores::new(estate, world);
+
+    let mut found: Vec<UnservedStore> = Vec::new();
+    for client in first_client_of_each_name(estate) {
+        let asked = folders.iter().filter(|folder| asks_for(estate, world, client, folder));
+        let stores = asked.filter_map(|folder| folder.store).filter(|store| estate.stores[*store].matters());
+        let results = Vec::from_iter(stores.map(|store| served.serving(client, store)));
+        let serves_nothing = !results.contains(&Serving::Served);
+
+        for result in results {
+            let Serving::Unserved(unserved) = result else { continue };
+            let counts = match unserved.cause {
+                UnservedCause::NoService | UnservedCause::NotConfigured(_) => {
+                    !estate.stores[unserved.store].is_missing()
+                }
+                UnservedCause::MissingFolder | UnservedCause::DiskElsewhere => serves_nothing,
+                UnservedCause::LocalFolder | UnservedCause::OtherReplica | UnservedCause::LocalInstance => {
+                    false
+                }
+            };
+            if counts && found.iter().all(|known| known.node != unserved.node) {
+                found.push(unserved);
+            }
+        }
+    }
+    found
 }
 
 fn of_configuration(

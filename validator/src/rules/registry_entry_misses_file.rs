@@ -34,7 +34,31 @@ pub(super) static RULE: Rule = rule! {
     implies: [ConcernsSsis],
 };
 
+/// Checks the entries that somebody has changed for SSIS outside the cluster. SSIS012 reports those on a clustered disk.
+fn check_unclustered_entries(survey: &Survey, findings: &mut Findings<'_>) {
+    for node in survey.ssis_nodes() {
+        let Some(value) = survey.unclustered_ssis_path_value(node) else { continue };
+        let usual = survey.ssis_release_on(node).map(|release| release.default_configuration_file());
+        if usual.is_some_and(|usual| paths::is_same_setup_path(&value.data, &usual))
+            || survey.stand_alone_file(node).is_some()
+            || matches!(survey.path_kind(&value.data), PathKind::Disk(_))
+        {
+            continue;
+        }
+
+        let found = ConfigurationPathValue { node, value, named: !value.name.is_empty() };
+        if let Some(finding) = check_configuration_path(survey, &found, findings) {
+            finding.severity(Severity::Warning).help(
+                "set the entry to the full path of a configuration file on this node, then restart the SSIS service",
+            );
+        }
+    }
+}
+
 fn check_configuration_entry(survey: &Survey, findings: &mut Findings<'_>) {
+    if survey.ssis_resources().is_empty() {
+        check_unclustered_entries(survey, findings);
+    }
     for resource in survey.ssis_resources() {
         let name = &survey.resources[resource].name;
         let Some(version) = survey.intended_version(resource) else { continue };

@@ -163,14 +163,19 @@ fn is_symptom(estate: &Estate, diagnosis: &Diagnosis, finding: &Finding) -> bool
     is_problem(finding) || is_unrefuted(estate, diagnosis, finding)
 }
 
-/// Returns whether a warning says that SSIS starts twice, or before its disk. No single failure need show that: the
+/// Returns whether a warning says that SSIS starts twice, or without its file. No single failure need show that: the
 /// active node does harm only after its restart and a failback.
 fn spoils_start_of_ssis(estate: &Estate, finding: &Finding) -> bool {
     let needs_disk = |ssis: &IntendedConfig| {
         ssis.configuration_file.is_none_or(|file| estate.files[file].volume != Volume::Share)
     };
+    let misses_own_file = estate.intended.is_empty()
+        && finding.subject == Subject::Node
+        && finding.effect() == RuleEffect::WrongConfiguration;
+
     finding.severity == Severity::Warning
-        && (finding.implies(Implication::SharedService)
+        && (misses_own_file
+            || finding.implies(Implication::SharedService)
             || finding.implies(Implication::StartsAtBoot) && estate.intended.iter().any(needs_disk))
 }
 

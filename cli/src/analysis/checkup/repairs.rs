@@ -33,6 +33,7 @@ pub(super) fn candidate(estate: &Estate, defect: &Defect) -> Vec<Fix> {
         | Defect::ForcedQuorum
         | Defect::NodeDown(_)
         | Defect::WrongConfiguration(..)
+        | Defect::PackagesUnserved(_)
         | Defect::BrokenChains(_)
         | Defect::BrokenLink(..)
         | Defect::LogFull(..)
@@ -148,6 +149,7 @@ fn is_same_fault(one: &Defect, other: &Defect) -> bool {
     match (one, other) {
         (Defect::Offline(a, _), Defect::Offline(b, _)) => a == b,
         (Defect::WrongConfiguration(a, _), Defect::WrongConfiguration(b, _)) => a == b,
+        (Defect::PackagesUnserved(a), Defect::PackagesUnserved(b)) => a.node == b.node,
         (Defect::BrokenChains(_), Defect::BrokenChains(_)) => true,
         _ => one == other,
     }

@@ -132,9 +132,10 @@ impl Symptom {
         Defect::of_gaps(estate, one.replica, std::slice::from_ref(gap)).is_some()
     }
 
-    /// Returns the store that SSIS does not serve after a failover, if that is the symptom.
+    /// Returns the store that SSIS does not serve now or after a failover, if that is the symptom.
     pub(crate) fn unserved(&self) -> Option<UnservedStore> {
         if let Symptom::Harm(_, Consequence { unserved: Some(store), .. })
+        | Symptom::Defect(Defect::PackagesUnserved(store))
         | Symptom::UnfitTarget(UnfitTarget {
             objection: Some(Objection::PackagesUnserved(store)), ..
         }) = self

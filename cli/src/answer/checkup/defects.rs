@@ -21,6 +21,7 @@ use super::remedies;
 use crate::analysis::checkup::causes::{
     excess_redo, failed_beside, failed_providers, is_disconnected_without_reason,
 };
+use crate::answer::phrases::packages;
 use crate::answer::phrases::wording::{
     describe_wrong_configuration, format_node, format_resource, format_resources, format_role,
 };
@@ -75,6 +76,8 @@ pub(super) fn describe(estate: &Naming<'_>, defect: &Defect, problem: &mut Probl
         problem.cause = full_logs::describe_waits(&log.waits(&estate.replicas[*primary].health));
     } else if let Defect::LogNearlyFull(primary, held) = defect {
         problem.cause = Some(full_logs::describe_holder(&estate.replicas[*primary], held));
+    } else if let Defect::PackagesUnserved(unserved) = defect {
+        problem.cause = Some(packages::describe_why_unserved(estate, *unserved));
     } else if let Defect::LockedOut(_, logins) = defect {
         problem.cause = Some(describe_gaps(logins));
     } else if let Defect::NodePaused(node) = defect {
@@ -218,6 +221,7 @@ pub(super) fn summarize(estate: &Naming<'_>, defect: &Defect) -> String {
             format_resource(estate, *service),
             describe_wrong_configuration(*effective)
         ),
+        Defect::PackagesUnserved(unserved) => packages::describe_unserved(estate, *unserved),
         Defect::BrokenChains(count) => {
             format!(
                 "{count} {}",
@@ -316,6 +320,9 @@ fn advise(estate: &Estate, defect: &Defect) -> String {
             (FlawKind::DatabaseSuspect.info().fix)(&display_host(name), &server(primary))
         }
         Defect::BrokenLink(_, link) => links::advise(link),
+        Defect::PackagesUnserved(unserved) => {
+            packages::describe_how_to_serve(estate, unserved.cause).to_owned()
+        }
         Defect::BrokenChains(_) => HOP_ADVICE.to_owned(),
         Defect::NodeDown(node) => advise_on_node(estate, *node),
         Defect::NodePaused(node) => fixes::describe(estate, &Fix::resume_node(estate, *node)),

@@ -25,7 +25,9 @@ const NO_QUORUM_MESSAGE: &str = "the cluster is down before anything fails: its 
 
 /// Selects the defects that clients notice: the outages, and the services with a wrong configuration.
 fn noticed_by_clients<'a>(estate: &'a Estate, all: &'a [Defect]) -> impl Iterator<Item = &'a Defect> {
-    all.iter().filter(|one| one.is_outage(estate) || matches!(one, Defect::WrongConfiguration(..)))
+    all.iter().filter(|one| {
+        one.is_outage(estate) || matches!(one, Defect::WrongConfiguration(..) | Defect::PackagesUnserved(_))
+    })
 }
 
 /// Warns of the defects that clients notice before anything fails.

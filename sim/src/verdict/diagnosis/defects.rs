@@ -2,6 +2,7 @@
 
 use crate::call_chain::count_broken_chains;
 use crate::decisions::availability::AvailabilityGroupView;
+use crate::decisions::served::UnservedStore;
 use crate::decisions::ssis::EffectiveConfig;
 use crate::impact::fix::is_primary;
 use crate::impact::headroom::{FullLog, NearlyFullLog};
@@ -16,6 +17,7 @@ use crate::model::scenario::Scenario;
 use crate::model::server_object::{Cost, ServerObjectKind};
 use crate::model::stall::{Excess, Stall};
 use crate::model::unknown::UnknownFact;
+use crate::second_hop::listed::unserved_now;
 use crate::verdict::availability::SYNCHRONIZATION_STATE_KEY;
 use crate::verdict::lacks_quorum;
 use crate::world::World;
@@ -61,6 +63,9 @@ pub enum Defect {
     /// This database is suspect, or otherwise not online, on this primary.
     #[doc(hidden)]
     DatabaseUnusable(ReplicaId, String),
+    /// SSIS outside the cluster does not serve this store on the node to which its clients connect.
+    #[doc(hidden)]
+    PackagesUnserved(UnservedStore),
 }
 
 /// The order in which answers list defects.
@@ -85,6 +90,7 @@ impl Defect {
             }
             Defect::Offline(..) => !self.resources_missed_by_clients(estate).is_empty(),
             Defect::WrongConfiguration(..)
+            | Defect::PackagesUnserved(_)
             | Defect::BrokenChains(_)
             | Defect::NodeDown(_)
             | Defect::NodePaused(_)
@@ -146,6 +152,7 @@ impl Defect {
             Defect::NoQuorum
             | Defect::ForcedQuorum
             | Defect::WitnessOffline(_)
+            | Defect::PackagesUnserved(_)
             | Defect::BrokenChains(_)
             | Defect::NodeDown(_)
             | Defect::NodePaused(_) => return None,
@@ -200,6 +207,7 @@ pub fn find_defects(estate: &Estate) -> Vec<Defect> {
     all.extend(AvailabilityGroupView::all(estate, &world).flat_map(primary_defects));
     let wrong = impact::wrong_configurations(estate, &world).into_iter();
     all.extend(wrong.map(|(service, effective)| Defect::WrongConfiguration(service, effective)));
+    all.extend(unserved_now(estate, &world).into_iter().map(Defect::PackagesUnserved));
     all.extend(Some(count_broken_chains(estate)).filter(|count| *count > 0).map(Defect::BrokenChains));
     if estate.cluster.starts_forced {
         all.push(Defect::ForcedQuorum);
@@ -352,6 +360,7 @@ pub(super) fn repair(estate: &Estate, defects: &[Defect]) -> Option<Estate> {
             | Defect::DatabaseUnusable(..)
             | Defect::Offline(..)
             | Defect::WrongConfiguration(..)
+            | Defect::PackagesUnserved(_)
             | Defect::BrokenChains(_) => {}
         }
     }

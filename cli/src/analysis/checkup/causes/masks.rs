@@ -108,6 +108,7 @@ fn behind_defect(exam: &Exam, defect: &Defect) -> Vec<CauseId> {
         | Defect::LockedOut(..)
         | Defect::DatabaseUnusable(..)
         | Defect::WrongConfiguration(..)
+        | Defect::PackagesUnserved(_)
         | Defect::BrokenChains(_)
         | Defect::WitnessOffline(_)
         | Defect::NodePaused(_)

@@ -133,6 +133,7 @@ fn of_defect(estate: &Estate, defect: &Defect) -> Option<Stage> {
         | Defect::ForcedQuorum
         | Defect::Offline(..)
         | Defect::WrongConfiguration(..)
+        | Defect::PackagesUnserved(_)
         | Defect::BrokenChains(_)
         | Defect::NodePaused(_)
         | Defect::LongRedo(_)

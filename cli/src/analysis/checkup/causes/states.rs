@@ -31,6 +31,14 @@ pub(super) fn trace<'a>(estate: &'a Estate, suspects: &[Suspect<'_>], defect: &D
             wrong_configuration(estate, service),
             misconfiguring(estate, suspects, estate.resources[service].group),
         ),
+        Defect::PackagesUnserved(unserved) => {
+            let wrong_files =
+                suspects.iter().filter(|suspect| suspect.effect == RuleEffect::WrongConfiguration);
+            (
+                of_node(estate, CauseKind::PackagesUnserved, unserved.node),
+                wrong_files.flat_map(|suspect| suspect.symptom.causes(estate)).collect(),
+            )
+        }
         // The same nodes can be down with and without quorum, so they do not explain its loss.
         Defect::NoQuorum => (CauseId::new(CauseKind::Quorum), Vec::new()),
         Defect::ForcedQuorum => (CauseId::new(CauseKind::ForcedQuorum), Vec::new()),
