@@ -7,7 +7,7 @@ use callboard_sim::decisions::availability::AvailabilityGroupView;
 use callboard_sim::decisions::served::are_of_partner_replicas;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{ClientId, NodeId, StoreId};
-use callboard_sim::model::verb::StoreName;
+use callboard_sim::model::verb::{RequestAction, StoreName};
 use callboard_sim::second_hop::before_and_after::{FolderListing, list_each_folder};
 use callboard_sim::second_hop::listed::listed_folders;
 use callboard_sim::ssis::{EffectiveConfig, effective_config, running_service_and_config};
@@ -24,6 +24,7 @@ pub(crate) struct SsisAfterRun {
 pub(crate) struct PackageRequest {
     pub(crate) client: ClientId,
     pub(crate) store: StoreName,
+    pub(crate) action: RequestAction,
     /// `None` if the earlier service did not have the folder.
     pub(crate) before: Option<RequestVerdict>,
     pub(crate) after: RequestVerdict,
@@ -75,10 +76,10 @@ pub(crate) fn taken_over(estate: &Estate, before: &World, after: &World) -> Vec<
     services
 }
 
-/// Tries every folder for each client outside the cluster.
+/// Tries every folder for each client. One on a node goes down with that node, so only its permissions count.
 fn package_requests(estate: &Estate, before: &World, after: &World) -> Vec<PackageRequest> {
     let mut requests = Vec::new();
-    for client in estate.clients.ids().filter(|client| estate.clients[*client].node.is_none()) {
+    for client in estate.clients.ids() {
         let kinds = [StoreName::Msdb, StoreName::FileSystem].into_iter();
         let listings = Vec::from_iter(
             kinds.flat_map(|kind| list_each_folder((estate, before), (estate, after), client, kind)),
@@ -86,6 +87,9 @@ fn package_requests(estate: &Estate, before: &World, after: &World) -> Vec<Packa
         let first_node = listings.iter().find_map(|listing| listing.before.as_ref()?.node);
 
         for FolderListing { before: earlier, after: later } in listings {
+            if estate.clients[client].node.is_some() && later.verdict != RequestVerdict::DeniedPermission {
+                continue;
+            }
             let stores = earlier.as_ref().and_then(|answer| answer.store).zip(later.store);
             let substitute =
                 stores.and_then(|(old, new)| find_substitute(estate, old, new, later.request.store));
@@ -94,6 +98,7 @@ fn package_requests(estate: &Estate, before: &World, after: &World) -> Vec<Packa
             requests.push(PackageRequest {
                 client,
                 store: later.request.store,
+                action: later.request.action,
                 before: earlier.map(|answer| answer.verdict),
                 after: if shows_other_packages { RequestVerdict::WrongStore } else { later.verdict },
                 assumes_dcom_access: later.dcom_not_stated,

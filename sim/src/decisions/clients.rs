@@ -7,7 +7,7 @@ pub use self::answer::{Answer, Caveat, ConnectOutcome, RequestVerdict};
 use crate::decisions::double_hop::StoreSide;
 use crate::decisions::served::{self, UnservedCause};
 use crate::decisions::ssis;
-use crate::model::client::{Access, ConnectName, NameTarget, Rights};
+use crate::model::client::{Access, ConnectName, NameTarget};
 use crate::model::estate::Estate;
 use crate::model::ids::*;
 use crate::model::scenario::{Request, RequestAction, StoreName};
@@ -426,7 +426,7 @@ impl RequestEvaluation<'_> {
         is_wrong_store: bool,
     ) -> Answer {
         self.answer.store = Some(store);
-        let StoreKind::Folder { volume, ref rights, .. } = self.estate.stores[store].kind else {
+        let StoreKind::Folder { volume, .. } = self.estate.stores[store].kind else {
             unreachable!("lowering makes a folder store of every store path");
         };
         let is_readable =
@@ -447,9 +447,8 @@ impl RequestEvaluation<'_> {
                 &["seed:038", "ssis:S-21"],
             );
         }
-        if rights[self.answer.client.index()]
-            .is_some_and(|rights| !rights_permit_action(rights, self.answer.request.action))
-        {
+        let Answer { client, request, .. } = self.answer;
+        if !self.estate.stores[store].permits(client, server.node.unwrap_or(node), request.action) {
             return self.finish_with_verdict(
                 RequestVerdict::DeniedPermission,
                 "the user lacks the required permission on the folder",
@@ -571,14 +570,6 @@ fn folder_path(estate: &Estate, store: StoreId) -> String {
     match &estate.stores[store].kind {
         StoreKind::Folder { path, .. } => path.clone(),
         StoreKind::ClusteredMsdb(_) | StoreKind::LocalMsdb(_) | StoreKind::UnlistedMsdb(_) => String::new(),
-    }
-}
-
-fn rights_permit_action(rights: Rights, action: RequestAction) -> bool {
-    match action {
-        RequestAction::List => rights.list_folders,
-        RequestAction::Load => rights.list_folders && rights.read,
-        RequestAction::Save => rights.write,
     }
 }
 

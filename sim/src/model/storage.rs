@@ -1,9 +1,12 @@
 //! Volumes, files and package stores.
 
+use std::collections::BTreeMap;
+
 use super::availability_group::ReplicaInstance;
 use super::client::Rights;
 use super::estate::Estate;
-use super::ids::{FileId, GroupId, IdVec, NodeId, PackageId, ResourceId, ServiceId, StoreId};
+use super::ids::{ClientId, FileId, GroupId, Id, IdVec, NodeId, PackageId, ResourceId, ServiceId, StoreId};
+use super::verb::RequestAction;
 
 /// The local disk, clustered disk or share that holds a file or folder.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -99,6 +102,9 @@ pub struct Store {
     /// The store's entry in a file that a node names, or that clustered SSIS is meant to read.
     #[doc(hidden)]
     pub listing: Option<Listing>,
+    /// The rights that a client has on one node only, through a local group or account of that node.
+    #[doc(hidden)]
+    pub local_rights: BTreeMap<(ClientId, NodeId), Rights>,
 }
 
 /// The entry of a store in an SSIS configuration file.
@@ -155,6 +161,7 @@ impl Store {
             host: None,
             is_unverified: false,
             listing: None,
+            local_rights: BTreeMap::new(),
         }
     }
 
@@ -162,6 +169,23 @@ impl Store {
     #[doc(hidden)]
     pub fn matters(&self) -> bool {
         self.listing.is_some() && !self.is_unused_default
+    }
+
+    /// Whether a client may do something in the store while `node` has it. Unread permissions deny nothing.
+    pub(crate) fn permits(&self, client: ClientId, node: NodeId, action: RequestAction) -> bool {
+        let Some(everywhere) = self.stated_rights(client) else { return true };
+        std::iter::once(&everywhere).chain(self.local_rights.get(&(client, node))).any(
+            |rights| match action {
+                RequestAction::List => rights.list_folders,
+                RequestAction::Load => rights.list_folders && rights.read,
+                RequestAction::Save => rights.write,
+            },
+        )
+    }
+
+    fn stated_rights(&self, client: ClientId) -> Option<Rights> {
+        let StoreKind::Folder { rights, .. } = &self.kind else { return None };
+        rights[client.index()]
     }
 
     /// Whether it is a folder on another computer. Each node opens a Cluster Shared Volume by a local path.
@@ -197,7 +221,7 @@ pub enum StoreKind {
         path: String,
         /// Whether the estate lists the folder as existing.
         exists: bool,
-        /// Each client's permissions on the folder; `None` where the estate lists no permissions.
+        /// Each client's permissions on the folder on every node; `None` where the estate lists no permissions.
         rights: Vec<Option<Rights>>,
     },
     /// The msdb database of a failover cluster instance.

@@ -14,7 +14,7 @@ use crate::world::World;
 
 type State<'a> = (&'a Estate, &'a World);
 
-/// The results of listing the packages of one folder.
+/// The results of one request for a folder.
 pub struct FolderListing {
     /// `None` if only the SSIS service that answers afterwards has the folder.
     pub before: Option<Answer>,
@@ -28,15 +28,48 @@ struct ShownFolder<'a> {
     store: Option<StoreId>,
 }
 
-/// Lists the packages of each folder of one kind, in both states.
+/// Uses each folder of one kind, in both states. A result is that of the operation which the client has lost, else of
+/// one that the client never had, else of the listing.
 pub fn list_each_folder(
     before: State<'_>,
     after: State<'_>,
     client: ClientId,
     kind: StoreName,
 ) -> Vec<FolderListing> {
+    let mut worst = try_each_folder(before, after, client, kind, RequestAction::List);
+    for action in [RequestAction::Load, RequestAction::Save] {
+        let mut reached = worst.iter().filter_map(|listing| listing.after.store);
+        let nodes = &after.0.cluster.nodes;
+        if reached.all(|store| nodes.ids().all(|node| after.0.stores[store].permits(client, node, action))) {
+            continue;
+        }
+
+        for (known, next) in worst.iter_mut().zip(try_each_folder(before, after, client, kind, action)) {
+            if next.gravity() > known.gravity() {
+                *known = next;
+            }
+        }
+    }
+    worst
+}
+
+impl FolderListing {
+    /// Orders results: a new refusal is worse than an old one, and that is worse than none.
+    fn gravity(&self) -> (bool, bool) {
+        let is_refused = self.after.verdict.is_refusal();
+        (is_refused, is_refused && self.before.as_ref().is_some_and(|answer| !answer.verdict.is_refusal()))
+    }
+}
+
+fn try_each_folder(
+    before: State<'_>,
+    after: State<'_>,
+    client: ClientId,
+    kind: StoreName,
+    action: RequestAction,
+) -> Vec<FolderListing> {
     let list = |(estate, world): State<'_>, shown: Option<&ShownFolder<'_>>| {
-        let request = Request { store: kind, action: RequestAction::List, package: None };
+        let request = Request { store: kind, action, package: None };
         let store = shown.map_or(RequestedStore::AsConfigured, |one| RequestedStore::Listed(one.position));
         Answer {
             is_one_of_several: shown.is_some(),

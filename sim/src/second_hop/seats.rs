@@ -61,6 +61,11 @@ pub(crate) fn copy_client_permissions(estate: &mut Estate, first: Option<ClientI
     for store in estate.stores.ids() {
         if let StoreKind::Folder { rights, .. } = &mut estate.stores[store].kind {
             rights.push(first.and_then(|first| rights[first.index()]));
+
+            let added = ClientId::from_index(rights.len() - 1);
+            let local = &mut estate.stores[store].local_rights;
+            let of_first = local.clone().into_iter().filter(|((client, _), _)| Some(*client) == first);
+            local.extend(of_first.map(|((_, node), rights)| ((added, node), rights)));
         }
     }
 }

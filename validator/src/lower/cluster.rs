@@ -382,11 +382,6 @@ impl Lowering<'_, '_> {
         };
         indexes_in_id_order(&self.ids.clients).into_iter().map(access).collect()
     }
-
-    /// Whether an access list entry matches a client's user or one of its groups.
-    pub(super) fn matches_client_principal(&self, client: usize, name: &str) -> bool {
-        self.survey.clients[client].matches_principal(name)
-    }
 }
 
 /// Returns the number of a subnet name, ignoring case, and assigns the next number to a new name.

@@ -208,6 +208,7 @@ impl Lowering<'_, '_> {
                 clients,
             );
             self.interned_storage.package_stores[id].host = self.host_of_share(&folder.path.value);
+            self.interned_storage.package_stores[id].local_rights = self.lower_local_rights(folder);
             let stated = self.lower_folder_rights(folder);
             if let StoreKind::Folder { rights, .. } = &mut self.interned_storage.package_stores[id].kind {
                 *rights = stated;
@@ -232,15 +233,28 @@ impl Lowering<'_, '_> {
                 self.reader.report("SYN003", &folder.path.value, folder.path.place, message).help(help);
             }
         }
-        let client_rights = |client: usize| {
-            let held = folder.rights_of(|who| self.matches_client_principal(client, who));
-            folder.grants.is_some().then_some(Rights {
-                list_folders: held.list,
-                read: held.read,
-                write: held.write,
-            })
-        };
-        indexes_in_id_order(&self.ids.clients).into_iter().map(client_rights).collect()
+        let clients = indexes_in_id_order(&self.ids.clients).into_iter();
+        clients
+            .map(|client| folder.grants.is_some().then(|| self.lower_rights(folder, client, None)))
+            .collect()
+    }
+
+    /// Returns the rights that clients have on single nodes, through a local group or account.
+    fn lower_local_rights(&self, folder: &FolderFacts) -> BTreeMap<(ClientId, NodeId), Rights> {
+        let mut all = BTreeMap::new();
+        for (client, facts) in self.survey.clients.iter().enumerate().take_while(|_| folder.grants.is_some())
+        {
+            for node in self.survey.nodes_with_own_rights(folder, facts) {
+                let rights = self.lower_rights(folder, client, Some(node));
+                all.insert((self.ids.clients[client], self.ids.nodes[node]), rights);
+            }
+        }
+        all
+    }
+
+    fn lower_rights(&self, folder: &FolderFacts, client: usize, node: Option<usize>) -> Rights {
+        let held = self.survey.rights_on(folder, &self.survey.clients[client], node);
+        Rights { list_folders: held.list, read: held.read, write: held.write }
     }
 
     /// Creates the msdb package store of every failover cluster instance and stand-alone instance.

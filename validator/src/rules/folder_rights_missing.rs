@@ -1,11 +1,15 @@
 //! SSIS014: users must have List Folders and Write on the package folder.
 
+use std::collections::BTreeSet;
+
 use crate::finding::{Findings, Grade, Severity, SkipReason, Subject};
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
-use crate::survey::files::FolderFacts;
+use crate::survey::files::{FileLocation, FolderFacts};
 use crate::survey::rights::Rights;
 use crate::survey::workstation::ASSUMED_WORKSTATION;
 use crate::survey::{ClientFacts, Survey};
+use crate::words::accounts::Account;
+use crate::words::names::same_name;
 
 pub(super) static RULE: Rule = rule! {
     code: "SSIS014",
@@ -26,12 +30,22 @@ const GRANT_TO_GROUP: &str =
     "grant List Folders, Read and Write on the folder to a domain group of the users";
 
 fn check_package_folder_rights(survey: &Survey, findings: &mut Findings<'_>) {
+    let mut seen = BTreeSet::new();
+    for folder in survey.folders_on_clustered_disks(None).filter_map(|store| store.folder) {
+        if folder.grants.is_some() && seen.insert(folder.path.place) {
+            check_folder_grants(survey, folder, findings);
+            check_local_groups(survey, folder, findings);
+        }
+    }
+
     for resource in survey.ssis_resources() {
         let mut checked = 0;
         for folder in survey.store_folders(resource).into_iter().filter_map(|store| store.folder) {
             if folder.grants.is_some() {
                 checked += 1;
-                check_folder_grants(survey, resource, folder, findings);
+                check_folder_grants(survey, folder, findings);
+                check_service_account(survey, resource, folder, findings);
+                check_local_groups(survey, folder, findings);
             }
         }
         if checked == 0 {
@@ -45,9 +59,9 @@ fn check_package_folder_rights(survey: &Survey, findings: &mut Findings<'_>) {
     }
 }
 
-fn check_folder_grants(survey: &Survey, ssis: usize, folder: &FolderFacts, findings: &mut Findings<'_>) {
+fn check_folder_grants(survey: &Survey, folder: &FolderFacts, findings: &mut Findings<'_>) {
     let users: Vec<&ClientFacts> = survey.clients_with_explicit_user().collect();
-    let rights = |user: &ClientFacts| folder.rights_of(|name| user.matches_principal(name));
+    let rights = |user: &ClientFacts| survey.rights_on(folder, user, survey.node_with(folder));
     let someone_may_save = match users.is_empty() {
         true => folder.grantees().any(|name| folder.rights_of(|other| other == name).can_list_and_write()),
         false => users.iter().any(|user| rights(user).can_list_and_write()),
@@ -83,8 +97,6 @@ fn check_folder_grants(survey: &Survey, ssis: usize, folder: &FolderFacts, findi
             }
         }
     }
-    check_service_account(survey, ssis, folder, findings);
-    check_local_groups(survey, folder, findings);
 }
 
 fn report_missing_rights(
@@ -135,8 +147,7 @@ fn check_service_account(survey: &Survey, ssis: usize, folder: &FolderFacts, fin
 /// (inferred).
 fn check_local_groups(survey: &Survey, folder: &FolderFacts, findings: &mut Findings<'_>) {
     for name in folder.grantees() {
-        let Some((machine, _)) = name.split_once('\\') else { continue };
-        if survey.node(machine).is_none() {
+        if survey.node_of_grantee(folder, name).is_none() || is_granted_on_each_owner(survey, folder, name) {
             continue;
         }
         let message = format!(
@@ -147,6 +158,20 @@ fn check_local_groups(survey: &Survey, folder: &FolderFacts, findings: &mut Find
             .report(&folder.path.value, folder.path.place, message)
             .severity(Severity::Warning)
             .grade(Grade::Derived)
-            .help("grant the permission to a domain group");
+            .help("grant the permission to a domain group of the users instead, and remove this entry");
     }
+}
+
+/// Whether each possible owner of the disk has a local account of this name, with the same rights.
+fn is_granted_on_each_owner(survey: &Survey, folder: &FolderFacts, grantee: &str) -> bool {
+    let FileLocation::Disk(disk) = folder.at else { return false };
+    let name = Account::of(grantee).name;
+    let wanted = folder.rights_of(|other| other == grantee);
+
+    survey.resources[disk].owners.iter().all(|&node| {
+        let held = folder.rights_of(|other| {
+            survey.node_of_grantee(folder, other) == Some(node) && same_name(Account::of(other).name, name)
+        });
+        held == wanted
+    })
 }

@@ -95,6 +95,7 @@ impl Survey {
         }
         survey.resolve_ssis_resources(reader);
         survey.assume_workstation();
+        survey.drop_foreign_dcom_accounts();
         survey.sql_servers = survey.find_sql_servers();
         survey.resolve_replicas(reader);
         survey.resolve_replica_references(reader);

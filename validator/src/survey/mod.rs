@@ -5,6 +5,7 @@
 //! `package_stores` is the one place that resolves the folders of an SSIS configuration. `script` reads the steps
 //! of scenarios and what-ifs alike. `workstation` is the one place that assumes a client computer.
 
+mod access;
 pub mod after;
 mod barred_nodes;
 pub mod build;

@@ -34,11 +34,17 @@ impl Survey {
     /// Returns each package folder (`StorePath`) in an SSIS resource's shared configuration that is on a disk
     /// of its role.
     pub fn store_folders(&self, ssis: usize) -> Vec<StoreFolder<'_>> {
-        self.folders_on_clustered_disks(ssis).filter(|store| self.shares_group(store.disk, ssis)).collect()
+        self.folders_on_clustered_disks(Some(ssis))
+            .filter(|store| self.shares_group(store.disk, ssis))
+            .collect()
     }
 
-    fn folders_on_clustered_disks(&self, ssis: usize) -> impl Iterator<Item = StoreFolder<'_>> {
-        self.configurations_of(Some(ssis)).flat_map(|one| &one.file_folders).filter_map(|configured| {
+    /// Iterates over the folders on clustered disks that an SSIS resource lists, or for `None` the unclustered services.
+    pub(crate) fn folders_on_clustered_disks(
+        &self,
+        ssis: Option<usize>,
+    ) -> impl Iterator<Item = StoreFolder<'_>> {
+        self.configurations_of(ssis).flat_map(|one| &one.file_folders).filter_map(|configured| {
             let resolved = configured.resolved.shared()?;
             let FileLocation::Disk(disk) = resolved.at else { return None };
             let folder = self.folder_containing(disk, &resolved.path);
@@ -142,7 +148,7 @@ impl Survey {
                 need(disk, "configuration file");
             }
         }
-        for store in self.folders_on_clustered_disks(ssis) {
+        for store in self.folders_on_clustered_disks(Some(ssis)) {
             need(store.disk, "packages");
         }
         needed

@@ -238,12 +238,16 @@ fn action_phrases(estate: &Estate, mut actions: &[&Action]) -> Vec<Phrase> {
 }
 
 /// Describes a client request, such as "list packages in msdb".
-pub(crate) fn describe_request(estate: &Estate, request: Request) -> String {
-    let verb = match request.action {
+pub(crate) fn verb_of(action: RequestAction) -> &'static str {
+    match action {
         RequestAction::List => "list",
         RequestAction::Load => "open",
         RequestAction::Save => "save",
-    };
+    }
+}
+
+pub(crate) fn describe_request(estate: &Estate, request: Request) -> String {
+    let verb = verb_of(request.action);
     let what = request.package.map_or("packages".to_owned(), |package| {
         format!("package {}", quoted_name(&estate.packages[package]))
     });

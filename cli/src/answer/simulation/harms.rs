@@ -91,7 +91,8 @@ pub(super) fn describe_reply(estate: &Estate, reply: &ClientAnswer) -> String {
     let client = display_host(&estate.clients[reply.client].name);
     let request = match reply.location.as_deref().filter(|_| reply.is_one_of_several) {
         Some(location) => {
-            format!("list the packages in {}", describe_folder(reply.request.store, Some(location)))
+            let verb = actions::verb_of(reply.request.action);
+            format!("{verb} the packages in {}", describe_folder(reply.request.store, Some(location)))
         }
         None => actions::describe_request(estate, reply.request),
     };

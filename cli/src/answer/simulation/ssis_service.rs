@@ -7,7 +7,7 @@ use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{CheckpointId, ResourceId, StoreId};
 use callboard_sim::model::resource::Resource;
 use callboard_sim::model::states::ResourceState;
-use callboard_sim::model::verb::StoreName;
+use callboard_sim::model::verb::{RequestAction, StoreName};
 use callboard_sim::record_text::source_text;
 use callboard_sim::second_hop::target::StoreTarget;
 use callboard_sim::ssis::EffectiveConfig;
@@ -88,7 +88,12 @@ fn describe_failure(estate: &Estate, request: &PackageRequest) -> String {
     let client = &estate.clients[request.client].name;
     let unchanged = if request.before == Some(request.after) { ", as before" } else { "" };
     let doubt = if request.is_unverified { " (callboard cannot tell whether it exists)" } else { "" };
-    format!("packages in {store}{doubt} from {client}: {result}{unchanged}")
+    let operation = match request.action {
+        RequestAction::List => "",
+        RequestAction::Load => "opening ",
+        RequestAction::Save => "saving ",
+    };
+    format!("{operation}packages in {store}{doubt} from {client}: {result}{unchanged}")
 }
 
 /// Says that the packages in some msdb databases do not follow their availability group.
