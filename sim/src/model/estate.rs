@@ -208,6 +208,10 @@ impl Estate {
     /// may matter to somebody, whatever its restart policy says.
     pub fn is_helper(&self, resource: ResourceId) -> bool {
         let info = &self.resources[resource];
+        // No client needs the second resource of SSIS either.
+        if info.is_leftover {
+            return true;
+        }
         let ResourceKind::GenericService { service_name, .. } = &info.kind else { return false };
         let mut members = self.groups[info.group].resources.iter();
         super::service::is_telemetry(&info.name, service_name)

@@ -73,6 +73,9 @@ pub struct Resource {
     pub starts_online: bool,
     /// Whether the resource is Failed when the scenario starts.
     pub starts_failed: bool,
+    /// Whether the resource is a forgotten attempt at clustering SSIS, beside the one in use.
+    #[doc(hidden)]
+    pub is_leftover: bool,
     /// A configuration error that makes every attempt to bring the resource online fail.
     pub configuration_defect: Option<ConfigurationDefect>,
     /// The IP addresses, DNS names and volumes that the resource shares with other resources.

@@ -14,6 +14,7 @@
 //! | | | A leaving replica's logins and jobs are not copied, and the startup type Manual stops no service |
 //! | `accounts_for_stores` | 0.2.7 | Setup's SSIS configuration file exists, unless an export has looked for it in vain |
 //! | | | Packages are also copied from the folders of a file that SSIS has not loaded, and never for an idle SSIS |
+//! | | | A leftover second resource does not count as SSIS |
 //! | | | A clustered instance without a stated name has that of its resource, and `NAME\MSSQLSERVER` is a mistake |
 //! | `checks_each_step` | 0.2.7 | The order of steps follows from the state that the earlier steps leave |
 //! | `fails_stopped_primaries` | 0.2.7 | A group whose primary instance is stopped is not online |

@@ -113,6 +113,7 @@ impl Lowering<'_, '_> {
             offline_time: offline_time.unwrap_or(Timing::Fixed(of_type.offline_time)),
             starts_online,
             starts_failed,
+            is_leftover: survey.is_leftover_ssis(index),
             configuration_defect: self.missing_dependency_defect(index),
             shared_identifiers: Vec::new(),
             persistent_state: self

@@ -23,6 +23,19 @@ pub(super) static RULE: Rule = rule! {
 };
 
 fn check_shared_ssis_service(survey: &Survey, findings: &mut Findings<'_>) {
+    for leftover in &survey.ssis_leftovers {
+        let [name, other] =
+            [leftover.resource, leftover.replaced_by].map(|ssis| &survey.resources[ssis].name);
+        let message = format!(
+            "`{}` is a second resource for the SSIS service of `{}`, and is not online",
+            name.value, other.value
+        );
+        findings
+            .report(&name.value, name.place, message)
+            .help(format!("remove the resource `{}`, and do not bring it online", name.value))
+            .add_related(other.place, "the one to keep");
+    }
+
     let ssis = survey.ssis_resources();
     for (position, second) in ssis.iter().enumerate() {
         for first in &ssis[..position] {

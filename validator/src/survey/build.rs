@@ -59,6 +59,7 @@ impl Survey {
             platform: parse_sql_keyword(reader, &document.platform, &Platform::NAMED).unwrap_or_default(),
             is_of_earlier_plan: reader.sources.get(source).text.starts_with(EARLIER_PLAN_HEADER),
             ssis_resource_indexes: Vec::new(),
+            ssis_leftovers: Vec::new(),
             service_installations: HashMap::new(),
             sql_servers: Vec::new(),
             dependency_problems: Vec::new(),
@@ -94,6 +95,7 @@ impl Survey {
             survey.groups[group].common_possible_owners = survey.find_common_owners(group);
         }
         survey.resolve_ssis_resources(reader);
+        survey.set_leftovers_aside();
         survey.assume_workstation();
         survey.drop_foreign_dcom_accounts();
         survey.sql_servers = survey.find_sql_servers();
@@ -507,7 +509,7 @@ impl Survey {
             self.resources.iter().enumerate().filter(|(_, facts)| !facts.unknown_owners.is_empty())
         {
             // SSIS005 reports the unknown owners of an SSIS resource.
-            if !self.is_ssis(resource) {
+            if !self.ssis_resource_indexes.contains(&resource) {
                 for owner in &facts.unknown_owners {
                     let names = self.nodes.iter().map(|node| node.name.value.as_str());
                     report_unknown_name(reader, "node", owner.as_ref(), names);

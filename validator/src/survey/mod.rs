@@ -41,6 +41,7 @@ mod sites;
 pub(crate) mod space;
 pub(crate) mod sql_hosts;
 pub mod ssis;
+mod ssis_leftovers;
 pub mod stores;
 mod subnets;
 pub(crate) mod trusts;
@@ -163,6 +164,7 @@ pub struct Survey {
     is_of_earlier_plan: bool,
     /// The indexes of the resources that run SSIS. Cached, because every SSIS rule needs them.
     ssis_resource_indexes: Vec<usize>,
+    pub(crate) ssis_leftovers: Vec<ssis_leftovers::Leftover>,
     /// Maps a lowercase service name to its installations, as (node index, service index) in node order.
     service_installations: HashMap<String, Vec<(usize, usize)>>,
     sql_servers: Vec<(usize, String, String)>,

@@ -45,7 +45,7 @@ impl Survey {
 
     /// Whether a resource runs the SSIS service, or is meant to.
     pub fn is_ssis(&self, resource: usize) -> bool {
-        self.ssis_resource_indexes.contains(&resource)
+        self.ssis_resource_indexes.contains(&resource) || self.is_leftover_ssis(resource)
     }
 
     fn runs_ssis(&self, resource: usize) -> bool {

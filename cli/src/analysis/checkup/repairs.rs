@@ -75,8 +75,8 @@ fn was_taken_offline(estate: &Estate, resource: ResourceId) -> bool {
 fn for_role(estate: &Estate, role: GroupId, offline: &[ResourceId]) -> Vec<Fix> {
     let group = &estate.groups[role];
     let members = || group.resources.iter().map(|id| &estate.resources[*id]);
-    let mut failed =
-        group.resources.iter().copied().filter(|id| estate.resources[*id].starts_failed).peekable();
+    let in_use = group.resources.iter().copied().filter(|id| !estate.resources[*id].is_leftover);
+    let mut failed = in_use.clone().filter(|id| estate.resources[*id].starts_failed).peekable();
     let is_explained = if failed.peek().is_some() {
         let owner = group.owner_node;
         failed.all(|id| {
@@ -95,7 +95,7 @@ fn for_role(estate: &Estate, role: GroupId, offline: &[ResourceId]) -> Vec<Fix> 
                 && resource.depends_on.providers().any(|one| offline.contains(&one));
         !resource.starts_online && (offline.contains(id) || is_wanted && !estate.is_alternative(*id))
     };
-    group.resources.iter().copied().filter(|id| is_explained && is_due(id)).map(Fix::BringOnline).collect()
+    in_use.filter(|id| is_explained && is_due(id)).map(Fix::BringOnline).collect()
 }
 
 /// Returns whether a plan could bring a resource online where it is, and with the right configuration.

@@ -216,7 +216,8 @@ fn choose_version(estate: &Estate, request: Request<'_>) -> Result<SqlVersion, O
 
 /// A resource with a mistyped service name counts, and one that runs another release does not.
 fn find_resource(estate: &Estate, version: SqlVersion) -> Result<Option<ResourceId>, Obstacle> {
-    let all = estate.intended.iter().map(|ssis| ssis.resource);
+    let leftovers = estate.resources.ids().filter(|id| estate.resources[*id].is_leftover);
+    let all = estate.intended.iter().map(|ssis| ssis.resource).chain(leftovers);
     let all = Vec::from_iter(all.filter(|ssis| version_of(estate, *ssis).is_none_or(|own| own == version)));
     if all.len() > 1 {
         return Err(Obstacle::SeveralResources(

@@ -1,0 +1,69 @@
+//! Tells a forgotten attempt at clustering SSIS from the resource that has replaced it.
+
+use super::{Survey, same_name};
+
+/// An SSIS resource that is not online, and means the same service as a better one.
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct Leftover {
+    pub(crate) resource: usize,
+    pub(crate) replaced_by: usize,
+}
+
+/// The signs that an SSIS resource is the one in use, with the strongest first.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct SignsOfUse {
+    is_stated: bool,
+    is_online: bool,
+    has_right_service: bool,
+    has_checkpoint: bool,
+    dependency_count: usize,
+    has_failed: bool,
+}
+
+impl Survey {
+    /// Takes the leftovers off the list of SSIS resources, so that no rule asks to repair them. SSIS023 names them.
+    pub(super) fn set_leftovers_aside(&mut self) {
+        if self.ssis_resource_indexes.len() < 2 || self.is_of_earlier_plan {
+            return;
+        }
+        let mut ranked =
+            Vec::from_iter(self.ssis_resource_indexes.iter().map(|&ssis| (self.signs_of_use(ssis), ssis)));
+        ranked.sort_unstable();
+
+        for &(signs, resource) in ranked.iter().filter(|(signs, _)| !signs.is_online) {
+            let mut better =
+                ranked.iter().rev().take_while(|(other, _)| *other > signs).map(|(_, other)| *other);
+            if let Some(replaced_by) = better.find(|other| self.has_same_purpose(resource, *other)) {
+                self.ssis_leftovers.push(Leftover { resource, replaced_by });
+            }
+        }
+        let leftovers = &self.ssis_leftovers;
+        self.ssis_resource_indexes.retain(|ssis| leftovers.iter().all(|leftover| leftover.resource != *ssis));
+    }
+
+    pub(crate) fn is_leftover_ssis(&self, resource: usize) -> bool {
+        self.ssis_leftovers.iter().any(|leftover| leftover.resource == resource)
+    }
+
+    /// A resource of another version, on other nodes, or with a file in a role of its own has a purpose of its own.
+    fn has_same_purpose(&self, ssis: usize, other: usize) -> bool {
+        let has_own_file = self.files.iter().any(|file| self.is_configuration_on_own_disk(ssis, file));
+        self.intended_version(ssis) == self.intended_version(other)
+            && self.resources[ssis].owners.iter().any(|node| self.resources[other].owners.contains(node))
+            && (self.shares_group(ssis, other) || !has_own_file)
+    }
+
+    fn signs_of_use(&self, ssis: usize) -> SignsOfUse {
+        let state = self.document.resource[ssis].value.state.text().unwrap_or("Online");
+        let names = self.service_name(ssis).zip(self.profile_for(ssis));
+        SignsOfUse {
+            is_stated: self.document.ssis.resource.text().and_then(|name| self.resource(name)) == Some(ssis),
+            is_online: same_name(state, "Online"),
+            has_right_service: names
+                .is_some_and(|(name, profile)| same_name(name.value, profile.service_name)),
+            has_checkpoint: self.checkpoints_of(ssis).next().is_some(),
+            dependency_count: self.resources[ssis].depends_on.providers().count(),
+            has_failed: same_name(state, "Failed"),
+        }
+    }
+}
