@@ -74,7 +74,7 @@ pub(super) fn node_os_to_json(cluster: &LiveCluster, id: NodeId) -> Json {
     let keys = registry.into_iter().flat_map(|all| all.keys()).map(|key| json!(key));
     let contents = volumes
         .flat_map(|volume| volume_entries(cluster, &volume))
-        .chain(ssis::folders_of_setup(cluster, id));
+        .chain(ssis::contents_of_setup(cluster, id));
     let is_restart_stated = extras.last_restart_time.is_none() && described.has_restart_pending(name);
     let mut machine = json!({
         "Name": name,

@@ -2,6 +2,7 @@
 
 use callboard_sim::model::ids::NodeId;
 use callboard_sim::model::version::{SqlVersion, ssis_versions_of_service};
+use callboard_validator::change::ssis::configuration::of_setup;
 use callboard_validator::change::{Key, LiveCluster, Setting, Value, Volume};
 use callboard_validator::words::accounts::built_in_sid;
 use serde_json::{Value as Json, json};
@@ -31,8 +32,12 @@ pub(super) fn default_entries(cluster: &LiveCluster, node: NodeId) -> Vec<Json> 
     entries
 }
 
-pub(super) fn folders_of_setup(cluster: &LiveCluster, node: NodeId) -> impl Iterator<Item = Json> {
-    releases_on(cluster, node).map(|release| json!({ "Path": release.default_packages_folder() }))
+/// Returns Setup's package folders, and its configuration files unless the estate speaks of them.
+pub(super) fn contents_of_setup(cluster: &LiveCluster, node: NodeId) -> impl Iterator<Item = Json> {
+    let files = cluster.description().assumed_setup_files(&cluster.estate().cluster.nodes[node].name);
+    releases_on(cluster, node)
+        .map(|release| json!({ "Path": release.default_packages_folder() }))
+        .chain(files.into_iter().map(|path| json!({ "Path": path, "Text": of_setup() })))
 }
 
 pub(super) fn add_program_path(service: &mut Json) {

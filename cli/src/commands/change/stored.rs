@@ -246,7 +246,7 @@ impl LoadedPlan {
         let export =
             export.with_relevant_registry_keys(&[start, self.rehearsed_plan.final_cluster.description()]);
         let rules = PlanRules { accounts_for_stores: start.rules().accounts_for_stores, ..export.rules() };
-        let export = export.with_rules(rules);
+        let export = export.with_rules(rules).with_setup_files_of(start);
         let export = LiveCluster::new(export, ClusterDescription::default())?;
         let planned = [&self.rehearsed_plan.initial_cluster, &self.rehearsed_plan.final_cluster];
         let export = other_source::with_names_of(export, planned);

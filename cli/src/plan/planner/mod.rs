@@ -168,7 +168,7 @@ pub(crate) fn build_plan(
     let (start, differences) = match goal {
         PlanGoal::ReachDesiredEstate { desired, renames, makes_repairs, copies_packages, .. } => {
             let desired = desired.clone().with_releases_stated_for(&current);
-            let mut start = LiveCluster::new(current, desired.clone())?;
+            let mut start = LiveCluster::new(current.with_setup_files_of(&desired), desired.clone())?;
             if series::allows_shortcuts(&start) {
                 start.defer_modes();
             }

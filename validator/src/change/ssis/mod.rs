@@ -12,6 +12,7 @@ pub mod repair;
 mod resources;
 mod rights;
 mod servers;
+mod setup_files;
 pub mod stores;
 
 use callboard_sim::model::version::SqlVersion;

@@ -26,7 +26,7 @@ impl Differences {
             Setting::File(Volume::Local(_), path) if is_made_by_setup(path) => {
                 let is_unused = !self.desired.estate().intended.is_empty();
                 old.is_unseen(setting) && is_unused
-                    || old.is_collected()
+                    || (old.is_collected() || old.rules().accounts_for_stores)
                         && !matches!(new.file_or_folder_value(setting), Some(Value::File(_)))
             }
             _ => false,
