@@ -101,10 +101,7 @@ fn check_configuration_path(
             let message = format!(
                 "the configuration file `{path}` is on a file share, which the cluster does not monitor"
             );
-            findings
-                .report(&facts.name.value, place, message)
-                .severity(Severity::Warning)
-                .help("copy the file to a shared disk of the role, or accept that SSIS needs the file server when it starts");
+            findings.report(&facts.name.value, place, message).severity(Severity::Warning).help(advice);
         }
         PathKind::Disk(_) | PathKind::ClusterStorage | PathKind::Relative | PathKind::Empty => {}
     }
@@ -125,7 +122,8 @@ fn check_unclustered_ssis(survey: &Survey, findings: &mut Findings<'_>) {
             .report_about(Subject::Node, name, entry.place, message)
             .severity(Severity::Warning)
             .grade(Grade::Derived)
-            .help("keep the same configuration file on a local disk of every node")
+            .help("copy the file to a local disk of every node, set the ServiceConfigFile entry to that copy, then \
+                 restart the SSIS service")
             .add_related(disk.place, "the clustered disk");
     }
 }

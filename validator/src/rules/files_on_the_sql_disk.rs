@@ -66,6 +66,6 @@ fn report_sql_disk_use(
     findings
         .report(&name.value, name.place, message)
         .severity(severity)
-        .help("move these files to a separate disk, as Microsoft recommends")
+        .help("move these files to a separate disk, as Microsoft recommends, and update their paths and dependencies")
         .add_related(disk.place, "the disk");
 }

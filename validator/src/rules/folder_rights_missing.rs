@@ -107,7 +107,7 @@ fn report_missing_rights(
 ) {
     let help = match severity {
         Severity::Error => GRANT_TO_GROUP,
-        _ => "grant List Folders and Write if this user must save packages",
+        _ => "grant List Folders, Read and Write if this user must save packages",
     };
     findings.report(&folder.path.value, folder.path.place, message).severity(severity).help(help);
 }

@@ -1,6 +1,6 @@
 //! SSIS031: users who connect from a client computer should have domain accounts.
 
-use crate::finding::{Findings, Grade, Severity};
+use crate::finding::{ACCEPT_IT, Findings, Grade, Severity};
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::{Survey, same_name};
 
@@ -35,8 +35,8 @@ fn check_local_accounts(survey: &Survey, findings: &mut Findings<'_>) {
             "`{}` is a local account, and works only on nodes that have the same name and password",
             user.value
         );
-        findings
-            .report(&client.name.value, user.place, message)
-            .help("use a domain account, or create the account with the same password on every node");
+        findings.report(&client.name.value, user.place, message).help(format!(
+            "use a domain account; if every node has this one with the same password, {ACCEPT_IT}"
+        ));
     }
 }

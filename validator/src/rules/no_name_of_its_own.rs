@@ -40,7 +40,7 @@ fn check_own_network_name(survey: &Survey, findings: &mut Findings<'_>) {
         );
         findings
             .report(&name.value, name.place, message)
-            .help(format!("add an IP Address and a Network Name for SSIS alone, or {ACCEPT_IT}"))
+            .help(format!("let SSIS depend on a Network Name with an IP Address of its own, or {ACCEPT_IT}"))
             .add_related(survey.resources[sql].name.place, "the SQL Server of the role");
     }
 }

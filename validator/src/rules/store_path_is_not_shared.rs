@@ -4,7 +4,7 @@ use crate::artefact::configuration_file::ConfigurationFile;
 use crate::artefact::service_configuration::{FolderKind, unused_folder_name};
 use crate::finding::Finding;
 use crate::finding::suggestion::Edit;
-use crate::finding::{Findings, Grade, Severity, SkipReason, Subject};
+use crate::finding::{ACCEPT_IT, Findings, Grade, Severity, SkipReason, Subject};
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::Survey;
 use crate::survey::package_stores::{Existence, FileFolder, PathForm, ResolvedConfiguration, StoreServer};
@@ -212,7 +212,7 @@ fn advise_person(finding: &mut Finding, configuration: &ResolvedConfiguration, f
     let edit = match folder.resolved.form {
         PathForm::Share(StoreServer::AccessPoint(_) | StoreServer::Outside | StoreServer::Unknown) => {
             finding.help(
-                "use a folder on a shared disk of the role, or check who can reach it with `callboard hop`",
+                format!("use a folder on a shared disk of the role, or check the share with `callboard hop` and {ACCEPT_IT}")
             );
             return;
         }

@@ -1,6 +1,6 @@
 //! The faults and doubts that a single `ServerName` can have, each with its severity, message and advice.
 
-use crate::finding::Severity;
+use crate::finding::{ACCEPT_IT, Severity};
 use crate::survey::Survey;
 use crate::survey::package_stores::{
     Absence, Msdb, MsdbFolder, NameForm, ResolvedConfiguration, StoreServer,
@@ -162,7 +162,9 @@ impl NameFault<'_> {
         let restart = configuration.restart_advice();
         match self {
             NameFault::Absent { .. } if survey.sql_servers().len() > 1 => {
-                format!("list one folder for each instance, with its network name, then {restart}")
+                format!(
+                    "replace this folder with one for each instance, with its network name, then {restart}"
+                )
             }
             NameFault::Absent { .. } | NameFault::NeedsNetworkName | NameFault::Address => {
                 format!(
@@ -170,7 +172,7 @@ impl NameFault<'_> {
                 )
             }
             NameFault::Similar(own) => format!(
-                "if you meant `{own}`, correct it, then {restart}; if not, check that the server exists"
+                "if you meant `{own}`, correct it, then {restart}; if that server exists, {ACCEPT_IT}"
             ),
             NameFault::Unlisted(_) => {
                 "to check it, open this folder in Management Studio on the SSIS node".to_owned()
@@ -179,7 +181,9 @@ impl NameFault<'_> {
                 "check the port in SQL Server Configuration Manager, and state it as `tcp-port`".to_owned()
             }
             NameFault::ChangingMsdb { .. } => {
-                "deploy the packages to every msdb, or keep them in a store that fails over".to_owned()
+                format!(
+                    "replace this folder with a store that fails over, or deploy the packages to every msdb and {ACCEPT_IT}"
+                )
             }
         }
     }
