@@ -122,6 +122,9 @@ pub struct Finding {
     /// The work that the automatic fix leaves to a person, and without which it does harm.
     #[doc(hidden)]
     pub manual_step: Option<String>,
+    /// Whether the rule knows that the fact does no harm in a simulation, unlike its other findings.
+    #[doc(hidden)]
+    pub has_no_effect: bool,
     /// The wrong facts that it reports; empty if its rule and object say it all. Read them with `causes`.
     #[doc(hidden)]
     pub stated_causes: Vec<CauseId>,
@@ -199,6 +202,7 @@ impl Finding {
             acknowledged: None,
             suggestion: Vec::new(),
             manual_step: None,
+            has_no_effect: false,
             stated_causes: Vec::new(),
             flaw: None,
             stated_parts: Vec::new(),

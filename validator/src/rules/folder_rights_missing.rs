@@ -22,7 +22,7 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("folder_rights_missing.md"),
     harm: HarmDemonstration::Scenario("scenarios/ssis/package-folder/s13-folder-without-write.toml"),
     checks: &[Check::Estate(check_package_folder_rights)],
-    effect: None,
+    effect: Refusal,
     implies: [ConcernsSsis],
 };
 
@@ -120,7 +120,8 @@ fn report_missing_read_right(folder: &FolderFacts, user: &str, findings: &mut Fi
     findings
         .report(&folder.path.value, folder.path.place, message)
         .severity(Severity::Warning)
-        .help("grant Read too, although Microsoft's procedure does not mention it");
+        .help("grant Read too, although Microsoft's procedure does not mention it")
+        .has_no_effect = true;
 }
 
 /// Notes an SSIS service account without rights on the folder. That it needs them is inferred, not
@@ -146,29 +147,37 @@ fn check_service_account(survey: &Survey, ssis: usize, folder: &FolderFacts, fin
 /// Reports permissions granted to a node's local account, which does not exist on the next owner node
 /// (inferred).
 fn check_local_groups(survey: &Survey, folder: &FolderFacts, findings: &mut Findings<'_>) {
+    let FileLocation::Disk(disk) = folder.at else { return };
+    let owners = survey.resources[disk].group.map_or(&[][..], |role| survey.possible_owners_of_role(role));
+    let refuses_a_user = survey.clients_with_explicit_user().any(|user| {
+        let today = survey.rights_on(folder, user, survey.node_with(folder));
+        owners.iter().any(|node| survey.rights_on(folder, user, Some(*node)) != today)
+    });
+
     for name in folder.grantees() {
-        if survey.node_of_grantee(folder, name).is_none() || is_granted_on_each_owner(survey, folder, name) {
+        let Some(home) = survey.node_of_grantee(folder, name) else { continue };
+        if !refuses_a_user && is_granted_on_each(survey, owners, folder, name) {
             continue;
         }
         let message = format!(
-            "`{name}` is a local account, so its permission on `{}` has no effect after a failover",
-            folder.path.value
+            "`{name}` is a local account, so its permission on `{}` counts only on `{}`",
+            folder.path.value, survey.nodes[home].name.value
         );
         findings
             .report(&folder.path.value, folder.path.place, message)
             .severity(Severity::Warning)
             .grade(Grade::Derived)
-            .help("grant the permission to a domain group of the users instead, and remove this entry");
+            .help("grant the permission to a domain group of the users instead, and remove this entry")
+            .has_no_effect = !refuses_a_user;
     }
 }
 
-/// Whether each possible owner of the disk has a local account of this name, with the same rights.
-fn is_granted_on_each_owner(survey: &Survey, folder: &FolderFacts, grantee: &str) -> bool {
-    let FileLocation::Disk(disk) = folder.at else { return false };
+/// Whether each of some nodes has a local account of this name, with the same rights.
+fn is_granted_on_each(survey: &Survey, nodes: &[usize], folder: &FolderFacts, grantee: &str) -> bool {
     let name = Account::of(grantee).name;
     let wanted = folder.rights_of(|other| other == grantee);
 
-    survey.resources[disk].owners.iter().all(|&node| {
+    nodes.iter().all(|&node| {
         let held = folder.rights_of(|other| {
             survey.node_of_grantee(folder, other) == Some(node) && same_name(Account::of(other).name, name)
         });

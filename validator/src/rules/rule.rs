@@ -310,7 +310,9 @@ impl Finding {
         let applies = |rule: &&Rule| {
             self.severity == Severity::Warning || !rule.implies.contains(&Implication::StartsAtBoot)
         };
-        super::by_code(self.code).filter(applies).map_or(RuleEffect::None, |rule| rule.effect)
+        super::by_code(self.code)
+            .filter(|rule| !self.has_no_effect && applies(rule))
+            .map_or(RuleEffect::None, |rule| rule.effect)
     }
 
     /// Returns true if the finding's rule has this implication.

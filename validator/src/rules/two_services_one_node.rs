@@ -30,8 +30,9 @@ fn check_shared_ssis_service(survey: &Survey, findings: &mut Findings<'_>) {
             "`{}` is a second resource for the SSIS service of `{}`, and is not online",
             name.value, other.value
         );
-        findings
-            .report(&name.value, name.place, message)
+        let finding = findings.report(&name.value, name.place, message);
+        finding.has_no_effect = !leftover.has_failed;
+        finding
             .help(format!("remove the resource `{}`, and do not bring it online", name.value))
             .add_related(other.place, "the one to keep");
     }

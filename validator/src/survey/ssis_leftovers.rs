@@ -7,6 +7,8 @@ use super::{Survey, same_name};
 pub(crate) struct Leftover {
     pub(crate) resource: usize,
     pub(crate) replaced_by: usize,
+    /// Whether the cluster still tries to start the resource, which can fail its role over.
+    pub(crate) has_failed: bool,
 }
 
 /// The signs that an SSIS resource is the one in use, with the strongest first.
@@ -34,7 +36,7 @@ impl Survey {
             let mut better =
                 ranked.iter().rev().take_while(|(other, _)| *other > signs).map(|(_, other)| *other);
             if let Some(replaced_by) = better.find(|other| self.has_same_purpose(resource, *other)) {
-                self.ssis_leftovers.push(Leftover { resource, replaced_by });
+                self.ssis_leftovers.push(Leftover { resource, replaced_by, has_failed: signs.has_failed });
             }
         }
         let leftovers = &self.ssis_leftovers;

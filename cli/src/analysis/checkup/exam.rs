@@ -203,6 +203,11 @@ fn refuses_on_some_nodes(
     if finding.severity != Severity::Warning || finding.effect() != RuleEffect::Refusal {
         return false;
     }
+    // A warning about a folder has that effect only if the rights of a user differ between the nodes.
+    if finding.subject != Subject::Node {
+        return true;
+    }
+
     let is_about = |one: &Finding, node| {
         one.code == finding.code && one.name_of(Subject::Node) == Some(&estate.cluster.nodes[node].name)
     };

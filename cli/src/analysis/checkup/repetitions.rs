@@ -4,10 +4,12 @@ use std::cmp::Reverse;
 use std::collections::BTreeSet;
 use std::mem::discriminant;
 
+use callboard_sim::decisions::served::UnservedCause;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::flaw::FlawKind;
 use callboard_sim::model::stall::Stall;
 use callboard_sim::verdict::diagnosis::{Damage, Defect};
+use callboard_validator::rule::RuleEffect;
 use callboard_validator::words::names::same_name;
 
 use super::causes::{is_disconnected_without_reason, repeats_failed_provider};
@@ -85,12 +87,27 @@ pub(super) fn mark_shared_fixes(problems: &mut [Problem], estate: &Estate) {
 
 /// Returns whether a mistake without a simulated fix is why a service runs with the wrong configuration now.
 fn misconfigures(estate: &Estate, mistake: &Problem, broken: &Problem) -> bool {
+    if mistake.shared_fix.or(broken.shared_fix).is_some() {
+        return false;
+    }
+    if let Symptom::Defect(Defect::PackagesUnserved(unserved)) = *broken.lead() {
+        return unserved.cause != UnservedCause::NoService
+            && discriminant(&mistake.remedy) == discriminant(&broken.remedy)
+            && mistake.symptoms.iter().filter_map(Symptom::finding).any(|finding| {
+                let node = &estate.cluster.nodes[unserved.node].name;
+                finding.effect() == RuleEffect::WrongConfiguration
+                    && finding
+                        .causes()
+                        .iter()
+                        .any(|cause| cause.server.is_empty() || same_name(&cause.server, node))
+            });
+    }
+
     let Symptom::Defect(Defect::WrongConfiguration(service, _)) = *broken.lead() else { return false };
     let is_wrong_start = |one: &Symptom| matches!(one, Symptom::Harm(_, harm) if matches!(harm.damage, Damage::WrongConfiguration(own, ..) if own == service));
     let owner = &estate.cluster.nodes[estate.groups[estate.resources[service].group].owner_node].name;
     let mut causes = mistake.symptoms.iter().flat_map(|one| one.causes(estate));
-    mistake.shared_fix.or(broken.shared_fix).is_none()
-        && mistake.symptoms.iter().any(is_wrong_start)
+    mistake.symptoms.iter().any(is_wrong_start)
         && mistake.fixes().is_empty()
         && broken.fixes().is_empty()
         && causes.any(|cause| cause.server.is_empty() || same_name(&cause.server, owner))

@@ -133,7 +133,10 @@ fn is_ended_by_fixes_of_ssis(estate: &Estate, problem: &Problem) -> bool {
     // A wrong configuration is listed with all cures of its role, of which only those of SSIS end it.
     count > 0
         && (count == cure.edits.len()
-            || matches!(problem.lead(), Symptom::Defect(Defect::WrongConfiguration(..))))
+            || matches!(
+                problem.lead(),
+                Symptom::Defect(Defect::WrongConfiguration(..) | Defect::PackagesUnserved(_))
+            ))
 }
 
 fn concerns_ssis(estate: &Estate, fix: &Fix) -> bool {

@@ -29,7 +29,10 @@ pub(super) fn fold(checkup: &Checkup) -> Option<FoldedProblemsV1> {
     let to_entry = |one: &Problem, words| Entry {
         is_broken_now: one.is_broken_now(),
         shared_fix: one.shared_fix,
-        lacks_cause: matches!(one.lead(), Symptom::Defect(Defect::WrongConfiguration(..))),
+        lacks_cause: matches!(
+            one.lead(),
+            Symptom::Defect(Defect::WrongConfiguration(..) | Defect::PackagesUnserved(_))
+        ),
         words,
     };
     let mut entries: Vec<Entry> = Vec::new();

@@ -52,7 +52,7 @@ fn list_mistakes<'a>(exam: &Exam, problems: impl Iterator<Item = &'a Problem>) -
 }
 
 fn explains(finding: &Finding, defect: &Defect) -> bool {
-    let is_misconfigured = matches!(defect, Defect::WrongConfiguration(..));
+    let is_misconfigured = matches!(defect, Defect::WrongConfiguration(..) | Defect::PackagesUnserved(_));
     finding.effect() == if is_misconfigured { RuleEffect::WrongConfiguration } else { RuleEffect::NoStart }
         && !finding.implies(Implication::ShowsAtFailover)
 }

@@ -128,7 +128,8 @@ pub struct ResourceDocument {
     /// SQL Server: VirtualServerName, the name that clients connect to. Default: the DnsName of the network
     /// name it depends on, else of one in its role.
     pub virtual_server_name: Field<String>,
-    /// SQL Server: InstanceName, the name of the instance. Default "MSSQLSERVER".
+    /// SQL Server: InstanceName, the name of the instance. Default: NAME of a resource `SQL Server (NAME)`, unless that
+    /// is its network name or the nodes list only other engine services; else "MSSQLSERVER".
     pub instance_name: Field<String>,
     /// SQL Server: the service account of the instance. Default: the account that a node states for the
     /// instance's service, else an account of its own (assumed).

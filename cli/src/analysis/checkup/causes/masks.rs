@@ -16,6 +16,7 @@ use callboard_sim::placement::possible_owners;
 use callboard_sim::verdict::HarmedObject;
 use callboard_sim::verdict::diagnosis::{Damage, Defect};
 use callboard_validator::finding::Severity;
+use callboard_validator::finding::Subject;
 use callboard_validator::rule::{Implication, RuleEffect};
 use callboard_validator::rules::{RULES, by_code};
 
@@ -148,6 +149,7 @@ fn behind_outage(estate: &Estate, role: GroupId) -> Vec<CauseId> {
             // The faults of another node count only once that node becomes a possible owner.
             let rules = RULES.iter().filter(|rule| {
                 !estate.intended.is_empty()
+                    && rule.subject == Subject::Node
                     && (rule.effect == RuleEffect::Refusal
                         || rule.implies.contains(&Implication::StartsAtBoot))
             });
