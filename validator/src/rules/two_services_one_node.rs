@@ -26,10 +26,8 @@ fn check_shared_ssis_service(survey: &Survey, findings: &mut Findings<'_>) {
     for leftover in &survey.ssis_leftovers {
         let [name, other] =
             [leftover.resource, leftover.replaced_by].map(|ssis| &survey.resources[ssis].name);
-        let message = format!(
-            "`{}` is a second resource for the SSIS service of `{}`, and is not online",
-            name.value, other.value
-        );
+        let message =
+            format!("`{}` is a second SSIS resource beside `{}`, and is not online", name.value, other.value);
         let finding = findings.report(&name.value, name.place, message);
         finding.has_no_effect = !leftover.has_failed;
         finding

@@ -21,6 +21,7 @@ impl Survey {
     /// Applies a script step's changes to the registry values, files, checkpoints or replica modes of this
     /// estate. Other steps are ignored.
     pub fn apply(&mut self, step: &Step) {
+        self.ssis_configurations.take();
         match step {
             Step::RegistryEdit { node, key, value_name, data } => {
                 let registry = &mut self.nodes[*node].registry;

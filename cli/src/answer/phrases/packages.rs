@@ -119,7 +119,7 @@ pub(crate) fn describe_how_to_serve(estate: &Estate, cause: UnservedCause) -> &'
         UnservedCause::NoService => "install and start SSIS on every node, with the same configuration",
         UnservedCause::NotConfigured(_) => "give SSIS the same configuration on every node",
         UnservedCause::LocalFolder | UnservedCause::DiskElsewhere => {
-            "copy the packages to every node, or keep them on shared storage"
+            "move the packages of each such folder to shared storage of the role, and correct its StorePath"
         }
     }
 }

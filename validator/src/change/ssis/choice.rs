@@ -7,7 +7,7 @@ use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{GroupId, NodeId, ResourceId};
 use callboard_sim::model::registry::is_at_or_below;
 use callboard_sim::model::resource::ResourceKind;
-use callboard_sim::model::service::{ServiceKind, server_name_of};
+use callboard_sim::model::service::{ServiceKind, StartType, server_name_of};
 use callboard_sim::model::version::{SqlVersion, ssis_versions_of_service};
 
 use super::{Disk, Layout, OWN_DISK, Obstacle, Request};
@@ -209,9 +209,19 @@ fn choose_version(estate: &Estate, request: Request<'_>) -> Result<SqlVersion, O
         Some(given) => (installed.is_empty() || installed.contains(&given)).then_some(given),
         None if installed.is_empty() => estate.sql_server.filter(|_| request.may_assume),
         None => only(installed.iter().copied())
-            .or_else(|| only(estate.intended.iter().filter_map(|ssis| version_of(estate, ssis.resource)))),
+            .or_else(|| only(estate.intended.iter().filter_map(|ssis| version_of(estate, ssis.resource))))
+            .or_else(|| {
+                only(installed.iter().copied().filter(|version| !is_retired(estate, *version, request)))
+            }),
     };
     chosen.ok_or_else(|| Obstacle::Version(Vec::from_iter(installed)))
+}
+
+/// Whether a version is idle on every node. A real plan also needs it to be switched off, and else asks the user.
+fn is_retired(estate: &Estate, version: SqlVersion, request: Request<'_>) -> bool {
+    let mut services = estate.services.iter().filter(|service| service.kind == ServiceKind::Ssis(version));
+    services
+        .all(|service| service.is_idle && (request.may_assume || service.start_type == StartType::Disabled))
 }
 
 /// A resource with a mistyped service name counts, and one that runs another release does not.

@@ -96,6 +96,17 @@ pub(super) fn set_location(text: &mut String, folder: &Folder, location: &str) {
     );
 }
 
+/// Exchanges the names of two folders. All places are out of date afterwards.
+pub(super) fn swap_names(text: &mut String, one: &Folder, other: &Folder) {
+    let Some((one, other)) = one.name.as_ref().zip(other.name.as_ref()) else { return };
+    let mut spans = [one.place.span(), other.place.span()];
+    spans.sort_by_key(|span| span.start);
+
+    let [first, second] = spans.clone().map(|span| text[span].to_owned());
+    text.replace_range(spans[1].clone(), &first);
+    text.replace_range(spans[0].clone(), &second);
+}
+
 /// Removes a folder. The places of the folders after it are out of date afterwards.
 pub(super) fn remove_folder(text: &mut String, folder: &Folder) {
     const END: &str = "</Folder>";

@@ -6,7 +6,7 @@ use serde_json::{Value as Json, json};
 
 use super::choice::{Choice, disk_with};
 use super::configuration::{self, add_folder, folders, location_of, name_of, set_location, usual_name};
-use super::merge::{add_local_folders, add_shared_stores};
+use super::merge::{add_local_folders, add_shared_stores, keep_names_in_use};
 use super::{Disk, Layout, Obstacle, default_account, package_folder, shared_configuration};
 use crate::artefact::service_configuration::{Folder, FolderKind};
 use crate::change::object::{find_or_insert_table, list_items, text_or_empty};
@@ -27,10 +27,11 @@ impl Choice<'_> {
         nodes.sort_by_key(|node| self.node_of_instance() != Some(node));
         nodes.iter().for_each(|node| self.set_start_type(desired, node));
         let today = self.configuration_of_today(&nodes)?;
+        let in_use = self.configuration_in_use(&nodes);
 
         for node in &nodes {
             let path = self.wanted_path(node, desired, role);
-            let file = match self.read_file(node, &path, self.layout == Layout::NotClustered)? {
+            let mut file = match self.read_file(node, &path, self.layout == Layout::NotClustered)? {
                 // The local file of a node is idle while SSIS is clustered, so the shared one takes its place.
                 Some(idle) if self.layout == Layout::NotClustered && self.resource.is_some() => {
                     self.merged(today.clone(), &idle)
@@ -38,6 +39,7 @@ impl Choice<'_> {
                 Some(existing) => self.merged(existing, &today),
                 None => today.clone(),
             };
+            in_use.iter().for_each(|used| keep_names_in_use(&mut file.text, &used.text));
             let file = self.adapt(file, desired, role);
 
             self.add_package_folders(desired, &file, &nodes);
@@ -180,6 +182,16 @@ impl Choice<'_> {
             add_local_folders(&mut file.text, &other.text, self.cluster.estate());
         }
         file
+    }
+
+    /// Returns the file that the owner of SSIS names, or outside the cluster the first node.
+    fn configuration_in_use(&self, nodes: &[&str]) -> Option<TextFile> {
+        let estate = self.cluster.estate();
+        let owner = self
+            .resource
+            .and_then(|ssis| self.cluster.owner(&estate.groups[estate.resources[ssis].group].name));
+        let node = owner.or(nodes.first().copied())?;
+        self.read_file(node, &self.named_path(node), false).ok()?
     }
 
     /// Returns the shared file, or else the first node's, with the stores of every other file that a node names.

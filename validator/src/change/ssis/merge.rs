@@ -3,8 +3,8 @@
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::storage::{StoreKind, Volume};
 
-use super::configuration::{add_folder, folders, location_of, name_of, set_location};
-use super::servers::unlisted_servers;
+use super::configuration::{add_folder, folders, location_of, name_of, set_location, swap_names};
+use super::servers::{mistaken_namesake, unlisted_servers};
 use crate::artefact::service_configuration::{Folder, FolderKind};
 use crate::survey::paths::{canonical, is_in_cluster_storage, unc_host};
 use crate::words::names::same_name;
@@ -14,7 +14,10 @@ use crate::words::names::same_name;
 /// A display name identifies nothing: the folder "MSDB" can name another instance in each file.
 pub(super) fn add_shared_stores(text: &mut String, other: &str, estate: &Estate) {
     for folder in unlisted_servers(text, other, estate) {
-        add_folder(text, folder.kind, name_of(&folder), location_of(&folder));
+        match mistaken_namesake(text, &folder, estate) {
+            Some(mistaken) => set_location(text, &mistaken, location_of(&folder)),
+            None => add_folder(text, folder.kind, name_of(&folder), location_of(&folder)),
+        }
     }
 
     for folder in file_folders(other).filter(|folder| is_shared(folder, estate)) {
@@ -39,7 +42,27 @@ pub(super) fn add_local_folders(text: &mut String, other: &str, estate: &Estate)
     }
 }
 
-fn file_folders(text: &str) -> impl Iterator<Item = Folder> + use<> {
+/// Gives each store of the file in use its name back, because jobs find their packages by that name.
+///
+/// Users know `S:\Packages` as "Main", and an old file has "Main" for `S:\Old`. The old entry becomes "Main 2".
+pub(super) fn keep_names_in_use(text: &mut String, in_use: &str) {
+    for used in folders(in_use).iter().filter(|folder| !name_of(folder).is_empty()) {
+        let all = folders(text);
+        let has_store = |folder: &&Folder| location_of(folder) == location_of(used);
+        let numbered = format!("{} ", name_of(used));
+
+        let holder =
+            all.iter().find(|folder| same_name(name_of(folder), name_of(used))).filter(|own| !has_store(own));
+        let renamed = all.iter().filter(has_store).find(|folder| {
+            name_of(folder).strip_prefix(&numbered).is_some_and(|number| number.parse::<u32>().is_ok())
+        });
+        if let Some((holder, renamed)) = holder.zip(renamed) {
+            swap_names(text, holder, renamed);
+        }
+    }
+}
+
+pub(super) fn file_folders(text: &str) -> impl Iterator<Item = Folder> + use<> {
     folders(text).into_iter().filter(|folder| folder.kind == FolderKind::FileSystem)
 }
 

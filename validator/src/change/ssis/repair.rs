@@ -3,13 +3,16 @@
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{NodeId, ResourceId};
 use callboard_sim::model::registry::is_at_or_below;
-use callboard_sim::model::storage;
+use callboard_sim::model::storage::{self, StoreKind};
 use callboard_sim::model::version::{SqlVersion, ssis_versions_of_service};
 
 use super::choice::installed_versions;
-use super::configuration::{folders, is_unedited};
+use super::configuration::{add_folder, folders, is_unedited};
 use super::entry::find_entry;
-use super::merge::add_shared_stores;
+use super::merge::{add_shared_stores, file_folders, keep_names_in_use};
+use super::package_folder;
+use crate::artefact::service_configuration::FolderKind;
+use crate::change::storage::find_or_insert_path;
 use crate::change::{ClusterDescription, Key, RegistryData, Setting, TextFile, Value, Volume};
 use crate::survey::Survey;
 use crate::survey::paths::canonical;
@@ -103,11 +106,44 @@ impl ClusterDescription {
                 && (node == owner || !is_unedited(&old.text))
             {
                 add_shared_stores(&mut shared.text, &old.text, estate);
+                if node == owner {
+                    keep_names_in_use(&mut shared.text, &old.text);
+                }
             }
             next.set_ssis_entry(name(node), version, path);
         }
+        next.make_room_for_local_packages(estate, &volume, path, &mut shared.text);
         next.put_file(&volume, path, shared);
         Some(next)
+    }
+
+    /// Gives a shared file without any file system folder the usual one, if a node's own folder holds packages. The plan
+    /// then copies them there.
+    fn make_room_for_local_packages(
+        &mut self,
+        estate: &Estate,
+        disk: &Volume,
+        path: &str,
+        text: &mut String,
+    ) {
+        let title = estate.stores.iter().find_map(|store| {
+            let StoreKind::Folder { volume: storage::Volume::Local(node), path, .. } = &store.kind else {
+                return None;
+            };
+            let node = Volume::Local(estate.cluster.nodes[*node].name.clone());
+            (!self.package_files(&node, path).is_empty()).then_some(&store.listing.as_ref()?.title)
+        });
+        let roots = self.mount_points(disk.name()).into_iter();
+        let root = roots
+            .filter(|root| is_at_or_below(&canonical(path), root))
+            .find_map(|root| path.get(..root.len()));
+        let Some((title, root)) = title.zip(root).filter(|_| file_folders(text).next().is_none()) else {
+            return;
+        };
+
+        let folder = package_folder(root);
+        add_folder(text, FolderKind::FileSystem, title, &folder);
+        find_or_insert_path(self.file_or_folder_entries_mut(disk, disk.estate_key_for_folders()), &folder);
     }
 
     /// Returns the version that a resource runs; `None` while its service name is wrong.

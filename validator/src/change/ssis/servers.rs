@@ -106,6 +106,17 @@ pub(super) fn unlisted_servers(text: &str, other: &str, estate: &Estate) -> Vec<
     all.into_iter().map(|one| one.folder).collect()
 }
 
+/// Finds the folder that has the name of `right`, and is a mistaken attempt at the same clustered instance.
+pub(super) fn mistaken_namesake(text: &str, right: &Folder, estate: &Estate) -> Option<Folder> {
+    let mut known = estate.contents.ids().flat_map(|content| &estate.configuration(content).folders);
+    let store = &known.find(|folder| folder.store.location() == location_of(right).trim())?.store;
+    let sql = estate.resources.ids().find(|id| store.names_instance(*id))?;
+
+    let mut namesakes =
+        msdb_folders(text, estate).into_iter().filter(|own| same_name(name_of(&own.folder), name_of(right)));
+    namesakes.find(|own| own.mistake.is_some_and(|mistake| mistake.may_become(sql))).map(|own| own.folder)
+}
+
 /// Looks the folders of a file up in the model, which has those of every file of the cluster and those of Setup.
 fn msdb_folders<'a>(text: &str, estate: &'a Estate) -> Vec<MsdbFolder<'a>> {
     let mut known = BTreeMap::new();

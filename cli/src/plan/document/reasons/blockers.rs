@@ -205,7 +205,7 @@ pub(super) fn describe_overridable_blocker(
             let (kind, words) = match flaw {
                 ProblemAfterMove::Offline => ("offline-on-node", "does not come online"),
                 ProblemAfterMove::WrongConfiguration => {
-                    ("wrong-configuration", "is Online with a wrong configuration")
+                    (super::edits::WRONG_CONFIGURATION, "is Online with a wrong configuration")
                 }
             };
             plan_wide_safety_problem(
@@ -216,7 +216,7 @@ pub(super) fn describe_overridable_blocker(
         }
         OverridableBlocker::WrongConfiguration { step, resource, node } => safety_problem_at_step(
             *step,
-            "wrong-configuration",
+            super::edits::WRONG_CONFIGURATION,
             &[resource, node],
             format!("In step {step}, {resource} comes online on {node} with a wrong configuration."),
         ),

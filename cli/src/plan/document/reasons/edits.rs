@@ -8,12 +8,13 @@ use crate::text::phrases::name_few;
 const ACCOUNT_REMOVED: &str = "account-removed";
 const UNNEEDED_COPIES: &str = "unneeded-copies";
 const FAULTY_STEP: &str = "faulty-step";
+pub(super) const WRONG_CONFIGURATION: &str = "wrong-configuration";
 const STORE_LOST: &str = "package-store-lost";
 
 impl SafetyCheckProblemV1 {
     /// Returns whether earlier versions planned this harm, and did not report it.
     pub(crate) fn is_about_edit(&self) -> bool {
-        [ACCOUNT_REMOVED, UNNEEDED_COPIES, FAULTY_STEP, STORE_LOST].contains(&self.kind)
+        [ACCOUNT_REMOVED, UNNEEDED_COPIES, FAULTY_STEP, STORE_LOST, WRONG_CONFIGURATION].contains(&self.kind)
     }
 
     pub(crate) fn is_about_lost_store(&self) -> bool {

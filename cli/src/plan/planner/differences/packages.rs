@@ -162,6 +162,7 @@ impl Differences {
         lost.retain(|store| match store.folder() {
             Some(folder) => {
                 !self.store_moves.iter().chain(&omitted).any(|moved| moved.from.contains(folder))
+                    && !self.arrives_with_disk(folder, end)
                     && !self
                         .package_copies
                         .iter()
@@ -170,6 +171,23 @@ impl Differences {
             None => !msdbs.iter().any(|(copied, _)| copied.is_same(store)),
         });
         lost
+    }
+
+    /// Whether the step that moves all files off a disk takes a folder to a path that SSIS lists at the `end`.
+    fn arrives_with_disk(&self, folder: &PackageFolder, end: &LiveCluster) -> bool {
+        let below_drive = |folder: &PackageFolder| folder.path.get(1..).map(str::to_lowercase);
+        matches!(&folder.volume, Some(Volume::Disk(disk)) if self.moves_all_files_of(disk))
+            && end
+                .listed_stores()
+                .iter()
+                .filter_map(ListedStore::folder)
+                .any(|new| below_drive(new) == below_drive(folder))
+    }
+
+    fn moves_all_files_of(&self, disk: &str) -> bool {
+        let stays_clustered =
+            [&self.current, &self.desired].iter().all(|cluster| !cluster.estate().intended.is_empty());
+        self.copies_stores() && stays_clustered && self.is_disk_retired(disk)
     }
 
     /// Leaves a folder to the step that moves all files off its disk, and returns whether there is such a step.
@@ -184,9 +202,7 @@ impl Differences {
         {
             return true;
         }
-        let stays_clustered =
-            [&self.current, &self.desired].iter().all(|cluster| !cluster.estate().intended.is_empty());
-        let is_moved = self.copies_stores() && stays_clustered && self.is_disk_retired(disk);
+        let is_moved = self.moves_all_files_of(disk);
         if is_moved {
             self.package_copies.push(PackageCopy {
                 disk: disk.clone(),

@@ -5,6 +5,7 @@ use std::collections::{BTreeSet, VecDeque};
 use std::sync::Arc;
 use std::sync::atomic::AtomicBool;
 
+use callboard_sim::clients::ConnectOutcome;
 use callboard_sim::decisions::quorum;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::expectation::Subject;
@@ -143,7 +144,10 @@ fn client_refusals(cluster: &LiveCluster) -> BTreeSet<String> {
     for (id, client) in estate.clients.pairs() {
         for (store, place) in [(StoreName::Msdb, "msdb"), (StoreName::FileSystem, "the file system")] {
             let request = Request { action: RequestAction::List, store, package: None };
-            if decide_request(estate, world, id, request).answer.verdict.is_refusal() {
+            let answer = decide_request(estate, world, id, request).answer;
+            // A shop need not have both kinds of store, and the gate names one that a plan takes away.
+            let has_no_such_store = answer.connect == ConnectOutcome::Ok && answer.location.is_none();
+            if answer.verdict.is_refusal() && !has_no_such_store {
                 refusals.insert(format!("{} cannot list the packages in {place}", client.name));
             }
         }
