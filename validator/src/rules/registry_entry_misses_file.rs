@@ -49,7 +49,8 @@ fn check_unclustered_entries(survey: &Survey, findings: &mut Findings<'_>) {
         let found = ConfigurationPathValue { node, value, named: !value.name.is_empty() };
         if let Some(finding) = check_configuration_path(survey, &found, findings) {
             finding.severity(Severity::Warning).help(
-                "set the entry to the full path of a configuration file on this node, then restart the SSIS service",
+                "set the entry to the full path of a configuration file on this node, then restart the SSIS \
+                 service; if the file exists, list it in the estate",
             );
         }
     }
@@ -195,7 +196,9 @@ fn is_file_missing(survey: &Survey, kind: PathKind, path: &str, node: usize) -> 
         PathKind::Unc => FileLocation::Share,
         PathKind::ClusterStorage | PathKind::Empty | PathKind::Relative => return false,
     };
-    survey.was_looked_for(at, path).unwrap_or_else(|| survey.has_complete_file_list(at))
+    // Outside the cluster no other rule objects to a local path, and the simulation does not find an unlisted file.
+    let is_own_file = kind == PathKind::Local && survey.ssis_resources().is_empty();
+    survey.was_looked_for(at, path).unwrap_or_else(|| is_own_file || survey.has_complete_file_list(at))
         && !survey.may_have_unlisted_file(at, path)
         && survey.file_at(path, node).is_none()
 }

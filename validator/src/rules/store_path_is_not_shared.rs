@@ -113,6 +113,10 @@ fn check_configuration(survey: &Survey, configuration: &ResolvedConfiguration, f
             folders.iter().map(|folder| problem_outside_cluster(survey, &names, folder)).collect()
         }
     };
+    if problems.iter().all(Option::is_none) {
+        check_main_folder_is_listed(survey, configuration, findings);
+    }
+
     let is_further_folder = configuration.resource.is_none() || problems.iter().any(Option::is_none);
     // Two folders with one path would show the same packages, so only one folder can get the usual path.
     let mut free_path = configuration
@@ -165,6 +169,31 @@ fn check_configuration(survey: &Survey, configuration: &ResolvedConfiguration, f
         finding.help(format!("{edit}, then {}", configuration.restart_advice()));
         finding.suggest(Edit::element_text(written.place, &path)).manual_step = copy;
     }
+}
+
+/// Names a folder with packages that a file leaves out, although all its own folders are right.
+fn check_main_folder_is_listed(
+    survey: &Survey,
+    configuration: &ResolvedConfiguration,
+    findings: &mut Findings<'_>,
+) {
+    let file = &configuration.file;
+    let Some(ssis) = configuration.resource.filter(|_| file.configuration.is_some()) else { return };
+    let Some(path) = survey.main_package_folder(ssis, Some(file)) else { return };
+    let is_stated =
+        survey.intended_configuration_for(ssis).is_some_and(|intent| intent.store_path.text().is_some());
+    let is_listed = configuration.file_folders.iter().any(|folder| folder.resolved.leads_to(&path));
+    if is_stated || is_listed || !has_packages(survey, &path) {
+        return;
+    }
+
+    let message = format!("`{path}` holds packages, but no `StorePath` leads to it");
+    findings.report_about(Subject::File, &file.name, file.place(), message).severity(Severity::Warning).help(
+        format!(
+            "add a folder whose `StorePath` is `{path}`, then {}; or move the packages to a listed store",
+            configuration.restart_advice()
+        ),
+    );
 }
 
 /// Returns the `Packages` folder of the role, if SSIS is meant to serve it but lists only file shares.

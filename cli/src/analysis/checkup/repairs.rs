@@ -3,21 +3,23 @@
 use std::cell::LazyCell;
 use std::sync::atomic::AtomicBool;
 
+use callboard_sim::decisions::served::{UnservedCause, UnservedStore};
 use callboard_sim::decisions::ssis::effective_config;
 use callboard_sim::impact::shared_objects::Gaps;
 use callboard_sim::live::SETTLE_TIMEOUT;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{GroupId, ReplicaId, ResourceId};
 use callboard_sim::model::resource::ResourceKind;
+use callboard_sim::model::service::StartType;
 use callboard_sim::verdict::diagnosis::{Damage, Defect, IncompleteReplica, Known, find_defects};
 use callboard_validator::change::{ClusterDescription, LiveCluster, Repair, Setting, Value};
 
 use super::causes::is_disconnected_without_reason;
 use super::{Checkup, Cure, Exam, Fix, Problem, Reach, Remedy, Symptom};
 
-/// Returns whether a defect can have a repair that needs no other cure first.
+/// Returns whether a defect can have a repair that needs no other cure first, or may end with the plan for SSIS.
 pub(super) fn may_be_repaired(estate: &Estate, defect: &Defect) -> bool {
-    !candidate(estate, defect).is_empty()
+    matches!(defect, Defect::PackagesUnserved(_)) || !candidate(estate, defect).is_empty()
 }
 
 /// The table of repairs. What has failed by itself has none, because somebody must find the cause.
@@ -29,11 +31,11 @@ pub(super) fn candidate(estate: &Estate, defect: &Defect) -> Vec<Fix> {
             Vec::from_iter(was_taken_offline(estate, *witness).then_some(Fix::BringOnline(*witness)))
         }
         Defect::Offline(role, resources) => for_role(estate, *role, resources),
+        Defect::PackagesUnserved(unserved) => for_stopped_ssis(estate, *unserved),
         Defect::NoQuorum
         | Defect::ForcedQuorum
         | Defect::NodeDown(_)
         | Defect::WrongConfiguration(..)
-        | Defect::PackagesUnserved(_)
         | Defect::BrokenChains(_)
         | Defect::BrokenLink(..)
         | Defect::LogFull(..)
@@ -46,6 +48,17 @@ pub(super) fn candidate(estate: &Estate, defect: &Defect) -> Vec<Fix> {
     };
     fixes.retain(|fix| fix.is_routine(estate));
     fixes
+}
+
+/// Outside the cluster, SSIS must start by itself on every node.
+fn for_stopped_ssis(estate: &Estate, unserved: UnservedStore) -> Vec<Fix> {
+    if unserved.cause != UnservedCause::NoService {
+        return Vec::new();
+    }
+    let installed = estate.services.pairs().filter(|(id, service)| estate.is_ssis(*id) && !service.is_idle);
+    let stopped =
+        installed.map(|(_, service)| service).filter(|service| service.start_type != StartType::Automatic);
+    stopped.map(|service| Fix::StartType(service.node, service.name.clone(), StartType::Automatic)).collect()
 }
 
 fn for_replica(estate: &Estate, replica: ReplicaId) -> Vec<Fix> {

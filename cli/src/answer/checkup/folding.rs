@@ -59,7 +59,8 @@ pub(super) fn fold(checkup: &Checkup) -> Option<FoldedProblemsV1> {
 
 /// Gives a wrong configuration the cause and the fix of the mistake behind it.
 fn explain(broken: &mut ProblemV1, mistake: ProblemV1) {
-    *broken = ProblemV1 { summary: std::mem::take(&mut broken.summary), ..mistake };
+    let cause = mistake.cause.clone().or_else(|| Some(mistake.summary.clone()));
+    *broken = ProblemV1 { summary: std::mem::take(&mut broken.summary), cause, ..mistake };
     broken.text = join_problem(broken);
     broken.advice = statements::fix(broken).to_sentence();
 }

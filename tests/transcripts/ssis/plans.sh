@@ -1,0 +1,61 @@
+## A fix copies the folder of a shared file that SSIS has not loaded
+sed -i 's/P:/D:/' shared.xml
+edit 's/Manual/Automatic/; s/"Daily"//'
+on_node2 "folder = [{ path = 'D:\Packages', packages = ['Daily'] }]"
+problems Fix | grep -o 'copy any.*'
+#> copy any packages from D:\Packages on NODE2 to P:\Packages
+
+## Local packages get a shared folder if the shared file lists only msdb
+without_folder
+with_local_entry
+edit 's/owner-node = "NODE1"/owner-node = "NODE2"/g'
+on_node2 "folder = [{ path = 'C:\Program Files\Microsoft SQL Server\150\DTS\Packages', packages = ['Daily'] }]"
+problems Fix | grep -oE '(copy any|add a folder).*'
+#> add a folder whose StorePath is "P:\Packages" in P:\SSIS\MsDtsSrvr.ini.xml
+#> copy any packages from C:\Program Files\Microsoft SQL Server\150\DTS\Packages on NODE2 and NODE1 to P:\Packages
+
+## The store in use keeps its name beside that of an old file
+cp shared.xml local.xml
+sed -i 's/P:\\Packages/P:\\Old/' shared.xml
+sed -i 's/P:/C:/' node.reg
+edit "s/folder = \[/&{ path = 'P:\\\\Old' }, /; /^registry/a file = [{ path = 'C:\\\\SSIS\\\\MsDtsSrvr.ini.xml', from = 'local.xml' }]"
+problems Fix | grep -o 'add a folder.*'
+#> add a folder whose StorePath is "P:\Old" and change StorePath from "P:\Old" to "P:\Packages" in P:\SSIS\MsDtsSrvr.ini.xml
+
+## A leftover second resource is named, and gets no step
+edit '/name = "SSIS"/a { name = "SSIS old", type = "Generic Service", group = "Sales", service-name = "MsDtsServer", state = "Offline" },'
+callboard plan estate.toml --change fix | labelled Verdict Problem Fix
+#> NO STEPS  nothing can be scripted: the problems need a manual fix or a decision
+#> Problem  needs a manual fix: "SSIS old" is a second SSIS resource beside SSIS, and is not online (SSIS023)
+#> Fix      remove the resource "SSIS old", and do not bring it online (not simulated)
+
+## The rollback restores Setup's file, which a typed estate leaves out
+callboard plan estate.toml --change ssis --ssis not-clustered -o plan.json | grep 'Write C:' | tr -s ' '
+verdict gate plan.json --approved "$(sed -n 's/^  "hash": "\(.*\)",/\1/p' plan.json)" --current estate.toml
+#> 1 Write C:\Program Files\Microsoft SQL Server\150\DTS\Binn\MsDtsSrvr.... script on NODE1 - the old content
+#> 2 Write C:\Program Files\Microsoft SQL Server\150\DTS\Binn\MsDtsSrvr.... script on NODE2 - the old content
+#> GO  the export matches the plan; next is step 1 of 11: Write C:\Program Files\Microsoft SQL Server\150\DTS\Binn\MsDtsSrvr.ini.xml on NODE1
+
+## A plan from the user's own estate names a store that it gives up
+sed 's/SALESSQL</DWHOST</; s/MSDB/Warehouse/' shared.xml | grep DWHOST > line
+sed '/SqlServerFolder/r line' shared.xml > two.xml
+sed 's/shared.xml/two.xml/' estate.toml > today.toml
+callboard plan today.toml estate.toml | labelled Verdict Warning
+#> READY  3 steps, with an outage, takes about 8 s, can be rolled back
+#> Warning  Afterwards SSIS no longer serves msdb of DWHOST, and no step copies its packages.
+
+## A stored fix that loses a folder neither begins nor is planned again
+gunzip < "$PROJECT/tests/fixtures/ssis-shop/plan-of-0.2.6.json.gz" > plan.json
+callboard apply plan.json --backend script | labelled Verdict Problem Next Exit
+callboard plan plan.json
+#> REFUSED  a step does harm that was not reported when this plan was made
+#> Problem  Afterwards SSIS no longer serves D:\Packages on NODE1, and no step copies its packages.
+#> Next     make a new plan with `--change fix`, from a fresh export
+#> [exit 1]
+#> error: this plan takes D:\Packages on NODE1 away from SSIS; make a new plan with `--change fix`, from a fresh export
+#> [exit 2]
+
+## A stored start into an unread checkpoint gets a warning
+gunzip < "$PROJECT/tests/fixtures/ssis-shop/start-of-0.2.5.json.gz" > plan.json
+callboard apply plan.json --backend script | labelled Warning
+#> Warning  Check the ServiceConfigFile entry before and after SSIS comes online: its checkpoint was not read, and reverts any edit that was made offline.

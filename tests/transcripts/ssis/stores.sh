@@ -1,0 +1,69 @@
+## An empty folder that no file lists raises no alarm
+without_folder
+problems
+#> NOTHING TO FIX  CLU1 survives the loss of any one server or the witness; review 2 warnings
+
+## A folder with packages that no file lists is a problem
+sed -i '/FileSystemFolder/d' shared.xml
+problems Warning | grep -E 'BROKEN|SSIS016'
+#> BROKEN NOW  CLU1 has 1 active problem, and 1 more in its configuration
+#> Problem      broken now: SSIS runs with the wrong configuration: its configuration file points to a different server or folder
+#> Problem      SSIS comes back on NODE2 with the wrong configuration if NODE1 fails
+
+## Setup's empty folder beside the shared one fails neither report nor hop
+sed -i '/FileSystemFolder/{p;s/File System/Old/;s/P:/../}' shared.xml
+problems
+verdict hop estate.toml
+#> NOTHING TO FIX  CLU1 survives the loss of any one server or the witness; review 3 warnings
+#> WORKS  client WORKSTATION can manage packages in every store listed below
+
+## The unused service of an older version holds back no fix
+without_folder
+edit 's/service-name = "MsDtsServer150"/service-name = "MsDtsServer", state = "Failed"/; s/^service = \[/&{ name = "MsDtsServer140" }, /'
+edit '1a client = [{ name = "PC" }]'
+verdict plan estate.toml --change fix
+#> READY  4 steps, no outage, takes about 7 s, no full rollback; however, SSIS of role Sales is already offline
+
+## Unclustered SSIS whose file is on the shared disk is broken now
+without_resource
+problems Fix
+#> BROKEN NOW  CLU1 has 1 active problem
+#> Problem      broken now: SSIS on NODE1 does not serve the packages in msdb of SALESSQL
+#>              SSIS on NODE2 runs outside the cluster, and can read "P:\SSIS\MsDtsSrvr.ini.xml" only while NODE2 owns Disk (SSIS012)
+#> Fix          copy the file to a local disk of every node, set the ServiceConfigFile entry to that copy, then restart the SSIS service; `plan` with `--change ssis --ssis not-clustered` has the steps (not simulated)
+
+## Unclustered SSIS whose entry names a missing file is a problem
+without_resource
+sed -i 's/P:/C:/' node.reg
+edit '/^registry/a file = []'
+problems
+#> NOTHING TO FIX  CLU1 survives the loss of any one server or the witness
+
+## Unclustered SSIS that is disabled on the active node is broken now
+without_resource
+sed -i 's/P:/C:/' node.reg
+edit "0,/Automatic/s//Disabled/; /^registry/a file = [{ path = 'C:\\\\SSIS\\\\MsDtsSrvr.ini.xml', from = 'shared.xml' }]"
+problems Fix Next
+#> BROKEN NOW  CLU1 has 1 active problem
+#> Problem      broken now: SSIS on NODE1 does not serve the packages in msdb of SALESSQL
+#> Cause        no SSIS service runs on NODE1
+#> Fix          install and start SSIS on every node, with the same configuration (not simulated)
+
+## A corrected ServerName has the instance that the resource is named after
+edit 's/, instance-name = "MSSQLSERVER"//; s/name = "SQL Server"/name = "SQL Server (BOOKS)"/; s/\["SQL Server"/["SQL Server (BOOKS)"/'
+sed -i 's/SALESSQL/.\\BOOKS/' shared.xml
+problems | grep -o 'expected .*'
+edit 's/^service = \[/&{ name = "MSSQLSERVER", start-type = "Manual" }, /'
+problems | grep -o 'expected .*'
+#> expected "SALESSQL\BOOKS" (SSIS015)
+#> expected SALESSQL (SSIS015)
+
+## The name of the default instance needs a port
+sed -i 's/SALESSQL/&\\MSSQLSERVER/' shared.xml
+problems
+sed -i 's/MSSQLSERVER/&,1433/' shared.xml
+problems
+#> BROKEN NOW  CLU1 has 1 active problem
+#> Problem      broken now: SSIS runs with the wrong configuration: its configuration file points to a different server or folder
+#> Cause        ServerName "SALESSQL\MSSQLSERVER" names the default instance, which clients accept only with a port; expected SALESSQL (SSIS015)
+#> NOTHING TO FIX  CLU1 survives the loss of any one server or the witness; review 2 warnings
