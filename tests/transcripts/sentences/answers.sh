@@ -39,11 +39,11 @@ callboard validate shipped:k2
 #> Warning: SSIS001 shipped:estates/k2.toml:123: Integration Services is clustered (resource `SSIS`), which Microsoft does not recommend
 #> Fix: run SSIS on each node outside the cluster, or accept it in callboard-accepted.toml
 #> Warning: SSIS027 shipped:estates/k2.toml:123: `SSIS` shares the network name of `SQL Server`, but one Microsoft page asks for a separate name
-#> Fix: add an IP Address and a Network Name for SSIS alone, or accept it in callboard-accepted.toml
+#> Fix: let SSIS depend on a Network Name with an IP Address of its own, or accept it in callboard-accepted.toml
 #> SSIS033 shipped:estates/k2.toml:14: SSIS is installed on N1, N2: each node needs a SQL Server license
 #> Fix: check your licenses; include passive nodes, and nodes that only run packages
 #> SSIS029 shipped:estates/k2.toml:123: `SSIS` keeps its configuration file and packages on `Disk S`, a disk of SQL Server
-#> Fix: move these files to a separate disk, as Microsoft recommends
+#> Fix: move these files to a separate disk, as Microsoft recommends, and update their paths and dependencies
 #> SSIS028 shipped:estates/k2.toml:127: `SSIS` does not depend on `SQL Server Agent`, which Microsoft recommends instead of SQL Server
 #> Fix: let SSIS depend on `SQL Server Agent`; SSIS then also goes offline when Agent fails
 #> Only files were checked, not your cluster.
@@ -57,7 +57,7 @@ callboard plan m2w.toml --change patch --update KB1 -o plan.json | tee answer
 #> Risk: While N2 is paused or down, the whole cluster could stop if N1 or the witness fails.
 #> Risk: While N1 is paused or down, the whole cluster could stop if N2 or the witness fails.
 #> Time: allow for 2 installations and restarts (not estimated).
-#> Hash to approve: 3b07a14322f0cb6ad86f8be57336ae1e4200d31ddadf7a841e6a57cc323fe7c7
+#> Hash to approve: d18452cc9e7a064a90af2ade6b27a96ca46fd6710710553d516ba9a37ab8e66c
 #> To do: Write the script and the checklist: callboard apply plan.json --backend script
 #>        G ends up on N2. Move it back yourself if you want to.
 #>

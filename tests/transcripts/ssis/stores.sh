@@ -7,8 +7,7 @@ problems
 sed -i '/FileSystemFolder/d' shared.xml
 problems Warning | grep -E 'BROKEN|SSIS016'
 #> BROKEN NOW  CLU1 has 1 active problem, and 1 more in its configuration
-#> Problem      broken now: SSIS runs with the wrong configuration: its configuration file points to a different server or folder
-#> Problem      SSIS comes back on NODE2 with the wrong configuration if NODE1 fails
+#>              "P:\Packages" holds packages, but no StorePath leads to it (SSIS016)
 
 ## Setup's empty folder beside the shared one fails neither report nor hop
 sed -i '/FileSystemFolder/{p;s/File System/Old/;s/P:/../}' shared.xml
@@ -29,6 +28,7 @@ without_resource
 problems Fix
 #> BROKEN NOW  CLU1 has 1 active problem
 #> Problem      broken now: SSIS on NODE1 does not serve the packages in msdb of SALESSQL
+#> Cause        SSIS on NODE1 runs outside the cluster, and can read "P:\SSIS\MsDtsSrvr.ini.xml" only while NODE1 owns Disk (SSIS012)
 #>              SSIS on NODE2 runs outside the cluster, and can read "P:\SSIS\MsDtsSrvr.ini.xml" only while NODE2 owns Disk (SSIS012)
 #> Fix          copy the file to a local disk of every node, set the ServiceConfigFile entry to that copy, then restart the SSIS service; `plan` with `--change ssis --ssis not-clustered` has the steps (not simulated)
 
@@ -37,7 +37,9 @@ without_resource
 sed -i 's/P:/C:/' node.reg
 edit '/^registry/a file = []'
 problems
-#> NOTHING TO FIX  CLU1 survives the loss of any one server or the witness
+#> FIX NEEDED  CLU1 has 1 problem
+#> Problem      the ServiceConfigFile entry on NODE1 names the missing file "C:\SSIS\MsDtsSrvr.ini.xml", so SSIS uses its defaults (event 272) (SSIS017)
+#>              the same applies to NODE2
 
 ## Unclustered SSIS that is disabled on the active node is broken now
 without_resource
@@ -47,7 +49,11 @@ problems Fix Next
 #> BROKEN NOW  CLU1 has 1 active problem
 #> Problem      broken now: SSIS on NODE1 does not serve the packages in msdb of SALESSQL
 #> Cause        no SSIS service runs on NODE1
-#> Fix          install and start SSIS on every node, with the same configuration (not simulated)
+#> Fix          set the startup type of the service MsDtsServer150 on NODE1 to Automatic:
+#>                Invoke-Command -ComputerName 'NODE1' { Set-Service -Name 'MsDtsServer150' -StartupType Automatic }
+#>              this resolves it (simulated)
+#> Next         plan the fix:
+#>                callboard plan estate.toml --change fix
 
 ## A corrected ServerName has the instance that the resource is named after
 edit 's/, instance-name = "MSSQLSERVER"//; s/name = "SQL Server"/name = "SQL Server (BOOKS)"/; s/\["SQL Server"/["SQL Server (BOOKS)"/'

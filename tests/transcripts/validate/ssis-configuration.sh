@@ -67,7 +67,7 @@ END
 #> Error    SSIS015 c.xml:3: SSIS cannot reach msdb: in its configuration file, `ServerName` `.\DWH` points to `N2`, which has no stand-alone instance `MSSQL$DWH`
 #> Fix      set `ServerName` to `SQLV2\DWH`, then restart the SSIS service
 #> Error    SSIS015 c.xml:4: SSIS cannot reach msdb: in its configuration file, `ServerName` `.\TEST` points to `N1`, which has no stand-alone instance `MSSQL$TEST`
-#> Fix      list one folder for each instance, with its network name, then restart the SSIS service
+#> Fix      replace this folder with one for each instance, with its network name, then restart the SSIS service
 #> Unknown  whether the cluster passes 1 more rule (--show skipped)
 #>          to collect it, run the collector on any node and import its output:
 #>            callboard import --collector -o collect.ps1
@@ -97,7 +97,7 @@ check SSIS016 shipped:k2 "change.resource = [$OWN_FILE]"
 #> Warning  SSIS016 c.xml:7: `StorePath` is empty
 #> Fix      set `StorePath` to the full path of an existing folder, or remove the entry, then restart the SSIS resource
 #> Warning  SSIS016 c.xml:8: `StorePath` `\\?\UNC\FS1\ssis` is a network path, which Microsoft's procedure does not cover
-#> Fix      use a folder on a shared disk of the role, or check who can reach it with `callboard hop`
+#> Fix      use a folder on a shared disk of the role, or check the share with `callboard hop` and accept it in callboard-accepted.toml
 
 ## A folder without a store path is reported once, as a damaged file
 configuration c.xml server=SQLV1 store=
@@ -105,6 +105,8 @@ sed -i 's|<StorePath></StorePath>||' c.xml
 check SSIS016,SSIS021 shipped:k2 "change.resource = [$OWN_FILE]"
 #> Error    SSIS021 c.xml:4: a folder has no `<StorePath>`
 #> Fix      add `<StorePath>`; then restart SSIS
+#> Warning  SSIS016 c.xml:1: `S:\Packages` holds packages, but no `StorePath` leads to it
+#> Fix      add a folder whose `StorePath` is `S:\Packages`, then restart the SSIS resource; or move the packages to a listed store
 
 ## The package folder is found in any letter case, and proposed only if there is just one
 configuration c.xml server=SQLV1 'store=D:\Packages' 'store=S:\PACKAGES'

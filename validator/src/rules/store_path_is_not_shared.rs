@@ -178,7 +178,11 @@ fn check_main_folder_is_listed(
     findings: &mut Findings<'_>,
 ) {
     let file = &configuration.file;
-    let Some(ssis) = configuration.resource.filter(|_| file.configuration.is_some()) else { return };
+    let Some(ssis) = configuration.resource.filter(|_| file.problems.is_empty()) else { return };
+    if !configuration.file_folders.iter().all(|folder| survey.fails_over_with(ssis, folder)) {
+        return;
+    }
+
     let Some(path) = survey.main_package_folder(ssis, Some(file)) else { return };
     let is_stated =
         survey.intended_configuration_for(ssis).is_some_and(|intent| intent.store_path.text().is_some());
