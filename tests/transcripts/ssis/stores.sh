@@ -49,8 +49,7 @@ problems Fix Next
 #> BROKEN NOW  CLU1 has 1 active problem
 #> Problem      broken now: SSIS on NODE1 does not serve the packages in msdb of SALESSQL
 #> Cause        no SSIS service runs on NODE1
-#> Fix          set the startup type of the service MsDtsServer150 on NODE1 to Automatic:
-#>                Invoke-Command -ComputerName 'NODE1' { Set-Service -Name 'MsDtsServer150' -StartupType Automatic }
+#> Fix          on NODE1, set the startup type of MsDtsServer150 to Automatic, then start the SSIS service
 #>              this resolves it (simulated)
 #> Next         plan the fix:
 #>                callboard plan estate.toml --change fix

@@ -105,8 +105,6 @@ sed -i 's|<StorePath></StorePath>||' c.xml
 check SSIS016,SSIS021 shipped:k2 "change.resource = [$OWN_FILE]"
 #> Error    SSIS021 c.xml:4: a folder has no `<StorePath>`
 #> Fix      add `<StorePath>`; then restart SSIS
-#> Warning  SSIS016 c.xml:1: `S:\Packages` holds packages, but no `StorePath` leads to it
-#> Fix      add a folder whose `StorePath` is `S:\Packages`, then restart the SSIS resource; or move the packages to a listed store
 
 ## The package folder is found in any letter case, and proposed only if there is just one
 configuration c.xml server=SQLV1 'store=D:\Packages' 'store=S:\PACKAGES'

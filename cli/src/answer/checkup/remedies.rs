@@ -4,6 +4,7 @@ use callboard_sim::decisions::availability::fitness::Unfitness;
 use callboard_sim::impact::fix::{Fix, Need, Repair};
 use callboard_sim::impact::readiness::Objection;
 use callboard_sim::model::estate::Estate;
+use callboard_sim::model::service::StartType;
 use callboard_sim::model::verb::Action;
 use callboard_sim::verdict::HarmedObject;
 use callboard_sim::verdict::diagnosis::{Damage, Obstacle, UnfitTarget};
@@ -83,8 +84,11 @@ pub(super) fn describe(estate: &Naming<'_>, problem: &Problem, described: &mut P
 /// The fixes of SSIS work only in a certain order, and with a restart.
 fn use_steps_of_plan(estate: &Estate, remedy: &SsisRemedy, described: &mut ProblemV1) {
     described.is_ssis_remedy = true;
+    // The command for a startup type does not start the service.
+    let needs_start =
+        remedy.fixes.iter().any(|fix| matches!(fix, Fix::StartType(_, _, StartType::Automatic)));
     match ssis_steps::describe(estate, remedy) {
-        Some(steps) if steps.len() == 1 && described.command.is_some() => {}
+        Some(steps) if steps.len() == 1 && described.command.is_some() && !needs_start => {}
         Some(steps) => {
             described.fix.clone_from(steps);
             described.command = None;
