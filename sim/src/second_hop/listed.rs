@@ -52,14 +52,40 @@ pub fn listed_folders(estate: &Estate) -> Vec<ListedFolder> {
     }
 }
 
-/// Returns a store for each node whose SSIS, outside the cluster, turns clients away before any failover.
-///
+/// Returns a store for each node whose SSIS turns clients away before any failover.
+pub(crate) fn unserved_now(estate: &Estate, world: &World) -> Vec<UnservedStore> {
+    if !estate.stores.iter().any(Store::matters) {
+        Vec::new()
+    } else if estate.intended.is_empty() {
+        unserved_outside_cluster(estate, world)
+    } else {
+        estate.intended.iter().filter_map(|intended| folder_on_other_node(estate, world, intended)).collect()
+    }
+}
+
+/// Finds a folder of clustered SSIS whose disk is on another node. Any other fault is a wrong configuration or an outage.
+fn folder_on_other_node(estate: &Estate, world: &World, intended: &IntendedConfig) -> Option<UnservedStore> {
+    ssis::effective_config(estate, world, intended.resource)
+        .filter(|config| *config == EffectiveConfig::AsIntended)?;
+    of_clustered_service(estate, world, intended).into_iter().find_map(
+        |ListedFolder { store, node, .. }| {
+            let StoreKind::Folder { volume: Volume::Disk(disk), exists: true, .. } =
+                estate.stores[store?].kind
+            else {
+                return None;
+            };
+            (world.owner_of(estate, disk) != node).then_some(UnservedStore {
+                store: store?,
+                node,
+                cause: UnservedCause::DiskElsewhere,
+            })
+        },
+    )
+}
+
 /// A stopped service or another configuration counts for a single store. A missing folder or a disk on another node
 /// counts only if it leaves the client with no store at all, because rules report those.
-pub(crate) fn unserved_now(estate: &Estate, world: &World) -> Vec<UnservedStore> {
-    if !estate.intended.is_empty() || !estate.stores.iter().any(Store::matters) {
-        return Vec::new();
-    }
+fn unserved_outside_cluster(estate: &Estate, world: &World) -> Vec<UnservedStore> {
     let nodes = estate.cluster.nodes.ids();
     let folders = Vec::from_iter(nodes.flat_map(|node| of_unclustered_service(estate, world, node)));
     let mut served = ServedStores::new(estate, world);

@@ -72,3 +72,13 @@ problems
 #> Problem      broken now: SSIS runs with the wrong configuration: its configuration file points to a different server or folder
 #> Cause        ServerName "SALESSQL\MSSQLSERVER" names the default instance, which clients accept only with a port; expected SALESSQL (SSIS015)
 #> NOTHING TO FIX  CLU1 survives the loss of any one server or the witness; review 2 warnings
+
+## A further folder on a disk that is on another node is broken now
+sed -i '/FileSystemFolder/{p;s/File System/Other/;s/P:/T:/}' shared.xml
+edit 's/^group = \[/&{ name = "Other", owner-node = "NODE2" }, /'
+edit '/name = "SSIS"/a { name = "Disk T", type = "Physical Disk", group = "Other", volumes = ["T:"] },'
+problems Fix
+#> BROKEN NOW  CLU1 has 1 active problem
+#> Problem      broken now: SSIS on NODE1 does not serve the packages in folder T:\Packages
+#> Cause        the disk in StorePath is not online on NODE1 when SSIS runs there
+#> Fix          move the packages of each such folder to shared storage of the role, and correct its StorePath; `plan` with `--change ssis --ssis same-role` has the steps (not simulated)

@@ -148,7 +148,9 @@ fn check_service_account(survey: &Survey, ssis: usize, folder: &FolderFacts, fin
 /// (inferred).
 fn check_local_groups(survey: &Survey, folder: &FolderFacts, findings: &mut Findings<'_>) {
     let FileLocation::Disk(disk) = folder.at else { return };
-    let owners = survey.resources[disk].group.map_or(&[][..], |role| survey.possible_owners_of_role(role));
+    let owners = survey.resources[disk].group.map(|role| survey.possible_owners_of_role(role));
+    // A role that is wrongly kept on one node must not hide what the others lack.
+    let owners = owners.filter(|nodes| nodes.len() > 1).unwrap_or(&survey.resources[disk].owners);
     let refuses_a_user = survey.clients_with_explicit_user().any(|user| {
         let today = survey.rights_on(folder, user, survey.node_with(folder));
         owners.iter().any(|node| survey.rights_on(folder, user, Some(*node)) != today)

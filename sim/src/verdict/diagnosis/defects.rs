@@ -63,7 +63,7 @@ pub enum Defect {
     /// This database is suspect, or otherwise not online, on this primary.
     #[doc(hidden)]
     DatabaseUnusable(ReplicaId, String),
-    /// SSIS outside the cluster does not serve this store on the node to which its clients connect.
+    /// SSIS does not serve this store on the node to which its clients connect.
     #[doc(hidden)]
     PackagesUnserved(UnservedStore),
 }
