@@ -42,7 +42,7 @@ pub(super) const SYNONYMS: &[&str] = &[
      new convert make relocate increase raise lower reduce decrease enable disable",
     "reboot rebooting restart restarting bounce cycle recycle",
     "stop shutdown shut off halt offline poweroff",
-    "start online boot",
+    "start online boot poweron powerup",
     "lose lost loss fail failed failure crash crashes die dead down outage kill unplug pull cut disconnect isolate unavailable",
     "patch patching update hotfix cu cumulative pack sp kb firmware bios driver invoke-caurun",
     "upgrade upgrading update-clusterfunctionallevel",
@@ -68,7 +68,7 @@ pub(super) const SYNONYMS: &[&str] = &[
     "address ip readdress reip renumber",
     "account gmsa",
     "password pwd",
-    "certificate cert tls ssl tde encryption",
+    "certificate cert tls ssl encryption",
     "controller dc ad directory",
     "vote voting weight",
     "async asynchronous asynchronouscommit",
@@ -86,7 +86,15 @@ pub(super) const CHANGES: &[Change] = &[
         &["password"],
         "a new password",
         NotSimulated(
-            "Set it in SQL Server Configuration Manager while all nodes are up. With the old one, the service fails at its next start.",
+            "Set it in SQL Server Configuration Manager while all nodes are up, and in services.msc on each passive node. \
+             A new password for Agent can take a clustered instance offline. With the old one, a service fails at its next start.",
+        ),
+    ),
+    change(
+        &["tde", "transparent encryption"],
+        "a change of transparent data encryption (TDE)",
+        NotSimulated(
+            "Create the certificate on each secondary replica before the primary uses it, and back it up with its private key.",
         ),
     ),
     change(
@@ -141,7 +149,7 @@ pub(super) const CHANGES: &[Change] = &[
         Edit("set `port` in the listener's [[resource]], or `tcp-port` in that of an FCI"),
     ),
     change(
-        &["letter|volumes change|rename"],
+        &["letter change|rename", "volumes set|rename"],
         "a new drive letter",
         Edit("change `volumes` of the disk's [[resource]], and that letter in the folders of SQL Server"),
     ),

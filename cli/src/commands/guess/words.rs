@@ -80,6 +80,10 @@ impl<'a> Guess<'a> {
         guess.key = find_key(&guess.words);
         guess.terms.extend(guess.key.map(|_| "key".to_owned()));
         guess.terms.extend(is_foreign(text).then(|| "foreign".to_owned()));
+        // Two words that mean "start" together, unlike in "power failure on N1".
+        if guess.matches("power|powering on|up !stop !reboot !lose") {
+            guess.terms.extend(["start", "node"].map(str::to_owned));
+        }
         guess
     }
 

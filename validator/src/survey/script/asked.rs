@@ -30,13 +30,16 @@ pub(super) fn report_unknown_verb(word: Located<&String>, survey: &Survey, reade
     let verbs = EVERYDAY_WORDS.iter().copied().chain(VERBS.iter().map(|info| info.name));
     let is_target =
         [Survey::node, Survey::group, Survey::resource].iter().any(|find| find(survey, word.value).is_some());
+    let lower = word.value.to_lowercase();
+    let means_power_on = lower.contains("pow") && (lower.ends_with("on") || lower.ends_with("up"));
+
     let help = match nearest(word.value, verbs) {
         _ if word.value.trim().contains(' ') => {
             "write the verb alone, and its `target` separately".to_owned()
         }
         _ if is_target => format!("the verb comes first, as in `lose {}`", word.value),
         // The nearest verb would do the opposite.
-        _ if word.value.ends_with("power-on") => "did you mean `node-start`?".to_owned(),
+        _ if means_power_on => "did you mean `node-start`?".to_owned(),
         Some(near) => format!("did you mean `{near}`?"),
         None => {
             format!("try {} or failover; `callboard what-if --help` lists all", EVERYDAY_WORDS.join(", "))
