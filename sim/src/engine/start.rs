@@ -347,6 +347,9 @@ fn try_start_initially_online(estate: &Estate, world: &mut World, resource: Reso
                 state.parked = true;
             }
         }
+    } else if estate.availability_group(resource).is_some_and(|group| group.is_primary_stopped) {
+        state.state = ResourceState::Failed;
+        state.parked = true;
     } else {
         state.state = ResourceState::Online;
     }

@@ -25,6 +25,9 @@ pub struct AvailabilityGroup {
     pub replicas: Vec<ReplicaId>,
     /// The primary replica when a scenario starts.
     pub initial_primary: ReplicaId,
+    /// Whether the instance of that primary is stopped, so that the group is not online whatever its stated state.
+    #[doc(hidden)]
+    pub is_primary_stopped: bool,
     /// `DB_FAILOVER`: whether a database that goes offline triggers a failover (`ag:AG-17`).
     pub db_failover: bool,
     /// `REQUIRED_SYNCHRONIZED_SECONDARIES_TO_COMMIT`: how many secondaries must confirm each commit
@@ -292,6 +295,13 @@ pub enum DataLoss {
 }
 
 impl DataLoss {
+    /// Returns the greater of two losses. A possible loss without an estimate can be of any size.
+    #[doc(hidden)]
+    pub fn worse(self, other: DataLoss) -> DataLoss {
+        let unmeasured = DataLoss::Possible { estimate: None };
+        if self == unmeasured || other == unmeasured { unmeasured } else { self.max(other) }
+    }
+
     /// Returns the name of the data loss category in files and output.
     pub fn name(self) -> &'static str {
         match self {

@@ -73,5 +73,5 @@ callboard plan stopped.toml two-primaries.toml | labelled Verdict
 #> Cause        SQL Server is stopped on N2
 #> Problem      broken now: replica N2 of Hr is not synchronizing
 #> Cause        SQL Server is stopped on N2
-#> NO STEPS  the plan leaves out 1 setting that you edited
-#> NO STEPS  the plan leaves out 1 setting that you edited
+#> NOT READY  blocked by a safety check; do not run this plan
+#> READY  leaves out 1 setting; 1 step, no outage from the steps, takes about 6 s, can be rolled back; however, role Crm is already offline

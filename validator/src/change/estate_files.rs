@@ -9,6 +9,7 @@ use std::sync::Arc;
 
 use serde_json::{Value as Json, json};
 
+use super::PlanRules;
 use super::description::CheckpointDescription;
 use super::description::{AVAILABLE_STORAGE, ClusterDescription, Kind};
 use super::object::{
@@ -44,6 +45,7 @@ pub(super) struct WrittenEstate {
     /// The generated name of each written file, with its path on the cluster.
     cluster_paths_by_file: Vec<(String, String)>,
     allows_shortcuts: bool,
+    rules: PlanRules,
 }
 
 impl WrittenEstate {
@@ -51,6 +53,7 @@ impl WrittenEstate {
     pub(super) fn complete(&self, mut report: Report) -> Report {
         if let Some(estate) = &mut report.estate {
             estate.allows_shortcuts = self.allows_shortcuts;
+            self.rules.apply_to(estate);
         }
         // Users never see the generated file names, so messages get the paths on the cluster instead.
         for finding in report.findings.iter_mut().filter(|finding| finding.message.contains("files/")) {
@@ -148,6 +151,7 @@ impl ClusterDescription {
                     files: writer.files,
                     cluster_paths_by_file: writer.cluster_paths_by_file,
                     allows_shortcuts: !self.forbids_shortcuts,
+                    rules: self.rules,
                 };
                 let report = written.complete(report);
                 return (written, report);

@@ -19,6 +19,8 @@
 //! | `checks_each_step` | 0.2.7 | The order of steps follows from the state that the earlier steps leave |
 //! | `fails_stopped_primaries` | 0.2.7 | A group whose primary instance is stopped is not online |
 
+use callboard_sim::model::estate::Estate;
+
 use super::ClusterDescription;
 
 /// The flags that travel with the estates of a plan.
@@ -34,6 +36,15 @@ pub struct PlanRules {
     pub accounts_for_stores: bool,
     pub checks_each_step: bool,
     pub fails_stopped_primaries: bool,
+}
+
+impl PlanRules {
+    /// Adjusts a model that was made from files, which do not hold the rules.
+    pub fn apply_to(self, estate: &mut Estate) {
+        for group in &mut estate.availability_groups {
+            group.is_primary_stopped &= self.fails_stopped_primaries;
+        }
+    }
 }
 
 impl Default for PlanRules {

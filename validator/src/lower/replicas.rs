@@ -143,6 +143,9 @@ impl Lowering<'_, '_> {
             direct_clients: direct_clients.collect(),
             replicas,
             initial_primary: primary,
+            is_primary_stopped: survey
+                .initial_primary(index)
+                .is_some_and(|replica| survey.is_instance_stopped(replica.instance)),
             db_failover: self.is_flag_key_enabled(Key::DbFailover, &document.db_failover),
             required_synchronized_secondaries: self.u8_or_default(
                 Key::RequiredSynchronizedSecondaries,

@@ -197,6 +197,10 @@ impl Defect {
 
 /// Lists what is broken in the stated state, the worst kind first.
 pub fn find_defects(estate: &Estate) -> Vec<Defect> {
+    if let Some(today) = with_stopped_primaries(estate) {
+        return find_defects(&today);
+    }
+
     let (world, nodes) = (World::new(&Scenario::without_script(estate.clone())), &estate.cluster.nodes);
     let mut all = Vec::new();
     if lacks_quorum(estate) {
@@ -252,17 +256,21 @@ pub fn cannot_commit(estate: &Estate, resource: ResourceId) -> bool {
         && World::new(&Scenario::without_script(estate.clone())).cannot_commit(estate, resource)
 }
 
+/// The model of an older plan lets a stopped primary run, to keep its steps. That must not hide the outage.
+fn with_stopped_primaries(estate: &Estate) -> Option<Estate> {
+    let mut today = None;
+    for (position, group) in estate.availability_groups.iter().enumerate() {
+        if !group.is_primary_stopped && estate.replicas[group.initial_primary].health.is_instance_stopped {
+            today.get_or_insert_with(|| estate.clone()).availability_groups[position].is_primary_stopped =
+                true;
+        }
+    }
+    today
+}
+
 fn offline_resources(estate: &Estate, world: &World, role: GroupId) -> Option<Defect> {
     let group = &estate.groups[role];
-    // Nothing serves a group whose primary is stopped, whatever the state of its resource says.
-    let has_stopped_primary = |one: ResourceId| {
-        estate
-            .availability_group(one)
-            .is_some_and(|group| estate.replicas[group.initial_primary].health.is_instance_stopped)
-    };
-    let is_down = |one: &ResourceId| {
-        (!world.serving(estate, *one) || has_stopped_primary(*one)) && !estate.is_helper(*one)
-    };
+    let is_down = |one: &ResourceId| !world.serving(estate, *one) && !estate.is_helper(*one);
     let mut down: Vec<ResourceId> = impact::services(estate, role).into_iter().filter(is_down).collect();
     if down.is_empty() {
         let is_wanted = |one: &ResourceId| {
@@ -377,6 +385,12 @@ fn synchronize(estate: &mut Estate, replica: ReplicaId) {
     // SQL Server puts a partner back among the possible owners when it is ready (`ag:AG-42`).
     let groups = estate.availability_groups.iter_mut().filter(|group| group.replicas.contains(&replica));
     groups.for_each(|group| group.initial_possible_owners = None);
+
+    // Its instance then runs, also for the groups of which it is the primary.
+    let instance = estate.replicas[replica].instance;
+    for group in &mut estate.availability_groups {
+        group.is_primary_stopped &= estate.replicas[group.initial_primary].instance != instance;
+    }
 }
 
 pub(super) fn unread_states(estate: &Estate) -> Vec<UnknownFact> {

@@ -10,11 +10,17 @@ use crate::world::{Machine, RunningService, World};
 
 /// Initializes each availability group and replica. The states of the resources must be initialized already.
 pub(crate) fn initialize_replicas(estate: &Estate, world: &mut World) {
+    estate.replicas.iter().for_each(|replica| mark_instance_running(estate, world, replica));
+    for group in estate.availability_groups.iter().filter(|group| group.is_primary_stopped) {
+        if let ReplicaInstance::StandAlone(service) = estate.replicas[group.initial_primary].instance {
+            world.services[service] = None;
+        }
+    }
+
     for group in &estate.availability_groups {
         world.replication.availability_groups.set(group.resource, initial_group_state(estate, group));
         let primary = &estate.replicas[group.initial_primary];
         for replica in &group.replicas {
-            mark_instance_running(estate, world, &estate.replicas[*replica]);
             let state =
                 initial_replica_state(&estate.replicas[*replica], primary, *replica == group.initial_primary);
             world.replication.replicas.set(*replica, state);
