@@ -62,8 +62,14 @@ pub(crate) fn onset(plan: &Plan, planned: &LiveCluster, export: &Estate, outage:
         return if is_known { Onset::BeforeApproval } else { Onset::AfterApproval };
     }
 
+    // The simulation of an older plan lets a stopped primary serve.
+    let missed =
+        Vec::from_iter(find_defects(start).iter().flat_map(|old| old.resources_missed_by_clients(start)));
     let of_resource = |id: &ResourceId| {
         let name = &export.resources[*id].name;
+        if missed.iter().any(|old| same_name(&start.resources[*old].name, name)) {
+            return Onset::BeforeApproval;
+        }
         match [&plan.initial_cluster, planned].map(|cluster| state_of(cluster).serves(name)) {
             [Some(false), _] => Onset::BeforeApproval,
             [_, Some(false)] => Onset::ByPlan,

@@ -6,6 +6,7 @@
 
 use std::collections::BTreeSet;
 
+use callboard_validator::change::PlanRules;
 use callboard_validator::change::{Key, LiveCluster, Setting, Value};
 use callboard_validator::words::names::same_name;
 
@@ -31,7 +32,8 @@ pub(crate) struct Position<'a> {
 
 /// Finds the point of a plan at which an export stands.
 pub(crate) fn locate<'a>(plan: &'a Plan, export: &LiveCluster) -> Position<'a> {
-    let mut position = locate_by_settings(plan, export);
+    let mut position =
+        locate_by_settings(plan, with_primaries_as_planned(plan, export).as_ref().unwrap_or(export));
     if plan.is_fix && position.mismatches.is_empty() {
         match open_work::count_done(plan, export, position.done) {
             Ok(done) => position.done = done,
@@ -39,6 +41,18 @@ pub(crate) fn locate<'a>(plan: &'a Plan, export: &LiveCluster) -> Position<'a> {
         }
     }
     position
+}
+
+/// Gives the groups with a stopped primary their stated states, if the plan has counted on running primaries. Such
+/// a group has an outage, which must not pass for a step that has taken it offline. `None` if nothing changes.
+pub(super) fn with_primaries_as_planned(plan: &Plan, export: &LiveCluster) -> Option<LiveCluster> {
+    let [is_planned, is_stopped] = [&plan.initial_cluster, export]
+        .map(|cluster| cluster.estate().availability_groups.iter().any(|group| group.is_primary_stopped));
+    if is_planned || !is_stopped {
+        return None;
+    }
+    let rules = PlanRules { fails_stopped_primaries: false, ..export.description().rules() };
+    LiveCluster::new(export.description().clone().with_rules(rules), export.addable_objects().clone()).ok()
 }
 
 /// Finds the closest point by the cluster settings alone, without the repairs and copies of a fix plan.

@@ -24,7 +24,7 @@ use super::gate::reasons::{
     HardPlanBlocker, OverridableBlocker, PlanUncertainty, PlanWarning, UnreadyTarget,
 };
 use super::health::healthy_replicas;
-use super::position::Position;
+use super::position::{Position, with_primaries_as_planned};
 use super::rehearsal::conditions::StepCondition;
 use super::rehearsal::routine::find_newer_automatic_secondary;
 use super::step::PlanStep;
@@ -69,7 +69,8 @@ impl Recheck {
             });
         }
         let faulty_partners = partners::find(plan, &cluster, &faults);
-        let today = Replay::of(plan, remaining, cluster)?;
+        let today =
+            Replay::of(plan, remaining, with_primaries_as_planned(plan, &cluster).unwrap_or(cluster))?;
         let mut news = today.gate;
         news.hard_blockers.extend(find_new_upgrades(remaining, &today.steps));
         if news.hard_blockers.is_empty() {

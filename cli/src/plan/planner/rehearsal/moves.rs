@@ -136,6 +136,7 @@ pub(super) fn assess_patch_night(
     let ValidatedWhatIf { mut chain, report, .. } =
         what_if::read_and_validate(&start.description().files(), ESTATE_FILE, &[patch], None).ok()?;
     shortcuts::pass_to(&mut chain.scenario);
+    start.description().rules().apply_to(&mut chain.scenario.estate);
     let suspects = roles_with_unsimulated_problems(&chain.scenario.estate, &report.findings);
     let options = AssessmentOptions {
         roles_with_doubtful_failover: &suspects,

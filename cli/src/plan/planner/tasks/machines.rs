@@ -234,9 +234,20 @@ pub(super) fn service_start_tasks(differences: &Differences) -> Vec<Task> {
             Task::new(format!("Start {}", one.label()))
                 .with_write(one.state_setting(), Value::RUNNING)
                 .requires(ServiceConfigured, &one.label())
+                .provides_each(ResourceConfigured, &groups_with_stopped_primary(differences, one.node))
                 .requires_each(ResourceStopped, &resources_of_service(&differences.current, one.service))
         })
         .collect()
+}
+
+/// Such a group would fail over if it were brought online before its instance.
+fn groups_with_stopped_primary(differences: &Differences, node: &str) -> Vec<String> {
+    let estate = differences.current.estate();
+    let stopped = estate.availability_groups.iter().filter(|group| {
+        let mut hosts = estate.replica_nodes(group.initial_primary).iter();
+        group.is_primary_stopped && hosts.any(|host| same_name(&estate.cluster.nodes[host].name, node))
+    });
+    stopped.map(|group| estate.resources[group.resource].name.clone()).collect()
 }
 
 pub(super) fn registry_tasks(differences: &Differences) -> Vec<Task> {
