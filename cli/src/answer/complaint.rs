@@ -45,7 +45,7 @@ pub(crate) fn beside_logs(complaint: &'static Complaint, facts: Option<&Facts<'_
         if complaint.is_about_log_space() {
             facts.add_headroom(&mut answer);
         }
-        let judged = complaint.causes().map(|cause| (cause, facts.inquiry.judge(cause)));
+        let judged = facts.inquiry.judge_all(complaint.causes(), None).into_iter();
         let proven = Vec::from_iter(judged.filter(|(_, standing)| standing.holds()));
         if !proven.is_empty() {
             answer.head(found(complaint));
@@ -172,7 +172,7 @@ fn judged_causes(
     is_verbose: bool,
 ) -> (Answer, Vec<JudgedCauseV1>) {
     let title = &complaint.title;
-    let judged = Vec::from_iter(ranked.iter().map(|one| (one.cause, facts.inquiry.judge(one.cause))));
+    let judged = facts.inquiry.judge_all(ranked.iter().map(|one| one.cause), None);
     let mut answer = Answer::default();
     let is_found = judged.iter().any(|(_, standing)| standing.holds());
     if is_found {

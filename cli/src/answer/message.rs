@@ -55,12 +55,13 @@ fn apply_facts(
     facts: &Facts<'_>,
 ) -> Vec<JudgedCauseV1> {
     let causes = best.map(|best| causes_of_message(best.id, best.rules)).unwrap_or_default();
-    let Some(best) = best.filter(|_| !causes.is_empty()) else {
+    let judged = facts.inquiry.judge_all(&causes, best.and_then(Entry::sql_error));
+    let Some(best) = best.filter(|_| !judged.is_empty()) else {
         answer.state(LabelV1::NotChecked, [format!("{}, because no rule can confirm this text", facts.path)]);
         facts.add_present_problems(answer, &[]);
         return Vec::new();
     };
-    let judged = Vec::from_iter(causes.iter().map(|cause| (cause, facts.inquiry.judge(cause))));
+
     if judged.iter().any(|(_, standing)| standing.holds()) {
         let table = std::mem::take(&mut answer.table);
         *answer = Answer::new(Headline::new(ToneV1::Bad, "FOUND").quoting(format_title(best, query)));

@@ -167,14 +167,15 @@ found 'access iz denied'
 ## One word alone finds the titles that have it, unless there are too many
 found() { callboard explain "$1" | labelled Verdict Table | cut -d';' -f1; }
 found quorum
-#> 4 MESSAGES  mention "quorum". Which one did you get?
-#> ID               MEANING
-#> SQL error 41125  after forced quorum, only a forced failover is possible
-#> error 5925       this node has no quorum
-#> event 1177       the Cluster service stopped because quorum was lost
-#> event 5396       the Cluster service stopped because other nodes were started with forced quorum
+#> 5 MESSAGES  mention "quorum". Which one did you get?
+#> ID                  MEANING
+#> SQL error 41125     after forced quorum, only a forced failover is possible
+#> not part of quorum  SQL Server does not see its node as a member of a cluster with quorum
+#> error 5925          this node has no quorum
+#> event 1177          the Cluster service stopped because quorum was lost
+#> event 5396          the Cluster service stopped because other nodes were started with forced quorum
 found cluster
-#> 148 MESSAGES  mention "cluster". Which one did you get?
+#> 149 MESSAGES  mention "cluster". Which one did you get?
 #> ID                           MEANING
 #> setup: cluster verification  SQL Server Setup finds no successful cluster validation
 #> setup: resource offline      SQL Server Setup could not bring a cluster resource online
@@ -191,7 +192,7 @@ found cluster
 #> SQL error 41093              a replica went offline because its cluster resource did
 #> SQL error 41105              the cluster does not know the resource type for availability groups
 #> SQL error 41131              the cluster could not bring the availability group online
-#> ... and 133 more rows (-v)
+#> ... and 134 more rows (-v)
 
 ## A few words find a title only if it has all of them
 found() { callboard explain "$1" | labelled Verdict Table | cut -d';' -f1; }

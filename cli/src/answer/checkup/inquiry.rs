@@ -2,6 +2,7 @@
 
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::GroupId;
+use callboard_sim::verdict::availability::IneligibleReplica;
 
 use super::causes::describe_cause;
 use super::naming::{self, Naming};
@@ -14,6 +15,7 @@ use crate::answer::phrases::headroom;
 use crate::answer::phrases::links;
 use crate::answer::phrases::validation::help_clause;
 use crate::answer::phrases::wording::format_node;
+use crate::answer::phrases::{failure_causes, replicas};
 use crate::answer::{Answer, Priority, Prominence, Statement};
 use crate::json::parts::{CommandV1, LabelV1};
 use crate::json::symptom::JudgedCauseV1;
@@ -236,10 +238,14 @@ fn role_of(estate: &Estate, proof: &Proof<'_>) -> Option<GroupId> {
         Fact::Fault(fault) => fault.symptom.role(estate),
         Fact::Problem(problem) => problem.lead().role(estate),
         Fact::Finding(finding) => role_of_finding(estate, finding),
-        Fact::ManualFailover(id) | Fact::Redo(id) | Fact::SendQueue(id) | Fact::LogWait(id, _) => {
-            Some(estate.resources[estate.replicas[*id].availability_group].group)
+        Fact::ManualFailover(id, _)
+        | Fact::Obstacle(IneligibleReplica { replica: id, .. }, _)
+        | Fact::Redo(id)
+        | Fact::SendQueue(id)
+        | Fact::LogWait(id, _) => Some(estate.resources[estate.replicas[*id].availability_group].group),
+        Fact::Barred(role, _) | Fact::Setup(role) | Fact::Refused(role, ..) | Fact::StaysOffline(role, _) => {
+            Some(*role)
         }
-        Fact::Barred(role, _) | Fact::Setup(role) => Some(*role),
         Fact::Gap(_) | Fact::ImportWarning(_) | Fact::OrphanedUser(_) => proof.problem?.lead().role(estate),
     }
 }
@@ -261,7 +267,28 @@ fn describe_fact(exam: &Exam, estate: &Naming<'_>, cause: &UsualCause, fact: &Fa
             "database user \"{}\" is orphaned: the login of that name has its SID on no replica",
             printable(name)
         ),
-        Fact::ManualFailover(id) => format!("{} is set to manual failover", name_replica(estate, *id)),
+        Fact::ManualFailover(id, _) => {
+            let mode = if estate.replicas[*id].modes.is_synchronous() { "" } else { ", and is asynchronous" };
+            format!("{} is set to manual failover{mode}", name_replica(estate, *id))
+        }
+        Fact::Obstacle(unfit, _) => format!(
+            "a failover of {} to {} fails: {}",
+            estate.object(estate.resources[estate.replicas[unfit.replica].availability_group].group),
+            format_node(estate, unfit.node),
+            replicas::describe_failover_obstacles(estate, &[*unfit])
+        ),
+        Fact::Refused(role, node, failed) => format!(
+            "in a failover of {} to {}, {}",
+            estate.object(*role),
+            format_node(estate, *node),
+            failure_causes::explain_failed_action(estate, failed).0
+        ),
+        Fact::StaysOffline(role, cause) => format!(
+            "if {} is lost, {} stays offline: {}",
+            format_node(estate, estate.groups[*role].owner_node),
+            estate.subject(*role),
+            failure_causes::describe_offline_cause(estate, *role, cause)
+        ),
         Fact::Redo(id) => {
             let time = display_duration(estate.replicas[*id].redo_time.unwrap_or_default());
             format!("{} needs about {time} for its redo queue", name_replica(estate, *id))
@@ -300,6 +327,8 @@ fn describe_fix(
 ) -> Option<Statement> {
     const MAP_USER: &str =
         "if that login should have access, map the user to it with ALTER USER ... WITH LOGIN on the primary";
+    const SYNCHRONIZE: &str = "make both replicas synchronous, and wait for SYNCHRONIZED; then fail over yourself, \
+                               or make them automatic too";
     // Advice on several like findings would repeat the fix of each under every other.
     let is_shared = |problem: &&Problem| {
         matches!((&proof.fact, &problem.remedy), (Fact::Finding(_), Remedy::NotFound))
@@ -307,9 +336,15 @@ fn describe_fix(
     };
     let fix = match (proof.problem.filter(|one| !is_shared(one)), &proof.fact) {
         (_, Fact::OrphanedUser(_)) => Statement::new(LabelV1::Fix, MAP_USER).not_simulated(),
-        (Some(problem), _) => statements::fix(&word_problem(exam, estate, problem)),
+        (_, Fact::ManualFailover(_, Some(limit))) => Statement::new(LabelV1::Fix, format!("fail over to a synchronized secondary yourself; this cannot be automatic, because {limit}")),
+(_, Fact::Obstacle(_, Some(limit))) => Statement::new(LabelV1::Fix, format!("first make another secondary asynchronous; only then can this pair be synchronous, because {limit}")).not_simulated(),
+(_, Fact::Obstacle(unfit, None)) => replicas::advise_on_obstacle(estate, unfit, "").into_fix().not_simulated(),
+(_, Fact::Refused(_, _, failed)) => failure_causes::explain_failed_action(estate, failed).1?.into_fix().not_simulated(),
+(_, Fact::StaysOffline(role, cause)) => failure_causes::advice_on_cause(estate, *role, cause)?,
+(Some(problem), _) => statements::fix(&word_problem(exam, estate, problem)),
         (None, Fact::Finding(finding)) => Statement::new(LabelV1::Fix, help_clause(finding)?).not_simulated(),
-        (None, _) => own_fix(cause)?,
+        (None, Fact::ManualFailover(id, None)) if !estate.replicas[*id].modes.is_synchronous() => Statement::new(LabelV1::Fix, SYNCHRONIZE).not_simulated(),
+(None, _) => own_fix(cause)?,
     };
     let sentence = fix.to_sentence().to_lowercase();
     if !sentence.split(|c: char| !c.is_alphanumeric()).any(|word| DESTRUCTIVE_WORDS.contains(&word)) {

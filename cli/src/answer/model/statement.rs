@@ -152,6 +152,11 @@ impl Statement {
         if priority == Priority::Look { step.without_advice() } else { step }
     }
 
+    /// Presents a to-do as the fix of a cause.
+    pub(crate) fn into_fix(self) -> Statement {
+        Statement { commands: self.commands, fixes: self.fixes, ..Statement::new(LabelV1::Fix, self.clause) }
+    }
+
     pub(crate) fn about(self, subject: Subject) -> Statement {
         Statement { subject, ..self }
     }

@@ -20,23 +20,15 @@ use super::{fixes, stalls};
 use crate::analysis::recovery::{Detour, Workaround, is_by_cluster};
 use crate::answer::Statement;
 use crate::json::parts::{CommandV1, LabelV1};
-use crate::text::fixes::describe;
+use crate::text::fixes::{Names, describe_all};
 use crate::text::phrases::{display_duration, display_host, join_list};
 use crate::text::side_effects::{HOW_TO_COMPARE, describe_not_compared};
 use crate::text::tsql;
 
 /// Describes why a replica cannot become the primary, as a clause.
 fn describe_failover_obstacle(estate: &Estate, obstacle: FailoverObstacle, on: NodeId) -> String {
-    let error = sql_error_of(obstacle).map(|number| format!(" ({number})")).unwrap_or_default();
+    let error = obstacle.sql_error().map(|number| format!(" ({number})")).unwrap_or_default();
     describe_obstacle_alone(estate, obstacle, on) + &error
-}
-
-fn sql_error_of(obstacle: FailoverObstacle) -> Option<u16> {
-    match obstacle {
-        FailoverObstacle::SystemAccountLacksPermissions => Some(41131),
-        FailoverObstacle::NoListenerAddress => Some(19456),
-        _ => None,
-    }
 }
 
 fn describe_obstacle_alone(estate: &Estate, obstacle: FailoverObstacle, node: NodeId) -> String {
@@ -74,7 +66,7 @@ fn starts_without_data(estate: &Estate, unfit: &IneligibleReplica) -> bool {
         && estate.replicas[unfit.replica].synchronization_state == SynchronizationState::NotSynchronizing
 }
 
-fn describe_failover_obstacles(estate: &Estate, unfit: &[IneligibleReplica]) -> String {
+pub(crate) fn describe_failover_obstacles(estate: &Estate, unfit: &[IneligibleReplica]) -> String {
     let mut clauses: Vec<String> = unfit
         .iter()
         .map(|replica| match starts_without_data(estate, replica) {
@@ -132,8 +124,9 @@ pub(crate) fn failover_command(estate: &Estate, group: ResourceId) -> CommandV1 
 }
 
 /// Returns the advice for making a replica able to take over: its fix, or else what the state of the run calls for.
-pub(crate) fn advise_on_obstacle(estate: &Estate, unfit: &IneligibleReplica, ending: &str) -> Statement {
+pub(crate) fn advise_on_obstacle(names: &dyn Names, unfit: &IneligibleReplica, ending: &str) -> Statement {
     use FailoverObstacle::*;
+    let estate = names.estate();
     let on = format_node(estate, unfit.node);
     let group = estate.replicas[unfit.replica].availability_group;
     let wait = format!("wait until {on} is synchronized");
@@ -147,7 +140,7 @@ pub(crate) fn advise_on_obstacle(estate: &Estate, unfit: &IneligibleReplica, end
         AsynchronousCommit => {
             let mut replicas = estate.replicas.iter().filter(|one| one.availability_group == group);
             let too = if replicas.any(|one| one.modes.is_synchronous()) { "" } else { ", the primary too" };
-            let fix = describe(estate, &Fix::Synchronous(unfit.replica));
+            let fix = describe_all(names, &[Fix::Synchronous(unfit.replica)]).concat();
             to_do(format!("{fix}{too}, and {wait}")).advising(vec![fix])
         }
         AsynchronousCommitOnPrimary => to_do(format!("set the primary to synchronous commit, and {wait}")),
@@ -198,11 +191,11 @@ pub(crate) fn explain_failed_action(
         (_, unfit, _) => describe_failover_obstacles(estate, unfit),
     };
     let is_given =
-        |number| refusal.ineligible_replicas.iter().any(|one| sql_error_of(one.obstacle) == Some(number));
+        |number| refusal.ineligible_replicas.iter().any(|one| one.obstacle.sql_error() == Some(number));
     // The error for "no secondary is ready" is about synchronization, so it does not fit one that has all data.
     let has_other_error = refusal.sql_server_reason == Some(Reason::NoReadySecondary)
         && refusal.ineligible_replicas.first().is_some_and(|one| {
-            sql_error_of(one.obstacle).is_some() || one.obstacle == FailoverObstacle::NodePaused
+            one.obstacle.sql_error().is_some() || one.obstacle == FailoverObstacle::NodePaused
         });
     let clause = match refusal.sql_server_reason.map(Reason::sql_error) {
         Some(Some(number)) if !is_given(number) && !has_other_error => {

@@ -53,6 +53,10 @@ pub(crate) struct UsualCause {
     /// Whether the warnings of its rules are about something harmless.
     pub(crate) errors_only: bool,
     pub(crate) sign: Option<Sign>,
+    /// The names of the obstacles that prove it, if a simulated failover meets them.
+    pub(crate) obstacles: Vec<String>,
+    /// Whether it keeps only an automatic failover from working, and not a planned one.
+    pub(crate) is_automatic_only: bool,
     pub(crate) log_waits: Vec<String>,
     /// The value of `log_reuse_wait_desc` that it gives, if that value alone does not prove it.
     pub(crate) holds_log_as: Option<String>,
@@ -162,6 +166,16 @@ pub(crate) enum Need {
 }
 
 impl UsualCause {
+    /// Returns the cause for whatever stops a simulated failover, and no other cause of the question stands for.
+    pub(crate) fn of_simulated_failover() -> &'static UsualCause {
+        static CAUSE: LazyLock<UsualCause> = LazyLock::new(|| UsualCause {
+            id: "failover-fails".to_owned(),
+            text: "the failover also fails in the simulation".to_owned(),
+            ..UsualCause::default()
+        });
+        &CAUSE
+    }
+
     /// Whether a description with these terms says it already.
     pub(crate) fn is_stated_by(&self, terms: &[&str]) -> bool {
         self.restates.as_ref().is_some_and(|pattern| pattern.matches(terms))

@@ -73,6 +73,10 @@ pub(crate) enum Collection {
 }
 
 impl Complaint {
+    pub(crate) fn is_failed_failover(&self) -> bool {
+        self.name == "no-failover"
+    }
+
     pub(crate) fn all() -> &'static [Complaint] {
         &TABLE.symptom
     }

@@ -27,6 +27,36 @@ pub(crate) enum Recognition {
 /// Returns `None` for a text on another subject, and for the message of a program.
 /// Beside the user's files, an unknown word is rather one of their names than another product.
 pub(crate) fn recognize(text: &str, has_files: bool) -> Option<Recognition> {
+    let as_written = recognize_as_written(text, has_files)?;
+    if matches!(as_written, Recognition::Sure(_)) {
+        return Some(as_written);
+    }
+
+    let shorter = without_objects_of_failover(text).and_then(|text| recognize_as_written(&text, has_files));
+    shorter
+        .filter(|found| matches!(found, Recognition::Sure(complaint) if complaint.is_failed_failover()))
+        .or(Some(as_written))
+}
+
+/// Makes "the failover fails" of "the failover of Sales to N2 fails", whose names keep its terms apart. `None` if
+/// the text has no such names.
+fn without_objects_of_failover(text: &str) -> Option<String> {
+    let text = text.to_lowercase();
+    let words = Vec::from_iter(text.split_whitespace());
+    let end =
+        1 + words.iter().position(|word| ["failover", "failback", "switchover", "over"].contains(word))?;
+
+    let mut rest = &words[end..];
+    while let ["of" | "from" | "to", "the" | "our" | "node", _, after @ ..]
+    | ["of" | "from" | "to", _, after @ ..]
+    | ["replica" | "node" | "site" | "server", after @ ..] = rest
+    {
+        rest = after;
+    }
+    (end + rest.len() < words.len()).then(|| [&words[..end], rest].concat().join(" "))
+}
+
+fn recognize_as_written(text: &str, has_files: bool) -> Option<Recognition> {
     let mut description = Description::read(text, None)?;
     description.may_be_foreign &= !has_files;
     Some(description.decide(None))

@@ -71,6 +71,13 @@ pub struct Entry {
 }
 
 impl Entry {
+    /// Returns its number, if it is an error of SQL Server.
+    pub(crate) fn sql_error(&self) -> Option<u16> {
+        self.codes
+            .iter()
+            .find_map(|code| if let Code::Sql(number) = code { u16::try_from(*number).ok() } else { None })
+    }
+
     /// Whether it is a general error of Windows, which any program can report. The errors of the cluster are not.
     fn is_windows_error(&self) -> bool {
         const CLUSTER_ERRORS: std::ops::Range<u32> = 5_000..6_000;

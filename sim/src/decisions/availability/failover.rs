@@ -2,7 +2,9 @@
 
 use super::AvailabilityGroupView;
 use crate::decisions::eligibility::Eligibility;
-use crate::model::availability_group::FailoverKind;
+use crate::model::availability_group::{
+    FailoverKind, ModeChange, ReplicaInstance, ReplicaLimits, ReplicaModes,
+};
 use crate::model::ids::{NodeId, ReplicaId};
 use crate::world::reason::Reason;
 use crate::world::replicas::FailoverRequest;
@@ -108,6 +110,47 @@ impl AvailabilityGroupView<'_> {
             true => Ok(()),
             false => Err(Reason::TargetNotEligible),
         }
+    }
+
+    /// Checks whether SQL Server allows the modes that the group has after `changes` of each of `replicas`.
+    #[doc(hidden)]
+    pub fn check_mode_changes(self, replicas: &[ReplicaId], changes: &[ModeChange]) -> Result<(), Reason> {
+        let mut all: Vec<ReplicaModes> = Vec::new();
+        let mut changed = Vec::new();
+        for &replica in &self.group.replicas {
+            let mut modes = self.world.replica(replica).modes;
+            if replicas.contains(&replica) {
+                modes = changes.iter().fold(modes, |modes, change| change.apply_to(modes));
+                if !modes.is_valid() {
+                    return Err(Reason::AutomaticNeedsSynchronous);
+                }
+                if modes.is_automatic()
+                    && matches!(self.estate.replicas[replica].instance, ReplicaInstance::Clustered(_))
+                {
+                    return Err(Reason::ClusteredInstanceIsManual);
+                }
+                changed.push(modes);
+            }
+            all.push(modes);
+        }
+
+        let limits = ReplicaLimits::for_release(self.oldest_release());
+        for change in changes {
+            let (has_mode, limit): (fn(ReplicaModes) -> bool, usize) = match change {
+                ModeChange::Availability(_) => {
+                    (ReplicaModes::is_synchronous, limits.max_synchronous_replicas)
+                }
+                ModeChange::Failover(_) => {
+                    (ReplicaModes::is_automatic, limits.max_automatic_failover_replicas)
+                }
+            };
+            if changed.iter().copied().any(has_mode)
+                && all.iter().filter(|modes| has_mode(**modes)).count() > limit
+            {
+                return Err(Reason::TooManyReplicasInMode);
+            }
+        }
+        Ok(())
     }
 
     /// Returns whether each listener has an address in the subnet of a replica (`ag:AG-80`).

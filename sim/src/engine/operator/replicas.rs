@@ -4,9 +4,7 @@
 use crate::engine::context::StepContext;
 use crate::engine::resources::replicas::{availability_group_view, group_of_replica, primary, sessions};
 use crate::history::record::{Object, RecordKind};
-use crate::model::availability_group::{
-    AvailabilityGroup, FailoverKind, ModeChange, ReplicaInstance, ReplicaLimits,
-};
+use crate::model::availability_group::{AvailabilityGroup, FailoverKind, ModeChange};
 use crate::model::effect::RuntimeProperty;
 use crate::model::estate::Estate;
 use crate::model::ids::{NodeId, ReplicaId, ResourceId};
@@ -129,33 +127,11 @@ fn check_mode_change(
     replica: ReplicaId,
     change: ModeChange,
 ) -> Result<ReplicaId, Reason> {
-    let modes = change.apply_to(cx.world.replica(replica).modes);
-    let all =
-        group.replicas.iter().map(|one| if *one == replica { modes } else { cx.world.replica(*one).modes });
-    let limits = ReplicaLimits::for_release(availability_group_view(cx, group).oldest_release());
-    let is_too_many = match change {
-        ModeChange::Availability(_) => {
-            modes.is_synchronous()
-                && all.filter(|one| one.is_synchronous()).count() > limits.max_synchronous_replicas
-        }
-        ModeChange::Failover(_) => {
-            modes.is_automatic()
-                && all.filter(|one| one.is_automatic()).count() > limits.max_automatic_failover_replicas
-        }
-    };
-    if !availability_group_view(cx, group).has_active_primary() {
-        Err(Reason::NoPrimary)
-    } else if !modes.is_valid() {
-        Err(Reason::AutomaticNeedsSynchronous)
-    } else if modes.is_automatic()
-        && matches!(cx.estate.replicas[replica].instance, ReplicaInstance::Clustered(_))
-    {
-        Err(Reason::ClusteredInstanceIsManual)
-    } else if is_too_many {
-        Err(Reason::TooManyReplicasInMode)
-    } else {
-        Ok(replica)
+    let view = availability_group_view(cx, group);
+    if !view.has_active_primary() {
+        return Err(Reason::NoPrimary);
     }
+    view.check_mode_changes(&[replica], &[change]).map(|()| replica)
 }
 
 /// Changes a mode of a replica. Secondaries that become synchronous with the primary have to catch up

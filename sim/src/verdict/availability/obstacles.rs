@@ -61,6 +61,16 @@ impl FailoverObstacle {
         }
     }
 
+    /// Returns the error that SQL Server gives for this obstacle alone, if it has one of its own.
+    #[doc(hidden)]
+    pub fn sql_error(self) -> Option<u16> {
+        match self {
+            FailoverObstacle::SystemAccountLacksPermissions => Some(41131),
+            FailoverObstacle::NoListenerAddress => Some(19456),
+            _ => None,
+        }
+    }
+
     /// Returns whether the obstacle is that the replica's instance or node is unavailable.
     pub fn is_replica_unavailable(self) -> bool {
         (FailoverObstacle::InstanceStopped..=FailoverObstacle::NodeDown).contains(&self)

@@ -73,7 +73,10 @@ impl Inquiry<'_> {
             }
             Fact::Gap(_)
             | Fact::OrphanedUser(_)
-            | Fact::ManualFailover(_)
+            | Fact::ManualFailover(..)
+            | Fact::Obstacle(..)
+            | Fact::Refused(..)
+            | Fact::StaysOffline(..)
             | Fact::Redo(_)
             | Fact::SendQueue(_)
             | Fact::Barred(..)

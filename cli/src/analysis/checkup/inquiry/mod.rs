@@ -1,21 +1,28 @@
 //! Judges the possible causes of a symptom or message by a checkup. It has no checks of its own.
 //!
 //! `faults` and `signs` find the facts of a cause, `question` keeps those that concern what the user named, and
-//! `coverage` decides whether their absence was measured.
+//! `coverage` decides whether their absence was measured. `failovers` adds what a simulated failover shows.
 
 mod coverage;
 mod databases;
+mod failovers;
 mod faults;
 mod names;
 mod question;
 mod signs;
+
+use std::cell::OnceCell;
 
 use callboard_sim::impact::Gap;
 use callboard_sim::impact::readiness::Readiness;
 use callboard_sim::model::availability_group::{AvailabilityGroup, Replica};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{GroupId, NodeId, NodeSet, ReplicaId};
+use callboard_sim::verdict::availability::IneligibleReplica;
 use callboard_sim::verdict::diagnosis::Defect;
+use callboard_sim::verdict::{FailedCommand, OfflineCause};
+use callboard_sim::world::World;
+use callboard_sim::world::reason::Reason;
 use callboard_validator::finding::{Finding, NotChecked};
 
 use self::coverage::Coverage;
@@ -56,7 +63,14 @@ pub(crate) enum Fact<'a> {
     Gap(Gap),
     /// The name of a database user whose SID the login of that name has on no replica.
     OrphanedUser(&'a str),
-    ManualFailover(ReplicaId),
+    /// A replica with manual failover, and the reason why it cannot be made automatic.
+    ManualFailover(ReplicaId, Option<Reason>),
+    /// The obstacle of a simulated failover, and the reason why the mode that would remove it is not allowed.
+    Obstacle(IneligibleReplica, Option<Reason>),
+    /// A simulated failover to this node fails for another reason.
+    Refused(GroupId, NodeId, FailedCommand),
+    /// The role stays offline after the simulated loss of its owner node.
+    StaysOffline(GroupId, OfflineCause),
     Redo(ReplicaId),
     SendQueue(ReplicaId),
     /// A value of `log_reuse_wait_desc` on a primary.
@@ -73,6 +87,7 @@ pub(crate) struct Inquiry<'a> {
     rows: Vec<Readiness>,
     question: Question<'a>,
     coverage: Coverage<'a>,
+    world: OnceCell<World>,
 }
 
 impl<'a> Inquiry<'a> {
@@ -91,6 +106,7 @@ impl<'a> Inquiry<'a> {
             rows: exam.readiness(),
             question: Question::new(&exam.estate, text, complaint),
             coverage: Coverage::new(exam, skipped),
+            world: OnceCell::new(),
         }
     }
 
@@ -98,6 +114,7 @@ impl<'a> Inquiry<'a> {
         let roles = self.question.roles_of(cause.concerns);
         let fits_no_role = roles.is_empty() && cause.concerns.is_some() && self.has_subject();
         if fits_no_role
+            || !self.question.admits(cause)
             || self.question.names_other_wait(cause)
             || self.question.is_about_other_feature(cause)
         {

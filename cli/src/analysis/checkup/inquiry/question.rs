@@ -33,6 +33,14 @@ const LOG_WAITS: [&str; 11] = [
     "LOG_SCAN",
 ];
 
+/// The kind of failover that did not work.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Attempt {
+    Automatic,
+    Planned,
+    Unspecified,
+}
+
 pub(super) struct Question<'a> {
     estate: &'a Estate,
     complaint: Option<&'static Complaint>,
@@ -83,6 +91,30 @@ impl<'a> Question<'a> {
             .copied()
             .filter(|role| kind.is_none_or(|kind| is_of_kind(self.estate, *role, kind)))
             .collect()
+    }
+
+    /// Returns `None` unless the symptom is a failover that did not work. In "we had to fail over manually" and
+    /// "only a manual failover works", it is the automatic one that did not.
+    pub(super) fn attempt(&self) -> Option<Attempt> {
+        self.complaint.filter(|complaint| complaint.is_failed_failover())?;
+        let is_by_hand = self.terms.contains(&"manual")
+            || ["planned", "wizard", "refused", "rejected"].iter().any(|word| self.names(word));
+        let is_way_out = ["had to", "have to", "must", "only", "works", "worked", "until", "mode", "set to"]
+            .iter()
+            .any(|words| self.names(words));
+
+        Some(if self.terms.contains(&"auto") || is_by_hand && is_way_out {
+            Attempt::Automatic
+        } else if is_by_hand {
+            Attempt::Planned
+        } else {
+            Attempt::Unspecified
+        })
+    }
+
+    /// Whether a cause can stop the kind of failover that the user has described.
+    pub(super) fn admits(&self, cause: &UsualCause) -> bool {
+        !cause.is_automatic_only || self.attempt() != Some(Attempt::Planned)
     }
 
     pub(super) fn names(&self, name: &str) -> bool {

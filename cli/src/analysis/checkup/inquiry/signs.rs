@@ -311,8 +311,8 @@ impl Inquiry<'_> {
                             .iter()
                             .any(|it| matches!(it, Symptom::Setting(WrongSetting::ManualFailover(_))))
                 });
-                proofs
-                    .push(Proof { problem, ..Proof::of_replica(Fact::ManualFailover(id), self.estate, id) });
+                let fact = Fact::ManualFailover(id, self.mode_limit(id, true));
+                proofs.push(Proof { problem, ..Proof::of_replica(fact, self.estate, id) });
             }
         }
         proofs
