@@ -7,6 +7,9 @@ use crate::containers::shared::CowIdVec;
 use crate::engine::step::step_into;
 use crate::history::failovers::FailoverLog;
 pub use crate::history::failovers::{Failover, ListenerChange, MissingFailoverInput};
+use crate::history::membership::MembershipLog;
+#[doc(hidden)]
+pub use crate::history::membership::{SplitPeriod, StopPeriod};
 use crate::history::overlaps::SplitBrainLog;
 pub use crate::history::overlaps::SplitBrainPeriod;
 use crate::history::record::{Record, RecordKind, StepOutput};
@@ -52,6 +55,12 @@ pub struct Run {
     pub failovers: Vec<Failover>,
     /// The DNS registration of each availability group listener at the start and at the end.
     pub listener_changes: Vec<ListenerChange>,
+    /// The periods in which no side had quorum, in order.
+    #[doc(hidden)]
+    pub stops: Vec<StopPeriod>,
+    /// The periods with two clusters, in order.
+    #[doc(hidden)]
+    pub splits: Vec<SplitPeriod>,
 }
 
 /// A period in which a resource that had been working was unavailable.
@@ -85,6 +94,13 @@ impl Run {
             false if self.judgements.iter().all(|judgement| judgement.held) => RunVerdict::Pass,
             false => RunVerdict::Fail,
         }
+    }
+
+    /// Returns the start of a resource's outage that lasts to the end of the run.
+    #[doc(hidden)]
+    pub fn offline_since(&self, resource: ResourceId) -> Option<SimTime> {
+        let mut outages = self.outages.iter();
+        outages.find(|outage| outage.resource == resource && outage.to.is_none()).map(|outage| outage.from)
     }
 
     /// The SSIS packages that were interrupted, each with its trace record and start time.
@@ -144,6 +160,7 @@ pub(crate) struct RunInProgress<'a> {
     expectations: ExpectationChecker<'a>,
     outages: OutageTracker,
     split_brain_log: SplitBrainLog,
+    membership: MembershipLog,
     failovers: FailoverLog,
     trace: Vec<Record>,
     output: StepOutput,
@@ -159,6 +176,7 @@ impl<'a> RunInProgress<'a> {
             outages: OutageTracker::new(scenario, &world),
             trace: Vec::new(),
             split_brain_log: SplitBrainLog::default(),
+            membership: MembershipLog::new(&world),
             failovers: FailoverLog::new(scenario.estate_version(world.estate), &world),
             output: StepOutput::default(),
             assumptions: AssumptionSet::default(),
@@ -179,6 +197,7 @@ impl<'a> RunInProgress<'a> {
         self.expectations.observe(&self.world, &output.records);
         self.outages.observe(self.scenario, &self.world);
         self.split_brain_log.observe(&self.scenario.estate, &self.world);
+        self.membership.observe(&self.world);
         self.failovers.observe(self.scenario.estate_version(self.world.estate), &self.world, output);
         self.trace.append(&mut output.records);
         true
@@ -195,6 +214,8 @@ impl<'a> RunInProgress<'a> {
             outages: self.outages.into_outages(),
             trace: self.trace,
             overlaps: self.split_brain_log.into_periods(),
+            stops: self.membership.stops,
+            splits: self.membership.splits,
             assumptions: self.assumptions.iter().collect(),
             last: self.world,
             given_up: self.steps_left == 0,

@@ -1,19 +1,20 @@
 //! The simulated ways out of a run that ends badly: for the roles that stay offline, and the commands that fail.
 
 use callboard_sim::chain::{WhatIfSequence, WhatIfSequenceOutcome};
-use callboard_sim::model::availability_group::DataLoss;
+use callboard_sim::decisions::availability::AvailabilityGroupView;
+use callboard_sim::model::availability_group::{DataLoss, FailoverKind};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{GroupId, NodeId, NodeSet, ResourceId};
 use callboard_sim::model::scenario::Scenario;
 use callboard_sim::model::verb::{Action, ResumeFailback, Verb};
 use callboard_sim::run::{Failover, Run};
-use callboard_sim::verdict::recovery::{Recovery, commands_succeed};
+use callboard_sim::verdict::recovery::{Recovery, Way, commands_succeed};
 use callboard_sim::verdict::{Assessment, CommandFailure, CommandFailureCause, FailedCommand, RunEffects};
 use callboard_sim::world::World;
 
 /// The simulated remedies for the harm of one run.
 pub(crate) struct WaysOut {
-    /// `None` if no role stays offline, or the cluster is still changing.
+    /// `None` if one cluster runs all roles, or the cluster is still changing.
     pub(crate) recovery: Option<Recovery>,
     /// The workarounds that together get the only command of the run done; empty if they do not.
     pub(crate) proven_workarounds: Vec<Workaround>,
@@ -28,7 +29,8 @@ impl WaysOut {
         WaysOut::find(&what_if.scenario, &outcome.before, &outcome.run, assessment)
     }
 
-    /// Returns the failovers of a run, without those that would lose data although the recovery needs no such loss.
+    /// Returns the failovers of a run, and those that are still needed. The simulated recovery decides which of
+    /// the latter can lose data.
     pub(crate) fn relevant_failovers(&self, estate: &Estate, effects: &RunEffects) -> Vec<Failover> {
         let is_avoided = |one: &Failover| {
             let role = estate.resources[one.availability_group].group;
@@ -36,7 +38,24 @@ impl WaysOut {
                 && one.data_loss != DataLoss::None
                 && self.recovery.as_ref().is_some_and(|recovery| recovery.keeps_data_of(role))
         };
-        effects.availability_group_effects.failovers.iter().copied().filter(|one| !is_avoided(one)).collect()
+        let mut all = effects.availability_group_effects.all_failovers.clone();
+        all.retain(|failover| !is_avoided(failover));
+
+        let ways = self.recovery.iter().flat_map(|recovery| &recovery.ways);
+        for advised in ways.flat_map(|way| failovers_with_loss(estate, way)) {
+            let is_listed = all.iter().any(|known| {
+                known.replica == advised.replica
+                    && known.data_loss != DataLoss::None
+                    && (known.at.is_none() || effects.lasting_split().is_some())
+            });
+            if !is_listed {
+                all.retain(|known| {
+                    known.at.is_some() || known.availability_group != advised.availability_group
+                });
+                all.push(advised);
+            }
+        }
+        all
     }
 
     /// Searches after `run`, which began in the state `before`.
@@ -52,6 +71,24 @@ impl WaysOut {
         }
         WaysOut { recovery: Recovery::find(scenario, run, &roles), proven_workarounds: workarounds }
     }
+}
+
+/// Lists the failovers of a way that can lose data. A recovery measures no lag, so they have no estimate.
+fn failovers_with_loss(estate: &Estate, way: &Way) -> impl Iterator<Item = Failover> {
+    way.path.incomplete_primaries().filter_map(|replica| {
+        let group = estate.availability_group(estate.replicas[replica].availability_group)?;
+        Some(Failover {
+            availability_group: group.resource,
+            new_primary_node: AvailabilityGroupView { estate, world: &way.path.end, group }
+                .replica_node(replica),
+            replica: Some(replica),
+            kind: FailoverKind::Forced,
+            at: None,
+            data_loss: DataLoss::Possible { estimate: None },
+            missing_fact: None,
+            rival: None,
+        })
+    })
 }
 
 fn get_command_done(workarounds: &[Workaround], scenario: &Scenario, before: &World) -> bool {

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use callboard_sim::chain::{WhatIfSequence, WhatIfSequenceOutcome};
 use callboard_sim::model::effect::{RuntimeProperty, SettingEffect};
 use callboard_sim::model::estate::Estate;
+use callboard_sim::model::ids::NodeSet;
 use callboard_sim::model::resource::ResourceKind;
 use callboard_sim::model::verb::{Action, SettingTarget};
 use callboard_sim::verdict::diagnosis::Defect;
@@ -30,7 +31,7 @@ use crate::text::phrases::{capitalize, quote_argument, quoted_name};
 
 const MAX_SSIS_SERVICES: usize = 2;
 
-/// What is known of the estate of a what-if without its run.
+/// What is known of the estate of a what-if beyond its run.
 #[derive(Clone, Copy)]
 pub(crate) struct Stated<'a> {
     pub(crate) report: &'a Report,
@@ -41,6 +42,8 @@ pub(crate) struct Stated<'a> {
     pub(crate) checkup: Option<&'a Checkup>,
     /// Those problems in words, if the caller has them already.
     pub(crate) problems: Option<&'a checkup::WordedProblems>,
+    /// Those problems with the results of their fixes in this run, if these can differ.
+    pub(crate) rerun: Option<&'a Checkup>,
 }
 
 pub(crate) fn what_if_answer(
@@ -49,7 +52,7 @@ pub(crate) fn what_if_answer(
     outcome: &WhatIfSequenceOutcome,
     assessment: &Assessment,
     ways_out: &WaysOut,
-    Stated { report, defects, new_findings, checkup, problems }: Stated<'_>,
+    Stated { report, defects, new_findings, checkup, problems, rerun }: Stated<'_>,
 ) -> Answer {
     let (scenario, findings) = (&chain.scenario, &report.findings[..]);
     let script = chain.script(&outcome.starts);
@@ -93,11 +96,7 @@ pub(crate) fn what_if_answer(
         answer.add(risks::describe_remaining_risk(estate, lost_nodes));
     }
     if !answer.has_advice() && !lost_nodes.is_empty() {
-        let needs_no_help = assessment.verdict < Verdict::Unknown
-            && !simulated.has_manual_recovery()
-            && simulated.present_outages().is_empty();
-        let more = if needs_no_help { "; this failure needs no other manual recovery" } else { "" };
-        answer.add(Statement::to_do(format!("bring {} back{more}", format_nodes(estate, lost_nodes))));
+        answer.add(advise_return(&simulated));
     }
     let affected_roles: BTreeSet<_> =
         outcome.run.outages.iter().map(|outage| estate.resources[outage.resource].group).collect();
@@ -109,7 +108,7 @@ pub(crate) fn what_if_answer(
         let targets = Vec::from_iter(script.iter().map(|step| step.action.target().0));
         let harms =
             RunHarms::new(estate, assessment, &outcome.run.last).acting_on(estate, &targets, &affected_roles);
-        checkup::add_to_run(&mut answer, path, checkup, problems, &harms);
+        checkup::add_to_run(&mut answer, path, checkup, problems, rerun, &harms);
     } else {
         checkup::outages::add_defects(&mut answer, estate, defects);
         // The error that explains the harm of this run outweighs the others.
@@ -128,6 +127,40 @@ pub(crate) fn what_if_answer(
     answer
 }
 
+/// Advises to bring the lost nodes back, and says whether that is all.
+fn advise_return(simulated: &AssessedRun<'_>) -> Statement {
+    const NOTHING_ELSE: &str = "this failure needs no other manual recovery";
+    let (estate, effects, lost) = (simulated.estate(), simulated.effects(), simulated.lost_nodes());
+    let mut clause = format!("bring {} back", format_nodes(estate, lost));
+
+    if effects.split.is_some() {
+        clause += " with Start-ClusterNode -PreventQuorum, so that no second cluster forms again";
+    }
+    let paused: NodeSet = estate
+        .cluster
+        .nodes
+        .ids()
+        .filter(|node| simulated.run.last.nodes[*node].paused && !simulated.initial_state.nodes[*node].paused)
+        .collect();
+    if !paused.is_empty() {
+        clause += &format!(", and resume {}", format_nodes(estate, paused));
+    }
+
+    let is_all = simulated.assessment.verdict < Verdict::Unknown
+        && effects.split.is_none()
+        && paused.is_empty()
+        && !simulated.has_manual_recovery()
+        && simulated.present_outages().is_empty();
+    if !is_all {
+        Statement::to_do(clause)
+    } else if risks::have_several_consequences(estate, &effects.lasting_consequences.risks) {
+        // The short answer spends these words on its longer risk line.
+        Statement::to_do(clause).with_detail(NOTHING_ELSE)
+    } else {
+        Statement::to_do(format!("{clause}; {NOTHING_ELSE}"))
+    }
+}
+
 /// Words the good outcome of a what-if as the title of a scenario.
 pub(crate) fn scenario_title(
     chain: &WhatIfSequence,
@@ -137,6 +170,7 @@ pub(crate) fn scenario_title(
     let mut good = Assessment { verdict: Verdict::Yes, wait: None, ..assessment.clone() };
     // Line 1 gives a long downtime, which a title must not pin.
     good.effects.interrupted_roles.clear();
+    good.effects.split = None;
     let script = chain.script(&outcome.starts);
     let simulated = AssessedRun {
         path: "",

@@ -224,12 +224,14 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let requested = requested_actions(&verbs, &chain, &outcome);
     let build_answer = |assessment| {
         let ways_out = WaysOut::of_what_if(&chain, &outcome, assessment);
+        let rerun = checkup.as_ref().and_then(|checkup| checkup.rerun(&chain, &outcome.run.last, assessment));
         let stated = Stated {
             report: &report,
             defects: &defects,
             new_findings: &new_findings,
             checkup: checkup.as_ref(),
             problems: None,
+            rerun: rerun.as_ref(),
         };
         let mut answer = what_if_answer(&name, &chain, &outcome, assessment, &ways_out, stated);
         accepted::add_all(&mut answer, accepted.as_ref().map(|one| &one.words));

@@ -13,7 +13,8 @@ use serde::Serialize;
 use super::reasons::offline_cause_keyword;
 
 /// The possible data loss of an availability group that fails over, or waits for a failover. Of several
-/// failovers, the one with the worst loss is shown.
+/// failovers, the one with the worst loss is shown. One that has lost data comes first, and then has the
+/// greatest estimate of all.
 #[derive(Debug, Clone, Serialize, JsonSchema)]
 pub struct DataLossV1 {
     /// The role of the availability group.

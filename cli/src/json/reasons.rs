@@ -81,6 +81,8 @@ pub enum VerdictReasonKind {
     DatabasesUpgraded,
     /// A planned change takes a role to a node that is not ready for it. `detail` says why, such as `redo`.
     TargetNotReady,
+    /// Two clusters run side by side. `detail` is `lasting` or `temporary`, and `node` has forced quorum.
+    SplitBrain,
 }
 
 impl VerdictReasonV1 {
@@ -126,6 +128,10 @@ impl VerdictReasonV1 {
             Some(ClusterStop::StillDownAtEnd) => add(ClusterStops, Some("lasting"), &[]),
             Some(ClusterStop::DownUntil(_)) => add(ClusterStops, Some("temporary"), &[]),
             None => {}
+        }
+        if let Some(period) = effects.split {
+            let forced = Vec::from_iter(period.sides.forced.iter().take(1).map(node_id_to_object));
+            add(SplitBrain, Some(if period.to.is_none() { "lasting" } else { "temporary" }), &forced);
         }
         for loss in effects.availability_group_effects.failovers_with_data_loss() {
             add(
@@ -210,8 +216,9 @@ impl VerdictReasonV1 {
             add(NotSimulated, Some(detail), &objects);
         }
         assessment.assumptions.iter().for_each(|one| add(Assumption, Some(one.name()), &[]));
-        let first_milder =
-            all.iter().position(|reason| !matches!(reason.kind, ClusterStops | DataLoss | RoleOffline));
+        let first_milder = all
+            .iter()
+            .position(|reason| !matches!(reason.kind, ClusterStops | SplitBrain | DataLoss | RoleOffline));
         let at = first_milder.unwrap_or(all.len());
         all.splice(at..at, not_working_reasons(estate, &effects.availability_group_effects));
         let chains = all.iter_mut().filter(|reason| reason.kind == ChainBroken);

@@ -9,6 +9,7 @@ use callboard_sim::world::{Machine, NodeState, ResourceState, World};
 use schemars::JsonSchema;
 use serde::Serialize;
 
+use crate::answer::simulation::timeline::lacks_needed_object;
 use crate::text::phrases::truncate_chars;
 
 /// Maximum state changes that a timeline lane records. A role that keeps failing can have thousands.
@@ -30,6 +31,8 @@ pub(super) enum UserVisibleState {
     /// The role is online with a wrong configuration.
     Wrong,
     Unknown,
+    /// The role is online, but lacks a login, a job or a database that its users need.
+    NotWorking,
 }
 
 /// The state of a node, role or witness, with a short label for it.
@@ -87,6 +90,8 @@ impl LabeledState {
         let (state, label) = if missing.is_empty() {
             if used.iter().any(is_wrong) {
                 (UserVisibleState::Wrong, "wrong configuration")
+            } else if is_not_working(estate, world, role) {
+                (UserVisibleState::NotWorking, "not working")
             } else {
                 (UserVisibleState::Online, "online")
             }
@@ -108,6 +113,13 @@ impl LabeledState {
         };
         LabeledState { state, label, node: Some(estate.cluster.nodes[world.groups[role].owner].name.clone()) }
     }
+}
+
+fn is_not_working(estate: &Estate, world: &World, role: GroupId) -> bool {
+    estate.availability_group_in_role(role).is_some_and(|group| {
+        world.replica(world.availability_group(group.resource).primary).has_lost_database
+            || lacks_needed_object(estate, group.resource, world.groups[role].owner)
+    })
 }
 
 /// The node, witness or role whose state a timeline lane shows.

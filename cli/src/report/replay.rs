@@ -94,7 +94,7 @@ struct TimelineEventV1 {
 impl FailureTimelineV1 {
     pub(super) fn from_run(run: &WhatIfSimulation<'_>, answer: Answer) -> FailureTimelineV1 {
         let estate = run.final_estate();
-        let interrupted = &run.assessment.effects.interrupted_roles;
+        let interrupted = run.affected_roles();
         let roles = &interrupted[..interrupted.len().min(MAX_ROLES_IN_TIMELINE)];
         let nodes = run.choose_timeline_nodes(roles);
         let lanes = run.record_timeline_lanes(nodes, roles);
@@ -153,6 +153,26 @@ impl TimelineLaneV1 {
 impl WhatIfSimulation<'_> {
     fn final_estate(&self) -> &Estate {
         self.action_sequence.scenario.estate_version(self.outcome.run.last.estate)
+    }
+
+    /// Returns the interrupted roles, and those that stop working although they stay Online.
+    fn affected_roles(&self) -> Vec<RoleImpact> {
+        let effects = &self.assessment.effects;
+        let mut roles = effects.interrupted_roles.clone();
+        for group in effects.availability_group_effects.groups_not_working() {
+            let role = self.final_estate().resources[group].group;
+            if roles.iter().all(|hit| hit.role != role) {
+                roles.push(RoleImpact {
+                    role,
+                    resources: vec![group],
+                    is_whole: true,
+                    offline: Some(Millis::ZERO),
+                    outages: 0,
+                    redo: Millis::ZERO,
+                });
+            }
+        }
+        roles
     }
 
     /// Chooses the nodes that get a timeline lane: the owners of the interrupted roles first, then nodes
@@ -240,7 +260,13 @@ impl WhatIfSimulation<'_> {
                 UserVisibleState::Wrong => {
                     Some((*at, format!("role {role} is shown as Online, but has the wrong configuration")))
                 }
-                _ => None,
+                UserVisibleState::NotWorking => {
+                    Some((*at, format!("role {role} is shown as Online, but is not working")))
+                }
+                UserVisibleState::Online
+                | UserVisibleState::Starting
+                | UserVisibleState::Offline
+                | UserVisibleState::Unknown => None,
             }));
         }
         events.sort_by_key(|(at, _)| *at);
@@ -254,7 +280,10 @@ impl WhatIfSimulation<'_> {
 /// does not come back, or if the outage has only one phase.
 fn describe_outage_phases(estate: &Estate, lane: &TimelineLane) -> Option<String> {
     let TimelineLaneObject::Role(role, _) = lane.tracked_object else { return None };
-    if !matches!(lane.last_status().state, UserVisibleState::Online | UserVisibleState::Wrong) {
+    if !matches!(
+        lane.last_status().state,
+        UserVisibleState::Online | UserVisibleState::Wrong | UserVisibleState::NotWorking
+    ) {
         return None;
     }
     let time_in = |state: UserVisibleState| {

@@ -62,8 +62,15 @@ pub(super) fn describe_replays<'a>(
 
         let checkup = (is_evident || assessment.verdict >= Verdict::Unknown || assessment.wait.is_some())
             .then_some(checkup);
-        let stated =
-            Stated { report, defects: &defects, new_findings: &[], checkup, problems: Some(&problems) };
+        let rerun = checkup.and_then(|checkup| checkup.rerun(&what_if, &outcome.run.last, assessment));
+        let stated = Stated {
+            report,
+            defects: &defects,
+            new_findings: &[],
+            checkup,
+            problems: Some(&problems),
+            rerun: rerun.as_ref(),
+        };
         let ways_out = WaysOut::of_what_if(&what_if, &outcome, assessment);
         recoveries.record(&what_if, &ways_out);
         FailureTimelineV1::from_run(

@@ -43,6 +43,12 @@ pub(crate) fn snapshot_statement(database: &str) -> String {
     )
 }
 
+/// Returns a full backup that leaves the backup chain alone. Its folder is a placeholder.
+pub(crate) fn copy_only_backup_statement(database: &str) -> String {
+    let file = database.replace(|letter: char| !letter.is_alphanumeric(), "_");
+    format!("BACKUP DATABASE {} TO DISK = N'FOLDER\\{file}.bak' WITH COPY_ONLY", quote_identifier(database))
+}
+
 /// Returns the statement that resumes data movement for one database, to be run on the secondary.
 pub(crate) fn resume_data_movement_statement(database: &str) -> String {
     format!("ALTER DATABASE {} SET HADR RESUME", quote_identifier(database))

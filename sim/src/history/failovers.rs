@@ -1,9 +1,10 @@
 //! Tracks the failovers of availability groups during a run, with their possible data loss and the changes to
 //! their listeners.
 
+use std::collections::BTreeMap;
+
 use crate::decisions::availability::AvailabilityGroupView;
 use crate::decisions::availability::listener::{DnsRegistration, ListenerConnectionDelay};
-use crate::decisions::availability::recovery::{RecoveryAction, RecoveryProcedure};
 use crate::history::record::{Record, RecordKind, StepOutput};
 use crate::model::availability_group::{DataLoss, FailoverKind};
 use crate::model::estate::Estate;
@@ -30,6 +31,40 @@ pub struct Failover {
     pub data_loss: DataLoss,
     /// The fact that the estate lacks and on which the failover's success depends, if any.
     pub missing_fact: Option<MissingFailoverInput>,
+    /// The other primary that went on committing in a cluster of its own, if one did.
+    #[doc(hidden)]
+    pub rival: Option<RivalPrimary>,
+}
+
+/// An old primary that commits beside a cluster with forced quorum. Only one side can keep its commits.
+#[doc(hidden)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct RivalPrimary {
+    pub node: NodeId,
+    /// The time for which it has done so.
+    pub time: Millis,
+    /// Whether it still does.
+    pub goes_on: bool,
+}
+
+impl Failover {
+    /// Returns whether the failover has happened, and can have lost committed data.
+    #[doc(hidden)]
+    pub fn has_lost_data(&self) -> bool {
+        self.at.is_some() && matches!(self.data_loss, DataLoss::Possible { .. })
+    }
+
+    /// Adds the commits of the old primary to the loss. While it goes on, the loss has no figure.
+    fn add_rival(&mut self, rival: RivalPrimary) {
+        let lag = match self.data_loss {
+            DataLoss::None => Some(Millis::ZERO),
+            DataLoss::Unknown => None,
+            DataLoss::Possible { estimate } => estimate,
+        };
+        let estimate = lag.filter(|_| !rival.goes_on).map(|lag| lag + rival.time);
+        self.data_loss = DataLoss::Possible { estimate };
+        self.rival = Some(rival);
+    }
 }
 
 /// Information that the estate lacks, without which the success of a failover is unknown.
@@ -85,6 +120,10 @@ pub(crate) struct FailoverLog {
     /// The replicas that were forced online on the other side of a network split, while that side has not yet
     /// replaced the running cluster.
     split_brain_primaries: Vec<ReplicaId>,
+    /// The rival of each forced failover that has one, by its position in `failovers`.
+    rivals: BTreeMap<usize, RivalPrimary>,
+    /// The rivals in the groups whose forced failover is yet to come.
+    early_rivals: BTreeMap<ResourceId, RivalPrimary>,
     failovers: Vec<Failover>,
     listener_changes: Vec<ListenerChange>,
 }
@@ -135,6 +174,9 @@ impl FailoverLog {
                 .filter(|lag| lag.is_disconnected)
                 .for_each(|lag| lag.time_disconnected = lag.time_disconnected + passed);
             step.records.iter().for_each(|record| self.observe_record(estate, world, record));
+            if !(world.others.is_empty() && self.rivals.is_empty() && self.early_rivals.is_empty()) {
+                self.update_rivals(estate, world, passed);
+            }
             self.idle_periods.resize(estate.availability_groups.len(), None);
             for (at, view) in AvailabilityGroupView::all(estate, world).enumerate() {
                 let period = step.idle_groups.idle_period(at);
@@ -146,12 +188,42 @@ impl FailoverLog {
         }
     }
 
+    fn update_rivals(&mut self, estate: &Estate, world: &World, passed: Millis) {
+        for rival in self.rivals.values_mut().chain(self.early_rivals.values_mut()) {
+            if std::mem::take(&mut rival.goes_on) {
+                rival.time = rival.time + passed;
+            }
+        }
+
+        for view in AvailabilityGroupView::all(estate, world) {
+            let Some(node) = view.rival_primary_node() else { continue };
+            let group = view.group.resource;
+            let forced = self.failovers.iter().rposition(|failover| {
+                failover.availability_group == group && failover.kind == FailoverKind::Forced
+            });
+            let new = RivalPrimary { node, time: Millis::ZERO, goes_on: true };
+            let rival = match forced {
+                Some(position) => self.rivals.entry(position).or_insert(new),
+                None => self.early_rivals.entry(group).or_insert(new),
+            };
+            *rival = RivalPrimary { time: rival.time, ..new };
+        }
+
+        // A second primary whose side has stopped takes nothing over, so its next failover is a new one.
+        self.split_brain_primaries.retain(|replica| {
+            let request =
+                world.availability_group(estate.replicas[*replica].availability_group).failover_request;
+            request.is_some_and(|request| request.target_replica == *replica)
+        });
+    }
+
     fn update_lags(&mut self, view: AvailabilityGroupView<'_>) {
         let is_active = view.has_active_primary();
+        let is_committing = is_active && !view.world.resources[view.group.resource].faults.is_commit_blocked;
         for replica in view.group.replicas.iter().copied() {
             let (state, lag) = (view.world.replica(replica), &mut self.replica_lags[replica]);
             let is_ready = view.has_all_commits(replica);
-            lag.is_disconnected = is_active
+            lag.is_disconnected = is_committing
                 && matches!(
                     state.session,
                     ReplicaSessionState::Unresponsive | ReplicaSessionState::Disconnected
@@ -201,6 +273,9 @@ impl FailoverLog {
                 // SQL Server refuses any other failover to a replica that is not synchronized, so only a
                 // forced one loses data.
                 let is_forced = kind == FailoverKind::Forced;
+                if let Some(rival) = self.early_rivals.remove(&resource).filter(|rival| rival.node != node) {
+                    self.rivals.insert(self.failovers.len(), rival);
+                }
                 self.failovers.push(Failover {
                     availability_group: resource,
                     new_primary_node: node,
@@ -217,6 +292,7 @@ impl FailoverLog {
                         state_is_unknown && is_forced,
                     ),
                     missing_fact: state_is_unknown.then_some(MissingFailoverInput::SynchronizationState),
+                    rival: None,
                 });
             }
             (&RecordKind::ResourceStateChanged { resource, to: ResourceState::Online, .. }, Some(node)) => {
@@ -264,44 +340,44 @@ impl FailoverLog {
                     .availability_groups_with_unknown_owners
                     .contains(&resource)
                     .then_some(MissingFailoverInput::Replicas),
+                rival: None,
             });
         }
     }
 
     /// Returns the failovers so far, followed by those that offline availability groups still need.
     pub(crate) fn completed_and_pending_failovers(&self, estate: &Estate, world: &World) -> Vec<Failover> {
-        let awaited = AvailabilityGroupView::all(estate, world).filter_map(|view| {
-            let RecoveryProcedure { replica, action, can_lose_data, .. } = view.recovery_procedure()?;
-            // A complete replica without a network saves nothing. A clustered instance elsewhere can still be started.
-            let left = view.group.replicas.iter().copied().filter(|one| view.has_node_left(*one));
-            let best = left.min_by_key(|one| !view.has_all_commits(*one));
-            let (replica, action, can_lose_data) = match best {
-                Some(other) if !can_lose_data && !view.has_all_commits(other) => {
-                    (other, RecoveryAction::ForcedFailover, true)
-                }
-                Some(_) | None => (replica, action, can_lose_data),
-            };
-            let kind = match action {
-                RecoveryAction::StartRole => return None,
-                RecoveryAction::PlannedFailover => FailoverKind::Planned,
-                RecoveryAction::ForcedFailover => FailoverKind::Forced,
-            };
-            let is_unknown = world.replica(replica).sync_state_is_unknown;
-            Some(Failover {
-                availability_group: view.group.resource,
-                new_primary_node: view.replica_node(replica),
-                replica: Some(replica),
-                kind,
-                at: None,
-                data_loss: self.estimate_data_loss(
-                    replica,
-                    can_lose_data,
-                    is_unknown && kind == FailoverKind::Forced,
-                ),
-                missing_fact: is_unknown.then_some(MissingFailoverInput::SynchronizationState),
-            })
-        });
-        self.failovers.iter().copied().chain(awaited).collect()
+        let mut all = self.failovers.clone();
+        for (position, rival) in &self.rivals {
+            all[*position].add_rival(*rival);
+        }
+        all.extend(AvailabilityGroupView::all(estate, world).filter_map(|view| self.pending_failover(view)));
+        all
+    }
+
+    fn pending_failover(&self, view: AvailabilityGroupView<'_>) -> Option<Failover> {
+        let (replica, kind) = view.needed_failover()?;
+        let is_unknown = view.world.replica(replica).sync_state_is_unknown;
+        let mut failover = Failover {
+            availability_group: view.group.resource,
+            new_primary_node: view.replica_node(replica),
+            replica: Some(replica),
+            kind,
+            at: None,
+            data_loss: self.estimate_data_loss(
+                replica,
+                !view.has_all_commits(replica),
+                is_unknown && kind == FailoverKind::Forced,
+            ),
+            missing_fact: is_unknown.then_some(MissingFailoverInput::SynchronizationState),
+            rival: None,
+        };
+
+        let rival = self.early_rivals.get(&view.group.resource);
+        if let Some(rival) = rival.filter(|rival| rival.node != failover.new_primary_node) {
+            failover.add_rival(*rival);
+        }
+        Some(failover)
     }
 
     pub(crate) fn into_listener_changes(self) -> Vec<ListenerChange> {

@@ -62,7 +62,7 @@ impl Absence {
         {
             return Vec::new();
         }
-        let mut away = expected_members(actions, before).difference(after.working_members());
+        let mut away = expected_members(actions, before).difference(after.members_of_any_cluster());
         for command in &effects.failed_commands {
             match (command.failure, &command.cause) {
                 (CommandFailure::NodeDoesNotJoin(node), _)

@@ -25,8 +25,9 @@ use crate::model::object::Object;
 use crate::model::resource::ResourceKind;
 use crate::model::time::SimTime;
 use crate::model::verb::Action;
-use crate::world::World;
+use crate::run::SplitPeriod;
 use crate::world::event::Event;
+use crate::world::{Split, World};
 
 /// The effects of one simulated run on roles, clients and the cluster itself.
 #[derive(Debug, Clone, Default)]
@@ -65,6 +66,9 @@ pub struct RunEffects {
     /// The objections to the nodes that the run takes roles to or restarts, beyond those that it shows itself.
     #[doc(hidden)]
     pub objections: Vec<MetObjection>,
+    /// The last period with two clusters.
+    #[doc(hidden)]
+    pub split: Option<SplitPeriod>,
 }
 
 /// A role that is offline at the end of a run.
@@ -91,7 +95,7 @@ pub enum ClusterStop {
 /// by the sets of these.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum HarmedObject {
-    /// The cluster stops.
+    /// The cluster stops, or ends as two clusters.
     Cluster,
     /// The role is offline, or does not work as intended.
     Role(GroupId),
@@ -108,6 +112,7 @@ pub enum HarmedObject {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum HarmKind {
     ClusterStops,
+    TwoClusters,
     /// One of [`RunEffects::objections`].
     Objection,
     RoleOffline,
@@ -142,6 +147,7 @@ impl RunEffects {
         let mut effects = RunEffects {
             roles_left_offline: roles.iter().filter(|impact| impact.offline.is_none()).map(lost).collect(),
             cluster_stop: cluster_stop(run),
+            split: run.simulation_result.run.splits.last().copied(),
             offline_cluster_name: offline_cluster_name(run),
             failed_commands: orders::find_failed_commands(run, states),
             failed_starts: find_failed_starts(run, &roles),
@@ -251,6 +257,7 @@ impl RunEffects {
         if self.cluster_stop == Some(ClusterStop::StillDownAtEnd) {
             harms.insert((HarmKind::ClusterStops, Cluster));
         }
+        harms.extend(self.lasting_split().map(|_| (HarmKind::TwoClusters, Cluster)));
         harms.extend(self.harmful_objections().map(|one| (HarmKind::Objection, Role(one.role))));
         harms.extend(
             self.roles_left_offline.iter().map(|lost| (HarmKind::RoleOffline, Role(lost.impact.role))),
@@ -283,6 +290,12 @@ impl RunEffects {
     #[doc(hidden)]
     pub fn harmful_objections(&self) -> impl Iterator<Item = &MetObjection> {
         self.objections.iter().filter(|one| one.gravity == Gravity::Harm)
+    }
+
+    /// Returns the two clusters with which the run ends, if it does.
+    #[doc(hidden)]
+    pub fn lasting_split(&self) -> Option<Split> {
+        self.split.filter(|period| period.to.is_none()).map(|period| period.sides)
     }
 
     /// Returns the nodes on which a role starts, other than the one that owned it before.
@@ -414,17 +427,14 @@ fn are_services_offline_throughout(run: &CompletedRun<'_>, hit: &RoleImpact) -> 
 }
 
 fn cluster_stop(run: &CompletedRun<'_>) -> Option<ClusterStop> {
-    let mut formed = run.trace().iter().filter(|record| record.what == RecordKind::ClusterFormed);
-    // The first start of a cluster that was down before ends no stop of this run. An estate can also state
-    // nodes as Up that have no quorum; that cluster stops as the run begins.
-    let stops_at_once = run.outages().first().is_some_and(|outage| outage.from <= run.initial_world().now);
-    if run.initial_world().working_members().is_empty() && !stops_at_once {
-        formed.next()?;
-    }
-    match run.final_world().working_members().is_empty() {
-        true => Some(ClusterStop::StillDownAtEnd),
-        false => formed.next_back().map(|record| ClusterStop::DownUntil(record.at)),
-    }
+    let last = run.simulation_result.run.stops.last()?;
+    let before = run.initial_world();
+
+    // An estate can state nodes as Up that have no quorum. That counts only if it takes something offline.
+    let is_older = before.working_members().is_empty()
+        && last.from <= before.now
+        && run.outages().first().is_none_or(|outage| outage.from > before.now);
+    (!is_older).then(|| last.to.map_or(ClusterStop::StillDownAtEnd, ClusterStop::DownUntil))
 }
 
 fn offline_cluster_name(run: &CompletedRun<'_>) -> Option<ResourceId> {

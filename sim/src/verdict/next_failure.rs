@@ -111,6 +111,7 @@ pub(super) fn add_further_failure_risks(
     // Without roles, as under an Exchange database availability group, quorum is all that there is to lose.
     let judges_quorum =
         !scenario.estate.resources.ids().any(|one| is_needed_by_clients(&scenario.estate, one));
+    let mut own = Vec::new();
     for (from_end, state) in states.iter().rev().enumerate() {
         let mut state = StartingPoint::new(scenario, state);
         let away = usual.difference(available_nodes(&state.world));
@@ -156,9 +157,16 @@ pub(super) fn add_further_failure_risks(
                 lasts: from_end == 0,
             };
             if risk.harms_roles() || judges_quorum && risk.stops_cluster {
-                merge_risk(risks, risk);
+                // A node that is paused at first and then down costs quorum only in the second state.
+                let (stops_cluster, lasts) = (risk.stops_cluster, risk.lasts);
+                let merged = merge_risk(&mut own, risk);
+                merged.stops_cluster |= stops_cluster && merged.lasts == lasts;
             }
         }
+    }
+
+    for risk in own {
+        merge_risk(risks, risk);
     }
     search
 }
@@ -172,16 +180,24 @@ fn find_like_faults(estate: &Estate, world: &World, faults: &[Action]) -> LikeFa
 }
 
 /// Adds a further failure and its harm to `risks`, or merges it with the entry for the same failure.
-fn merge_risk(risks: &mut Vec<Risk>, risk: Risk) {
-    match risks.iter_mut().find(|known| known.fault == risk.fault && known.away == risk.away) {
-        Some(known) => {
-            known.offline.extend(risk.offline);
-            known.wrong.extend(risk.wrong);
-            known.roles_losing_data.extend(risk.roles_losing_data);
-            known.roles_breaking_chains.extend(risk.roles_breaking_chains);
-        }
-        None => risks.push(risk),
-    }
+fn merge_risk(risks: &mut Vec<Risk>, risk: Risk) -> &mut Risk {
+    // A role that was at risk only on the way must not join those that still are.
+    let position = risks.iter().position(|known| {
+        known.fault == risk.fault
+            && known.away == risk.away
+            && (known.lasts == risk.lasts || known.lasts && risk.offline.is_subset(&known.offline))
+    });
+    let Some(position) = position else {
+        risks.push(risk);
+        return risks.last_mut().expect("one was just added");
+    };
+
+    let known = &mut risks[position];
+    known.offline.extend(risk.offline);
+    known.wrong.extend(risk.wrong);
+    known.roles_losing_data.extend(risk.roles_losing_data);
+    known.roles_breaking_chains.extend(risk.roles_breaking_chains);
+    known
 }
 
 fn available_nodes(world: &World) -> NodeSet {
@@ -284,7 +300,7 @@ fn add_outcome_damage(
     }
     damage.add(Harm::WrongConfiguration, wrong(after).difference(&wrong(state)).copied());
     damage.add(Harm::DataLoss, groups_with_data_at_risk(estate, after).filter(is_lost));
-    damage.stops_cluster |= after.working_members().is_empty();
+    damage.stops_cluster |= after.members_of_any_cluster().is_empty();
 }
 
 #[cfg(test)]

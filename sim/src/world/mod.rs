@@ -40,6 +40,8 @@ use crate::world::failovers::Failovers;
 pub use crate::world::failovers::MoveCause;
 use crate::world::faults::Faults;
 use crate::world::links::{Links, NetworkState};
+#[doc(hidden)]
+pub use crate::world::partition::Split;
 pub use crate::world::partition::{Partition, Votes};
 use crate::world::queue::{Queue, Timer};
 use crate::world::restarts::Restarts;

@@ -1,6 +1,7 @@
 //! Cluster membership and quorum votes, as agreed within one partition (`wsfc:W-RG-01`, `W-Q-01`).
 
-use crate::model::ids::NodeSet;
+use super::World;
+use crate::model::ids::{GroupId, NodeId, NodeSet};
 
 /// The current quorum votes of the nodes and the witness (`wsfc:W-Q-01`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default)]
@@ -51,10 +52,54 @@ impl Partition {
     }
 }
 
+/// The members of two clusters that run side by side.
+#[doc(hidden)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Split {
+    /// The side on which quorum was forced.
+    pub forced: NodeSet,
+    /// The side that has to give way when the two reconnect (`wsfc:W-Q-23`).
+    pub yielding: NodeSet,
+}
+
+#[doc(hidden)]
+impl World {
+    /// Returns the two clusters, if there are two.
+    #[inline]
+    pub fn split(&self) -> Option<Split> {
+        let second = self.second_clusters().next()?;
+        let first = Some(self.working_members()).filter(|nodes| !nodes.is_empty())?;
+        Some(if second.forced {
+            Split { forced: second.nodes, yielding: first }
+        } else {
+            Split { forced: first, yielding: second.nodes }
+        })
+    }
+
+    /// Returns the nodes that have quorum, on whichever side.
+    #[inline]
+    pub fn members_of_any_cluster(&self) -> NodeSet {
+        self.second_clusters().fold(self.working_members(), |all, side| all.union(side.nodes))
+    }
+
+    /// Returns the node on which a second cluster runs a role.
+    pub fn second_owner(&self, role: GroupId) -> Option<NodeId> {
+        let mut nodes = self.second_clusters().flat_map(|side| side.nodes.iter());
+        nodes.find(|node| self.nodes[*node].stale_roles.contains(&role))
+    }
+
+    /// Leaves out the frozen nodes that a forced start has replaced: they run nothing, and will give way.
+    fn second_clusters(&self) -> impl Iterator<Item = &Partition> {
+        self.others.iter().filter(|side| {
+            side.forced || side.unaware && !side.nodes.difference(self.links.frozen_nodes).is_empty()
+        })
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::model::ids::{Id, NodeId};
+    use crate::model::ids::Id;
 
     #[test]
     fn a_majority_is_more_than_half() {

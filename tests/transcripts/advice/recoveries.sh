@@ -150,7 +150,7 @@ two_sites
 sed -i 's/failover-mode = "[A-Z]*"/&, granted-to-system = []/' sites.toml
 to_do what-if sites.toml restart AG1
 #> Fix      grant NT AUTHORITY\SYSTEM its permissions on A2
-#>          together with the other fixes, AG1 recovers automatically in about 30 s (simulated)
+#>          with this fix, AG1 recovers automatically in about 3 s (simulated)
 #> Recover  follow these steps; AG1 is then online with no data loss (simulated):
 #>          1 grant NT AUTHORITY\SYSTEM its permissions on A2; run on A2:
 #>              GRANT ALTER ANY AVAILABILITY GROUP, CONNECT SQL, VIEW SERVER STATE TO [NT AUTHORITY\SYSTEM] -- If Windows is not English, use the name that SUSER_SNAME(0x010100000000000512000000) gives.

@@ -35,7 +35,7 @@ callboard report imported/estate.toml -o report.html | labelled Verdict Caution 
 #> Note         the primary's log grows while a replica is down; free space was not checked
 #> FAILURE                                         RECOVERY                                                DOWNTIME (RTO)    DATA LOSS (RPO)
 #> subnet "198.51.100.0/24" is lost                manual: bring it back; "SQL Server (DR)" stays offline  until you act     none
-#> subnet "192.0.2.0/24" is lost                   forced failover to N3                                   until you act     possible
+#> subnet "192.0.2.0/24" is lost                   forced failover to N3                                   until you act     about 4 s
 #> N1 or N4 is lost                                automatic                                               about 40 s        none
 #> N2, N3 or the witness is lost                   automatic                                               none              none
 #> network "192.0.2.0/24" fails                    forced failover to N3                                   until you act     about 25 s

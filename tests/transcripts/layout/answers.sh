@@ -60,7 +60,7 @@ callboard what-if shipped:contoso patch SQL1
 #> Cause    "Import service" has no registry checkpoint for its configuration path, so each node can load a different file (SSIS010)
 #>          the configuration path on SQL2 is "C:\Program Files\Microsoft SQL Server\150\DTS\Binn\MsDtsSrvr.ini.xml", but on SQL1 it is "S:\SSIS\MsDtsSrvr.ini.xml" (SSIS018)
 #> Fix      add a registry checkpoint to Import service for `SOFTWARE\Microsoft\Microsoft SQL Server\150\SSIS\ServiceConfigFile`
-#>          with this fix, the service comes back correctly in about 50 s (simulated)
+#>          with this fix, the service comes back correctly in about 30 s (simulated)
 #> Outage   Finance is offline for about 30 s, SQL1 -> SQL2; 2 roles stay online
 #> Risk     while SQL1 is unavailable, Documents and Finance would stay offline and a forced failover could lose data if SQL2 failed
 #>          automatic failover is off during patching: if the primary fails, Orders stays offline until you act

@@ -40,7 +40,7 @@ callboard what-if estate.toml patch N2 | without_basis
 #>
 #> Problem  the cluster refuses `resume`, because its Cluster service has the startup type Manual, so Windows does not start it at boot
 #> Risk     until N2 is back, the whole cluster would stop if N1 or the witness failed
-#> To do    bring N2 back
+#> To do    bring N2 back, and resume N2
 #> Assumed  a restart takes 60 s, not counting updates
 #> Note     the cluster also has this problem: the Cluster service on N2 is set to Manual, so the node stays Down after a restart until somebody starts the service (CLU038)
 #>
@@ -69,7 +69,7 @@ callboard validate estate.toml | without_next | grep -A 1 CLU048
 #>
 #> Outage   no role is interrupted
 #> Impact   replica N2 is not synchronizing: its SQL Server is not running, and does not start at boot (startup type Manual)
-#> Risk     afterwards, Orders could stay offline and a forced failover could lose data if N1 or site Main failed
+#> Risk     afterwards, Orders would stay offline if N1 failed; a forced failover could lose data if site Main did
 #>          while N2 is unavailable, Orders would stay offline if N1 failed
 #> To do    start SQL Server on N2; the cluster will not do it for you
 #> Assumed  a restart takes 60 s, not counting updates and resynchronization

@@ -14,7 +14,7 @@ use callboard_sim::model::object::Object;
 use callboard_sim::verdict::availability::{FailoverObstacle, GroupOutageCause, IneligibleReplica};
 use callboard_sim::verdict::diagnosis::{Consequence, Damage, Obstacle, UnfitTarget, lost_nodes};
 use callboard_sim::verdict::{
-    Assessment, CommandFailure, CommandFailureCause, FailedCommand, HarmedObject, OfflineCause,
+    Assessment, ClusterStop, CommandFailure, CommandFailureCause, FailedCommand, HarmedObject, OfflineCause,
     ResourceFailure, RunEffects,
 };
 use callboard_sim::world::reason::Reason;
@@ -90,9 +90,11 @@ impl RunHarms {
             RunHarms { keys: Vec::new(), roles: BTreeSet::new(), scope: None, interrupted: BTreeSet::new() };
         for (effects, end) in outcomes {
             let objects = effects.harmed_objects(estate);
-            let stops = objects.contains(&HarmedObject::Cluster);
+            let stops = effects.cluster_stop == Some(ClusterStop::StillDownAtEnd);
             for object in objects {
                 match object {
+                    // No setting is to blame for two clusters.
+                    HarmedObject::Cluster if !stops => {}
                     HarmedObject::Cluster => {
                         let nodes = estate.cluster.nodes.pairs();
                         let lost = nodes

@@ -8,7 +8,7 @@
 //! `accepted` takes the causes that the owner has accepted off the list, and `acknowledged` finds what a whole rule covers.
 //!
 //! `attribution` finds the problem that caused an outage, and `inquiry` the one behind a symptom that a user
-//! describes.
+//! describes. `rerun` tries the fixes against the steps of a what-if.
 
 pub(crate) mod accepted;
 pub(crate) mod acknowledged;
@@ -22,6 +22,7 @@ pub(crate) mod inquiry;
 mod problem;
 mod repairs;
 mod repetitions;
+pub(crate) mod rerun;
 mod search;
 mod settings;
 pub(crate) mod ssis_plan;
@@ -65,6 +66,8 @@ pub(crate) struct Checkup {
     pub(crate) problems: Vec<Problem>,
     /// The estate with every [`Remedy::Change`]; `None` if there is no such change.
     pub(crate) fixed: Option<ClusterDescription>,
+    /// The estate to which the fixes apply; `None` if none was sought.
+    stated: Option<ClusterDescription>,
 }
 
 #[derive(Clone)]
@@ -134,7 +137,7 @@ impl Checkup {
                 let joined = problem::join(&exam, Vec::new(), &exam.symptoms);
                 let problems =
                     joined.into_iter().map(|draft| Problem::new(estate, draft.symptoms, Remedy::NotFound));
-                Checkup { problems: problems.collect(), exam: Exam::clone(&exam), fixed: None }
+                Checkup { problems: problems.collect(), exam: Exam::clone(&exam), fixed: None, stated: None }
             }
         };
         if let Some(stated) = &stated {
@@ -172,7 +175,7 @@ impl Checkup {
         let symptoms =
             exam.diagnosis.defects.iter().cloned().map(Symptom::Defect).chain(exam.symptoms.iter().cloned());
         let problems = symptoms.map(|one| Problem::new(estate, vec![one], Remedy::NotSought)).collect();
-        Checkup { exam, problems, fixed: None }
+        Checkup { exam, problems, fixed: None, stated: None }
     }
 
     /// Returns whether an estate has a cluster that is small enough to be examined unasked.

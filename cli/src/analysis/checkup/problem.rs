@@ -15,6 +15,7 @@ use callboard_validator::rule::{Implication, RuleEffect};
 use callboard_validator::rules::{by_code, is_runtime_state_rule};
 
 use super::effects::{Fit, Suspect, best_fit};
+use super::rerun::Rerun;
 use super::settings::of_replica;
 use super::ssis_remedy::SsisRemedy;
 use super::symptom::is_about_gap;
@@ -40,6 +41,8 @@ pub(crate) struct Problem {
     pub(crate) outlasts_plan: bool,
     /// Whether its fix would open automatic failover to a node on which an accepted cause breaks the role.
     pub(crate) meets_accepted_cause: bool,
+    /// The result of its fix in a run other than those that found it.
+    pub(crate) rerun: Option<Rerun>,
 }
 
 impl Problem {
@@ -55,6 +58,7 @@ impl Problem {
             shared_fix: None,
             outlasts_plan: false,
             meets_accepted_cause: false,
+            rerun: None,
         }
     }
 

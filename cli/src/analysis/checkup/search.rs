@@ -84,7 +84,12 @@ impl<'a> Search<'a> {
             problems.push(Problem::new(&self.stated.1.estate, symptoms, remedy));
         }
         self.try_together(&mut problems, &overlaps);
-        Checkup { exam: self.stated.1, problems, fixed: is_changed.then_some(self.current.0) }
+        Checkup {
+            exam: self.stated.1,
+            problems,
+            fixed: is_changed.then_some(self.current.0),
+            stated: Some(self.stated.0),
+        }
     }
 
     fn correct_ssis(&mut self) {

@@ -190,7 +190,7 @@ fn add_premise(exam: &Exam, problem: &Problem, described: &mut ProblemV1) {
     let unready = defects.fold(NodeSet::EMPTY, |all, defect| all.union(unready_nodes(estate, defect, role)));
     let lacks_witness = exam.diagnosis.defects.iter().any(|one| matches!(one, Defect::WitnessOffline(_)));
     let needs_premise = (lacks_witness || !unready.is_empty()) && problem.lead().gaps().is_empty();
-    if let Some(result) = described.result.as_mut().filter(|_| needs_premise) {
+    if let Some(result) = described.result.as_mut().filter(|_| needs_premise && problem.rerun.is_none()) {
         *result += ", once nothing else is broken";
     }
     let target = if let Damage::NotWorking(gaps) = &harm.damage {

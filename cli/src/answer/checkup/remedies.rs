@@ -15,6 +15,7 @@ use callboard_validator::rules::RULES;
 use super::defects::HOP_ADVICE;
 use super::naming::Naming;
 use super::ssis_steps;
+use crate::analysis::checkup::rerun::Rerun;
 use crate::analysis::checkup::ssis_remedy::SsisRemedy;
 use crate::analysis::checkup::{Cure, Problem, Reach, Remedy, Symptom, for_gaps};
 use crate::answer::phrases::packages::{describe_how_to_serve, ssis_layout};
@@ -47,7 +48,10 @@ pub(super) fn describe(estate: &Naming<'_>, problem: &Problem, described: &mut P
                             login or job, set `needed = false` in the estate file";
                 described.price.push(harm.to_owned());
             }
-            described.result = Some(describe_result(estate, problem.lead(), cure));
+            described.result = Some(match problem.rerun {
+                Some(rerun) => describe_rerun(estate, problem.lead(), cure, rerun),
+                None => describe_result(estate, problem.lead(), cure),
+            });
             if let Some(remedy) = &problem.ssis_remedy {
                 use_steps_of_plan(estate, remedy, described);
             }
@@ -56,7 +60,8 @@ pub(super) fn describe(estate: &Naming<'_>, problem: &Problem, described: &mut P
             let verb = if estate.cluster.witness.is_some() { "replace the witness with" } else { "add" };
             described.fix =
                 vec![format!("{verb} a file share or cloud witness outside the cluster's servers and sites")];
-            described.result = Some("the cluster then keeps quorum".to_owned());
+            let scope = if problem.rerun.is_some() { " after any single failure" } else { "" };
+            described.result = Some(format!("the cluster then keeps quorum{scope}"));
         }
         Remedy::NotFound => {
             described.fix = vec![describe_open_question(estate, problem)];
@@ -124,6 +129,24 @@ pub(super) fn describe_fixes(estate: &Naming<'_>, all: &[Fix], described: &mut P
     described.price = fixes::side_effects(estate, all);
     described.command =
         if estate.is_own() || all.iter().all(is_of_instance) { only_command(estate, all) } else { None };
+}
+
+fn describe_rerun(estate: &Naming<'_>, lead: &Symptom, cure: &Cure, rerun: Rerun) -> String {
+    match rerun {
+        Rerun::NotEnough => "this removes the cause, but is not enough for what you asked about".to_owned(),
+        Rerun::NotTried => "your steps were not repeated with it, but it removes the cause".to_owned(),
+        Rerun::Works { outage, has_manual_step, has_other_fixes, is_in_doubt } => {
+            let is_misconfigured = matches!(lead, Symptom::Harm(_, harm) if matches!(harm.damage, Damage::WrongConfiguration(..)));
+            let cure = Cure {
+                // For an outage, a time would promise an automatic recovery.
+                outage: outage.filter(|_| is_misconfigured || !has_manual_step),
+                reach: if has_other_fixes { Reach::Together } else { Reach::Alone },
+                is_in_doubt,
+                ..cure.clone()
+            };
+            describe_result(estate, lead, &cure)
+        }
+    }
 }
 
 fn describe_result(estate: &Naming<'_>, lead: &Symptom, cure: &Cure) -> String {

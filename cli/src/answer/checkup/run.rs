@@ -57,14 +57,22 @@ impl Presentation {
     }
 }
 
-/// `worded` belongs to `checkup`, and is given if the caller keeps it for several runs.
+/// `worded` belongs to `checkup`, and is given if the caller keeps it for several runs. `rerun` is the same
+/// checkup with the results of its fixes in this run.
 pub(crate) fn add_to_run(
     answer: &mut Answer,
     path: &str,
     checkup: &Checkup,
     worded: Option<&WordedProblems>,
+    rerun: Option<&Checkup>,
     harms: &RunHarms,
 ) {
+    if let Some(rerun) = rerun {
+        add_to_run(answer, path, rerun, None, None, harms);
+        // The list of all problems is the same in every answer.
+        answer.problems = Some(worded.map_or_else(|| describe_problems(checkup), |kept| kept.all.clone()));
+        return;
+    }
     if checkup.problems.is_empty() {
         return;
     }

@@ -7,7 +7,7 @@ use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::NodeSet;
 use callboard_sim::run::{Failover, MissingFailoverInput};
 use callboard_sim::verdict::RunEffects;
-use callboard_sim::verdict::availability::AvailabilityGroupDowntime;
+use callboard_sim::verdict::availability::{AvailabilityGroupDowntime, worst_per_group};
 use callboard_sim::world::World;
 
 use super::actions::describe_action;
@@ -25,7 +25,8 @@ pub(crate) fn describe_data_losses(estate: &Estate, world: &World, effects: &Run
         let to = format_node(estate, failover.new_primary_node);
         format!("committed data in {data} can be lost: {to} {}", describe_lag(estate, world, failover))
     };
-    merge_like_clauses(estate, effects.availability_group_effects.failovers_with_data_loss(), clause)
+    let all = effects.availability_group_effects.all_failovers.iter();
+    merge_like_clauses(estate, all.filter(|failover| failover.has_lost_data()), clause)
 }
 
 /// Returns a clause on data loss for each availability group that is waiting for a manual failover.
@@ -38,8 +39,10 @@ pub(crate) fn describe_pending_failovers(
     let is_lost = |one: &Failover| {
         effects.roles_left_offline.iter().any(|lost| lost.impact.resources.contains(&one.availability_group))
     };
-    let mut waiting: Vec<&Failover> =
-        failovers.iter().filter(|failover| failover.at.is_none() && is_lost(failover)).collect();
+    let mut waiting: Vec<&Failover> = failovers
+        .iter()
+        .filter(|failover| failover.at.is_none() && (is_lost(failover) || effects.lasting_split().is_some()))
+        .collect();
     waiting.sort_by_key(|failover| std::cmp::Reverse(failover.data_loss));
     let clause = |failover: &Failover, data: &str| {
         let to = format_node(estate, failover.new_primary_node);
@@ -55,6 +58,12 @@ pub(crate) fn describe_pending_failovers(
                     "a failover to {to} loses no data in {data} if it is synchronized, which was not collected"
                 )
             }
+            _ if failovers.iter().any(|done| {
+                done.availability_group == failover.availability_group && done.has_lost_data()
+            }) =>
+            {
+                format!("a failover to {to} loses no further data in {data}")
+            }
             _ => format!("a failover to {to} loses no committed data in {data}"),
         }
     };
@@ -63,8 +72,12 @@ pub(crate) fn describe_pending_failovers(
 
 /// Returns the clause on no data loss, if every failover has completed without loss, or would if its target
 /// is synchronized.
-pub(crate) fn describe_no_loss(estate: &Estate, effects: &RunEffects) -> Option<String> {
-    let failovers = &effects.availability_group_effects.failovers;
+pub(crate) fn describe_no_loss(
+    estate: &Estate,
+    effects: &RunEffects,
+    failovers: &[Failover],
+) -> Option<String> {
+    let failovers = worst_per_group(failovers.iter().copied());
     let is_unread = |failover: &&Failover| {
         failover.data_loss == DataLoss::Unknown
             && failover.missing_fact == Some(MissingFailoverInput::SynchronizationState)
@@ -118,7 +131,10 @@ pub(crate) fn describe_missing_facts(
     };
     // No query measures the lag of a database that is not there.
     let is_unmeasured = |one: &Failover| {
-        one.data_loss == DataLoss::Possible { estimate: None } && missing_databases(estate, one).is_empty()
+        one.data_loss == DataLoss::Possible { estimate: None }
+            && missing_databases(estate, one).is_empty()
+            && one.rival.is_none_or(|rival| !rival.goes_on)
+            && one.replica.is_none_or(|replica| estate.replicas[replica].estimated_data_loss.is_none())
     };
     let unmeasured = about(
         Topic::DataAtRisk,
@@ -184,6 +200,21 @@ fn describe_lag(estate: &Estate, world: &World, failover: &Failover) -> String {
             singular_or_plural(missing.len(), "it", "them")
         );
     }
+    if let Some(rival) = failover.rival {
+        let old = format_node(estate, rival.node);
+        return match failover.data_loss {
+            _ if rival.goes_on => format!("lacks all that {old} goes on committing, until you stop one side"),
+            DataLoss::Possible { estimate: Some(lag) } => format!(
+                "and {old} differ by about {} of commits, because {old} went on as a primary",
+                whole_duration(lag)
+            ),
+            DataLoss::Possible { estimate: None } | DataLoss::None | DataLoss::Unknown => format!(
+                "and {old} differ by at least {} of commits, because {old} went on as a primary",
+                whole_duration(rival.time)
+            ),
+        };
+    }
+
     let is_asynchronous = failover.replica.is_some_and(|one| !world.replica(one).modes.is_synchronous());
     let state = match (is_asynchronous, failover.at) {
         (true, _) => "is asynchronous",

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use callboard_sim::decisions::availability::AvailabilityGroupView;
 use callboard_sim::impact::headroom::{Headroom, HeldLog};
 use callboard_sim::model::availability_group::Replica;
 use callboard_sim::model::estate::Estate;
@@ -137,23 +138,58 @@ pub(crate) fn add_to_report(answer: &mut Answer, estate: &Estate, outlook: &Outl
     add_unread(answer, estate);
 }
 
-/// Adds the logs that are held at the end of a run.
-pub(crate) fn add_to_run(answer: &mut Answer, estate: &Estate, all: &[HeldLog]) {
+/// Adds the logs that are held at the end of a run. After several steps, some of their time may be used up.
+pub(crate) fn add_to_run(
+    answer: &mut Answer,
+    estate: &Estate,
+    end: &World,
+    all: &[HeldLog],
+    has_later_steps: bool,
+) {
     let Some(first @ HeldLog { headroom: Some(headroom), .. }) = all.first() else { return };
     let risks = all.iter().filter_map(|held| {
-        Some(vec![state_allowance(LabelV1::Risk, held)?.weighing(weigh(answer, held.headroom.as_ref()))])
+        let risk = if is_only_suspended(estate, end, held) {
+            state(LabelV1::Risk, &while_absent(held), held)
+        } else {
+            state_allowance(LabelV1::Risk, held)
+        };
+        let is_short = held.headroom.as_ref().is_some_and(|room| !is_ample(room));
+        let origin = (has_later_steps && is_short)
+            .then(|| "counted from when data movement stopped, not from the last step".to_owned());
+        Some(vec![risk?.with_remarks(origin).weighing(weigh(answer, held.headroom.as_ref()))])
     });
     answer.add_first(MAX_LISTED, risks.collect());
     add_unread(answer, estate);
     if headroom.time().is_none_or(|time| time <= Headroom::HORIZON) {
-        answer.add(advise(estate, first, headroom));
+        answer.add(advise(estate, end, first, headroom));
     }
 }
 
-pub(crate) fn advise(estate: &Estate, held: &HeldLog, headroom: &Headroom) -> Statement {
+/// Whether the replicas for which a log is held are up, and the run has suspended them.
+fn is_only_suspended(estate: &Estate, world: &World, held: &HeldLog) -> bool {
+    let mut views =
+        AvailabilityGroupView::all(estate, world).filter(|view| held.groups.contains(&view.group.resource));
+    views.any(|view| {
+        let suspended = view.secondaries().filter(|replica| {
+            world.replica(*replica).is_suspended
+                && view.is_replica_up(*replica)
+                && estate.stalls(*replica).is_empty()
+        });
+        let servers =
+            BTreeSet::from_iter(suspended.map(|replica| estate.replicas[replica].server_name.clone()));
+        held.absent.is_subset(&servers)
+    })
+}
+
+pub(crate) fn advise(estate: &Estate, end: &World, held: &HeldLog, headroom: &Headroom) -> Statement {
     let absent = name_absent(held);
+    let cure = if is_only_suspended(estate, end, held) {
+        format!("resume data movement to {absent}")
+    } else {
+        format!("bring {absent} back")
+    };
     Statement::to_do(format!(
-        "before the log is full, bring {absent} back, {}, or remove {absent} from {}",
+        "before the log is full, {cure}, {}, or remove {absent} from {}",
         headroom.limit().describe_fix(quoted_name),
         name_few(held.groups.iter().map(|group| quoted_group_name(estate, *group)).collect(), "and")
     ))

@@ -19,7 +19,8 @@ use crate::json::parts::LabelV1;
 use crate::text::phrases::{join_list, singular_or_plural};
 
 /// Describes the further failures that the cluster would not survive, in one clause per set of unavailable
-/// nodes. `until` is the opening phrase of the clause about risks that remain although all nodes are up.
+/// nodes. Risks that have passed get clauses of their own.
+/// `until` is the opening phrase of the clause about risks that remain although all nodes are up.
 /// `running` holds the nodes that are up or paused at the end.
 pub(crate) fn describe_risks(
     estate: &Estate,
@@ -29,18 +30,21 @@ pub(crate) fn describe_risks(
     is_certain: bool,
 ) -> Vec<String> {
     const MAX_RISK_CLAUSES: usize = 3;
-    let mut node_sets: Vec<NodeSet> = Vec::new();
-    for risk in risks.iter().rev() {
-        if !node_sets.contains(&risk.away) {
-            node_sets.push(risk.away);
+    let period_of = |risk: &Risk| (risk.away, risk.lasts);
+    let mut periods: Vec<(NodeSet, bool)> = Vec::new();
+    for period in risks.iter().rev().map(period_of) {
+        if !periods.contains(&period) {
+            periods.push(period);
         }
     }
-    node_sets
-        .sort_by_cached_key(|away| Reverse(risks.iter().filter(|risk| risk.away == *away).map(weight).max()));
-    let clause = |away: &NodeSet| {
-        let risks: Vec<&Risk> = risks.iter().filter(|risk| risk.away == *away).collect();
+    periods.sort_by_cached_key(|period| {
+        Reverse(risks.iter().filter(|risk| period_of(risk) == *period).map(weight).max())
+    });
+
+    let clause = |period @ (away, lasts): &(NodeSet, bool)| {
+        let risks: Vec<&Risk> = risks.iter().filter(|risk| period_of(risk) == *period).collect();
         let when = match away.len() as usize {
-            0 if risks.iter().any(|risk| risk.lasts) => until.to_owned(),
+            0 if *lasts => until.to_owned(),
             0 => "meanwhile".to_owned(),
             // A paused node keeps its quorum vote, so its failure is still a risk.
             count
@@ -54,7 +58,7 @@ pub(crate) fn describe_risks(
                     singular_or_plural(count, "is", "are")
                 )
             }
-            count if !risks.iter().any(|risk| risk.lasts) => format!(
+            count if !lasts => format!(
                 "while {} {} unavailable",
                 format_nodes(estate, *away),
                 singular_or_plural(count, "is", "are")
@@ -70,22 +74,47 @@ pub(crate) fn describe_risks(
                 }
             ),
         };
-        let again =
-            if risks.iter().all(|risk| matches!(risk.fault, Action::Fail(_))) { " again" } else { "" };
-        format!(
-            "{when}, {} if {} failed{again}",
-            describe_consequences(estate, &risks, is_certain),
-            join_list(
-                risks.iter().map(|risk| failing_component(estate, &risk.fault)).collect::<BTreeSet<_>>(),
-                "or"
-            )
-        )
+        format!("{when}, {}", describe_each_consequence(estate, &risks, is_certain))
     };
-    let mut clauses: Vec<String> = node_sets.iter().take(MAX_RISK_CLAUSES).map(clause).collect();
-    if let more @ 1.. = node_sets.len().saturating_sub(MAX_RISK_CLAUSES) {
+    let mut clauses: Vec<String> = periods.iter().take(MAX_RISK_CLAUSES).map(clause).collect();
+    if let more @ 1.. = periods.len().saturating_sub(MAX_RISK_CLAUSES) {
         clauses.push(format!("{more} more (--show risks)"));
     }
     clauses
+}
+
+/// Words each consequence with the failures that have it, the worst first. Beyond a limit, the mildest are joined.
+fn describe_each_consequence(estate: &Estate, risks: &[&Risk], is_certain: bool) -> String {
+    const MAX_CONSEQUENCES: usize = 4;
+    let mut sorted = risks.to_vec();
+    sorted.sort_by_key(|risk| Reverse((risk.stops_cluster, risk.offline.len())));
+
+    let mut classes: Vec<(String, Vec<&Risk>)> = Vec::new();
+    for risk in sorted {
+        let consequence = describe_consequences(estate, &[risk], is_certain);
+        match classes.iter_mut().find(|(known, _)| *known == consequence) {
+            Some((_, alike)) => alike.push(risk),
+            None => classes.push((consequence, vec![risk])),
+        }
+    }
+    if classes.len() > MAX_CONSEQUENCES {
+        let rest = Vec::from_iter(classes.drain(MAX_CONSEQUENCES - 1..).flat_map(|(_, alike)| alike));
+        classes.push((describe_consequences(estate, &rest, false), rest));
+    }
+
+    let mut clauses = Vec::new();
+    for (consequence, alike) in classes {
+        let parts = BTreeSet::from_iter(alike.iter().map(|risk| failing_component(estate, &risk.fault)));
+        let verb = if clauses.is_empty() { "failed" } else { "did" };
+        let again =
+            if alike.iter().all(|risk| matches!(risk.fault, Action::Fail(_))) { " again" } else { "" };
+        clauses.push(format!("{consequence} if {} {verb}{again}", join_list(parts, "or")));
+    }
+    clauses.join("; ")
+}
+
+pub(crate) fn have_several_consequences(estate: &Estate, risks: &[Risk]) -> bool {
+    BTreeSet::from_iter(risks.iter().map(|risk| describe_consequences(estate, &[risk], true))).len() > 1
 }
 
 /// Returns whether a further failure could only keep offline the roles that are `down` anyway.
@@ -134,12 +163,8 @@ fn name_victim(estate: &Estate, risk: &Risk, role: GroupId) -> String {
 }
 
 fn describe_consequences(estate: &Estate, risks: &[&Risk], is_certain: bool) -> String {
-    let would = if is_certain && risks.iter().all(|risk| risk.offline == risks[0].offline) {
-        "would"
-    } else {
-        "could"
-    };
-    if risks.iter().any(|risk| risk.stops_cluster) {
+    let would = if is_certain { "would" } else { "could" };
+    if risks.iter().all(|risk| risk.stops_cluster) {
         return format!("the whole cluster {would} stop");
     }
     let offline: BTreeSet<String> = risks

@@ -196,7 +196,8 @@ fn describe_run_with_fixes(outcome: &Outcome, impact: &ScenarioImpact, ways_out:
     {
         let mut answer = describe_steps(outcome, impact, ways_out, &defects);
         let harms = RunHarms::new(estate, &impact.assessment, &impact.outcome.run.last);
-        checkup::add_to_run(&mut answer, &faulty.path, &problems, None, &harms);
+        let rerun = problems.rerun(&impact.what_if, &impact.outcome.run.last, &impact.assessment);
+        checkup::add_to_run(&mut answer, &faulty.path, &problems, None, rerun.as_ref(), &harms);
         answer
     } else {
         describe_run(outcome, impact, ways_out)

@@ -4,7 +4,7 @@ use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{NetworkId, NodeId};
 use callboard_sim::model::network::{LinkSelection, NetworkRole};
 use callboard_sim::model::resource::ResourceKind;
-use callboard_sim::model::verb::Action;
+use callboard_sim::model::verb::{Action, Fault};
 
 use super::AssessedRun;
 use crate::answer::{Answer, Statement};
@@ -39,6 +39,29 @@ impl AssessedRun<'_> {
         );
         let command = CommandV1::callboard(format!("what-if {arguments}"));
         answer.add(Statement::new(LabelV1::Caution, clause).with_commands([command]));
+    }
+
+    /// Warns that clients need the domain controllers and DNS, although a role that is online does not.
+    ///
+    /// Source: Microsoft, "Consistent authentication issues in SQL Server".
+    pub(super) fn add_failing_connections(&self, answer: &mut Answer) {
+        const WARNINGS: [(Fault, &str); 2] = [
+            (
+                Fault::AdLoss,
+                "while no domain controller answers, new connections with Windows logins can fail \
+                 (0x80090311), even to a role that is online",
+            ),
+            (
+                Fault::DnsLoss,
+                "while no DNS server answers, new connections can fail once a client's cached address \
+                 expires, even to a role that is online",
+            ),
+        ];
+        for (fault, warning) in WARNINGS {
+            if self.injected_actions.iter().any(|(_, action)| **action == Action::Fault(fault)) {
+                answer.add(Statement::new(LabelV1::Effect, warning));
+            }
+        }
     }
 
     /// Source: Microsoft, "Failover clustering and Always On availability groups".

@@ -24,6 +24,7 @@ impl AssessedRun<'_> {
     pub(super) fn add_effects(&self, answer: &mut Answer) {
         let (estate, effects) = (self.estate(), self.effects());
         answer.head(self.first_line());
+        self.add_lasting_split(answer);
         answer.state(LabelV1::Problem, self.temporary_stop());
         answer.state(LabelV1::Problem, self.offline_roles());
         self.add_offline_causes(answer, effects);
@@ -46,7 +47,7 @@ impl AssessedRun<'_> {
             answer.add(Statement::new(LabelV1::Outage, "no role is interrupted"));
         }
         answer.add_all(uncertainty::multiple_outcomes_caveat(estate, self.assessment));
-        answer.state(LabelV1::Data, data_loss::describe_no_loss(estate, effects));
+        answer.state(LabelV1::Data, data_loss::describe_no_loss(estate, effects, &failovers));
         if let Some(name) = effects.offline_cluster_name.map(|name| format_resource(estate, name)) {
             answer.state(
                 LabelV1::Problem,
@@ -112,13 +113,19 @@ impl AssessedRun<'_> {
     }
 
     fn temporary_stop(&self) -> Option<String> {
-        let Some(ClusterStop::DownUntil(at)) = self.effects().cluster_stop else { return None };
+        let Some(ClusterStop::DownUntil(_)) = self.effects().cluster_stop else { return None };
         let is_certain =
             !self.effects().lasting_consequences.by_coin_toss && !self.assessment.is_harm_uncertain;
+        let stops = &self.run.stops;
+        let total =
+            stops.iter().filter_map(|stop| stop.length()).fold(Millis::ZERO, |sum, length| sum + length);
+        let count =
+            if stops.len() > 1 { format!(" in total ({} stops)", stops.len()) } else { String::new() };
+
         Some(format!(
-            "the whole cluster {} for lack of quorum, and is back after {}",
+            "the whole cluster {} for lack of quorum, and is back after {}{count}",
             if is_certain { "stops" } else { "can stop" },
-            display_duration(Millis(at.0))
+            display_duration(total)
         ))
     }
 

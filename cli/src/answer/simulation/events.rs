@@ -3,12 +3,13 @@
 use callboard_sim::model::cluster::HangRecoveryAction;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::service::StartType;
-use callboard_sim::model::time::Millis;
+use callboard_sim::model::time::SimTime;
 use callboard_sim::record::{Record, RecordKind};
 use callboard_sim::verdict::{Absence, ReplicaAbsence};
 use callboard_sim::world::reason::Reason;
 
 use super::AssessedRun;
+use crate::answer::phrases::actions::describe_action;
 use crate::answer::phrases::wording::{format_node, format_nodes};
 use crate::text::phrases::{display_duration, display_host, singular_or_plural};
 
@@ -49,13 +50,24 @@ pub(super) fn deciding_event(assessed: &AssessedRun<'_>) -> Option<String> {
         RecordKind::NodeQuarantined { .. } => format!(": {}", record.reason),
         _ => String::new(),
     };
-    Some(format!("after {}, {clause}{more}", display_duration(Millis(record.at.0))))
+    Some(format!("{}, {clause}{more}", describe_delay(assessed, record.at)))
+}
+
+/// Says how long after the latest step something happens. It names that step unless it is the first.
+fn describe_delay(assessed: &AssessedRun<'_>, at: SimTime) -> String {
+    let steps = &assessed.injected_actions;
+    let latest = steps.iter().rfind(|(start, _)| *start <= at);
+    let delay = display_duration(at.since(latest.map_or(SimTime::START, |(start, _)| *start)));
+    match latest.filter(|(start, _)| *start > steps[0].0) {
+        Some((_, action)) => format!("{delay} after {}", describe_action(assessed.estate(), action)),
+        None => format!("after {delay}"),
+    }
 }
 
 /// Says why nodes, replicas or the witness are away at the end.
-pub(super) fn describe_absences(estate: &Estate, absences: &[Absence]) -> Vec<String> {
+pub(super) fn describe_absences(assessed: &AssessedRun<'_>) -> Vec<String> {
     let mut clauses = Vec::new();
-    for clause in absences.iter().map(|absence| describe_absence(estate, absence)) {
+    for clause in assessed.absences().iter().map(|absence| describe_absence(assessed, absence)) {
         // One instance can have the replicas of many groups.
         if !clauses.contains(&clause) {
             clauses.push(clause);
@@ -68,7 +80,8 @@ pub(super) fn describe_absences(estate: &Estate, absences: &[Absence]) -> Vec<St
     clauses
 }
 
-fn describe_absence(estate: &Estate, absence: &Absence) -> String {
+fn describe_absence(assessed: &AssessedRun<'_>, absence: &Absence) -> String {
+    let estate = assessed.estate();
     match absence {
         Absence::Partitioned(nodes) => format!(
             "{} {} cannot reach all other nodes",
@@ -100,9 +113,11 @@ fn describe_absence(estate: &Estate, absence: &Absence) -> String {
             )
         }
         Absence::Witness(reason) => format!("the witness stays offline: {}", reason.text),
-        Absence::WitnessUntilRetry(at) => format!(
-            "the witness stays offline until the cluster retries it after {}",
-            display_duration(Millis(at.0))
-        ),
+        Absence::WitnessUntilRetry(at) => {
+            let start =
+                estate.cluster.witness.and_then(|witness| assessed.run.offline_since(witness.resource));
+            let length = display_duration(at.since(start.unwrap_or(assessed.run.last.now)));
+            format!("the witness stays offline until the cluster retries it after {length}")
+        }
     }
 }

@@ -6,6 +6,7 @@ use callboard_sim::model::ids::{NodeId, ResourceId};
 use callboard_sim::verdict::{HarmKind, RunEffects};
 use callboard_sim::world::World;
 
+use super::membership::name_two_clusters;
 use super::side_effects::describe_not_working;
 use crate::answer::broken_chains;
 use crate::answer::phrases::packages::{describe_folder, describe_unserved};
@@ -29,6 +30,9 @@ pub(crate) fn describe_harm(
     let mut clauses = Vec::new();
     match kind {
         HarmKind::ClusterStops => clauses.push("the whole cluster stops".to_owned()),
+        HarmKind::TwoClusters => clauses.extend(
+            effects.lasting_split().map(|sides| format!("there are {}", name_two_clusters(estate, sides))),
+        ),
         HarmKind::Objection => {
             let first = effects.harmful_objections().next();
             clauses.extend(first.map(|one| describe_objection_on(estate, one.node, &one.objection)));

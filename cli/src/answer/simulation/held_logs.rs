@@ -18,7 +18,8 @@ impl AssessedRun<'_> {
         if !has_log_sizes(self.estate()) {
             return;
         }
-        headroom::add_to_run(answer, self.estate(), at_end);
+        let has_later_steps = self.injected_actions.windows(2).any(|pair| pair[0].0 < pair[1].0);
+        headroom::add_to_run(answer, self.estate(), &self.run.last, at_end, has_later_steps);
         let estate = self.scenario.estate_version(self.initial_state.estate);
         let restarted = self.restarted_nodes().into_iter().map(NodeSet::of);
         if let Some(first) = after_each_loss(estate, self.initial_state, restarted).first()

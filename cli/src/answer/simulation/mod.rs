@@ -79,7 +79,7 @@ impl AssessedRun<'_> {
         uncertainty::add_random_outcomes(&mut answer, estate, assessment);
         answer.add_all(self.ways_out.recovery.iter().flat_map(|found| recovery::statements(estate, found)));
         answer.state(LabelV1::Effect, events::deciding_event(self));
-        answer.state(LabelV1::Effect, events::describe_absences(estate, &self.absences()));
+        answer.state(LabelV1::Effect, events::describe_absences(self));
         answer.state_first(MAX_EFFECTS_PER_KIND, LabelV1::Effect, self.lost_coordinators());
         answer.state(LabelV1::Effect, self.stale_configurations());
         answer.state_first(MAX_EFFECTS_PER_KIND, LabelV1::Effect, self.failed_starts());
@@ -101,6 +101,7 @@ impl AssessedRun<'_> {
         self.add_headroom(&mut answer, &held_logs);
         self.add_filled_log(&mut answer);
         self.add_reservations(&mut answer);
+        self.add_failing_connections(&mut answer);
         takeover::add_objections(&mut answer, estate, effects);
         answer
             .add_all(takeover::unchecked_starts(estate, |role| effects.new_owners(self.initial_state, role)));
@@ -133,7 +134,7 @@ impl AssessedRun<'_> {
     }
 
     pub(crate) fn lost_nodes(&self) -> NodeSet {
-        self.initial_state.working_members().difference(self.run.last.working_members())
+        self.initial_state.working_members().difference(self.run.last.members_of_any_cluster())
     }
 
     pub(crate) fn absences(&self) -> Vec<Absence> {
@@ -157,10 +158,11 @@ impl AssessedRun<'_> {
         }
     }
 
-    /// Returns the time at which the cluster's own retry restores a role that is offline at the end.
+    /// Returns the length of an outage that lasts to the end of the run, if the cluster's own retry ends it.
     pub(crate) fn recovery_time(&self, hit: &RoleImpact) -> Option<Millis> {
         let lost = self.effects().roles_left_offline.iter().find(|lost| lost.impact.role == hit.role)?;
-        lost.recovers_at.map(|at| Millis(at.0))
+        let start = hit.resources.iter().filter_map(|resource| self.run.offline_since(*resource)).min()?;
+        Some(lost.recovers_at?.since(start))
     }
 
     /// Words how long a role is offline; `None` if it stays so.
@@ -247,6 +249,10 @@ impl AssessedRun<'_> {
         let down = BTreeSet::from_iter(self.effects().roles_left_offline.iter().map(|lost| lost.impact.role));
         let mut worth_saying = in_upgrade.unwrap_or_else(|| found.clone());
         worth_saying.retain(|risk| !risks::is_only_about(risk, &down));
+        // The nodes of a second cluster are not away, and their return is no cure.
+        let second_cluster =
+            self.run.last.members_of_any_cluster().difference(self.run.last.working_members());
+        worth_saying.retain(|risk| risk.away.intersection(second_cluster).is_empty());
         let mut unread = self.assessment.unknown_settings.iter();
         let is_certain = unread.all(|one| one.influence != SettingInfluence::DecidesFurtherFailureRisk);
         answer.state(
@@ -330,7 +336,7 @@ impl AssessedRun<'_> {
                     format!("{time} in {}", count_with_noun(hit.outages, "outage"))
                 }
                 (Some(time), _) => time,
-                (None, Some(at)) => format!("until {}", display_duration(at)),
+                (None, Some(time)) => format!("{}, until a retry", display_duration(time)),
                 (None, None) => "until you act".to_owned(),
             };
             let before = format_node(self.estate(), self.initial_state.groups[hit.role].owner);

@@ -6,8 +6,9 @@ use callboard_sim::decisions::availability::catalog::SsisdbTask;
 use callboard_sim::decisions::availability::listener::{ListenerConnectionDelay, OFFLINE_ADDRESS_TIMEOUT};
 use callboard_sim::impact::UpgradedDatabases;
 use callboard_sim::model::estate::Estate;
-use callboard_sim::model::ids::NodeSet;
+use callboard_sim::model::ids::{NodeSet, ResourceId};
 use callboard_sim::run::{Failover, ListenerChange};
+use callboard_sim::verdict::availability::worst_per_group;
 use callboard_sim::verdict::{MissingEvidence, RunEffects};
 
 use crate::answer::phrases::wording::{format_nodes, format_resource, quoted_group_name};
@@ -25,7 +26,8 @@ pub(in crate::answer) fn add_failover_side_effects(
     failovers: &[Failover],
 ) {
     let availability = &effects.availability_group_effects;
-    answer.data_loss = failovers.iter().map(|failover| DataLossV1::from_failover(estate, failover)).collect();
+    let worst = worst_per_group(failovers.iter().copied());
+    answer.data_loss = worst.iter().map(|failover| DataLossV1::from_failover(estate, failover)).collect();
     answer.unknown.extend(data_loss::describe_missing_facts(estate, effects, failovers));
     let is_back =
         |one: &&_| effects.roles_left_offline.iter().all(|lost| !lost.impact.resources.contains(*one));
@@ -47,7 +49,12 @@ pub(in crate::answer) fn add_failover_side_effects(
         let subject = Subject::Instance(estate.replicas[stopped.replica].server_name.clone());
         answer.add(restart.about(subject));
     }
-    for one in &availability.suspended_replicas {
+    // Without a primary, the recovery decides which replica to resume, and whose rows to save.
+    for one in availability
+        .suspended_replicas
+        .iter()
+        .filter(|suspended| !needs_failover(failovers, suspended.availability_group))
+    {
         let clause = format!(
             "data movement of {} to {} is suspended, so no replica can take over and the primary's log grows",
             quoted_group_name(estate, one.availability_group),
@@ -75,6 +82,10 @@ pub(in crate::answer) fn add_failover_side_effects(
     }
     add_ssisdb_notes(answer, estate, effects);
     add_database_upgrades(answer, estate, effects);
+}
+
+fn needs_failover(failovers: &[Failover], group: ResourceId) -> bool {
+    failovers.iter().any(|failover| failover.availability_group == group && failover.at.is_none())
 }
 
 fn add_database_upgrades(answer: &mut Answer, estate: &Estate, effects: &RunEffects) {

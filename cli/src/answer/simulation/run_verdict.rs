@@ -25,7 +25,13 @@ impl AssessedRun<'_> {
         let order = actions::describe_order(self.estate(), causes);
         let mut wait = self.describe_wait();
         let is_only_harm = verdict == Verdict::No && self.effects().harms(self.estate()).is_empty();
+        let mut split = self.describe_split();
+        let is_split = verdict == Verdict::No && self.effects().lasting_split().is_some();
         let mut clause = match (verdict, order, event) {
+            (_, _, Some(event)) if is_split => {
+                let loss = if self.loses_data() { ", and can lose committed data," } else { "" };
+                format!("{}{loss} if {event}", split.take().unwrap_or_default())
+            }
             (Verdict::Yes, Some(order), _) => format!("you can {order}"),
             (Verdict::YesUnlessAnotherFailure, Some(order), _) => {
                 format!("nothing else fails, you can {order}")
@@ -60,6 +66,8 @@ impl AssessedRun<'_> {
         } else if verdict < Verdict::Unknown {
             clause.extend(self.long_downtime().map(|time| format!(", after {time} of downtime")));
         }
+        clause.extend(split.map(|split| format!("; {split}")));
+
         let headline = Headline::of_verdict(verdict.into());
         match verdict {
             Verdict::Yes | Verdict::No => headline.saying(clause),

@@ -2,13 +2,15 @@
 
 use std::collections::BTreeSet;
 
-use callboard_sim::impact::RoleImpact;
+use callboard_sim::impact::{Gap, RoleImpact};
 use callboard_sim::model::estate::Estate;
-use callboard_sim::model::ids::NodeSet;
+use callboard_sim::model::ids::{NodeId, NodeSet, ResourceId};
+use callboard_sim::model::server_object::Cost;
 use callboard_sim::model::time::Millis;
 use callboard_sim::model::time::SimTime;
 use callboard_sim::record::{Record, RecordKind};
 use callboard_sim::verdict::{Absence, OfflineCause, RunEffects};
+use callboard_sim::world::reason::Reason;
 use callboard_sim::world::{NodeState, ResourceState};
 
 use super::{AssessedRun, events};
@@ -67,11 +69,23 @@ fn reservation(assessed: &AssessedRun<'_>, absences: &[Absence], record: &Record
         {
             ", with the wrong configuration"
         }
+        RecordKind::ResourceStateChanged { resource, to: ResourceState::Online, .. }
+            if record.node.is_some_and(|node| lacks_needed_object(estate, resource, node)) =>
+        {
+            ", but not working"
+        }
         RecordKind::NodeStateChanged { node, from: NodeState::Joining, .. } if lacks_replica(node) => {
             ", without its replica"
         }
         _ => "",
     }
+}
+
+/// Returns whether a resource is an availability group whose replica on a node lacks a needed login or job.
+pub(crate) fn lacks_needed_object(estate: &Estate, resource: ResourceId, node: NodeId) -> bool {
+    let replica =
+        estate.availability_group(resource).and_then(|group| estate.replica_able_to_run_on(group, node));
+    replica.is_some_and(|replica| !Gap::find(estate, replica, Cost::NotWorking).is_empty())
 }
 
 /// Returns a row for each return that the other rows would hide: of a failed resource outside `roles`, such
@@ -130,6 +144,12 @@ pub(crate) fn describe_timeline_event(
         RecordKind::Refused { verb, .. } => format!("`{}` is refused", verb.info().name),
         RecordKind::DrainMoveFailed { group } => format!("role {} can't move", format_role(estate, group)),
         RecordKind::NodePruned { node } => format!("the cluster removes {}", format_node(estate, node)),
+        RecordKind::ClusterFormed if record.reason == Reason::Forced => {
+            format!("{} starts a cluster with forced quorum", format_node(estate, record.node?))
+        }
+        RecordKind::ForcedPartitionMet { node } => {
+            format!("{} gives way to the cluster with forced quorum", format_node(estate, node))
+        }
         RecordKind::ClusterFormed => "the cluster starts".to_owned(),
         RecordKind::ClusterServiceNotStarted { node } => {
             format!("{} has booted, without its Cluster service", format_node(estate, node))

@@ -74,10 +74,11 @@ impl AssessedRun<'_> {
         let joint = if self.assessment.verdict < Verdict::Unknown { ", but" } else { ";" };
         let time = room.describe_time(held.urgency().0);
         answer.extend_headline(&format!(
-            "{joint} a log is full after {time}, before {} is back",
-            name_absent(&held)
+            "{joint} a log is full after {time}, before {} {} back",
+            name_absent(&held),
+            singular_or_plural(held.absent.len(), "is", "are")
         ));
         answer.add_all(headroom::state(LabelV1::Warning, &while_absent(&held), &held));
-        answer.add(headroom::advise(self.estate(), &held, room));
+        answer.add(headroom::advise(self.estate(), &self.run.last, &held, room));
     }
 }

@@ -42,7 +42,7 @@ pub(super) fn describe_target(target: &UnreadyTarget) -> SafetyCheckProblemV1 {
 
 pub(super) fn describe_harm(harm: &MoveHarm, wording: Wording) -> SafetyCheckProblemV1 {
     let keyword = match harm.kind {
-        HarmKind::ClusterStops => "quorum-lost",
+        HarmKind::ClusterStops | HarmKind::TwoClusters => "quorum-lost",
         HarmKind::Objection => "cannot-take-over",
         HarmKind::RoleOffline => "left-offline",
         HarmKind::CommandFails => "move-fails",

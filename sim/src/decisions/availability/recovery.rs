@@ -2,8 +2,8 @@
 //! `AG-63`).
 
 use super::AvailabilityGroupView;
-use crate::model::availability_group::ReplicaInstance;
-use crate::model::ids::ReplicaId;
+use crate::model::availability_group::{FailoverKind, ReplicaInstance};
+use crate::model::ids::{NodeId, ReplicaId};
 use crate::world::{Machine, ResourceState};
 
 /// The manual steps that bring an availability group online with the SQL Server instances that are running
@@ -37,7 +37,22 @@ impl AvailabilityGroupView<'_> {
     pub(crate) fn risk_of_going_on_with(self, replica: ReplicaId) -> impl Ord + use<> {
         let lag = self.estate.replicas[replica].estimated_data_loss;
         let gets_no_data = self.world.replica(replica).is_suspended || self.is_older_than_primary(replica);
-        (replica != self.primary(), !self.has_all_commits(replica), gets_no_data, lag.is_none(), lag)
+        (
+            replica != self.primary(),
+            !self.has_all_commits(replica),
+            gets_no_data,
+            !self.must_confirm_commits(replica),
+            lag.is_none(),
+            lag,
+        )
+    }
+
+    /// Returns whether the primary cannot commit without a secondary, which therefore misses little while it is away.
+    fn must_confirm_commits(self, replica: ReplicaId) -> bool {
+        let required = usize::from(self.group.required_synchronized_secondaries);
+        required > 0
+            && self.is_synchronous(replica)
+            && self.secondaries().filter(|other| self.is_synchronous(*other)).count() <= required
     }
 
     /// Returns whether a node with the data of a replica is on, and has a network.
@@ -54,11 +69,65 @@ impl AvailabilityGroupView<'_> {
         })
     }
 
+    /// Returns the node of a primary whose commits are at stake because the other of two clusters was forced. The
+    /// running cluster's primary counts only once the forced side has a primary too.
+    pub(crate) fn rival_primary_node(self) -> Option<NodeId> {
+        let second = self.world.second_owner(self.estate.resources[self.group.resource].group)?;
+        if self.world.split()?.yielding.contains(second) {
+            Some(second)
+        } else {
+            self.has_active_primary().then(|| self.owner_node())
+        }
+    }
+
+    /// Returns the failover that an offline group needs if no failed server returns.
+    pub(crate) fn needed_failover(self) -> Option<(ReplicaId, FailoverKind)> {
+        if self.runs_on_owner() {
+            return None;
+        }
+        let procedure = self.recovery_procedure();
+
+        // A complete replica without a network saves nothing, and an instance that is only stopped can be started.
+        let left = self
+            .group
+            .replicas
+            .iter()
+            .copied()
+            .filter(|replica| self.has_node_left(*replica) && !self.has_unusable_copy(*replica));
+        if procedure.is_none_or(|procedure| !procedure.can_lose_data)
+            && let Some(best) = left
+                .min_by_key(|replica| self.risk_of_going_on_with(*replica))
+                .or_else(|| self.best_lost_secondary())
+            && !self.has_all_commits(best)
+        {
+            return Some((best, FailoverKind::Forced));
+        }
+
+        let RecoveryProcedure { replica, action, .. } = procedure?;
+        match action {
+            RecoveryAction::StartRole => None,
+            RecoveryAction::PlannedFailover => Some((replica, FailoverKind::Planned)),
+            RecoveryAction::ForcedFailover => Some((replica, FailoverKind::Forced)),
+        }
+    }
+
+    /// With every server lost, the last commits are still at stake if only the stopped primary has them.
+    fn best_lost_secondary(self) -> Option<ReplicaId> {
+        let usable = self.secondaries().filter(|replica| !self.has_unusable_copy(*replica));
+        usable
+            .min_by_key(|replica| self.risk_of_going_on_with(*replica))
+            .filter(|_| !self.is_instance_running(self.primary()))
+    }
+
+    fn runs_on_owner(self) -> bool {
+        self.world.resources[self.group.resource].state == ResourceState::Online
+            && self.world.is_alive(self.owner_node())
+    }
+
     /// Returns the manual steps that bring the availability group online; `None` if it is online already, or
     /// if no instance could take it.
     pub fn recovery_procedure(self) -> Option<RecoveryProcedure> {
-        let is_online = self.world.resources[self.group.resource].state == ResourceState::Online;
-        if is_online && self.world.is_alive(self.owner_node()) {
+        if self.runs_on_owner() {
             return None;
         }
         let forces_quorum = self.world.working_members().is_empty();

@@ -46,13 +46,14 @@ pub enum Verdict {
     /// out.
     Yes,
     /// Everything works afterwards, provided that nothing in
-    /// [`Aftermath::risks`](crate::impact::Aftermath::risks) fails too.
+    /// [`Aftermath::risks`](crate::impact::Aftermath::risks) fails too. It is also the best verdict on a run that
+    /// had two clusters for a while.
     YesUnlessAnotherFailure,
     /// The result depends on a random choice or missing information, or something that matters is not
     /// simulated.
     Unknown,
     /// However the simulation's random choices turn out, clients lose a service, a wrong configuration comes
-    /// online, committed data can be lost, or a command fails.
+    /// online, committed data can be lost, a command fails, or two clusters remain.
     No,
 }
 
@@ -61,8 +62,8 @@ pub enum Verdict {
 pub struct AssessmentOptions<'a> {
     /// The roles that may not work on another node, although the simulation shows them Online there.
     pub roles_with_doubtful_failover: &'a [GroupId],
-    /// Whether the search for further failures that would cause harm is skipped. The verdict is then never
-    /// [`Verdict::YesUnlessAnotherFailure`].
+    /// Whether the search for further failures that would cause harm is skipped. The verdict is then
+    /// [`Verdict::YesUnlessAnotherFailure`] only after two clusters.
     pub skips_further_failures: bool,
 }
 
@@ -238,6 +239,7 @@ impl Assessment {
                 || offline
                 || wrong
                 || self.effects.loses_data()
+                || self.effects.split.is_some()
                 || self.deciding_random_choice.is_some()
                 || !self.effects.lasting_consequences.risks.is_empty()
                 || missing.iter().any(|one| {
@@ -586,7 +588,8 @@ impl<'a> OutcomeComparison<'a> {
             || self.deciding_random_choice.is_some()
             || !self.missing_evidence.is_empty()
             || unread.first().is_some_and(|one| one.influence == SettingInfluence::DecidesVerdict);
-        let verdict = match (is_certain, is_uncertain, self.further_failure_risks.is_empty()) {
+        let is_safe = self.further_failure_risks.is_empty() && reported.effects.split.is_none();
+        let verdict = match (is_certain, is_uncertain, is_safe) {
             (true, ..) => Verdict::No,
             (_, true, _) => Verdict::Unknown,
             (.., false) => Verdict::YesUnlessAnotherFailure,

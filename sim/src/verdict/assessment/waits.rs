@@ -271,6 +271,7 @@ fn roles_down(estate: &Estate, assessment: &Assessment) -> BTreeSet<GroupId> {
             HarmKind::RoleOffline | HarmKind::NotWorking | HarmKind::ChainBreaks => Some(role),
             // These either have no role, or count for the verdict whenever they occur.
             HarmKind::ClusterStops
+            | HarmKind::TwoClusters
             | HarmKind::Objection
             | HarmKind::CommandFails
             | HarmKind::DataLoss

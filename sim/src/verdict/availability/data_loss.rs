@@ -43,7 +43,7 @@ pub fn worst_data_loss(estate: &Estate, run: &Run) -> BTreeMap<ResourceId, DataL
     {
         let completed =
             run.failovers.iter().filter(|one| one.availability_group == *group && one.at.is_some());
-        *loss = completed.map(|one| one.data_loss).max().unwrap_or(DataLoss::None);
+        *loss = completed.map(|one| one.data_loss).fold(DataLoss::None, DataLoss::worse);
     }
     losses
 }

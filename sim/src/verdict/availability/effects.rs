@@ -23,6 +23,9 @@ use crate::world::changes::ChangedRoles;
 pub struct AvailabilityGroupEffects {
     /// For each availability group, the failover with the worst data loss; see [`worst_failovers`].
     pub failovers: Vec<Failover>,
+    /// Every failover in order, followed by those that are still needed.
+    #[doc(hidden)]
+    pub all_failovers: Vec<Failover>,
     /// The availability groups that change their node although the estate states neither replicas nor
     /// possible owners.
     pub groups_moved_without_known_replicas: BTreeSet<ResourceId>,
@@ -86,14 +89,14 @@ impl AvailabilityGroupEffects {
             // A failback does not make up for the time in which the application could not work.
             lasting.extend(passing.extract_if(.., |one| matches!(one.effect, SideEffect::NotWorking(_))));
         }
+        let all_failovers =
+            Vec::from_iter(done_and_needed(&run.simulation_result.run).map(doubt_unread_state));
         AvailabilityGroupEffects {
             side_effects: lasting,
             passing_side_effects: passing,
             lost_databases: LostDatabases::find(run),
-            failovers: worst_failovers(&run.simulation_result.run)
-                .into_iter()
-                .map(doubt_unread_state)
-                .collect(),
+            failovers: worst_per_group(all_failovers.iter().copied()),
+            all_failovers,
             upgraded_databases: impact::upgraded_databases(estate, run.initial_world(), world),
             groups_moved_without_known_replicas: unplaced
                 .map(|failover| failover.availability_group)
@@ -135,7 +138,7 @@ impl AvailabilityGroupEffects {
 
     /// Returns the failovers that have happened and can have lost committed data.
     pub fn failovers_with_data_loss(&self) -> impl Iterator<Item = &Failover> {
-        self.failovers.iter().filter(|failover| has_lost_data(failover))
+        self.failovers.iter().filter(|failover| failover.has_lost_data())
     }
 }
 
@@ -171,23 +174,27 @@ fn doubt_unread_state(failover: Failover) -> Failover {
     }
 }
 
-fn has_lost_data(failover: &Failover) -> bool {
-    failover.at.is_some() && matches!(failover.data_loss, DataLoss::Possible { .. })
+/// Returns, for each availability group that fails over in a run or needs to, the failover with the worst
+/// data loss. Ties go to the last. One that has lost data stands for all of its group, with their greatest loss.
+pub fn worst_failovers(run: &Run) -> Vec<Failover> {
+    worst_per_group(done_and_needed(run))
 }
 
-/// Returns, for each availability group that fails over in a run or needs to, the failover with the worst
-/// data loss. Ties go to the last.
-pub fn worst_failovers(run: &Run) -> Vec<Failover> {
-    let rank = |failover: &Failover| (has_lost_data(failover), failover.data_loss);
+fn done_and_needed(run: &Run) -> impl Iterator<Item = Failover> {
     // A group that is still changing may not need the failover that it seems to wait for.
     let is_stable = !run.given_up && quiescence::remaining_activity(&run.last) != Quiescence::UnderWay;
-    let all = run.failovers.iter().filter(|failover| failover.at.is_some() || is_stable);
+    run.failovers.iter().copied().filter(move |failover| failover.at.is_some() || is_stable)
+}
+
+/// Like [`worst_failovers`], for a selection of failovers.
+#[doc(hidden)]
+pub fn worst_per_group(failovers: impl IntoIterator<Item = Failover>) -> Vec<Failover> {
+    let rank = |failover: &Failover| (failover.has_lost_data(), failover.data_loss);
     let mut worst: BTreeMap<ResourceId, Failover> = BTreeMap::new();
-    for failover in all {
-        let known = worst.entry(failover.availability_group).or_insert(*failover);
-        if rank(failover) >= rank(known) {
-            *known = *failover;
-        }
+    for failover in failovers {
+        let known = worst.entry(failover.availability_group).or_insert(failover);
+        let data_loss = known.data_loss.worse(failover.data_loss);
+        *known = Failover { data_loss, ..std::cmp::max_by_key(*known, failover, rank) };
     }
     worst.into_values().collect()
 }

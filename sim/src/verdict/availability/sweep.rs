@@ -324,11 +324,7 @@ impl AvailabilityGroupSweep {
                 let failover = failovers.iter().copied().find(|one| {
                     one.availability_group == group && one.at.is_none() && one.data_loss <= data_loss
                 });
-                let began = run
-                    .outages
-                    .iter()
-                    .find(|one| one.resource == group && one.to.is_none())
-                    .map(|one| one.from);
+                let began = run.offline_since(group);
                 AvailabilityGroupDowntime {
                     availability_group: group,
                     fault_sequences: Vec::new(),

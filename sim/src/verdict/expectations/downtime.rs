@@ -201,6 +201,7 @@ fn made_unusable(
         HarmKind::ClientRefused
         | HarmKind::RoleOffline
         | HarmKind::ClusterStops
+        | HarmKind::TwoClusters
         | HarmKind::Objection
         | HarmKind::CommandFails
         | HarmKind::DataLoss => Vec::new(),

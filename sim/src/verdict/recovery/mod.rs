@@ -8,20 +8,22 @@ mod candidates;
 mod fixed_targets;
 #[doc(hidden)]
 pub mod fixes;
+mod reunion;
 mod search;
 mod way_back;
 
 use std::collections::BTreeSet;
 
 use self::search::Search;
+use super::trial::Costs;
 use crate::decisions::quiescence::{self, Quiescence};
 use crate::impact::fix::Fix;
 use crate::model::estate::Estate;
-use crate::model::ids::{EstateId, GroupId, Id, ResourceId};
+use crate::model::ids::{EstateId, GroupId, Id, ReplicaId, ResourceId};
 use crate::model::scenario::Scenario;
 use crate::model::verb::{Action, StartKind};
 use crate::run::Run;
-use crate::world::{Machine, World};
+use crate::world::{Machine, Split, World};
 
 /// The ways to bring back the roles that a run leaves offline.
 #[derive(Debug, Clone)]
@@ -37,7 +39,8 @@ pub struct Recovery {
 pub struct Way {
     /// The steps, and the state that they lead to.
     pub path: Path,
-    /// The roles that are online at the end, and were not at the start.
+    /// The roles that are online at the end, and were not at the start. After two clusters, also those
+    /// that their reunion takes offline.
     pub restores: Vec<GroupId>,
     /// Whether committed data can be lost.
     pub loses_data: bool,
@@ -45,6 +48,24 @@ pub struct Way {
     pub misconfigured: Vec<ResourceId>,
     /// What follows a forced recovery, once the lost components can return.
     pub way_back: Option<WayBack>,
+    /// The services that work at the start, and go offline on the way.
+    #[doc(hidden)]
+    pub interrupts: Vec<ResourceId>,
+    /// The roles that are still offline at the end.
+    #[doc(hidden)]
+    pub left_offline: BTreeSet<GroupId>,
+    /// The way in which two clusters become one, if there are two.
+    #[doc(hidden)]
+    pub reunion: Option<Reunion>,
+}
+
+/// The end of a split brain.
+#[doc(hidden)]
+#[derive(Debug, Clone, Copy)]
+pub struct Reunion {
+    pub sides: Split,
+    /// Whether the forced side is stopped in time, so that the other need not give way.
+    pub stops_forced_side: bool,
 }
 
 /// The return to the state before the failure.
@@ -75,17 +96,23 @@ pub struct Step {
     /// The fix of a failover target that the step makes, if it is one.
     #[doc(hidden)]
     pub fix: Option<Fix>,
-    loses_data: bool,
+    costs: Costs,
 }
 
 impl Recovery {
-    /// Searches for the ways to bring back `roles`, which `run` leaves offline. Returns `None` if there are no
-    /// such roles, or if the cluster is still changing.
+    /// Searches for the ways to bring back `roles`, which `run` leaves offline, and to make one cluster of two.
+    /// Returns `None` if neither is needed, or if the cluster is still changing.
     pub fn find(scenario: &Scenario, run: &Run, roles: &[GroupId]) -> Option<Recovery> {
-        if roles.is_empty() || !is_at_rest(run) {
+        let split = run.last.split();
+        if roles.is_empty() && split.is_none() || !is_at_rest(run) {
             return None;
         }
-        let ways = Search::after(scenario, run, roles).find_ways();
+
+        let mut search = Search::after(scenario, run, roles);
+        let ways = match split {
+            Some(sides) => search.find_reunions(sides),
+            None => search.find_ways(),
+        };
         let is_unrestored = |role: &GroupId| ways.iter().all(|way| !way.restores.contains(role));
         Some(Recovery { unrestored: roles.iter().copied().filter(is_unrestored).collect(), ways })
     }
@@ -158,7 +185,24 @@ impl Path {
         self.steps.iter().any(|step| step.fix.is_none() && matches!(step.actions[0], Action::Set(_)))
     }
 
+    /// Returns the replicas that become primary although they can lack committed data.
+    #[doc(hidden)]
+    pub fn incomplete_primaries(&self) -> impl Iterator<Item = ReplicaId> {
+        self.steps.iter().flat_map(|step| &step.costs.incomplete_primaries).copied()
+    }
+
     fn loses_data(&self) -> bool {
-        self.steps.iter().any(|step| step.loses_data)
+        self.incomplete_primaries().next().is_some()
+    }
+
+    /// Returns the roles that a step starts where they fail, so that the cluster has to fail them over.
+    fn provoked_failovers(&self) -> BTreeSet<GroupId> {
+        let starts = self.steps.iter().filter(|step| {
+            matches!(
+                step.actions[0],
+                Action::OnlineGroup(_) | Action::OnlineResource(_) | Action::Move { .. }
+            )
+        });
+        starts.flat_map(|step| &step.costs.failed_over).copied().collect()
     }
 }

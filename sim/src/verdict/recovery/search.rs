@@ -42,6 +42,10 @@ pub(super) struct Search<'a> {
     fixes: Vec<(Action, Fix)>,
     /// The nodes to which no role is to go.
     avoided: NodeSet,
+    /// Whether a start may work by failing, so that the cluster moves the role.
+    provokes_failovers: bool,
+    /// Whether such a start was put off, in favor of the other attempts.
+    has_deferred_start: bool,
 }
 
 impl<'a> Search<'a> {
@@ -59,6 +63,8 @@ impl<'a> Search<'a> {
             work_limit: 0,
             fixes: Vec::new(),
             avoided: NodeSet::EMPTY,
+            provokes_failovers: false,
+            has_deferred_start: false,
         }
     }
 
@@ -96,7 +102,7 @@ impl<'a> Search<'a> {
         }
         let mut unaided = Path::at(self.start.clone());
         self.start_roles(&mut unaided);
-        if self.is_done(&unaided) {
+        if self.is_done(&unaided) && unaided.provoked_failovers().is_empty() {
             return Vec::from_iter(self.finish(unaided));
         }
         let mut repaired = Path::at(self.start.clone());
@@ -188,6 +194,16 @@ impl<'a> Search<'a> {
             return;
         }
         self.prepare(path);
+        self.try_starts(path);
+
+        if std::mem::take(&mut self.has_deferred_start) && !self.is_done(path) {
+            self.provokes_failovers = true;
+            self.try_starts(path);
+            self.provokes_failovers = false;
+        }
+    }
+
+    fn try_starts(&mut self, path: &mut Path) {
         self.begin_phase();
         // One role can need another, as an availability group needs its failover cluster instance.
         while !path.end.working_members().is_empty() {
@@ -229,7 +245,7 @@ impl<'a> Search<'a> {
     }
 
     /// Continues a path with forced quorum, if the cluster is down, and with forced failovers.
-    fn force(&mut self, path: &Path, allows_loss: bool) -> Path {
+    pub(super) fn force(&mut self, path: &Path, allows_loss: bool) -> Path {
         let mut best = path.clone();
         if !path.end.working_members().is_empty() {
             self.force_groups(&mut best, allows_loss);
@@ -345,6 +361,11 @@ impl<'a> Search<'a> {
             let (count, state, left) =
                 (attempts.len(), self.candidates(&tried), self.offline_roles(&tried.end));
             attempts.retain(|(role, _)| !left.contains(role) || state.waits_for_secondaries(*role));
+            if !self.provokes_failovers {
+                let provoked = &tried.provoked_failovers() - &path.provoked_failovers();
+                self.has_deferred_start |=
+                    attempts.extract_if(.., |(role, _)| provoked.contains(role)).count() > 0;
+            }
             if attempts.len() == count {
                 if left.is_subset(&offline) {
                     *path = tried;
@@ -383,15 +404,21 @@ impl<'a> Search<'a> {
 
     /// Makes a way of a path; `None` if it restores no role, or takes one offline.
     fn finish(&mut self, path: Path) -> Option<Way> {
-        let (estate, offline) = (self.estate, self.offline_roles(self.start));
+        let offline = self.offline_roles(self.start);
         let left = self.offline_roles(&path.end);
         if left == offline || !left.is_subset(&offline) {
             return None;
         }
-        let mut path = self.shorten(path);
+        let path = self.shorten(path);
+        Some(self.complete(path, &offline))
+    }
+
+    /// Makes a way of a shortened path, which was to bring the `offline` roles back.
+    pub(super) fn complete(&mut self, mut path: Path, offline: &BTreeSet<GroupId>) -> Way {
+        let estate = self.estate;
         let restores: Vec<GroupId> = offline.difference(&self.offline_roles(&path.end)).copied().collect();
         let mut way_back = None;
-        if path.uses_force() {
+        if path.uses_force() || path.loses_data() {
             // The roles do not need their secondaries, but until these are resumed the log grows.
             let resumes = self.candidates(&path).replica_resumes();
             self.take(&mut path, resumes);
@@ -404,17 +431,34 @@ impl<'a> Search<'a> {
         let has_unlisted_group =
             restores.iter().any(|role| estate.groups[*role].resources.iter().any(is_unlisted));
         let wrong = impact::wrong_configurations(estate, &path.end).into_iter().map(|(service, _)| service);
-        Some(Way {
+        Way {
             loses_data: path.loses_data() || path.forces_quorum() && has_unlisted_group,
             misconfigured: wrong.filter(|one| restores.contains(&estate.resources[*one].group)).collect(),
+            interrupts: self.interrupted_services(&path).into_iter().collect(),
+            left_offline: self.offline_roles(&path.end),
+            reunion: None,
             path,
             restores,
             way_back,
-        })
+        }
+    }
+
+    /// Returns the services that work at the start, and that a path takes offline for a while.
+    pub(super) fn interrupted_services(&self, path: &Path) -> BTreeSet<ResourceId> {
+        let estate = self.estate;
+        let mut stopped =
+            BTreeSet::from_iter(path.steps.iter().flat_map(|step| &step.costs.stopped).copied());
+        stopped.retain(|resource| {
+            let role = estate.resources[*resource].group;
+            self.start.serving(estate, *resource)
+                && !estate.groups[role].is_available_storage
+                && impact::services(estate, role).contains(resource)
+        });
+        stopped
     }
 
     /// Drops the steps and targets that the result does not need. Repairs come first, so they go first.
-    fn shorten(&mut self, mut path: Path) -> Path {
+    pub(super) fn shorten(&mut self, mut path: Path) -> Path {
         self.begin_phase();
         loop {
             let (count, mut at) = (path.actions().count(), 0);
@@ -446,6 +490,10 @@ impl<'a> Search<'a> {
         if !self.has_budget() {
             return None;
         }
+        // A side of a split brain is stopped as a whole, rather than left to lose quorum.
+        if matches!(path.steps[at].actions[0], Action::NodeStop { .. }) {
+            return None;
+        }
         // Each setting builds on the version of the estate that the one before has made.
         let mut settings = path.steps[at..].iter().map(|step| matches!(step.actions[0], Action::Set(_)));
         if settings.next() == Some(true) && settings.any(|is_setting| is_setting) {
@@ -457,13 +505,16 @@ impl<'a> Search<'a> {
         let wrong = |path: &Path| impact::wrong_configurations(self.estate, &path.end).len();
         let is_as_good = self.offline_roles(&other.end).is_subset(&self.offline_roles(&path.end))
             && (path.loses_data() || !other.loses_data())
-            && wrong(&other) <= wrong(path);
+            && wrong(&other) <= wrong(path)
+            && other.provoked_failovers().is_subset(&path.provoked_failovers())
+            && self.interrupted_services(&other).is_subset(&self.interrupted_services(path))
+            && self.is_reunited(&other.end);
         is_as_good.then_some(other)
     }
 
-    fn push(&self, path: &mut Path, actions: Vec<Action>, Settled { world, loses_data }: Settled) {
+    fn push(&self, path: &mut Path, actions: Vec<Action>, Settled { world, costs }: Settled) {
         let fix = self.fixes.iter().find(|(action, _)| *action == actions[0]).map(|(_, fix)| fix.clone());
-        path.steps.push(Step { actions, before: std::mem::replace(&mut path.end, world), fix, loses_data });
+        path.steps.push(Step { actions, before: std::mem::replace(&mut path.end, world), fix, costs });
     }
 }
 
@@ -472,6 +523,7 @@ fn is_same_command(one: &Action, other: &Action) -> bool {
     use Action::*;
     match (one, other) {
         (NodeStart { how: a, .. }, NodeStart { how: b, .. }) => a == b,
+        (NodeStop { how: a, .. }, NodeStop { how: b, .. }) => a == b,
         (Resume { failback: a, .. }, Resume { failback: b, .. }) => a == b,
         (OnlineGroup(_), OnlineGroup(_)) | (OnlineResource(_), OnlineResource(_)) => true,
         (Move { to: a, .. }, Move { to: b, .. }) => a == b,

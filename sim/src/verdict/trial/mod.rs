@@ -12,7 +12,7 @@ pub use self::harm::Harm;
 pub use self::outcomes::{Budget, Coverage, are_nodes_identical, can_placement_matter};
 use self::outcomes::{OutcomeChoices, OutcomeEnumerator};
 pub(super) use self::search::{MAX_OUTCOMES, Search};
-pub(super) use self::sequel::{Sequel, Settled};
+pub(super) use self::sequel::{Costs, Sequel, Settled};
 use crate::chain::{
     self, BatchStartTime, InitialState, SETTLE_TIMEOUT, ScriptStepBatch, WhatIfSequence,
     WhatIfSequenceOutcome,

@@ -1,18 +1,20 @@
 //! Continues a finished run with further actions, as `--then` does, without repeating the run.
 
+use std::collections::BTreeSet;
+
 use crate::chain::{self, BatchStartTime, SETTLE_TIMEOUT, ScriptStepBatch, WhatIfSequence};
 use crate::engine::step::step_into;
 use crate::history::record::{RecordKind, StepOutput, TraceDetailLevel};
 use crate::model::availability_group::FailoverKind;
 use crate::model::estate::Estate;
-use crate::model::ids::{EstateId, Id};
+use crate::model::ids::{EstateId, GroupId, Id, ReplicaId, ResourceId};
 use crate::model::object::Object;
 use crate::model::scenario::{Scenario, ScriptStep};
 use crate::model::time::SimTime;
 use crate::model::verb::Action;
-use crate::world::World;
 use crate::world::choices::Nominal;
 use crate::world::event::Event;
+use crate::world::{MoveCause, ResourceState, World};
 
 /// The engine steps after which a cluster counts as never settling: a base, and more for each resource.
 const MAX_STEPS: (usize, usize) = (5_000, 100);
@@ -27,8 +29,18 @@ pub(in crate::verdict) struct Sequel {
 /// The cluster at rest after some actions.
 pub(in crate::verdict) struct Settled {
     pub(in crate::verdict) world: World,
-    /// Whether a failover on the way can have lost committed data.
-    pub(in crate::verdict) loses_data: bool,
+    pub(in crate::verdict) costs: Costs,
+}
+
+/// The harm on the way to a settled state.
+#[derive(Debug, Clone, Default)]
+pub(in crate::verdict) struct Costs {
+    /// The new primaries that can lack committed data.
+    pub(in crate::verdict) incomplete_primaries: Vec<ReplicaId>,
+    /// The resources that were Online, and stopped.
+    pub(in crate::verdict) stopped: BTreeSet<ResourceId>,
+    /// The roles that the cluster moved because they failed.
+    pub(in crate::verdict) failed_over: BTreeSet<GroupId>,
 }
 
 impl Sequel {
@@ -77,7 +89,8 @@ impl Sequel {
 
         let limit = self.work + MAX_STEPS.0 + MAX_STEPS.1 * world.resources.len();
         let mut output = StepOutput::with_detail(TraceDetailLevel::Facts);
-        let (mut refused, mut loses_data) = (Vec::new(), false);
+        let mut refused = Vec::new();
+        let mut costs = Costs::default();
         while !chain::is_settled(&world) {
             self.work += 1;
             if self.work > limit || !step_into(&self.what_if.scenario, &mut world, &mut Nominal, &mut output)
@@ -90,13 +103,21 @@ impl Sequel {
                     RecordKind::DrainMoveFailed { group } | RecordKind::MoveNotCompleted { group, .. } => {
                         refused.push(Object::Group(group));
                     }
-                    RecordKind::PrimaryChanged { kind, can_lose_data, state_is_unknown, .. } => {
-                        loses_data |= can_lose_data || state_is_unknown && kind == FailoverKind::Forced;
+                    RecordKind::PrimaryChanged { to, kind, can_lose_data, state_is_unknown, .. }
+                        if can_lose_data || state_is_unknown && kind == FailoverKind::Forced =>
+                    {
+                        costs.incomplete_primaries.push(to);
+                    }
+                    RecordKind::ResourceStateChanged { resource, from: ResourceState::Online, .. } => {
+                        costs.stopped.insert(resource);
+                    }
+                    RecordKind::GroupMoved { group, cause: MoveCause::ResourceFailure, .. } => {
+                        costs.failed_over.insert(group);
                     }
                     _ => {}
                 }
             }
         }
-        if refused.is_empty() { Ok(Settled { world, loses_data }) } else { Err(refused) }
+        if refused.is_empty() { Ok(Settled { world, costs }) } else { Err(refused) }
     }
 }

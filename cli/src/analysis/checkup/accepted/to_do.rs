@@ -40,7 +40,7 @@ impl Review {
         if let Some(remedy) = checkup.problems.iter().find_map(|one| one.ssis_remedy.as_ref()) {
             ssis_remedy::share(&mut problems, &exam.estate, &remedy.stated);
         }
-        Cow::Owned(Checkup { exam, problems, fixed: None })
+        Cow::Owned(Checkup { exam, problems, fixed: None, stated: checkup.stated.clone() })
     }
 
     /// Removes the accepted settings, logins and other objects from a problem that has open ones too.

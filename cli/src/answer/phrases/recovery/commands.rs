@@ -4,15 +4,18 @@
 //! Sources: Microsoft, "WSFC disaster recovery through forced quorum", and "Perform a forced manual failover of
 //! an Always On availability group".
 
+use std::collections::BTreeMap;
+
 use callboard_sim::decisions::availability::AvailabilityGroupView;
 use callboard_sim::impact::fix::Fix;
+use callboard_sim::model::availability_group::ReplicaRole;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{GroupId, NodeId, NodeSet, ReplicaId, ResourceId};
 use callboard_sim::model::object::Object;
 use callboard_sim::model::resource::ResourceKind;
 use callboard_sim::model::stall::Stall;
-use callboard_sim::model::verb::{Action, ServiceTarget, SettingTarget, StartKind};
-use callboard_sim::verdict::recovery::{Path, Way, WayBack};
+use callboard_sim::model::verb::{Action, ServiceTarget, SettingTarget, StartKind, StopKind};
+use callboard_sim::verdict::recovery::{Path, Reunion, Way, WayBack};
 use callboard_sim::world::{Machine, World};
 
 use super::phrases;
@@ -82,7 +85,9 @@ pub(super) fn to_steps(instructions: &[Instruction]) -> Vec<StepV1> {
 
 pub(super) fn of_recovery(estate: &Estate, way: &Way) -> Vec<Instruction> {
     let mut commands = Vec::new();
-    if way.loses_data || way.path.forces_quorum() {
+    if let Some(reunion) = way.reunion {
+        commands.extend(backups_before(estate, way, reunion));
+    } else if way.loses_data || way.path.forces_quorum() {
         let text = "prevent split brain: make sure the lost nodes are down and clients cannot reach them";
         commands.push(unsimulated(text, None));
     }
@@ -185,6 +190,9 @@ fn for_action(estate: &Estate, world: &World, action: &Action) -> Option<Call> {
                 StartKind::ClearQuarantine => format!("{start} -ClearQuarantine"),
             };
             Some((name(node), command))
+        }
+        Action::NodeStop { node, how: StopKind::ClusterService } => {
+            Some((name(node), "Stop-Service ClusSvc".to_owned()))
         }
         Action::Resume { node, .. } => fix_call(estate, &Fix::resume_node(estate, node)),
         Action::ServiceKill(target) => {
@@ -295,6 +303,42 @@ fn cause_before(estate: &Estate, world: &World, action: &Action) -> Option<Instr
         format_node(estate, node)
     );
     has_other_cause.then(|| unsimulated(&text, None))
+}
+
+/// Returns the steps that save the commits of the side that gives way, while its databases are still open.
+fn backups_before(estate: &Estate, way: &Way, reunion: Reunion) -> Vec<Instruction> {
+    let world = way.path.steps.first().map_or(&way.path.end, |step| &step.before);
+    let side = if reunion.stops_forced_side { reunion.sides.forced } else { reunion.sides.yielding };
+
+    let mut backups: BTreeMap<&str, Vec<String>> = BTreeMap::new();
+    for view in AvailabilityGroupView::all(estate, world) {
+        for &replica in &view.group.replicas {
+            if side.contains(view.replica_node(replica))
+                && view.replica_role(replica) == Some(ReplicaRole::Primary)
+            {
+                let statements =
+                    for_each_database(estate, view.group.resource, tsql::copy_only_backup_statement);
+                backups.entry(&estate.replicas[replica].server_name).or_default().push(statements);
+            }
+        }
+    }
+
+    let mut steps = Vec::new();
+    for (server, statements) in backups {
+        let text = format!(
+            "save the commits of {} first: stop its applications, and back up each database; fill in the folder",
+            printable(server)
+        );
+        steps.push(unsimulated(&text, Some((server.to_owned(), statements.join("; ")))));
+    }
+    if steps.is_empty() && !reunion.stops_forced_side {
+        let text = format!(
+            "first stop the applications on {}, and back up what they wrote there",
+            format_nodes(estate, side)
+        );
+        steps.push(unsimulated(&text, None));
+    }
+    steps
 }
 
 /// Returns the snapshot that keeps what only a former primary has, if `action` would roll that back.

@@ -15,10 +15,11 @@ use callboard_sim::model::ids::GroupId;
 use callboard_sim::model::server_object::Cost;
 use callboard_sim::model::verb::{Action, Fault};
 use callboard_sim::verdict::recovery::{Path, Recovery, Step, Way};
+use callboard_sim::world::Split;
 
 use self::commands::Instruction;
 use super::failure_causes::availability_group_of_role;
-use super::wording::{format_resources, format_roles};
+use super::wording::{format_nodes, format_resources, format_roles};
 use crate::answer::{Priority, Prominence, Statement};
 use crate::json::advice::{AdviceKindV1, AdviceV1, WayBackV1};
 use crate::json::parts::{LabelV1, StepV1};
@@ -59,9 +60,9 @@ fn describe_way(estate: &Estate, recovery: &Recovery, at: usize) -> Statement {
         steps.push(StepV1::new(format!("{more} more steps (--show recovery)"), []));
     }
     let label = label_of_way(at);
-    let lead = if is_last_resort(recovery, at) { "as a last resort, " } else { "" };
+    let lead = introduce_way(estate, recovery, at);
     let outcome = describe_outcome(estate, recovery, way);
-    let statement = if has_commands {
+    let statement = if has_commands || way.reunion.is_some() {
         Statement::new(label, format!("{lead}follow these steps; {outcome}"))
             .with_steps(steps)
             .advising(fixes)
@@ -82,6 +83,30 @@ fn describe_way(estate: &Estate, recovery: &Recovery, at: usize) -> Statement {
             commands: commands::of_way_back(estate, way, back).iter().map(Instruction::to_json).collect(),
         }),
     })
+}
+
+fn introduce_way(estate: &Estate, recovery: &Recovery, at: usize) -> String {
+    match recovery.ways[at].reunion {
+        Some(reunion) if reunion.stops_forced_side => {
+            format!("{}; to prevent that, ", describe_giving_way(estate, reunion.sides))
+        }
+        Some(reunion) if at == 0 => format!("{}, so ", describe_giving_way(estate, reunion.sides)),
+        Some(reunion) => format!("to let {} give way, ", format_nodes(estate, reunion.sides.yielding)),
+        None if is_last_resort(recovery, at) => "as a last resort, ".to_owned(),
+        None => String::new(),
+    }
+}
+
+/// Says which of two clusters stops when they reconnect (`wsfc:W-Q-23`).
+pub(crate) fn describe_giving_way(estate: &Estate, sides: Split) -> String {
+    let [forced, yielding] = [sides.forced, sides.yielding].map(|nodes| format_nodes(estate, nodes));
+    if estate.cluster.windows.resolves_forced_partitions() {
+        let give = singular_or_plural(sides.yielding.len() as usize, "gives", "give");
+        format!("when the link returns, {yielding} {give} way to {forced} (event 5396)")
+    } else {
+        "when the link returns, neither side gives way on this version of Windows, and both clusters go on"
+            .to_owned()
+    }
 }
 
 fn fixes_in(estate: &Estate, path: &Path) -> Vec<String> {
@@ -115,7 +140,8 @@ pub(crate) fn summary(estate: &Estate, recovery: &Recovery) -> String {
             _ if is_last_resort(recovery, at) => "as a last resort, ",
             _ => "or ",
         };
-        format!("{lead}{}", describe_steps(estate, &way.path))
+        let price = describe_interruption(estate, way).map(|price| format!(" ({price})")).unwrap_or_default();
+        format!("{lead}{}{price}", describe_steps(estate, &way.path))
     });
     ways.chain(dead_end(estate, &recovery.unrestored)).collect::<Vec<_>>().join("; ")
 }
@@ -138,12 +164,19 @@ fn describe_steps(estate: &Estate, path: &Path) -> String {
 
 /// Says what a way leads to.
 fn describe_outcome(estate: &Estate, recovery: &Recovery, way: &Way) -> String {
-    let mut clauses = vec![format!(
-        "{} {} then online{} (simulated)",
-        format_roles(estate, &way.restores),
-        singular_or_plural(way.restores.len(), "is", "are"),
-        describe_data(estate, way)
-    )];
+    let mut results = Vec::from_iter(way.reunion.map(|_| "there is then one cluster".to_owned()));
+    if !way.restores.is_empty() {
+        results.push(format!(
+            "{} {}{} online{}",
+            format_roles(estate, &way.restores),
+            singular_or_plural(way.restores.len(), "is", "are"),
+            if results.is_empty() { " then" } else { "" },
+            describe_data(estate, way)
+        ));
+    }
+
+    let mut clauses = vec![format!("{} (simulated)", results.join(", and "))];
+    clauses.extend(describe_interruption(estate, way));
     if !way.misconfigured.is_empty() {
         clauses.push(format!(
             "{} would have the wrong configuration",
@@ -162,6 +195,11 @@ fn describe_outcome(estate: &Estate, recovery: &Recovery, way: &Way) -> String {
     clauses.extend(Groups::of(estate).fold(unready));
     clauses.extend(describe_rest(estate, recovery, way));
     clauses.join("; ")
+}
+
+fn describe_interruption(estate: &Estate, way: &Way) -> Option<String> {
+    (!way.interrupts.is_empty())
+        .then(|| format!("this interrupts {}", format_resources(estate, &way.interrupts)))
 }
 
 /// Returns the words about data that follow "online".
@@ -199,7 +237,7 @@ fn fails_over_to_unread_replica(estate: &Estate, step: &Step) -> bool {
 /// Names the roles that only another way brings back.
 fn describe_rest(estate: &Estate, recovery: &Recovery, way: &Way) -> Option<String> {
     let restorable = recovery.ways.iter().flat_map(|other| &other.restores);
-    let rest: BTreeSet<&GroupId> = restorable.filter(|role| !way.restores.contains(role)).collect();
+    let rest: BTreeSet<&GroupId> = restorable.filter(|role| way.left_offline.contains(role)).collect();
     let stay = singular_or_plural(rest.len(), "stays", "stay");
     (!rest.is_empty()).then(|| format!("{} {stay} offline", format_roles(estate, rest)))
 }

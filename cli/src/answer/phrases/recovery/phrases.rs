@@ -4,7 +4,7 @@ use callboard_sim::model::availability_group::{AvailabilityMode, ModeChange};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::object::Object;
 use callboard_sim::model::service::ServiceKind;
-use callboard_sim::model::verb::{Action, Fault, ServiceTarget, StartKind};
+use callboard_sim::model::verb::{Action, Fault, ServiceTarget, StartKind, StopKind};
 use callboard_sim::world::{Machine, World};
 
 use crate::answer::phrases::actions::{describe_connection, service_name};
@@ -30,6 +30,10 @@ pub(super) fn describe(estate: &Estate, world: &World, actions: &[Action]) -> St
         Action::NetworkHeal(cut) => format!("repair {}", describe_connection(estate, cut)),
         Action::WitnessReturn => "bring the witness back".to_owned(),
         Action::FaultEnds(fault) => describe_repair(estate, *fault, &targets),
+        Action::NodeStop { how: StopKind::ClusterService, .. } => {
+            format!("stop the Cluster service on {targets}")
+        }
+        Action::NodeStop { .. } => format!("shut down {targets}"),
         Action::NodeStart { node, how } => match how {
             StartKind::ForceQuorum => format!("force quorum on {targets}"),
             StartKind::PreventQuorum => format!("bring {targets} back, to join the running cluster only"),

@@ -4,7 +4,7 @@ use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{NodeId, NodeSet, ResourceId};
 use callboard_sim::model::network::LinkSelection;
 use callboard_sim::model::object::Object;
-use callboard_sim::model::verb::{Action, StartKind};
+use callboard_sim::model::verb::{Action, StartKind, StopKind};
 use callboard_sim::record_text::object_name;
 use callboard_sim::verdict::recovery::fixes::Assignment;
 use callboard_sim::verdict::recovery::{Path, Step};
@@ -79,6 +79,7 @@ fn keys(estate: &Estate, action: &Action) -> Vec<(&'static str, String)> {
             StartKind::PreventQuorum => vec![word("how", "prevent-quorum")],
             StartKind::ClearQuarantine => vec![word("how", "clear-quarantine")],
         },
+        Action::NodeStop { how: StopKind::Shutdown, .. } => vec![word("how", "shutdown")],
         Action::Resume { .. } => vec![word("failback", "no")],
         Action::NetworkHeal(LinkSelection::Adapters { on: network, .. }) => Vec::from_iter(on(*network)),
         Action::NetworkHeal(LinkSelection::Between { these, those, on: network }) => {

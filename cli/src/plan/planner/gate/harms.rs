@@ -66,7 +66,7 @@ impl SafetyGate {
                             || is_bad_owner(one, ProblemAfterMove::Offline)
                     })
             }
-            HarmKind::DataLoss => false,
+            HarmKind::DataLoss | HarmKind::TwoClusters => false,
             HarmKind::WrongConfiguration => blockers.any(|one| {
                 matches!(one, WrongConfiguration { resource, .. } if is_in_role(resource))
                     || is_bad_owner(one, ProblemAfterMove::WrongConfiguration)
