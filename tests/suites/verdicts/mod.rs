@@ -2,6 +2,7 @@
 
 mod already_broken;
 mod answers;
+mod any_outage;
 mod availability_answers;
 mod compare;
 mod diff;

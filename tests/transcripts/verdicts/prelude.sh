@@ -66,3 +66,18 @@ replica = [
 ]
 END
 }
+
+# The steps that give `two-data-centers` a second cluster, and a primary in it.
+split='network-cut between=Main,Recovery then node-start N3 how=force-quorum'
+force='then failover Orders to N3 allow-data-loss=true'
+
+# The data loss in the JSON answer of a what-if.
+data_loss() {
+    callboard what-if "$@" --format json | sed -n '/^  "answer"/,/^  }/p' | grep -E '"(done|loss|estimate_ms)"' | xargs
+}
+
+# Writes stopped.toml: `replica-pair`, whose primary instance is stopped.
+with_stopped_primary() {
+    take scenarios/estates/replica-pair.toml
+    sed '/^name = "N1"$/a service = [{ name = "MSSQLSERVER", start-type = "Automatic", stopped = true }]' replica-pair.toml > stopped.toml
+}
