@@ -1,8 +1,15 @@
 # ---- Pending restarts --------------------------------------------------------
 
 function Read-PendingRestart([string]$Node, [switch]$IsQuiet) {
-    $keys = 'Component Based Servicing\RebootPending', 'WindowsUpdate\Auto Update\RebootRequired'
-    try { $found = $keys | Where-Object { Read-Folder $Node "HKLM:\SOFTWARE\Microsoft\Windows\CurrentVersion\$_" } }
+    try {
+        $found = Invoke-OnNode $Node {
+            'Component Based Servicing\RebootPending', 'WindowsUpdate\Auto Update\RebootRequired' |
+                Where-Object { Test-Path "HKLM:\SOFTWARE\Microsoft\Windows\CurrentVersion\$_" }
+            $n = 0      # Every second entry is a target.
+            (Get-ItemProperty 'HKLM:\SYSTEM\CurrentControlSet\Control\Session Manager' -ErrorAction Ignore).PendingFileRenameOperations |
+                Where-Object { $n++ % 2 -and $_ -match '\\(Microsoft SQL Server\\|MSSQL\d+[_.])' }
+        }
+    }
     catch { $Run.Notes += "Not checked: whether $Node has a pending restart. It does not answer PowerShell remoting." }
     if ($found -and -not $IsQuiet) { $Run.Notes += "$Node has a pending restart. Restart it first, once its roles run on another node." }
     if ($found) { 'pending' }

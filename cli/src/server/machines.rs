@@ -219,6 +219,20 @@ pub(super) fn record_restart(cluster: &mut LiveCluster, request: CmdletRequest<'
     Ok(())
 }
 
+/// Empties a node's list of files to replace at a restart. The node must still answer.
+pub(super) fn complete_renames(cluster: &mut LiveCluster, request: CmdletRequest<'_>) -> Result<(), Refusal> {
+    let renames = Setting::RegistryValue {
+        node: request.string_field("name"),
+        key: r"SYSTEM\CurrentControlSet\Control\Session Manager".to_owned(),
+        name: "PendingFileRenameOperations".to_owned(),
+    };
+    if matches!(cluster.read(&renames), Value::Data(_)) {
+        cluster.write(&renames, &Value::None)
+    } else {
+        Ok(())
+    }
+}
+
 pub(super) fn execute_machine_request(
     cluster: &mut LiveCluster,
     request: CmdletRequest<'_>,
@@ -282,6 +296,7 @@ pub(super) fn execute_machine_request(
             return Ok(());
         }
         "restart" => {
+            complete_renames(cluster, request)?;
             cluster.start_action(&Action::NodeReboot(cluster.require_powered_on(&name)?))?;
             return record_restart(cluster, request);
         }

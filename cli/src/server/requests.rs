@@ -36,8 +36,12 @@ impl<'a> CmdletRequest<'a> {
 pub(super) fn execute_cmdlet(cluster: &mut LiveCluster, request: CmdletRequest<'_>) -> Result<(), Refusal> {
     let name = request.str_field("name");
     if let Some(action) = request_to_cluster_action(cluster, request)? {
+        let stops_node = matches!(request.str_field("do"), "shut-down" | "power-off");
+        if stops_node {
+            machines::complete_renames(cluster, request)?;
+        }
         cluster.start_action(&action)?;
-        if matches!(request.str_field("do"), "shut-down" | "power-off") {
+        if stops_node {
             machines::record_restart(cluster, request)?;
         }
     } else if let Some((setting, to)) = to_setting_change(cluster, request)? {
