@@ -276,9 +276,18 @@ fn resource_object(cluster: &LiveCluster, id: ResourceId) -> Json {
     })
 }
 
-/// Owners that were set by hand on an availability group hold until SQL Server sets them again.
+/// Owners that were set by hand on an availability group hold until SQL Server sets them again. If a node has no
+/// replica, a list of all replicas would look as if it were set by hand.
 fn possible_owners(cluster: &LiveCluster, resource: &str) -> Vec<String> {
-    match cluster.availability_group(resource).filter(|view| view.group.initial_possible_owners.is_some()) {
+    let estate = cluster.estate();
+    let omits_node = |replicas: &[_]| {
+        replicas.len() < estate.cluster.nodes.len()
+            && replicas.iter().all(|id| estate.stand_alone_instance(*id).is_some())
+    };
+
+    let view = cluster.availability_group(resource);
+    match view.filter(|view| view.group.initial_possible_owners.is_some() || omits_node(&view.group.replicas))
+    {
         Some(view) => {
             view.possible_owners().iter().map(|node| view.estate.cluster.nodes[node].name.clone()).collect()
         }
