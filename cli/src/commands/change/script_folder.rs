@@ -11,7 +11,7 @@ use crate::inputs;
 use crate::io::Io;
 use crate::json::parts::LabelV1;
 use crate::json::plan::PlanV1;
-use crate::plan::checklist::render_checklist;
+use crate::plan::checklist::render_checklist_for_script;
 use crate::plan::script::verify::{self, Mismatch};
 use crate::plan::script::{self, render_ansible_task, render_script};
 
@@ -37,7 +37,7 @@ pub(super) fn write_script(
 
     let files = [
         (CHANGE_SCRIPT_FILE, script),
-        ("checklist.md", render_checklist(plan)),
+        ("checklist.md", render_checklist_for_script(plan)),
         ("ansible.yml", render_ansible_task(plan)),
     ];
     let names = files.each_ref().map(|(name, _)| *name);

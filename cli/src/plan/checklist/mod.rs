@@ -44,6 +44,15 @@ fn bullet_list(prefix: &str, texts: Vec<String>) -> String {
 
 /// Renders a plan as the Markdown text of `checklist.md`.
 pub(crate) fn render_checklist(plan: &PlanV1) -> String {
+    render(plan, plan.gate.open)
+}
+
+/// Keeps the steps of a stored plan that this version would block, because its run has begun and needs them.
+pub(crate) fn render_checklist_for_script(plan: &PlanV1) -> String {
+    render(plan, true)
+}
+
+fn render(plan: &PlanV1, has_steps: bool) -> String {
     let cluster = if plan.lineage.cluster.is_empty() {
         String::new()
     } else {
@@ -58,9 +67,15 @@ pub(crate) fn render_checklist(plan: &PlanV1) -> String {
     section("Placeholder names", escape_markdown(&plan.origin.placeholder_notice().unwrap_or_default()));
     if !plan.gate.open {
         section(
-            "Blocked: do not make this change",
+            if has_steps {
+                "Blocked: only finish or roll back a run that has begun"
+            } else {
+                "Blocked: do not make this change"
+            },
             bullet_list("", plan.groups.fold(plan.gate.reasons.iter().map(|reason| reason.to_line()))),
         );
+    }
+    if !has_steps {
         section("Scenarios", bullet_list("", plan.scenario_lines()));
         return blocks.join("\n\n") + "\n";
     }
