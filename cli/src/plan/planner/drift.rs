@@ -15,6 +15,7 @@ use callboard_validator::change::{
 use callboard_validator::words::names::same_name;
 
 use super::Plan;
+use super::differences::releases::{sql_instances, sql_release};
 use super::differences::replicas::{self, availability_group_name, availability_groups, matching_replica};
 use super::differences::{is_specified_in_estate, resource_types, union_of_settings};
 use super::other_source::{agree_on_nodes_of_instance, cannot_show, is_from_query};
@@ -155,6 +156,14 @@ impl Sides<'_> {
                     .chain(found.keys())
                     .filter(is_used)
                     .any(|name| planned.get(name) != found.get(name))
+            }
+            // The key is only the default of the instances, and a migration replaces those that had it.
+            Setting::Other { .. } if setting.key() == Some(Key::SqlServerRelease) => {
+                let instances = sql_instances(planned_state);
+                instances.is_empty()
+                    || instances
+                        .iter()
+                        .any(|instance| sql_release(planned_state, instance) != sql_release(export, instance))
             }
             // A share whose path is unknown matches any share.
             Setting::Witness => match [planned_state, export].map(|cluster| cluster.read(setting)) {
