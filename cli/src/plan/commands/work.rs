@@ -195,7 +195,8 @@ impl<'a> GroupWork<'a> {
         for replica in replicas {
             self.work.statements.extend(restores.clone().map(|one| SqlActionV1::run(replica, one)));
             let sentence = format!(
-                "Pause the log backup jobs, and replace {BACKUP_FOLDER} by a folder that the instances share."
+                "Pause the log backup jobs, and replace {BACKUP_FOLDER} by a folder that the instances share. \
+                 Resume the jobs after this step."
             );
             self.work.ask(replica, sentence, reads::has_copy(replica, database));
         }
