@@ -112,6 +112,7 @@ function Enter-Step([hashtable]$s) {
         $Run.Current = $s
         if (-not $Undo) { Assert-Need $Run.Position }
     }
+    if ($Plan.AddsReplicas -and $Undo -and $s.OnPrimary.Server) { Enter-ReplicaRemoval $s }
     if (-not $s.Kind) { return }
     if ($isCurrent) { Assert-Voter $s }
 

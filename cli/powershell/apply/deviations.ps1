@@ -66,11 +66,14 @@ function Get-Deviation([hashtable]$Setting, [int]$Point, [int]$Recorded, [bool]$
 
     if ($Setting.What -like 'Owner node of *') {
         if ($wasReached -and $isRestored -and ($IsWindingUp -or (Test-MayStayHome $Setting $Point))) { return 'moved' }
+        if ($Undo -and (Test-MayStayAway $Setting ([Math]::Max($Point, $Recorded)))) { return 'moved' }
         # A patch moves a role only to free a node, so the role may end anywhere.
         $openMoves = @($Setting.Course | Where-Object { ($_.Number -le $Point) -eq [bool]$Undo })
         if ($Recorded -and $IsWindingUp -and -not $openMoves -and $Changes.Restarts -contains $true) { 'moved' }
     }
     elseif ($s.Kind -in 'Drain', 'Resume') { if ($Setting.Now -eq 'Down' -and $Plan.Nodes -contains $s.Node) { 'down' } }
+    # A rollback has nothing to do on a node that the plan has not yet evicted.
+    elseif ($Setting.Now -eq 'Down') { if ($Undo -and $first.To -eq 'none' -and $first.Number -gt [Math]::Max($Point, $Recorded)) { 'down' } }
     elseif ($s.Kind -eq 'Mode') { if ($wasReached -and $isRestored) { 'reset' } }
     # An update that is the very next change is ordinary progress: its node is drained, and must be resumed.
     elseif ($first.Restarts -and -not $wasReached -and $first.Number -gt [Math]::Max($Point, $Recorded) + 1) { 'updated' }
@@ -94,6 +97,17 @@ function Test-MayStayHome([hashtable]$Owner, [int]$Point) {
         if ($s.Changes[0].What -cne $Owner.What) { continue }
         if (Test-Restoring $s) { return $true }
         if (-not $Undo) { return $false }
+    }
+    $true
+}
+
+function Test-MayStayAway([hashtable]$Owner, [int]$Point) {
+    # True if the progress file shows that no move of the plan is in effect, and no step to roll back needs the role on its planned node.
+    if (-not $Progress.Marks.made -or $Owner.Course[0].Number -le $Point) { return $false }
+    foreach ($s in Get-DueStep $Point) {
+        $isFree = $s.UndoRestores -or (-not $s.Kind -and $s.UndoRequires.What -notcontains $Owner.What)
+        if ($Plan.AddsReplicas -and $s.OnPrimary) { $isFree = Get-OldPrimary $s.OnPrimary }
+        if (-not $isFree) { return $false }
     }
     $true
 }
@@ -151,8 +165,22 @@ function Register-Deviation([hashtable]$Setting, [string]$Kind) {
         $Deviations.MovedRoles += $role
         $Deviations.MovedGroups += $Steps | Where-Object { $_.Group -and (Test-Same $_.Role $role) } | ForEach-Object { $_.Group }
         if (Test-Same $Setting.Now $Setting.Course[0].From) { $Run.Notes += "$role was already on its original node $($Setting.Now)."; return }
-        $Run.Notes += "$role was moved to $($Setting.Now) outside this script, and stays there."
-        $Deviations.IsAway = $true
+        Register-Away $role $Setting.Now
+    }
+}
+
+function Register-Away([string]$Role, [string]$Node) {
+    $Run.Notes += "$Role was moved to $Node outside this script, and stays there."
+    $Deviations.IsAway = $true
+}
+
+function Skip-LostReplica([hashtable[]]$Facts) {
+    # A rollback only warns about a replica whose node is down, and about a primary that another replica has replaced.
+    foreach ($replica in $Plan.Installations | Where-Object { $_.Server -and -not $_.HostRole }) {
+        foreach ($fact in $Facts | Where-Object { $_.What -eq "State of the replica $($replica.Server) of $($replica.Resource)" }) {
+            $isReplaced = $fact.Is -eq 'PRIMARY' -and (Find-Role $replica.Role).OwnerNode.Name -ne $replica.Node
+            if ($isReplaced -or (Test-NodeDown $replica.Node)) { $fact.WarnsOnly = $true; $fact.Node = $replica.Node }
+        }
     }
 }
 
@@ -182,6 +210,8 @@ function Enter-Plan([int]$Made) {
     # Records the position that was found. Ends the run, and returns false, if every node already has the update.
     Save-Position
     if ($Undo) { Skip-NeedlessMove $Made }
+    if ($Plan.AddsReplicas -and $Undo) { Use-OldPrimary $Made }
+    if ($Plan.NewNodes -and $Undo) { Use-OtherOldNode; Skip-LostNode }
     if ($Plan.IsDrTest) { Register-Test $Made }
     if ($Plan.HasWork) { $Run.IsWithin = Test-Partly $Changes[$Made] }
     $updates = @($Changes | Where-Object { $_.Restarts })

@@ -129,7 +129,16 @@ function Format-Recovery([hashtable]$Workload) {
     }
 }
 
+function Format-LostListener {
+    $names = @(Get-ClusterResource | Where-Object { "$($_.ResourceType)" -like '*Network Name' -and [string]$_.State -eq 'Online' })
+    foreach ($role in $Plan.Listeners | Where-Object { $names.OwnerGroup.Name -notcontains $_ -and -not (Test-Offline $_) }) {
+        "Outage:           $role has no listener, so its clients cannot connect."
+        'To end it:        continue or roll back. Either adds a listener.'
+    }
+}
+
 function Format-Outage([bool]$IsStop) {
+    if ($Plan.Listeners) { Format-LostListener }
     # An instance comes before the groups that it hosts.
     $offline = @(Find-Outage | Where-Object { $IsStop -or -not (Test-Intended $_) })
     foreach ($role in $offline | Group-Object -Property { $_.Role } | Sort-Object -Property { $_.Group.IsGroup -contains $true }, Name) {

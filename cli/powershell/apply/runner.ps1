@@ -99,6 +99,7 @@ function Invoke-Plan {
     }
     $settings = $Run.Settings = @((New-SettingTable $Changes).Values)
     if ($Plan.HasWayOut) { Open-Record } elseif ($Plan.IsFix) { Read-Mark $Changes }
+    if ($Plan.Handover) { Assert-Member }
     Assert-Place
 
     if ($Plan.IsFix) { Skip-Repaired $settings; $settings = $Run.Settings = @((New-SettingTable $Changes).Values) }
@@ -235,7 +236,7 @@ function Confirm-Change([string]$What, [string]$How, [string]$Question) {
 
 function Set-Setting($Change, $Way) {
     $now = Read-Setting $Change
-    if (Test-Same $now $Way.To) { return }
+    if ((Test-Same $now $Way.To) -and -not $Change.Pins) { return }
     if ($Way.From -and -not (Test-Same $now $Way.From) -and -not (Test-DrainFailed $now)) {
         throw "$($Change.What) was $($Way.From), but has just changed to $now."
     }
@@ -349,7 +350,7 @@ function Complete-Plan($Settings) {
     $Result.differences = @(Compare-Point $Changes $Settings $made -AllowFailedDrain:(-not $Run.Began))
     if ($Result.differences.Count -gt 0) { Stop-Run 1 'All commands succeeded, but the cluster is not as planned.' }
 
-    if ($Plan.HasWork) { Add-Unverified $Changes; $Sql.IsEnding = $true }
+    if ($Plan.HasWork) { Enter-End }
     $unchecked = @($Settings | Where-Object { $_.Problem -and -not $_.IsSql } | ForEach-Object { "Not checked. $($_.Problem)" })
     if ($standing -eq 0) {
         Assert-Fact $Plan.UndoProofs 1 'All steps are rolled back, but the cluster is not in its original state.' 'at the end'

@@ -116,6 +116,7 @@ function Get-StagedAdvice([string[]]$Next, [bool]$IsLocated, [bool]$IsTurn) {
 
 function Assert-Reversible([hashtable]$s) {
     if ($Undo -and $s.NoWayBack) { Stop-Run 1 "This step cannot be rolled back: $($s.NoWayBack)." }
+    if ($Plan.Handover) { Request-Handover $s }
     if ($s.NoReturn) { Say "          This step is the point of no return: $($s.NoWayBack)." }
 }
 
@@ -133,7 +134,7 @@ function Test-Begun([hashtable]$s, [hashtable[]]$Due) {
 }
 
 function Assert-Staying {
-    if ($Plan.NotOn | Where-Object { Test-Same $_ $env:COMPUTERNAME }) {
+    if ($Plan.NotOn -contains $env:COMPUTERNAME -and -not $Plan.Handover) {
         Stop-Run 2 "${env:COMPUTERNAME} leaves the cluster in this plan. Run this file on another node."
     }
 }

@@ -138,10 +138,15 @@ function Get-SafeStep([int]$Made) {
 }
 
 function Format-SilentCluster {
-    # A cluster without quorum answers no question, so its outage cannot be read from the roles.
+    # A cluster without quorum lists at most its nodes, so its outage cannot be read from the roles.
     $hasBegun = $Run.Nearest -or $Run.HasHistory -or $Run.Began
     if (-not $hasBegun -or $Plan.Nodes -notcontains $env:COMPUTERNAME -or -not (Test-Administrator)) { return }
-    try { $null = Get-ClusterNode; return } catch { "Outage:           possible, because the cluster does not answer on ${env:COMPUTERNAME}. Without quorum, every role is offline." }
+    $membership = $Changes | Where-Object { $_.What -eq "Node $env:COMPUTERNAME" }
+    $reached = Get-FurthestPosition
+    $hasLeft = $Plan.NotOn -contains $env:COMPUTERNAME -and $reached -ge $Steps[$Plan.Handover.Step - 1].Changes[0].Number - 1
+    if ($hasLeft -or ($membership | Where-Object { $_.From -eq 'none' -and $_.Number -gt $reached })) { return }
+
+    try { $null = Get-ClusterGroup; return } catch { "Outage:           possible, because the cluster does not answer on ${env:COMPUTERNAME}. Without quorum, every role is offline." }
     'To end it:        start the nodes that are down, or bring back the witness. If another node still runs the cluster, continue there.'
 }
 

@@ -43,6 +43,8 @@ function Get-Progress($Change) {
     $parts = @(@($Change) + @($Change.Effects) | Where-Object { $_.Read -and $null -ne $_.Setting.Now })
     $missing = $parts | Where-Object { $_.To -and -not (Test-Same $_.Setting.Now $_.To) }
     $moved = $parts | Where-Object { $_.From -and -not (Test-Same $_.Setting.Now $_.From) }
+    # A role that has moved outside the plan is no sign of the planned failover.
+    if ($Change.Setting.IsExcused) { $moved = $null }
     # A mark counts only where the result cannot be read.
     $isReadable = Test-Readable $Change
     if (-not $missing -and ($isReadable -or $Change.Mark -eq 'done')) { return 'made' }

@@ -88,6 +88,13 @@ function Assert-Confirmed($Changes, [int]$Made) {
     Save-Mark
 }
 
+function Enter-End {
+    # Prepares the final checks of a run.
+    Add-Unverified $Changes
+    $Sql.IsEnding = $true
+    if ($Undo) { Skip-LostReplica $Plan.UndoProofs }
+}
+
 function Add-Unverified($Changes) {
     # For the last message: what rests on your word.
     $unread = @($Changes | Where-Object { $_.IsWork -and -not ($_.Do -and $_.Work.IfAny) -and -not (Test-Readable $_) -and ($Run.Standing -eq 0 -or $_.Mark -eq 'done') -and (Test-Needed $_.Work) })
