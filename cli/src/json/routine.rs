@@ -35,8 +35,25 @@ pub(crate) struct ReplicaMode {
 /// The conditions that only cause a warning, by their label, each with the node that the condition is about.
 pub(crate) type WarningConditions = BTreeMap<String, String>;
 
-/// The nodes and the witness that work from the first step of a plan to the last.
+/// The nodes and the witness that work throughout a plan, or for as long as they are in the cluster.
 pub(crate) struct Voters {
     pub(crate) nodes: Vec<String>,
     pub(crate) witness: Option<String>,
+}
+
+/// The two nodes that run the script of a plan which replaces every node.
+pub(crate) struct Handover {
+    pub(crate) first: String,
+    pub(crate) second: String,
+    /// The first step that must run on a new node.
+    pub(crate) step: usize,
+}
+
+/// A step whose rollback can run on another primary than the planned one.
+pub(crate) struct PrimaryWork {
+    pub(crate) role: String,
+    pub(crate) group: String,
+    pub(crate) primary: String,
+    /// The replica that the step adds.
+    pub(crate) new_replica: Option<String>,
 }

@@ -86,7 +86,9 @@ fn explains(plan: &Plan, estate: &Estate, symptom: &Symptom, blocker: &Overridab
         OverridableBlocker::WrongConfiguration { resource, .. } => misconfigures && hits(resource),
         OverridableBlocker::BadOwner(owner) => match owner.problem {
             ProblemAfterMove::WrongConfiguration => misconfigures && hits(&owner.resource),
-            ProblemAfterMove::Offline => keeps_offline && hits(&owner.resource),
+            ProblemAfterMove::Offline | ProblemAfterMove::TooNewToCommit => {
+                keeps_offline && hits(&owner.resource)
+            }
         },
         OverridableBlocker::WorkloadsLeftOffline(names) => {
             keeps_offline && names.iter().any(|name| hits(name))

@@ -59,7 +59,7 @@ pub(crate) struct Action {
 
 impl<'a> ChangeSummary<'a> {
     pub(crate) fn of(plan: &'a PlanV1) -> ChangeSummary<'a> {
-        let mut follow_ups = Vec::from_iter(plan.not_included.iter().map(|task| below_heading(task)));
+        let mut follow_ups = Vec::from_iter(plan.follow_ups().iter().map(|task| below_heading(task)));
         let mut downtime = plan.interruption_lines();
         if plan.sets_up_ssis {
             downtime.push("Your failover test afterwards takes the whole role offline once more.".to_owned());

@@ -49,7 +49,7 @@ pub(crate) fn print_section(
                     .map(|one| format!("Warning: {}", one.to_line())),
             )
             .chain(plan.older_errors.iter().map(|one| format!("Existing error {}", one.to_line())))
-            .chain(plan.preparations.iter().chain(&plan.not_included).filter(is_new).cloned())
+            .chain(plan.preparations.iter().chain(plan.follow_ups()).filter(is_new).cloned())
             .collect(),
         _ => answer
             .assumed

@@ -203,6 +203,15 @@ impl LiveCluster {
         self.old_copies.contains(&(folded(server), folded(database)))
     }
 
+    /// Lists the instances on which the export shows a database outside any group.
+    #[doc(hidden)]
+    pub fn servers_with_own_copy(&self, database: &str) -> Vec<&str> {
+        let replicas = self.estate().replicas.iter();
+        let holders = replicas
+            .filter(|replica| replica.health.other_databases.iter().any(|name| same_name(name, database)));
+        holders.map(|replica| replica.server_name.as_str()).collect()
+    }
+
     /// Notes the copies that the secondaries keep of the group's databases, or of one of them.
     pub(super) fn leave_copies(&mut self, group: &str, is_left: impl Fn(&str, &str) -> bool) {
         let Some(view) = self.availability_group(group) else { return };

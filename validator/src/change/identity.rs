@@ -96,6 +96,8 @@ fn of_directory_task(DirectoryTask { account, operation, is_late }: &DirectoryTa
         DirectoryOperation::Add(_) => format!("additions to the account {account}"),
         DirectoryOperation::Remove(_) => format!("removals from the account {account}"),
         DirectoryOperation::MoveSpns { from, host, .. } => format!("spns of {host} from {from} to {account}"),
+        DirectoryOperation::AddSpns { host, .. } => format!("spns of {host} to {account}"),
+        DirectoryOperation::RemoveSpns { host, .. } => format!("spns of {host} from {account}"),
     }
 }
 
@@ -262,6 +264,8 @@ mod tests {
             (task(Add(Vec::new()), false), "additions to the account a"),
             (task(Remove(Vec::new()), true), "removals from the account a"),
             (task(moved, true), "spns of c from b to a"),
+            (task(AddSpns { host: "C".to_owned(), spns: Vec::new() }, true), "spns of c to a"),
+            (task(RemoveSpns { host: "C".to_owned(), spns: Vec::new() }, true), "spns of c from a"),
         ]);
     }
 

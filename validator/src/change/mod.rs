@@ -28,7 +28,9 @@ mod listeners;
 mod machines;
 mod manual;
 mod networks;
+mod new_servers;
 mod object;
+mod observations;
 mod options;
 mod plan_rules;
 mod properties;
@@ -63,6 +65,8 @@ pub use estate_files::ESTATE_FILE;
 pub use fixes::property_set_by;
 pub use groups::{GROUP_KINDS, GroupOperation, GroupSpec, GroupTask};
 pub use listeners::{AddressSpec, ListenerResources, ListenerSpec, listener_resource_name};
+#[doc(hidden)]
+pub use new_servers::NewServer;
 pub use object::UnsimulatedState;
 pub use options::SqlOption;
 #[doc(hidden)]

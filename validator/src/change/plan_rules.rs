@@ -17,6 +17,8 @@
 //! | | | A leftover second resource does not count as SSIS |
 //! | | | A clustered instance without a stated name has that of its resource, and `NAME\MSSQLSERVER` is a mistake |
 //! | `checks_each_step` | 0.2.7 | The order of steps follows from the state that the earlier steps leave |
+//! | | | A new server has the version of its build, and an observation that the steps outdate is dropped |
+//! | | | A stated value is written if the new functional level has another default |
 //! | `fails_stopped_primaries` | 0.2.7 | A group whose primary instance is stopped is not online |
 
 use callboard_sim::model::estate::Estate;

@@ -19,9 +19,9 @@ use super::cluster::{LiveCluster, Refusal};
 use super::description::{ClusterDescription, Kind};
 use super::object::{list_items, set_listed, text_or_empty};
 use super::setting::{Setting, Value};
-use crate::document::keys::Key;
+use crate::document::keys::{DefaultValue, Key};
 use crate::words::names::{same_name, short_computer_name};
-use crate::words::releases::parse_sql_release;
+use crate::words::releases::{parse_sql_release, parse_windows_release};
 
 /// The time for which Setup stops an instance in the simulation. It only has to outlast the timeouts that
 /// notice the stop: nobody knows the real time beforehand.
@@ -80,6 +80,10 @@ fn unless_default<T: PartialEq + ToString>(release: Option<T>, default: Option<&
 impl ClusterDescription {
     /// Returns a copy whose nodes and replicas keep their releases when they are added to `cluster`.
     pub fn with_releases_stated_for(mut self, cluster: &ClusterDescription) -> ClusterDescription {
+        if cluster.rules.checks_each_step {
+            self.state_releases_of_builds(cluster);
+        }
+
         let default = |key| Some(self.value("", key).clone()).filter(|own| own != cluster.value("", key));
         let windows = default(Key::WindowsServer);
         let sql =
@@ -228,6 +232,31 @@ impl LiveCluster {
         })
     }
 
+    /// Returns whether a property is at its default, and the coming functional level has another one.
+    #[doc(hidden)]
+    pub fn will_get_other_default(&self, setting: &Setting) -> bool {
+        let Setting::Property(name, property) = setting else { return false };
+        let cluster = &self.estate().cluster;
+        let desired = self.addable_objects().value("", Key::WindowsServer).to_string();
+        let newest = cluster.nodes.iter().map(|node| node.windows).max();
+        let coming = parse_windows_release(desired.trim_matches('"')).or(newest);
+        let Some(level) = coming.filter(|level| *level > cluster.windows) else { return false };
+
+        let follows_release = matches!(
+            property.key_definition().default,
+            DefaultValue::FromClusterModel(..) | DefaultValue::FromResourceModel(..)
+        );
+        let is_stated = self.description.has_explicit_value(name, property.estate_key());
+        if !self.description.rules.checks_each_step || !follows_release || is_stated {
+            return false;
+        }
+
+        let mut raised = self.snapshot();
+        raised.set_value("", Key::WindowsServer, json!(level.name()));
+        LiveCluster::new(raised, ClusterDescription::default())
+            .is_ok_and(|raised| raised.read(setting) != self.read(setting))
+    }
+
     /// Refuses a node whose release of Windows the cluster does not admit.
     pub(super) fn require_admitted(&self, release: WindowsVersion) -> Result<(), Refusal> {
         let level = self.estate().cluster.windows;
@@ -364,7 +393,13 @@ impl LiveCluster {
                 continue;
             }
 
-            let mut builds = estate.cluster.nodes.iter().filter_map(|other| build_on(&other.name));
+            let desired = self.addable_objects();
+            let planned = desired
+                .names(Kind::Node)
+                .into_iter()
+                .flat_map(|other| desired.builds_on(&other, |name| same_name(name, &service)));
+            let present = estate.cluster.nodes.iter().filter_map(|other| build_on(&other.name));
+            let mut builds = present.chain(planned.filter_map(Json::as_str));
             let build =
                 builds.find(|build| parse_sql_release(build) == Some(release)).unwrap_or(&unknown_build);
             let next = updated.get_or_insert_with(|| self.snapshot());

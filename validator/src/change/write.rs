@@ -130,7 +130,9 @@ impl LiveCluster {
             false => value_to_json(&self.read(&Setting::Property(name.to_owned(), property))),
         };
         let value = value_to_json(to);
-        self.set_key(name, key, if value == default { Json::Null } else { value })?;
+        let is_omitted =
+            value == default && !self.will_get_other_default(&Setting::Property(name.to_owned(), property));
+        self.set_key(name, key, if is_omitted { Json::Null } else { value })?;
         self.metadata_mut(property.of, name).default_values.insert(key, default);
         Ok(())
     }

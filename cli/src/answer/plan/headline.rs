@@ -23,7 +23,7 @@ pub(super) fn headline(plan: &PlanV1, verdict: Verdict) -> Headline {
             return Headline::new(tone, "NO STEPS").saying(format!("the plan {left_out} that you edited"));
         }
         let clause = match &plan.origin.problems {
-            _ if !plan.not_included.is_empty() => "nothing to change by script; the rest is manual work",
+            _ if !plan.follow_ups().is_empty() => "nothing to change by script; the rest is manual work",
             Some(problems) => checkup::describe_empty_plan(problems),
             None if !plan.left_out.omitted.is_empty() => "the cluster has all that the desired estate states",
             None => "the cluster is already in the desired state",

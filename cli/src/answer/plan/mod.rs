@@ -87,7 +87,7 @@ pub(crate) fn plan_answer(
     };
     answer.add_first(MAX_LISTED, reasons.iter().map(state).collect());
     answer.add_all(summarize_scenarios(&document.scenarios));
-    add_stored(&mut answer, LabelV1::Caution, &document.left_out_lines());
+    add_stored(&mut answer, LabelV1::Caution, &document.left_out.to_lines());
     answer.state(LabelV1::Note, document.left_out.describe_rest());
     add_outages(&mut answer, plan, document);
     if let Some(ssis) = document.origin.ssis.as_ref().filter(|_| !document.steps.is_empty()) {
@@ -116,7 +116,7 @@ pub(crate) fn plan_answer(
         } else if let Some((path, problems)) = estate_name.zip(document.origin.problems.as_ref()) {
             checkup::suggest_ssis_plan(&mut answer, path, problems);
         }
-        add_stored(&mut answer, LabelV1::ToDo, &document.not_included);
+        add_stored(&mut answer, LabelV1::ToDo, document.follow_ups());
     } else if let Some(arguments) = plan_with_group {
         answer.suggest(
             Priority::Objection,

@@ -195,7 +195,9 @@ impl LoadedPlan {
         let unapproved = self.stored_plan.gate.find_unapproved(&self.regenerated_json.gate);
         if self.stored_plan.gate.open
             && !unapproved.is_empty()
-            && unapproved.iter().all(|one| one.is_about_scenario() || one.is_about_edit())
+            && unapproved
+                .iter()
+                .all(|one| one.is_about_scenario() || one.is_about_edit() || one.is_violation())
         {
             return None;
         }
@@ -305,6 +307,11 @@ impl LoadedPlan {
             {
                 risks.push(warning.to_statement(LabelV1::Warning));
             }
+        }
+        if !self.stored_plan.origin.checks_each_step {
+            let violations =
+                self.regenerated_json.warnings.iter().filter(|warning| warning.reason.is_violation());
+            risks.extend(violations.map(|warning| warning.reason.to_statement(LabelV1::Warning)));
         }
         risks.extend(
             trusted_checkpoints(&self.rehearsed_plan).map(|text| Statement::verbatim(LabelV1::Warning, text)),

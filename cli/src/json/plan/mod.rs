@@ -58,7 +58,7 @@ pub(crate) struct PlanV1 {
     /// Manual work that must be done before the first step.
     #[schemars(default)]
     pub(crate) preparations: Vec<String>,
-    /// Remaining manual work that no step covers.
+    /// Remaining manual work that no step covers. It ends with the settings of `left_out`.
     pub(crate) not_included: Vec<String>,
     /// The differences between the estates that no step removes. Missing if there are none.
     #[serde(default, skip_serializing_if = "LeftOutV1::is_empty")]

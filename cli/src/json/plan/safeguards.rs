@@ -5,7 +5,7 @@ use std::cell::LazyCell;
 
 use super::{PowerShellCall, SimulatedPlanStepV1};
 use crate::json::installations::{RepairedPartner, SqlInstallation, WatchedWorkload};
-use crate::json::routine::{Routine, Voters, WarningConditions};
+use crate::json::routine::{Handover, PrimaryWork, Routine, Voters, WarningConditions};
 use crate::text::line::Line;
 
 /// Finding the safeguards takes two more rehearsals for each node, so it waits until somebody reads them.
@@ -19,6 +19,11 @@ pub(crate) struct PlanSafeguards {
     /// The targets on the nodes that the plan restarts, which the script reads once more at its end.
     pub(crate) restarted: Vec<usize>,
     pub(crate) voters: Voters,
+    pub(crate) handover: Option<Handover>,
+    /// The nodes that the plan adds.
+    pub(crate) new_nodes: Vec<String>,
+    /// The roles whose listener one step removes, and a later one adds.
+    pub(crate) roles_losing_listener: Vec<String>,
     pub(crate) workloads: Vec<WatchedWorkload>,
     pub(crate) installations: Vec<SqlInstallation>,
     /// The final checks of the plan that only warn.
@@ -97,6 +102,7 @@ pub(crate) struct StepSafeguards {
     pub(crate) forward: Safeguards,
     pub(crate) undo: Safeguards,
     pub(crate) routine: Option<Routine>,
+    pub(crate) primary_work: Option<PrimaryWork>,
     pub(crate) partners: Vec<RepairedPartner>,
     /// The workloads that are offline after the step, until a later one starts them.
     pub(crate) offline: Vec<String>,

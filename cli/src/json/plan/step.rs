@@ -125,6 +125,9 @@ pub(crate) struct PlanChangeV1 {
     pub(crate) sensitive: bool,
     #[serde(skip)]
     pub(crate) leeway: Option<Leeway>,
+    /// Whether the script writes the value although the setting reads the same.
+    #[serde(skip)]
+    pub(crate) pins_default: bool,
     /// The command that reverses the change, if its rollback leaves it in place.
     #[serde(skip)]
     pub(crate) removal: Option<String>,

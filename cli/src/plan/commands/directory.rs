@@ -43,6 +43,13 @@ pub(super) fn instruction(task: &DirectoryTask, transition: &SettingTransition<'
             };
             format!("On the account {account}, {}.", Vec::from_iter(lists.iter().map(describe)).join("; "))
         }
+        DirectoryOperation::AddSpns { spns, .. } | DirectoryOperation::RemoveSpns { spns, .. } => {
+            if matches!(task.operation, DirectoryOperation::AddSpns { .. }) != is_undo {
+                format!("Register these SPNs on {account} with setspn -S: {}.", spns.join(", "))
+            } else {
+                format!("Remove these SPNs from {account} with setspn -D: {}.", spns.join(", "))
+            }
+        }
         DirectoryOperation::MoveSpns { from, spns, .. } => {
             let [old, new] = if is_undo { [account, from] } else { [from, account] };
             format!(

@@ -1,11 +1,11 @@
 //! The instructions for giving the files of an instance new paths. SQL Server accepts only a path that exists, so
 //! after a change of drive letter, in either direction, that takes a minimal start.
 
-use callboard_validator::change::{Key, Kind, Setting, Value};
+use callboard_validator::change::{Key, Kind, LiveCluster, Setting, Value};
 use callboard_validator::words::names::same_name;
 
 use crate::plan::planner::Plan;
-use crate::plan::planner::differences::folders::{FOLDER_KEYS, moves_folders};
+use crate::plan::planner::differences::folders::{FOLDER_KEYS, keeps_system_folders, moves_folders};
 
 const MINIMAL_START: &str =
     "start its service outside the cluster with only master (net start SERVICE /f /T3608)";
@@ -21,10 +21,12 @@ fn offline_instances(plan: &Plan) -> impl Iterator<Item = &String> {
 }
 
 pub(in crate::plan) fn preparations(plan: &Plan) -> Vec<String> {
-    let describe = |sql| {
+    let describe = |sql: &String| {
+        let estates = [&plan.initial_cluster, &plan.final_cluster].map(LiveCluster::description);
+        let agent = if keeps_system_folders(estates, sql) { "" } else { " and the log path of Agent" };
         format!(
             "Back up the databases of {sql}. If master or the error log is on the old drive letter, change the startup \
-             parameters just before {sql} goes offline, and again before a rollback. The cluster reverts later changes."
+             parameters{agent} just before {sql} goes offline, and again before a rollback. The cluster reverts later changes."
         )
     };
     offline_instances(plan).map(describe).chain(describe_unchosen_places(plan)).collect()
@@ -51,7 +53,8 @@ fn describe_unchosen_places(plan: &Plan) -> impl Iterator<Item = String> {
 
 pub(super) fn instruction(sql: &str, plan: &Plan, is_undo: bool) -> String {
     let folders = describe_folders(sql, plan);
-    match (offline_instances(plan).any(|one| same_name(one, sql)), is_undo) {
+    let is_offline = offline_instances(plan).any(|one| same_name(one, sql));
+    let task = match (is_offline, is_undo) {
         (false, false) => format!(
             "Back up the databases of {sql}. List their files (sys.master_files), and give each file \
              whose drive goes away its new path (ALTER DATABASE ... MODIFY FILE). The paths count from the \
@@ -70,7 +73,26 @@ pub(super) fn instruction(sql: &str, plan: &Plan, is_undo: bool) -> String {
         (true, true) => {
             "Only confirm this. The old paths follow as soon as the old drive letter is back.".to_owned()
         }
+    };
+    task + &describe_other_paths(sql, plan, is_offline, is_undo)
+}
+
+/// Names the paths in the registry of an instance, unless its system folders are known to stay. The cluster keeps a
+/// change there only while the instance is online.
+fn describe_other_paths(sql: &str, plan: &Plan, is_offline: bool, is_undo: bool) -> String {
+    if keeps_system_folders([&plan.initial_cluster, &plan.final_cluster].map(LiveCluster::description), sql) {
+        return String::new();
     }
+
+    let time =
+        if is_offline { format!("Once {sql} is online again") } else { format!("While {sql} is online") };
+    let [from, to] = if is_undo { ["new", "old"] } else { ["old", "new"] };
+    format!(
+        " {time}, give these their {to} path if they still have the {from} one: the error log of Agent \
+         (sp_set_sqlagent_properties @errorlog_file), without which Agent does not start; the default folders \
+         (DefaultData, DefaultLog and BackupDirectory); and SQLDataRoot in the registry of each node. A stale folder fails \
+         the next update."
+    )
 }
 
 /// Returns the sentences that follow the rollback of a disk's drive letter.

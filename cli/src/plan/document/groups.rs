@@ -2,12 +2,13 @@
 
 use callboard_sim::model::availability_group::SSISDB;
 use callboard_sim::model::version::SqlVersion;
-use callboard_validator::change::{GroupOperation, Key, ReplicaOperation, Setting, Value};
+use callboard_validator::change::{GroupOperation, Key, LiveCluster, ReplicaOperation, Setting, Value};
 
 use super::{join_with_and, setting_changes};
 use crate::json::plan::WarningWeight;
 use crate::plan::commands::sql::replica_servers;
 use crate::plan::planner::Plan;
+use crate::plan::planner::databases::is_newer_than_primary;
 use crate::plan::planner::gate::reasons::GroupWarning;
 use crate::plan::planner::seeding::{endpoint_url, is_seeded_automatically, stated_seeding_mode};
 use crate::plan::planner::step::{Lifecycle, SettingChange};
@@ -189,6 +190,16 @@ fn added_replicas(change: &SettingChange) -> Vec<(&str, String)> {
     }
 }
 
+/// Names the version that a new replica needs, as the words before "folders".
+fn describe_version(cluster: &LiveCluster, group: &str, replica: &str) -> String {
+    let found = cluster.find_replica(group, replica).ok();
+    match found.filter(|(view, id)| is_newer_than_primary(*view, *id)).and_then(|(view, id)| view.release(id))
+    {
+        Some(release) => format!("SQL Server {release}, the same"),
+        None => "the same version and".to_owned(),
+    }
+}
+
 /// Returns what must be there before the statements of a plan work, and what the estates do not show.
 pub(super) fn preparations(plan: &Plan) -> Vec<String> {
     let (mut databases, mut all) = (Vec::new(), Vec::new());
@@ -197,8 +208,9 @@ pub(super) fn preparations(plan: &Plan) -> Vec<String> {
         if !added.is_empty() {
             let urls =
                 added.iter().map(|(group, replica)| endpoint_url(&change.cluster_after, group, replica));
+            let version = describe_version(&change.cluster_after, added[0].0, &added[0].1);
             all.push(format!(
-                "Before you start, check that {} can take a replica: the same version and folders, the \
+                "Before you start, check that {} can take a replica: {version} folders, the \
                  logins, jobs and TDE certificates, and CONNECT on the endpoints for each other's accounts. \
                  The plan uses {}; if that is wrong, set `endpoint-url`.",
                 join_with_and(added.iter().map(|(_, replica)| replica)),

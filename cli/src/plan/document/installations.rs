@@ -18,14 +18,15 @@ use crate::plan::planner::recheck::partners::automatic_nodes;
 use crate::plan::planner::step::{PlanStep, SettingChange};
 
 pub(super) fn watched_workloads(plan: &Plan) -> Vec<WatchedWorkload> {
-    let initial = &plan.initial_cluster;
-    let estate = initial.estate();
+    let new_groups = &plan.workloads.new_groups;
     let interrupted = BTreeSet::from_iter(
         setting_changes(plan).flat_map(|change| plan.workloads.offline(&change.cluster_after)),
     );
 
     let watch = |name: &String| {
-        let resource = &estate.resources[initial.resource(name).ok()?];
+        let cluster = if new_groups.contains(name) { &plan.final_cluster } else { &plan.initial_cluster };
+        let estate = cluster.estate();
+        let resource = &estate.resources[cluster.resource(name).ok()?];
         let role = &estate.groups[resource.group];
         let kind = if resource.is_availability_group() {
             WorkloadKind::AvailabilityGroup
@@ -42,7 +43,7 @@ pub(super) fn watched_workloads(plan: &Plan) -> Vec<WatchedWorkload> {
             is_interrupted: interrupted.contains(name),
         })
     };
-    plan.workloads.names_except_auxiliary().into_iter().filter_map(watch).collect()
+    plan.workloads.names_except_auxiliary().into_iter().chain(new_groups).filter_map(watch).collect()
 }
 
 /// Lists the installations before the plan, and those that it adds.

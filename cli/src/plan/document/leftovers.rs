@@ -91,11 +91,16 @@ impl LeftOutV1 {
         }
         (!clauses.is_empty()).then(|| clauses.join("; "))
     }
+
+    /// Returns a sentence for each setting that the plan leaves out.
+    pub(crate) fn to_lines(&self) -> Vec<String> {
+        self.settings.iter().map(|edit| format!("Left out, and not rehearsed: {edit}.")).collect()
+    }
 }
 
 impl PlanV1 {
-    /// Returns a sentence for each setting that the plan leaves out.
-    pub(crate) fn left_out_lines(&self) -> Vec<String> {
-        self.left_out.settings.iter().map(|edit| format!("Left out, and not rehearsed: {edit}.")).collect()
+    /// Returns the remaining manual work without the settings that are left out, which texts show in another place.
+    pub(crate) fn follow_ups(&self) -> &[String] {
+        &self.not_included[..self.not_included.len() - self.left_out.settings.len()]
     }
 }

@@ -6,6 +6,7 @@ pub(crate) mod folds;
 mod groups;
 mod installations;
 mod leftovers;
+mod migration;
 mod objectives;
 mod origin;
 mod package_checks;
@@ -83,6 +84,12 @@ impl PlanV1 {
         if let Some(ssis) = ssis {
             ssis.reword_shared_name(&mut warnings);
         }
+        let follow_ups = packages::with_jobs(
+            plan,
+            [manual_follow_ups(plan), ssis.map(SsisChangeV1::follow_ups).unwrap_or_default()].concat(),
+        );
+        let left_out = leftovers::to_json(plan);
+
         PlanV1 {
             schema: "plan/1",
             version: env!("CARGO_PKG_VERSION"),
@@ -97,11 +104,13 @@ impl PlanV1 {
             held_log: gate.held_log.as_ref().map(side_effects::describe_held_log),
             older_errors: gate.preexisting_errors.iter().map(reasons::finding_to_warning).collect(),
             preparations: [
+                Vec::from_iter(migration::find_handover(plan).map(migration::describe_handover)),
                 repairs::preparations(plan),
                 plan.manual_preparations.clone(),
                 rollback::preparations(plan),
                 commands::file_paths::preparations(plan),
                 groups::preparations(plan),
+                migration::preparations(plan),
                 packages::preparations(plan),
                 Vec::from_iter(check_of_unlisted_replicas(plan)),
             ]
@@ -111,23 +120,13 @@ impl PlanV1 {
                 .iter()
                 .flat_map(|lost| procedure::describe_checkpoint_order_effects(plan, lost))
                 .collect(),
-            not_included: packages::with_jobs(
-                plan,
-                [manual_follow_ups(plan), ssis.map(SsisChangeV1::follow_ups).unwrap_or_default()].concat(),
-            ),
-            left_out: leftovers::to_json(plan),
+            not_included: [follow_ups, left_out.to_lines()].concat(),
+            left_out,
             after_rollback: packages::after_rollback(plan),
             canceled_packages: packages::describe_cancellation(plan),
             phases: procedure::assign_ssis_procedure_phases(plan, &mut steps),
             now: "No step is done.".to_owned(),
-            not_on: setting_changes(plan)
-                .filter_map(|change| match &change.setting {
-                    Setting::Node(node) if [Value::None, Value::DOWN].contains(&change.to) => {
-                        Some(node.clone())
-                    }
-                    _ => None,
-                })
-                .collect(),
+            not_on: setting_changes(plan).filter_map(migration::leaving_node).cloned().collect(),
             needs: facts::preconditions(plan, &origin)
                 .into_iter()
                 .chain(package_checks::at_start(plan))
@@ -165,7 +164,7 @@ impl PlanV1 {
             .groups
             .fold(self.interruptions.iter().map(PlanInterruptionV1::to_line).chain(others.map(Line::from)));
 
-        let left_out = self.left_out_lines();
+        let left_out = self.left_out.to_lines();
         if lines.is_empty() && self.steps.iter().any(|step| !step.interrupts.is_empty()) {
             lines.push("The steps interrupt only the readers of a secondary.".to_owned());
         } else if lines.is_empty() {
@@ -371,6 +370,7 @@ fn interruptions_to_json(plan: &Plan, steps: &[SimulatedPlanStepV1]) -> Vec<Plan
         let start = &plan.initial_cluster;
         let kind = start.resource(name).map(|id| &start.estate().resources[id].kind);
         matches!(kind, Ok(ResourceKind::SqlServer { .. } | ResourceKind::AvailabilityGroup))
+            || plan.workloads.new_groups.contains(name)
     };
     let mut all: Vec<PlanInterruptionV1> = by_name
         .into_iter()

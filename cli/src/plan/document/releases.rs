@@ -3,8 +3,9 @@
 use std::collections::BTreeSet;
 
 use callboard_sim::model::version::{SqlVersion, WindowsVersion};
-use callboard_validator::change::{Setting, Software};
+use callboard_validator::change::{NewServer, Setting, Software};
 
+use super::migration::find_handover;
 use super::reasons::{plan_wide_safety_problem, safety_problem_at_step};
 use super::{join_with_and, setting_changes};
 use crate::json::plan::{SafetyCheckProblemV1, WarningWeight};
@@ -25,6 +26,10 @@ pub(super) fn describe_obstacle(obstacle: ReleaseObstacle) -> SafetyCheckProblem
             };
             format!("Windows Server {to} cannot follow {from}: {why}.")
         }
+        ReleaseObstacle::ClusteredInstance { from, to } => format!(
+            "A node joins a failover cluster instance only with its version. First replace the nodes with SQL Server \
+             {from}, and leave the upgrade to {to} for a second plan."
+        ),
         ReleaseObstacle::SqlServer { from, to } if to < from => format!(
             "SQL Server {to} cannot follow {from}: an older version cannot open the databases (error 948)."
         ),
@@ -61,12 +66,13 @@ pub(super) fn describe_unknown_release(windows: WindowsVersion) -> SafetyCheckPr
 
 pub(super) fn weight(warning: &ReleaseWarning) -> WarningWeight {
     match warning {
-        ReleaseWarning::DatabasesUpgraded { .. } => WarningWeight::Harm,
+        ReleaseWarning::DatabasesUpgraded { .. } | ReleaseWarning::UnclearVersion(_) => WarningWeight::Harm,
         ReleaseWarning::OlderReplicas { period, .. } | ReleaseWarning::SingleOwner { period, .. }
             if period.until.is_none() =>
         {
             WarningWeight::LastingRisk
         }
+        ReleaseWarning::NewerPartner { .. } => WarningWeight::LastingRisk,
         ReleaseWarning::SingleOwner { .. } | ReleaseWarning::TwoSubnets(_) => WarningWeight::GraveRisk,
         ReleaseWarning::OlderReplicas { .. } | ReleaseWarning::MixedCluster(_) => WarningWeight::Caution,
     }
@@ -88,6 +94,18 @@ pub(super) fn describe_warning(warning: &ReleaseWarning) -> SafetyCheckProblemV1
             );
             safety_problem_at_step(*step, "databases-upgraded", &[resource], text)
         }
+        ReleaseWarning::UnclearVersion(NewServer { name, release, is_stated, contradicting_build }) => {
+            let source = if *is_stated { "`sql-server`" } else { "build" };
+            let other = match contradicting_build {
+                Some(build) => format!("its `product-version` {build} contradicts that"),
+                None => "that is older than `sql-server` at the top of the file".to_owned(),
+            };
+            let text = format!(
+                "The plan takes {name} to run SQL Server {release}, as its {source} says, but {other}. Correct \
+                 `sql-server` or `product-version`, and plan again."
+            );
+            plan_wide_safety_problem("unclear-version", &[name], text)
+        }
         ReleaseWarning::MixedCluster(period) => {
             let text = format!(
                 "{}, the cluster is in mixed mode, which should last four weeks at most. Manage it from an \
@@ -103,6 +121,14 @@ pub(super) fn describe_warning(warning: &ReleaseWarning) -> SafetyCheckProblemV1
                 describe_period(*period)
             );
             safety_problem_at_step(period.from, "two-subnets", &[], text)
+        }
+        ReleaseWarning::NewerPartner { period, group } => {
+            let text = format!(
+                "{}, an automatic failover of {group} can upgrade its databases for good. To prevent that, give the \
+                 newer replicas `failover-mode = \"MANUAL\"`.",
+                describe_period(*period)
+            );
+            safety_problem_at_step(period.from, "newer-partner", &[group], text)
         }
         ReleaseWarning::OlderReplicas { period, group } => {
             let text = format!(
@@ -123,7 +149,9 @@ pub(super) fn describe_warning(warning: &ReleaseWarning) -> SafetyCheckProblemV1
 
 /// Returns the title of a plan that takes the nodes to a new release or subnet.
 pub(super) fn upgrade_title(plan: &Plan) -> Option<String> {
+    let is_migration = find_handover(plan).is_some();
     let products = setting_changes(plan).filter_map(|change| match &change.setting {
+        Setting::Release(Software::FunctionalLevel) if is_migration => None,
         Setting::Release(Software::SqlServer { .. }) => Some(format!("SQL Server {}", change.to)),
         Setting::Adapter(_) => Some(format!("the subnet {}", change.to)),
         Setting::Release(_) => Some(format!("Windows Server {}", change.to)),

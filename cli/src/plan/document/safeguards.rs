@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use callboard_validator::change::{Kind, LiveCluster, Setting, Value};
 
-use super::{installations, setting_changes, sql};
+use super::{installations, migration, setting_changes, sql};
 use crate::json::plan::{
     GuardedMove, LazySafeguards, PlacementHazard, PlanSafeguards, PlanV1, Safeguards, StepSafeguards,
 };
@@ -21,7 +21,7 @@ use crate::plan::planner::rehearsal::placement::{
 };
 use crate::plan::planner::rehearsal::routine::{RoutineStep, routine_of};
 use crate::plan::planner::rehearsal::targets::Target;
-use crate::plan::planner::step::Lifecycle;
+use crate::plan::planner::step::{Lifecycle, SettingChange, owning_object};
 use crate::plan::planner::{Plan, SimulatedStep};
 use crate::text::takeover::describe_objection;
 
@@ -44,6 +44,7 @@ fn find(plan: &Plan, reads_sql: bool) -> PlanSafeguards {
 
     let initial = &plan.initial_cluster;
     let retired = plan.workloads.offline(&plan.final_cluster);
+    let new_replicas = migration::new_replicas(plan);
     let both = forward.into_iter().zip(undo.into_iter().rev());
     let steps = Vec::from_iter(plan.steps.iter().zip(both).map(|(rehearsed, (forward, undo))| {
         let routine = routine_of(&rehearsed.step, initial);
@@ -55,6 +56,7 @@ fn find(plan: &Plan, reads_sql: bool) -> PlanSafeguards {
                 .flat_map(|one| warning_results(rehearsed, one, initial))
                 .collect(),
             routine,
+            primary_work: migration::primary_work(&rehearsed.step, &new_replicas),
             partners: installations::repaired_partners(&rehearsed.step),
             offline: plan
                 .workloads
@@ -79,11 +81,32 @@ fn find(plan: &Plan, reads_sql: bool) -> PlanSafeguards {
         steps,
         restarted,
         voters: steady_voters(plan),
+        handover: migration::find_handover(plan),
+        new_nodes: new_nodes(plan),
+        roles_losing_listener: setting_changes(plan)
+            .filter_map(|change| role_losing_listener(change, plan))
+            .collect(),
         workloads: installations::watched_workloads(plan),
         installations: installations::of_plan(plan),
         warning_proofs: secondaries_if(is_maintenance, &plan.final_cluster),
         warning_undo_proofs: secondaries_if(is_all_routine, initial),
     }
+}
+
+fn new_nodes(plan: &Plan) -> Vec<String> {
+    let mut nodes = plan.final_cluster.description().names(Kind::Node);
+    nodes.retain(|node| plan.initial_cluster.node(node).is_err());
+    nodes
+}
+
+/// Leaves out a group that is meant to end without a listener.
+fn role_losing_listener(change: &SettingChange, plan: &Plan) -> Option<String> {
+    let (Kind::Resource, group) = owning_object(&change.setting) else { return None };
+    plan.final_cluster.availability_group(group)?;
+
+    let has_listener = |cluster: &LiveCluster| !cluster.listeners(group).is_empty();
+    let loses_it = !has_listener(&change.cluster_after) && has_listener(&change.cluster_before);
+    change.role().filter(|_| loses_it && has_listener(&plan.final_cluster)).map(str::to_owned)
 }
 
 /// Lists the nodes and the witness whose loss during a run is no part of the plan.
@@ -93,8 +116,8 @@ fn steady_voters(plan: &Plan) -> Voters {
     let stays =
         |setting: Setting, values: &[Value]| stages().all(|stage| values.contains(&stage.read(&setting)));
 
-    let mut nodes = initial.description().names(Kind::Node);
-    nodes.retain(|node| stays(Setting::Node(node.clone()), &[Value::UP, Value::PAUSED]));
+    let mut nodes = [initial.description().names(Kind::Node), new_nodes(plan)].concat();
+    nodes.retain(|node| stays(Setting::Node(node.clone()), &[Value::UP, Value::PAUSED, Value::None]));
 
     let quorum = initial.read(&Setting::Witness);
     let witness = if let Value::Witness(_, name) = &quorum { Some(name.clone()) } else { None };

@@ -375,6 +375,7 @@ fn change_to_json(
         sensitive: matches!(setting, Setting::Property(_, property) if property.may_hold_password()),
         removal: commands::server_objects::removal_of_copy(setting),
         leeway: plan.leeway(change),
+        pins_default: change.pins_default(),
         sql: if make.is_some() { sql } else { Vec::new() },
         undo_sql: if undo.is_some() { undo_sql } else { Vec::new() },
         make,

@@ -1,7 +1,8 @@
 //! Finds the steps in which a newer release of SQL Server opens databases, and so upgrades them.
 
+use callboard_sim::decisions::availability::AvailabilityGroupView;
 use callboard_sim::impact;
-use callboard_sim::model::ids::ResourceId;
+use callboard_sim::model::ids::{ReplicaId, ResourceId};
 use callboard_sim::model::version::SqlVersion;
 use callboard_validator::change::LiveCluster;
 
@@ -19,6 +20,25 @@ pub(crate) struct DatabaseUpgrade {
 /// Returns the release that has the databases of a resource open.
 fn release_of_databases(cluster: &LiveCluster, resource: ResourceId) -> Option<SqlVersion> {
     impact::release_of_databases(cluster.estate(), cluster.simulation().world(), resource)
+}
+
+pub(crate) fn is_newer_than_primary(group: AvailabilityGroupView<'_>, replica: ReplicaId) -> bool {
+    group.release(group.primary()).is_some_and(|release| group.release(replica) > Some(release))
+}
+
+/// Iterates over the secondaries that would upgrade the databases in an automatic failover.
+pub(super) fn newer_automatic_partners(group: AvailabilityGroupView<'_>) -> impl Iterator<Item = ReplicaId> {
+    group
+        .secondaries()
+        .filter(move |id| group.is_automatic_failover_partner(*id) && is_newer_than_primary(group, *id))
+}
+
+/// Returns a secondary that is too old to get the databases of its primary.
+pub(super) fn older_secondary<'a>(cluster: &'a LiveCluster, group: &str) -> Option<&'a str> {
+    let view = cluster.availability_group(group)?;
+    view.secondaries()
+        .find(|id| view.is_older_than_primary(*id))
+        .map(|id| view.estate.replicas[id].server_name.as_str())
 }
 
 impl PlanStep {

@@ -14,6 +14,7 @@ use callboard_validator::words::names::{folded, same_name};
 use callboard_validator::words::resource_types::ResourceType;
 
 use super::differences::folders::moves_folders;
+use super::differences::releases::sql_instances;
 use super::differences::replicas::is_derived_from_replicas;
 use super::differences::{Differences, is_specified_in_estate};
 use super::order::Order;
@@ -159,6 +160,10 @@ impl Coverage<'_> {
             Key::Databases => {
                 edit.setting.a.is_some() && !is_removed && current.availability_group(&edit.name).is_some()
             }
+            // New servers bring their version along, and the old ones leave with theirs.
+            Key::SqlServerRelease if !sql_instances(desired).is_empty() => sql_instances(desired)
+                .into_iter()
+                .all(|software| self.is_as_desired(&Setting::Release(software))),
             Key::QuorumResource => self.is_as_desired(&Setting::Witness),
             Key::SystemFolders | Key::TempdbFolders | Key::DataFolders => {
                 moves_folders([current, desired], self.changed, &edit.name, key)

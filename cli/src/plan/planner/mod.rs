@@ -167,12 +167,14 @@ pub(crate) fn build_plan(
     let current = current.with_shortcuts(shortcuts::are_allowed());
     let (start, differences) = match goal {
         PlanGoal::ReachDesiredEstate { desired, renames, makes_repairs, copies_packages, .. } => {
+            let new_servers = desired.new_servers(&current);
             let desired = desired.clone().with_releases_stated_for(&current);
             let mut start = LiveCluster::new(current.with_setup_files_of(&desired), desired.clone())?;
             if series::allows_shortcuts(&start) {
                 start.defer_modes();
             }
-            let desired = LiveCluster::new(desired, ClusterDescription::default())?;
+            let desired = LiveCluster::new(desired, ClusterDescription::default())?
+                .without_outdated_observations(&start)?;
             let mut differences = Differences::between(&start, &desired, renames)?;
             if *makes_repairs {
                 let repairs = differences.repairs();
@@ -184,7 +186,7 @@ pub(crate) fn build_plan(
                 differences.leave_copies_to_script();
                 differences.put_ssis_addresses_first();
             }
-            (start, Differences { group_order, ..differences })
+            (start, Differences { group_order, new_servers, ..differences })
         }
         PlanGoal::PatchNodes { .. } | PlanGoal::TestDr { .. } => {
             let mut start = LiveCluster::new(current.clone(), current)?;

@@ -90,3 +90,12 @@ pub(crate) fn sql_instance_name(cluster: &LiveCluster, resource: &str) -> Option
         rest => Some(rest.strip_prefix(" (")?.strip_suffix(')')?.to_owned()),
     })
 }
+
+/// Returns the server name of a group's primary.
+pub(super) fn primary_of<'a>(cluster: &'a LiveCluster, group: &str) -> Option<&'a str> {
+    cluster.availability_group(group).map(|view| view.estate.replicas[view.primary()].server_name.as_str())
+}
+
+pub(super) fn host_of(server: &str) -> &str {
+    server.split('\\').next().unwrap_or(server)
+}

@@ -152,6 +152,11 @@ fn await_failover_target(cluster: &mut LiveCluster, setting: &Setting, to: &Valu
     cluster.write(&Setting::ReplicaTaskDone(Box::new(wait)), &Value::DONE)
 }
 
+/// Returns whether a setting has a value, and would keep it at the coming functional level.
+pub(super) fn needs_no_write(cluster: &LiveCluster, setting: &Setting, to: &Value) -> bool {
+    cluster.read(setting).is_equivalent_to(to) && !cluster.will_get_other_default(setting)
+}
+
 /// Simulates what the script does for one change: read, write, wait, and verify.
 fn apply_and_verify(
     cluster: &mut LiveCluster,
@@ -159,7 +164,7 @@ fn apply_and_verify(
     to: &Value,
     implied: &[(Setting, Value)],
 ) -> Result<(), Refusal> {
-    if cluster.read(setting).is_equivalent_to(to) {
+    if needs_no_write(cluster, setting, to) {
         return Ok(());
     }
     let healthy = health::healthy_replicas_around(cluster, setting);
@@ -276,6 +281,11 @@ impl SettingChange {
         } else {
             apply_and_verify(cluster, &self.setting, &self.from, &implied)
         }
+    }
+
+    /// Returns whether the change writes today's default, so that a new functional level does not replace it.
+    pub(crate) fn pins_default(&self) -> bool {
+        self.from.is_equivalent_to(&self.to) && self.cluster_before.will_get_other_default(&self.setting)
     }
 
     /// Returns true if secondaries get copies of databases, which takes as long as their size demands.

@@ -8,7 +8,7 @@ use callboard_sim::model::time::Millis;
 use callboard_validator::change::{AVAILABLE_STORAGE, Kind, LiveCluster, Setting};
 use callboard_validator::words::resource_types::ResourceType;
 
-use super::services::resources_of_service;
+use super::services::{availability_group_name, availability_groups, resources_of_service};
 use super::step::{PlanStep, time_between};
 
 /// The names and roles of a plan's workloads: the resources and services that clients use when the plan
@@ -29,6 +29,8 @@ pub(crate) struct WorkloadIndex {
     agents_and_network_names: BTreeSet<String>,
     /// The network names in the core role, which only administrators use.
     cluster_names: BTreeSet<String>,
+    /// The availability groups that the plan creates. Only their interruptions count, and not their absence.
+    pub(crate) new_groups: BTreeSet<String>,
 }
 
 /// A continuous period of a plan in which one workload (a resource or service that clients use) is offline.
@@ -104,6 +106,9 @@ impl WorkloadIndex {
                 }
             }
         }
+        let groups = availability_groups(desired).map(availability_group_name);
+        workloads.new_groups =
+            groups.filter(|name| start.resource(name).is_err()).map(str::to_owned).collect();
         workloads.initially_online = start.simulation().availability().online().cloned().collect();
         workloads
     }
@@ -133,10 +138,11 @@ impl WorkloadIndex {
         let online: HashSet<&String> = online().filter_map(|one| self.display_names.get(one)).collect();
         // A disk is no longer tracked as a workload once a service joins its role, so check its state
         // directly.
-        let serves = |name: &str| {
-            cluster.resource(name).is_ok_and(|id| cluster.simulation().world().serving(cluster.estate(), id))
-        };
-        self.display_names.values().filter(|name| !online.contains(name) && !serves(name)).cloned().collect()
+        self.display_names
+            .values()
+            .filter(|name| !online.contains(name) && !serves(cluster, name))
+            .cloned()
+            .collect()
     }
 
     /// Returns how long each resource or service that clients use was offline in the simulated time from
@@ -163,7 +169,9 @@ impl WorkloadIndex {
         after: &LiveCluster,
     ) -> BTreeMap<String, Millis> {
         let mut times = self.all_outage_times(before, after);
-        times.retain(|name, _| !self.agents_and_network_names.contains(name));
+        times.retain(|name, _| {
+            !self.agents_and_network_names.contains(name) && !self.new_groups.contains(name)
+        });
         times
     }
 
@@ -179,6 +187,13 @@ impl WorkloadIndex {
             {
                 let sum = times.entry(name.clone()).or_insert(Millis::ZERO);
                 *sum = *sum + added;
+            } else if let Workload::Resource(name) = workload
+                && added > Millis::ZERO
+                && self.new_groups.contains(name)
+                && serves(before, name)
+                && serves(after, name)
+            {
+                times.insert(name.clone(), added);
             }
         }
         times
@@ -243,6 +258,10 @@ impl WorkloadIndex {
     pub(crate) fn names_except_auxiliary(&self) -> BTreeSet<&String> {
         self.display_names.values().filter(|name| !self.agents_and_network_names.contains(*name)).collect()
     }
+}
+
+fn serves(cluster: &LiveCluster, resource: &str) -> bool {
+    cluster.resource(resource).is_ok_and(|id| cluster.simulation().world().serving(cluster.estate(), id))
 }
 
 /// Returns a function that looks up ascending keys in entries that are sorted by key. One pass serves all

@@ -50,6 +50,8 @@ const DR_TEST_FUNCTIONS: &str = include_str!("../../../powershell/apply/dr-test.
 /// Groups of functions that any plan may call. A script has a group only if it calls one of its functions.
 const OPTIONAL_FUNCTIONS: &[&str] = &[
     include_str!("../../../powershell/apply/outages.ps1"),
+    include_str!("../../../powershell/apply/handover.ps1"),
+    include_str!("../../../powershell/apply/new-servers.ps1"),
     include_str!("../../../powershell/apply/versions.ps1"),
     include_str!("../../../powershell/apply/builds.ps1"),
     include_str!("../../../powershell/apply/package-checks.ps1"),
@@ -257,6 +259,7 @@ fn plan_to_powershell(plan: &PlanV1, summary: &ChangeSummary<'_>) -> Vec<String>
         list_literal(&[summary.purpose, &summary.downtime[..]].concat())
     ));
     lines.push(format!("    NotOn     = {}", list_literal(&plan.not_on)));
+    lines.extend(plan.safeguards.handover.iter().map(safeguards::handover_entry));
     lines.extend(has_work(plan).then(|| "    HasWork   = $true".to_owned()));
     let guards = || plan.safeguards.steps.iter().flat_map(|step| [&step.forward, &step.undo]);
     lines.extend(guards().any(|one| !one.moves.is_empty()).then(|| "    HasMoves  = $true".to_owned()));
@@ -437,6 +440,7 @@ fn change_to_powershell(change: &PlanChangeV1, prints_undo: bool) -> String {
     ];
     lines.extend(ways.iter().flat_map(|way| way.entries(change.read.is_confirmation())));
     lines.extend(display_entries(change));
+    lines.extend(change.pins_default.then(|| "Pins = $true".to_owned()));
     if is_resumable(change) {
         lines.push("Resumable = $true".to_owned());
     }

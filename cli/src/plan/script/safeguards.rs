@@ -4,7 +4,7 @@ use super::{flag, list_literal, table_list, text_entries};
 use crate::json::plan::{
     GuardedMove, MoveKind, MoveTarget, PlacementHazard, PlanSafeguards, PlanV1, StepSafeguards,
 };
-use crate::json::routine::Routine;
+use crate::json::routine::{Handover, PrimaryWork, Routine};
 
 pub(super) fn targets_to_powershell(targets: &[MoveTarget]) -> Vec<String> {
     if targets.is_empty() {
@@ -32,7 +32,7 @@ pub(super) fn targets_to_powershell(targets: &[MoveTarget]) -> Vec<String> {
     lines
 }
 
-/// Renders the flags of `$Plan` that bring the checks of builds, downtime, partners and resumed nodes into a script.
+/// Renders the flags of `$Plan` that bring the checks of new replicas, builds, downtime, partners and resumed nodes into a script.
 pub(super) fn check_flags(plan: &PlanV1) -> impl Iterator<Item = String> {
     let PlanSafeguards { steps, installations, .. } = &*plan.safeguards;
     let names_update =
@@ -41,6 +41,7 @@ pub(super) fn check_flags(plan: &PlanV1) -> impl Iterator<Item = String> {
         |step: &StepSafeguards| matches!(step.routine, Some(Routine::Drain { .. } | Routine::Resume { .. }));
 
     let flags = [
+        ("AddsReplicas", steps.iter().any(|step| step.primary_work.is_some())),
         ("ChecksBuilds", names_update && !installations.is_empty()),
         ("HasDowntime", steps.iter().any(|step| !step.offline.is_empty())),
         ("HasPartners", steps.iter().any(|step| !step.partners.is_empty())),
@@ -51,11 +52,14 @@ pub(super) fn check_flags(plan: &PlanV1) -> impl Iterator<Item = String> {
 
 /// Renders the entries of `$Plan` with which a script finds its way out of a disturbed run.
 pub(super) fn way_out_entries(safeguards: &PlanSafeguards) -> Vec<String> {
-    let PlanSafeguards { voters, restarted, .. } = safeguards;
+    let PlanSafeguards { voters, restarted, new_nodes, roles_losing_listener, .. } = safeguards;
     let mut lines =
         vec!["    HasWayOut = $true".to_owned(), format!("    Nodes     = {}", list_literal(&voters.nodes))];
     if voters.witness.is_some() {
         lines.push(format!("    {}", text_entries([("Witness  ", voters.witness.as_ref())])));
+    }
+    for (key, names) in [("NewNodes ", new_nodes), ("Listeners", roles_losing_listener)] {
+        lines.extend((!names.is_empty()).then(|| format!("    {key} = {}", list_literal(names))));
     }
     if !restarted.is_empty() {
         lines.push(format!(
@@ -64,6 +68,22 @@ pub(super) fn way_out_entries(safeguards: &PlanSafeguards) -> Vec<String> {
         ));
     }
     lines
+}
+
+pub(super) fn handover_entry(Handover { first, second, step }: &Handover) -> String {
+    format!(
+        "    Handover  = @{{ {}; Step = {step} }}",
+        text_entries([("First", Some(first)), ("Second", Some(second))])
+    )
+}
+
+fn primary_work_entries(work: &PrimaryWork) -> String {
+    text_entries([
+        ("Role", Some(&work.role)),
+        ("Group", Some(&work.group)),
+        ("Primary", Some(&work.primary)),
+        ("Server", work.new_replica.as_ref()),
+    ])
 }
 
 /// Renders the kind of a routine step, its objects, and the directions in which it restores something.
@@ -97,9 +117,10 @@ fn join_positions(targets: &[usize]) -> String {
 }
 
 pub(super) fn step_entries(safeguards: &StepSafeguards) -> impl Iterator<Item = String> {
-    let StepSafeguards { forward, undo, offline, .. } = safeguards;
+    let StepSafeguards { forward, undo, offline, primary_work, .. } = safeguards;
     let lists = [
         (!offline.is_empty()).then(|| format!("Offline = {}", list_literal(offline))),
+        table_list("OnPrimary", primary_work.iter().map(primary_work_entries)),
         table_list("Moves", forward.moves.iter().map(move_entries)),
         table_list("UndoMoves", undo.moves.iter().map(move_entries)),
         table_list("Hazards", forward.hazards.iter().map(hazard_entries)),

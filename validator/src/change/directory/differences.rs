@@ -112,18 +112,8 @@ fn find_moved_spns<'a>(old: &'a Json, new: &Json) -> BTreeMap<String, &'a str> {
 
 impl Comparison<'_> {
     fn push(&mut self, account: &str, operation: DirectoryOperation, is_late: bool) {
-        let is_empty = match &operation {
-            DirectoryOperation::Set(keys) => keys.is_empty(),
-            DirectoryOperation::Add(lists) | DirectoryOperation::Remove(lists) => lists.is_empty(),
-            DirectoryOperation::Create(_)
-            | DirectoryOperation::Check(_)
-            | DirectoryOperation::MoveSpns { .. } => false,
-        };
-        self.tasks.extend((!is_empty).then(|| DirectoryTask {
-            account: account.to_owned(),
-            operation,
-            is_late,
-        }));
+        let task = DirectoryTask { account: account.to_owned(), operation, is_late };
+        self.tasks.extend((!task.is_empty()).then_some(task));
     }
 
     /// Returns the settings of a table that the desired estate changes, with both values.

@@ -1,6 +1,7 @@
 //! The work in Active Directory that a plan asks of a person, one account at a time.
 
 mod differences;
+mod spns;
 mod users;
 
 use std::fmt;
@@ -8,6 +9,7 @@ use std::fmt;
 use serde_json::Value as Json;
 
 pub use self::differences::DirectoryDifferences;
+pub use self::spns::SpnServer;
 use super::cluster::{LiveCluster, Refusal};
 use super::object::{find_or_insert_table, list_items, list_items_mut, set_listed, text_or_empty};
 use crate::document::keys::Key;
@@ -37,6 +39,16 @@ pub enum DirectoryOperation {
     /// Takes the SPNs of one host from another account.
     MoveSpns {
         from: String,
+        host: String,
+        spns: Vec<String>,
+    },
+    /// Registers the SPNs of one host, once it answers under this account.
+    AddSpns {
+        host: String,
+        spns: Vec<String>,
+    },
+    /// Deletes the SPNs of one host, once it answers under another account.
+    RemoveSpns {
         host: String,
         spns: Vec<String>,
     },
@@ -92,6 +104,21 @@ impl DirectoryTask {
             DirectoryOperation::MoveSpns { from, host, .. } => {
                 format!("Move the SPNs of {host} from {from} to {account}")
             }
+            DirectoryOperation::AddSpns { host, .. } => format!("Register the SPNs of {host} on {account}"),
+            DirectoryOperation::RemoveSpns { host, .. } => {
+                format!("Remove the SPNs of {host} from {account}")
+            }
+        }
+    }
+
+    /// Returns whether the task has nothing to do.
+    pub fn is_empty(&self) -> bool {
+        use DirectoryOperation::*;
+        match &self.operation {
+            Set(keys) => keys.is_empty(),
+            Add(lists) | Remove(lists) => lists.is_empty(),
+            MoveSpns { spns, .. } | AddSpns { spns, .. } | RemoveSpns { spns, .. } => spns.is_empty(),
+            Create(_) | Check(_) => false,
         }
     }
 
@@ -123,6 +150,10 @@ impl DirectoryTask {
                 set_items(table_mut(directory, from), Key::ServicePrincipalName, spns, is_undo);
                 set_items(table_mut(directory, &self.account), Key::ServicePrincipalName, spns, !is_undo);
             }
+            DirectoryOperation::AddSpns { spns, .. } | DirectoryOperation::RemoveSpns { spns, .. } => {
+                let adds = matches!(self.operation, DirectoryOperation::AddSpns { .. }) != is_undo;
+                set_items(table_mut(directory, &self.account), Key::ServicePrincipalName, spns, adds);
+            }
         }
     }
 }
@@ -140,6 +171,12 @@ impl fmt::Display for DirectoryTask {
             }
             DirectoryOperation::MoveSpns { from, host, .. } => {
                 write!(f, "Move of the SPNs of {host} from {from} to {account}")
+            }
+            DirectoryOperation::AddSpns { host, .. } => {
+                write!(f, "Registration of the SPNs of {host} on {account}")
+            }
+            DirectoryOperation::RemoveSpns { host, .. } => {
+                write!(f, "Removal of the SPNs of {host} from {account}")
             }
         }
     }

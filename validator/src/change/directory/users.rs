@@ -31,10 +31,9 @@ impl ClusterDescription {
 
     /// Returns whether a listed account has an SPN of SQL Server for a host.
     pub fn has_sql_spn(&self, host: &str) -> bool {
-        let accounts = list_items(&self.value("", Key::Directory)[Key::Accounts]).iter();
-        let spns = accounts.flat_map(|one| list_items(&one[Key::ServicePrincipalName]));
-        spns.filter_map(|spn| SpnParts::parse(text_or_empty(spn)))
-            .any(|spn| same_name(spn.class, "MSSQLSvc") && same_name(spn.short_host(), host))
+        self.sql_spns()
+            .filter_map(|(spn, _)| SpnParts::parse(spn))
+            .any(|spn| same_name(spn.short_host(), host))
     }
 
     /// Names the services that log on with an account, and the node or network name that it stands for.

@@ -136,6 +136,7 @@ pub(super) fn describe_overridable_blocker(
                  Look at `owner-node`, possible owners, networks and services."
             ),
         ),
+        OverridableBlocker::Violation(violation) => super::violations::describe(violation),
         OverridableBlocker::Edit(blocker) => super::edits::describe_blocker(blocker),
         OverridableBlocker::Unready(target) => takeover::describe_target(target),
         OverridableBlocker::HarmfulMove(harm) => takeover::describe_harm(harm, wording),
@@ -204,6 +205,10 @@ pub(super) fn describe_overridable_blocker(
         OverridableBlocker::BadOwner(BadOwner { role, node, resource, problem: flaw }) => {
             let (kind, words) = match flaw {
                 ProblemAfterMove::Offline => ("offline-on-node", "does not come online"),
+                ProblemAfterMove::TooNewToCommit => (
+                    "offline-on-node",
+                    "commits nothing, because its required secondaries have an older version",
+                ),
                 ProblemAfterMove::WrongConfiguration => {
                     (super::edits::WRONG_CONFIGURATION, "is Online with a wrong configuration")
                 }

@@ -5,6 +5,7 @@ mod edits;
 pub(super) mod readers;
 mod scenarios;
 mod uncertainties;
+mod violations;
 mod warnings;
 
 use self::blockers::{describe_hard_blocker, describe_overridable_blocker, describe_unread_setting};

@@ -7,6 +7,7 @@ use crate::json::plan::{SafetyCheckProblemV1, WarningWeight};
 use crate::plan::document::{Objectives, groups, join_with_and, releases};
 use crate::plan::planner::gate::edits::EditWarning;
 use crate::plan::planner::gate::reasons::{DnsWait, GroupWarning, PlanWarning, WhyNotReady};
+use crate::plan::planner::rehearsal::violations::ViolationKind;
 use crate::text::line::{GROUP, Line, STEPS, Steps};
 use crate::text::phrases::{display_duration, quote_argument, singular_or_plural, to_sentence};
 use crate::text::transactions::describe_lost_coordinator;
@@ -23,6 +24,7 @@ pub(super) fn lasts(warning: &PlanWarning) -> bool {
         Release(_) => warning_weight(warning) == WarningWeight::LastingRisk,
         SideEffect(one) => one.until.is_none(),
         Edit(one) => matches!(one, EditWarning::ProtectedServiceAccount { .. }),
+        Violation(violation) => matches!(violation.kind, ViolationKind::LastCopyEvicted { .. }),
         NodeOverload { is_permanent, .. } => *is_permanent,
         PromiseNotKept(_)
         | ClientRequestRefused(_)
@@ -70,6 +72,7 @@ pub(super) fn warning_weight(warning: &PlanWarning) -> WarningWeight {
         | SsisdbInAvailabilityGroup(_)
         | AddressInNewSubnet { wait: DnsWait::Cached(_), .. }
         | Edit(_)
+        | Violation(_)
         | NodeOverload { is_permanent: true, .. } => WarningWeight::Harm,
         NewSinglePointOfFailure { .. }
         | NewWeakSite { .. }
@@ -150,6 +153,7 @@ fn describe_dns_wait(wait: DnsWait) -> String {
 
 pub(super) fn describe_plan_warning(caution: &PlanWarning, objectives: &Objectives) -> SafetyCheckProblemV1 {
     match caution {
+        PlanWarning::Violation(violation) => super::violations::describe(violation),
         PlanWarning::Edit(warning) => super::edits::describe_warning(warning),
         PlanWarning::Unready(target) => crate::plan::document::takeover::describe_target(target),
         PlanWarning::ShortLog(one) => crate::plan::document::side_effects::describe_short_log(one),

@@ -37,6 +37,14 @@ pub(crate) fn keeps_files_in_place([old, new]: [&ClusterDescription; 2], sql: &s
     old.accounts_for_edits() && are_known && stays && !FOLDER_KEYS.iter().any(loses_folder)
 }
 
+/// Returns whether the estates show that the system folders of an instance keep their paths.
+pub(crate) fn keeps_system_folders([old, new]: [&ClusterDescription; 2], sql: &str) -> bool {
+    let [before, after] = [old, new].map(|estate| folders(estate, sql, Key::SystemFolders));
+    let keeps_drive =
+        |folder: &String| locate(old, sql, folder).is_some() == locate(new, sql, folder).is_some();
+    !before.is_empty() && (after.is_empty() || after == before) && before.iter().all(keeps_drive)
+}
+
 /// Returns whether the steps that make the `changed` settings also make all changes to one list of folders. Files that
 /// leave a disk can go anywhere, but a new drive letter renames no folder.
 pub(crate) fn moves_folders(clusters: [&LiveCluster; 2], changed: &[Setting], sql: &str, key: Key) -> bool {

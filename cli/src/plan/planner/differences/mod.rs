@@ -1,6 +1,7 @@
 //! Stage 1: finds the objects to rename and the settings to change. A setting that the desired estate does
 //! not specify keeps its current value.
 
+pub(super) mod database_turns;
 pub(crate) mod folders;
 pub(crate) mod groups;
 mod new_nodes;
@@ -19,11 +20,12 @@ use callboard_sim::model::resource::ResourceKind;
 use callboard_validator::change::directory::DirectoryDifferences;
 use callboard_validator::change::ssis::stores::StoreMove;
 use callboard_validator::change::{
-    AVAILABLE_STORAGE, Key, Kind, LiveCluster, Refusal, Setting, Value, Volume, Witness,
+    AVAILABLE_STORAGE, Key, Kind, LiveCluster, NewServer, Refusal, Setting, Value, Volume, Witness,
 };
 use callboard_validator::words::names::same_name;
 use callboard_validator::words::resource_types::ResourceType;
 
+use self::database_turns::DatabaseTurns;
 use self::groups::GroupDifferences;
 use self::packages::PackageCopy;
 use self::releases::ReleaseObstacle;
@@ -61,6 +63,8 @@ pub(super) struct Differences {
     /// What SQL Server changes for availability groups. It is not in `changes`.
     pub(super) groups: GroupDifferences,
     pub(super) group_order: GroupOrder,
+    pub(super) database_turns: DatabaseTurns,
+    pub(super) new_servers: Vec<NewServer>,
     /// The work in Active Directory. It is not in `changes`.
     pub(super) directory: DirectoryDifferences,
     /// The manual work that the operator must do before the first step of the plan.
@@ -174,6 +178,8 @@ impl Differences {
             desired,
             changes: Vec::new(),
             groups: GroupDifferences::default(),
+            database_turns: DatabaseTurns::default(),
+            new_servers: Vec::new(),
             directory: DirectoryDifferences::default(),
             manual_preparations: subnet_moves.iter().map(SubnetMove::preparation).collect(),
             subnet_moves,
@@ -210,6 +216,7 @@ impl Differences {
             )));
         }
         differences.separate_groups();
+        differences.database_turns = DatabaseTurns::choose(&differences);
         differences
             .manual_follow_ups
             .extend(replicas::unplanned_replica_changes(&current, &differences.desired));
@@ -233,6 +240,8 @@ impl Differences {
             desired,
             changes: Vec::new(),
             groups: GroupDifferences::default(),
+            database_turns: DatabaseTurns::default(),
+            new_servers: Vec::new(),
             directory: DirectoryDifferences::default(),
             manual_preparations: Vec::new(),
             manual_follow_ups: Vec::new(),
@@ -242,6 +251,11 @@ impl Differences {
             package_copies: Vec::new(),
             store_moves: Vec::new(),
         }
+    }
+
+    /// Returns false for a stored plan in which each kind of task has a fixed place.
+    pub(super) fn checks_each_step(&self) -> bool {
+        self.current.description().rules().checks_each_step
     }
 
     /// Others may use an old account without the estate showing it, so no step deletes one.
@@ -392,6 +406,12 @@ impl Differences {
                     if current.service(node, service).is_err() || to == Value::None =>
                 {
                     false
+                }
+                Setting::Property(_, property)
+                    if desired.description().has_explicit_value(name, property.estate_key())
+                        && current.will_get_other_default(setting) =>
+                {
+                    true
                 }
                 _ => differs || !current.is_known(setting),
             }

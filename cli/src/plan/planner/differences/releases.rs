@@ -2,11 +2,14 @@
 
 use std::collections::BTreeSet;
 
+use callboard_sim::decisions::availability::AvailabilityGroupView;
 use callboard_sim::decisions::availability::catalog;
 use callboard_sim::model::version::{SqlVersion, WindowsVersion};
 use callboard_validator::change::{Key, Kind, LiveCluster, Setting, Software, Value};
 
 use super::Differences;
+use super::replicas::{availability_group_name, availability_groups, matching_replica};
+use crate::plan::planner::services::is_sql_instance;
 
 /// A reason why no upgrade leads to a desired release.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -15,10 +18,16 @@ pub(crate) enum ReleaseObstacle {
     Windows { from: WindowsVersion, to: WindowsVersion },
     /// Setup does not turn `from` into `to`.
     SqlServer { from: SqlVersion, to: SqlVersion },
+    /// Every node of the clustered instances is replaced by one with the release `to`.
+    ClusteredInstance { from: SqlVersion, to: SqlVersion },
 }
 
 pub(crate) fn sql_release(cluster: &LiveCluster, software: &Software) -> Option<SqlVersion> {
     SqlVersion::named(&cluster.read(&Setting::Release(software.clone())).to_string())
+}
+
+pub(crate) fn is_clustered_sql(software: &Software) -> bool {
+    matches!(software, Software::SqlServer { instance: None, .. })
 }
 
 /// Lists the instances of SQL Server that run replicas or roles.
@@ -85,7 +94,31 @@ impl Differences {
             .filter(|to| !level.admits(*to))
             .map(|to| ReleaseObstacle::Windows { from: level, to })
             .chain(changed.iter().filter_map(of_sql))
+            .chain(self.find_replaced_instance())
+            .chain(availability_groups(&self.desired).filter_map(|group| self.find_older_successor(group)))
             .collect()
+    }
+
+    /// Finds a new server that is to be the primary of a desired group, but is older than today's primary.
+    fn find_older_successor(&self, new: AvailabilityGroupView<'_>) -> Option<ReleaseObstacle> {
+        let old = self.current.availability_group(availability_group_name(new))?;
+        let (from, to) = (old.release(old.primary())?, new.release(new.primary())?);
+        let is_new = matching_replica(new, new.primary(), &self.current).is_none();
+        (is_new && to < from).then_some(ReleaseObstacle::SqlServer { from, to })
+    }
+
+    fn find_replaced_instance(&self) -> Option<ReleaseObstacle> {
+        let [old, new] = [&self.current, &self.desired]
+            .map(|cluster| Vec::from_iter(sql_instances(cluster).into_iter().filter(is_clustered_sql)));
+        let from = old.iter().filter_map(|software| sql_release(&self.current, software)).max()?;
+        let to = new.iter().filter_map(|software| sql_release(&self.desired, software)).min()?;
+
+        let mut instances =
+            self.current.estate().resources.iter().filter(|resource| is_sql_instance(resource));
+        let stays = instances.any(|instance| self.exists_in_both(Kind::Resource, &instance.name));
+        let is_replaced = new.iter().filter_map(Software::node).all(|node| self.current.node(node).is_err());
+        (self.checks_each_step() && stays && is_replaced && to > from)
+            .then_some(ReleaseObstacle::ClusteredInstance { from, to })
     }
 
     /// Drops the properties that differ only because the new release of Windows has other defaults.

@@ -104,7 +104,7 @@ impl SafetyGate {
     pub(super) fn settle_listener_accounts(&mut self, steps: &[PlanStep]) {
         for change in steps.iter().flat_map(|step| &step.changes) {
             let Setting::DirectoryTaskDone(task) = &change.setting else { continue };
-            let DirectoryOperation::MoveSpns { host, .. } = &task.operation else { continue };
+            let Some(host) = task.host_of_spns() else { continue };
             for (moved, _) in
                 change.cluster_after.description().dns_names().filter(|(_, name)| same_name(name, host))
             {

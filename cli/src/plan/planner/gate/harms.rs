@@ -64,6 +64,7 @@ impl SafetyGate {
                         matches!(one, Unready(target) if role.is_empty() || same_name(target.role(), &role))
                             || matches!(one, WorkloadsLeftOffline(names) if names.iter().any(is_in_role))
                             || is_bad_owner(one, ProblemAfterMove::Offline)
+                            || is_bad_owner(one, ProblemAfterMove::TooNewToCommit)
                     })
             }
             HarmKind::DataLoss | HarmKind::TwoClusters => false,

@@ -19,6 +19,7 @@ mod script;
 mod server_objects;
 mod takeover;
 mod updates;
+mod violations;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -93,6 +94,7 @@ impl SafetyGate {
         gate.check_values_are_known(differences, steps);
         gate.check_takeovers(steps, &rehearsal.moves);
         gate.check_desired_estate(differences);
+        gate.check_violations(differences, &rehearsal.violations);
         if let Some(blocker) = core_resources::refused_change(differences) {
             gate.hard_blockers.push(blocker);
         } else if let Some(blocked) = &order.blocked {

@@ -21,6 +21,7 @@ use crate::plan::planner::differences::releases::ReleaseObstacle;
 use crate::plan::planner::rehearsal::end_state::BadOwner;
 use crate::plan::planner::rehearsal::failures::FailureEvent;
 use crate::plan::planner::rehearsal::side_effects::StepSideEffect;
+use crate::plan::planner::rehearsal::violations::Violation;
 
 /// A reason why the change script would not reach the desired estate. It blocks the plan, even with
 /// `--override`.
@@ -180,6 +181,7 @@ pub(crate) enum OverridableBlocker {
     Unready(Box<UnreadyTarget>),
     HarmfulMove(Box<MoveHarm>),
     Edit(super::edits::EditBlocker),
+    Violation(Violation),
 }
 
 /// A risk that is reported, but does not block the change plan.
@@ -304,6 +306,7 @@ pub(crate) enum PlanWarning {
     /// A role moves again in its next failback window.
     PendingFailback(String),
     Edit(super::edits::EditWarning),
+    Violation(Violation),
     ShortLog(Box<super::held_logs::ShortLog>),
     Unready(Box<UnreadyTarget>),
 }

@@ -1,11 +1,11 @@
 //! Checks the releases that a plan leads to, and the time in which releases or subnets are mixed.
 
 use callboard_sim::model::version::{SqlVersion, WindowsVersion};
-use callboard_validator::change::{Key, LiveCluster, Setting, Software};
+use callboard_validator::change::{Key, LiveCluster, NewServer, Setting, Software};
 
 use super::SafetyGate;
 use super::reasons::{HardPlanBlocker, OverridableBlocker, PlanUncertainty, PlanWarning};
-use crate::plan::planner::databases::DatabaseUpgrade;
+use crate::plan::planner::databases::{DatabaseUpgrade, newer_automatic_partners};
 use crate::plan::planner::differences::Differences;
 use crate::plan::planner::differences::releases::{sql_instances, sql_release};
 use crate::plan::planner::differences::replicas::{availability_group_name, availability_groups};
@@ -19,12 +19,19 @@ pub(crate) enum ReleaseWarning {
         step: usize,
         upgrade: DatabaseUpgrade,
     },
+    /// The estate gives a new server two versions.
+    UnclearVersion(NewServer),
     /// The nodes run two releases of Windows.
     MixedCluster(Period),
     /// Some nodes are in the old subnet, and some in the new one.
     TwoSubnets(Period),
     /// An availability group has secondaries that are older than its primary.
     OlderReplicas {
+        period: Period,
+        group: String,
+    },
+    /// The desired estate gives an availability group an automatic partner that is newer than its primary.
+    NewerPartner {
         period: Period,
         group: String,
     },
@@ -74,6 +81,15 @@ impl SafetyGate {
             .extend(differences.release_obstacles.iter().copied().map(HardPlanBlocker::ReleaseCannotFollow));
         self.check_support(differences, steps);
         self.check_releases_are_known(differences);
+
+        // A build that was copied from an old server would quietly take an upgrade out of the plan.
+        let unclear = differences.new_servers.iter().filter(|server| {
+            server.contradicting_build.is_some()
+                || !server.is_stated && Some(server.release) < differences.desired.estate().sql_server
+        });
+        let unclear = unclear.filter(|_| differences.checks_each_step()).cloned();
+        self.warnings.extend(unclear.map(ReleaseWarning::UnclearVersion).map(PlanWarning::Release));
+
         for (step, one) in (1..).zip(steps) {
             let upgrades = one.database_upgrades().into_iter();
             self.warnings
@@ -81,6 +97,7 @@ impl SafetyGate {
                     PlanWarning::Release(ReleaseWarning::DatabasesUpgraded { step, upgrade })
                 }));
         }
+        self.warnings.extend(find_newer_partners(&differences.desired, steps).map(PlanWarning::Release));
         self.warnings.extend(mixed_states(&differences.current, steps).into_iter().map(PlanWarning::Release));
     }
 
@@ -134,6 +151,18 @@ impl SafetyGate {
             self.uncertainties.push(PlanUncertainty::UnknownSqlRelease(desired.cluster.windows));
         }
     }
+}
+
+fn has_newer_partner(cluster: &LiveCluster, group: &str) -> bool {
+    cluster.availability_group(group).is_some_and(|view| newer_automatic_partners(view).next().is_some())
+}
+
+fn find_newer_partners(desired: &LiveCluster, steps: &[PlanStep]) -> impl Iterator<Item = ReleaseWarning> {
+    let groups = availability_groups(desired).map(availability_group_name);
+    groups.filter(|group| has_newer_partner(desired, group)).filter_map(|group| {
+        let period = period_of(steps, |cluster| has_newer_partner(cluster, group))?;
+        Some(ReleaseWarning::NewerPartner { period, group: group.to_owned() })
+    })
 }
 
 fn mixed_states(start: &LiveCluster, steps: &[PlanStep]) -> Vec<ReleaseWarning> {

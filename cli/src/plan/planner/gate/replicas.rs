@@ -22,12 +22,6 @@ fn has_automatic_failover_partner(group: AvailabilityGroupView<'_>) -> bool {
     group.secondaries().any(|replica| group.is_automatic_failover_partner(replica))
 }
 
-/// Returns whether an instance has a database outside any group, over which no copy can be seeded or restored.
-fn has_own_database(cluster: &LiveCluster, server: &str, database: &str) -> bool {
-    let replicas = cluster.estate().replicas.iter().filter(|replica| same_name(&replica.server_name, server));
-    replicas.flat_map(|replica| &replica.health.other_databases).any(|name| same_name(name, database))
-}
-
 fn primary_name(group: AvailabilityGroupView<'_>) -> String {
     group.estate.replicas[group.primary()].server_name.clone()
 }
@@ -204,26 +198,30 @@ impl SafetyGate {
             _ => return,
         };
         let Some(view) = change.cluster_after.availability_group(group) else { return };
-        let (primary, had) =
-            (primary_name(view), change.cluster_before.description().text_values(group, Key::Databases));
-        let mut added = view.group.databases.iter().flatten().filter(|name| !had.contains(name));
-        if let Some(name) = added.find(|name| change.cluster_before.has_old_copy(&primary, name)) {
-            let why =
-                Refusal(format!("{name} is RESTORING on {primary}, which was a secondary of its old group"));
-            self.hard_blockers.push(HardPlanBlocker::StepRefused { title: step.title.clone(), why });
-        }
+        let before = &change.cluster_before;
+        let had = before.description().text_values(group, Key::Databases);
         for secondary in view.secondaries().map(|id| &view.estate.replicas[id].server_name) {
             let is_new = only.is_some_and(|only| same_name(only, secondary));
             let mut copied =
                 view.group.databases.iter().flatten().filter(|name| is_new || !had.contains(name));
-            if let Some(name) = copied.find(|name| has_own_database(&change.cluster_before, secondary, name))
-            {
-                let why = Refusal(format!(
-                    "{secondary} already has a database {name}; drop or rename it there, and import again"
-                ));
-                self.hard_blockers.push(HardPlanBlocker::StepRefused { title: step.title.clone(), why });
-            }
+            // No copy can be seeded or restored over a database.
+            let is_there = |name: &&String| before.servers_with_own_copy(name).contains(&secondary.as_str());
+            let Some(name) = copied.find(is_there) else { continue };
+
+            let is_only_copy =
+                !is_new && before.servers_with_own_copy(name).iter().all(|server| server == secondary);
+            let first = if is_only_copy {
+                format!("restore it on {} unless it is there, ", primary_name(view))
+            } else {
+                String::new()
+            };
+            let place = if is_only_copy { format!("on {secondary}") } else { "there".to_owned() };
+            let why = Refusal(format!(
+                "{secondary} already has a database {name}; {first}drop or rename it {place}, and import again"
+            ));
+            self.hard_blockers.push(HardPlanBlocker::StepRefused { title: step.title.clone(), why });
         }
+
         let down = view
             .secondaries()
             .filter(|id| !view.is_replica_up(*id))

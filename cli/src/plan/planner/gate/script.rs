@@ -185,10 +185,10 @@ impl SafetyGate {
                         changed.insert(setting.identity(), to.to_string().to_lowercase());
                     }
                 }
-                // In doubt, the script resumes at the earlier point, and renewing a checkpoint twice does no harm.
+                // In doubt, the script resumes at the earlier point, and renewing a checkpoint or a default twice does no harm.
                 let is_renewal =
                     matches!(change.setting, Setting::Checkpoint { .. }) && change.to == Value::PRESENT;
-                if !seen.insert(changed.clone()) && !is_renewal {
+                if !seen.insert(changed.clone()) && !is_renewal && !change.pins_default() {
                     return self
                         .hard_blockers
                         .push(HardPlanBlocker::StepProgressUndetectable { step: number });

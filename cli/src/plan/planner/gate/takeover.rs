@@ -2,11 +2,14 @@
 
 use std::collections::BTreeMap;
 
+use callboard_sim::delegation::spn::SpnParts;
 use callboard_sim::impact::cause::CauseId;
 use callboard_sim::impact::readiness::{Gravity, MetObjection, Occasion, meaning_of_flaw};
+use callboard_sim::model::flaw::{Flaw, FlawKind};
 use callboard_sim::model::ids::{GroupId, NodeId};
 use callboard_sim::model::version::SqlVersion;
 use callboard_validator::change::{LiveCluster, Setting, Software};
+use callboard_validator::words::names::same_name;
 
 use super::SafetyGate;
 use super::reasons::{OverridableBlocker, PlanUncertainty, PlanWarning, UnreadyTarget};
@@ -16,7 +19,7 @@ use crate::plan::planner::step::PlanStep;
 impl SafetyGate {
     pub(super) fn check_takeovers(&mut self, steps: &[PlanStep], moves: &[RoleMoveAssessment]) {
         let Some(first) = steps.first() else { return };
-        let mut check = Check { gate: self, start: first.cluster_before(), seen: BTreeMap::new() };
+        let mut check = Check { gate: self, start: first.cluster_before(), steps, seen: BTreeMap::new() };
         for (number, step) in (1..).zip(steps) {
             for met in find_objections(step) {
                 check.add(number, step.cluster_before(), &met);
@@ -62,6 +65,7 @@ fn target_of_setup(step: &PlanStep, role: GroupId) -> Option<NodeId> {
 struct Check<'a> {
     gate: &'a mut SafetyGate,
     start: &'a LiveCluster,
+    steps: &'a [PlanStep],
     /// The objections that were reported with their causes, by role.
     seen: BTreeMap<String, Vec<(MetObjection, Vec<CauseId>)>>,
 }
@@ -72,6 +76,14 @@ impl Check<'_> {
         let role = &estate.groups[met.role].name;
         let is_failback = self.start.owner(role) == Some(&estate.cluster.nodes[met.node].name);
         if is_failback && met.objection.flaw().is_some_and(|flaw| meaning_of_flaw(flaw.kind).ends_at_failback)
+        {
+            return;
+        }
+        if met
+            .objection
+            .flaw()
+            .zip(self.steps.get(step))
+            .is_some_and(|(flaw, next)| registers_missing_spn(next, flaw))
         {
             return;
         }
@@ -89,6 +101,20 @@ impl Check<'_> {
             Gravity::Irrelevant => {}
         }
     }
+}
+
+/// Returns whether a step gives a listener the SPN that a flaw is about.
+fn registers_missing_spn(step: &PlanStep, flaw: &Flaw) -> bool {
+    let has_spn = |cluster: &LiveCluster| {
+        cluster.description().sql_spns().any(|(spn, _)| {
+            SpnParts::parse(spn).is_some_and(|parts| same_name(parts.short_host(), &flaw.subject))
+                && cluster.server_of_spn(spn).is_some_and(|server| server.is_in_use)
+        })
+    };
+
+    matches!(flaw.kind, FlawKind::ListenerWithoutSpn | FlawKind::SpnWithOtherPort)
+        && !has_spn(step.cluster_before())
+        && has_spn(step.cluster_after())
 }
 
 /// One account is one thing to fix, on however many nodes it shows.

@@ -17,7 +17,7 @@ use super::changed;
 use super::databases::DatabaseUpgrade;
 use super::differences::Differences;
 use super::series;
-use super::step::{Lifecycle, PlanStep, SettingChange, is_set_only_by_its_step};
+use super::step::{Lifecycle, PlanStep, SettingChange, is_set_only_by_its_step, needs_no_write};
 use super::tasks::Task;
 use super::workloads::WorkloadIndex;
 
@@ -148,7 +148,7 @@ fn simulate_task(
     };
     let (mut cluster, mut changes) = (cluster.clone(), Vec::new());
     for (at, (setting, to, lifecycle)) in task.writes.iter().enumerate() {
-        if cluster.read(setting).is_equivalent_to(to) && is_certain(setting, *lifecycle) {
+        if needs_no_write(&cluster, setting, to) && is_certain(setting, *lifecycle) {
             continue;
         }
         if series::work_of(setting).is_none() {

@@ -53,7 +53,7 @@ fn of_blocker(blocker: &mut OverridableBlocker) -> Novelty<'_> {
         Unready(target) => vec![&mut target.step],
         HarmfulMove(harm) => vec![&mut harm.step],
         NotWorking(effect) => steps_of(effect),
-        Edit(_) => return Novelty::OfThePlan,
+        Edit(_) | Violation(_) => return Novelty::OfThePlan,
         ResourceCannotComeOnline { .. }
         | WorkloadsLeftOffline(_)
         | PromiseBroken(_)
@@ -107,6 +107,7 @@ fn of_warning(warning: &mut PlanWarning) -> Novelty<'_> {
         | PendingFailback(_) => Novelty::News(Vec::new()),
         ShortLog(log) => Novelty::News(log.steps.iter_mut().collect()),
         Edit(_)
+        | Violation(_)
         | PossiblyRenamedDisk { .. }
         | Release(_)
         | Group { .. }

@@ -11,6 +11,7 @@ use callboard_sim::verdict::diagnosis::grid::Grid;
 use callboard_validator::change::{Kind, LiveCluster};
 
 use super::failures::offline_after_loss;
+use crate::plan::planner::databases::is_newer_than_primary;
 use crate::plan::planner::step::{PlanStep, run_until_stable};
 use crate::plan::planner::workloads::WorkloadIndex;
 
@@ -27,6 +28,8 @@ pub(crate) struct BadOwner {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum ProblemAfterMove {
     Offline,
+    /// The group requires synchronized secondaries, and the others are too old to get its data.
+    TooNewToCommit,
     WrongConfiguration,
 }
 
@@ -66,7 +69,7 @@ fn find_bad_owners(cluster: &LiveCluster, roles: &BTreeSet<&str>) -> Vec<BadOwne
         let known = found.len();
         for (id, node) in estate.cluster.nodes.pairs() {
             let result = grid.try_move(role, id);
-            let offline = result.offline.map(|one| (one, ProblemAfterMove::Offline));
+            let offline = result.offline.map(|one| (one, explain_offline(cluster, &group.name, &node.name)));
             let misconfigured = result.misconfigured.map(|one| (one, ProblemAfterMove::WrongConfiguration));
             found.extend(offline.or(misconfigured).map(|(resource, problem)| BadOwner {
                 role: group.name.clone(),
@@ -78,6 +81,15 @@ fn find_bad_owners(cluster: &LiveCluster, roles: &BTreeSet<&str>) -> Vec<BadOwne
         sound.extend(class.filter(|_| found.len() == known));
     }
     found
+}
+
+fn explain_offline(cluster: &LiveCluster, role: &str, node: &str) -> ProblemAfterMove {
+    let place = cluster.availability_group_in_role(role).zip(cluster.node(node).ok());
+    let is_too_new = place.is_some_and(|(view, node)| {
+        view.group.required_synchronized_secondaries > 0
+            && view.replica_on_node(node).is_some_and(|id| is_newer_than_primary(view, id))
+    });
+    if is_too_new { ProblemAfterMove::TooNewToCommit } else { ProblemAfterMove::Offline }
 }
 
 /// Returns each node whose loss takes workloads down that survive it today, with those workloads.

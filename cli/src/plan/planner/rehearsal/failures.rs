@@ -7,7 +7,7 @@ use callboard_sim::impact::wrong_configurations;
 use callboard_sim::model::ids::ReplicaId;
 use callboard_sim::model::scenario::Action;
 use callboard_sim::model::time::Millis;
-use callboard_validator::change::{Kind, LiveCluster, Refusal, Setting, Software, Value};
+use callboard_validator::change::{Kind, LiveCluster, Refusal, ReplicaOperation, Setting, Software, Value};
 
 use super::like_steps;
 use crate::plan::planner::changed;
@@ -132,6 +132,17 @@ pub(super) fn mark_irreversible(steps: &[PlanStep], failures: &mut [StepFailures
     }
 }
 
+fn removes_older_replica(change: &SettingChange) -> bool {
+    let Setting::ReplicaTaskDone(task) = &change.setting else { return false };
+    let Some(group) = change.cluster_before.availability_group(&task.availability_group) else {
+        return false;
+    };
+    let mut older = group.secondaries().filter(|replica| group.is_older_than_primary(*replica));
+
+    matches!(task.operation, ReplicaOperation::Remove(_))
+        && older.any(|replica| group.estate.replicas[replica].server_name == task.replica)
+}
+
 /// Returns the stable state of the cluster after a node has lost power.
 fn simulate_node_loss(cluster: &LiveCluster, node: &str) -> LiveCluster {
     let mut cluster = cluster.clone();
@@ -222,6 +233,9 @@ impl FailureSimulator<'_> {
     ) -> Result<BTreeMap<String, Millis>, Refusal> {
         let (from, wanted) = (cluster.clone(), step.cluster_before());
         step.changes.iter().rev().try_for_each(|change| change.undo(cluster))?;
+        if wanted.description().rules().checks_each_step && removes_older_replica(step.last_change()) {
+            return Err(Refusal("its version cannot open the upgraded databases".to_owned()));
+        }
         let can_differ = changed::settings(wanted, cluster);
         if let Some(setting) = self.changed_settings.iter().find(|setting| {
             can_differ(setting) && !cluster.read(setting).is_equivalent_to(&wanted.read(setting))
@@ -297,10 +311,8 @@ impl FailureSimulator<'_> {
         interrupted.retain(|name, _| !still_offline.contains(name));
         let still_offline = &still_offline - &self.intentionally_offline;
         let offline_anyway = match &event {
-            FailureEvent::NodeLost(node) if !still_offline.is_empty() => {
-                let simulate = || offline_after_loss(self.steps[0].cluster_before(), node, self.workloads);
-                &still_offline
-                    & &*self.lost_at_start.borrow_mut().entry(node.clone()).or_insert_with(simulate)
+            FailureEvent::NodeLost(node) => {
+                still_offline.iter().filter(|workload| self.is_lost_today(workload, node)).cloned().collect()
             }
             _ => BTreeSet::new(),
         };
@@ -330,6 +342,24 @@ impl FailureSimulator<'_> {
             offline_due_to_plan: offline,
             recovery,
         }
+    }
+
+    /// Returns whether the loss of a node leaves a workload offline before the plan too. If a group requires all of its
+    /// secondaries, it survives no loss today, so a new node counts like today's primary.
+    fn is_lost_today(&self, workload: &str, node: &str) -> bool {
+        let start = self.steps[0].cluster_before();
+        let needy_group = start.availability_group(workload).filter(|view| {
+            let synchronous =
+                view.secondaries().filter(|id| view.estate.replicas[*id].modes.is_synchronous());
+            usize::from(view.group.required_synchronized_secondaries) >= synchronous.count().max(1)
+        });
+        let node = match needy_group.filter(|_| start.node(node).is_err()) {
+            Some(view) => view.estate.cluster.nodes[view.replica_node(view.primary())].name.as_str(),
+            None => node,
+        };
+
+        let simulate = || offline_after_loss(start, node, self.workloads);
+        self.lost_at_start.borrow_mut().entry(node.to_owned()).or_insert_with(simulate).contains(workload)
     }
 
     /// Returns true if a recovery method brings the resources and services in `offline` back online. Like an

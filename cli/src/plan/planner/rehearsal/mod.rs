@@ -18,6 +18,7 @@ pub(crate) mod routine;
 pub(crate) mod side_effects;
 pub(crate) mod targets;
 pub(crate) mod versions;
+pub(crate) mod violations;
 
 use std::ops::Range;
 use std::thread;
@@ -31,6 +32,7 @@ use self::end_state::BadOwner;
 use self::failures::StepFailures;
 use self::moves::RoleMoveAssessment;
 use self::side_effects::StepSideEffect;
+use self::violations::Violation;
 use super::differences::Differences;
 use super::order::Order;
 use super::series;
@@ -60,6 +62,7 @@ pub(super) struct Rehearsal {
     /// The same for sites.
     pub(super) weak_sites: Vec<(String, Vec<String>)>,
     pub(super) side_effects: Vec<StepSideEffect>,
+    pub(super) violations: Vec<Violation>,
 }
 
 impl Rehearsal {
@@ -146,6 +149,7 @@ impl Rehearsal {
             weak_nodes,
             weak_sites,
             side_effects: side_effects::find(differences, steps),
+            violations: if is_complete { violations::find(differences, steps) } else { Vec::new() },
         };
         if !can_undo_updates {
             failures::mark_irreversible(steps, &mut rehearsal.failures);

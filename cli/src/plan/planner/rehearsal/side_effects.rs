@@ -45,6 +45,13 @@ pub(super) fn find(differences: &Differences, steps: &[PlanStep]) -> Vec<StepSid
             });
         }
     }
+
+    // A listener that is being replaced is an outage, and its clients need no other server.
+    found.all.retain(|side_effect| {
+        !matches!(side_effect.effect, SideEffect::NoListener(_))
+            || side_effect.until.is_none()
+            || differences.current.listeners(&side_effect.group).is_empty()
+    });
     found.all
 }
 

@@ -1,4 +1,5 @@
 //! Places the work in Active Directory among the other tasks: before them, after them, or with a restart.
+//! For the SPNs of SQL Server, only stored plans keep this place. `spns` finds it for new ones.
 
 use callboard_sim::model::call::short_host_name;
 use callboard_validator::change::directory::{DirectoryOperation, DirectoryTask};
@@ -11,6 +12,10 @@ use super::{Task, order_sequentially};
 use crate::plan::planner::differences::Differences;
 use crate::plan::planner::services::resources_of_service;
 
+pub(super) fn directory_task(work: &DirectoryTask) -> Task {
+    Task::new(work.title()).with_write(Setting::DirectoryTaskDone(Box::new(work.clone())), Value::DONE)
+}
+
 pub(super) fn with_directory_tasks(mut others: Vec<Task>, differences: &Differences) -> Vec<Task> {
     if differences.directory.tasks.is_empty() {
         return others;
@@ -18,8 +23,7 @@ pub(super) fn with_directory_tasks(mut others: Vec<Task>, differences: &Differen
 
     let (mut early, mut moves, mut late) = (Vec::new(), Vec::new(), Vec::new());
     for work in &differences.directory.tasks {
-        let task = Task::new(work.title())
-            .with_write(Setting::DirectoryTaskDone(Box::new(work.clone())), Value::DONE);
+        let task = directory_task(work);
         match find_switch(work, &others, differences) {
             // Whatever waits for the new account waits for its SPNs too.
             Some(at) => moves.push((at, Task { provided: others[at].provided.clone(), ..task })),

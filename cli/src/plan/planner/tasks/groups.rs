@@ -1,12 +1,16 @@
 //! Plan tasks for whole availability groups, and the order of everything that SQL Server does for them.
 
+use std::cmp::Ordering;
+
 use callboard_validator::change::{
     GroupOperation, GroupTask, Key, Kind, LiveCluster, Setting, SqlOption, Value,
 };
 
 use super::Milestone::*;
+use super::server_objects::supply_tasks;
 use super::{Task, is_plain_stored_setting, listeners, order_sequentially, replicas};
 use crate::plan::planner::differences::Differences;
+use crate::plan::planner::differences::database_turns::Turn;
 use crate::plan::planner::differences::groups::GroupChange;
 use crate::plan::planner::step::Lifecycle;
 
@@ -113,16 +117,93 @@ pub(super) fn availability_group_tasks(differences: &Differences) -> Vec<Task> {
     tasks
         .extend(all.iter().filter(|group| group.is_dropped).flat_map(|group| drop_tasks(differences, group)));
     for group in kept() {
-        tasks.extend(operation_tasks(group, |one| matches!(one, GroupOperation::RemoveDatabase(_))));
+        tasks.extend(database_tasks(differences, group, Turn::BeforeFailover, Way::Leaves));
         tasks.extend(listeners::final_removal_task(differences, group));
     }
-    let changes = kept().flat_map(|group| change_tasks(differences, group));
-    tasks.extend(differences.group_order.arrange(&differences.current, changes.collect()));
+
+    let restarts = replicas::account_tasks(differences);
+    let (mut changes, mut irreversible, mut last) = (Vec::new(), Vec::new(), Vec::new());
+    for group in kept() {
+        let mut own = change_tasks(differences, group);
+        // Commits stop if more synchronized secondaries are required than there are, so the number rises last.
+        let follows_restarts = differences.checks_each_step() && !restarts.is_empty();
+        let list = if follows_restarts { &mut last } else { &mut own };
+        list.extend(operation_tasks(group, requires_more));
+
+        // Every group is seeded before the first one passes the point of no return.
+        let failover = own.iter().position(|task| matches!(task.writes[..], [(Setting::Owner(_), ..)]));
+        if let Some(at) =
+            failover.filter(|_| differences.checks_each_step() && is_upgraded(differences, &group.name))
+        {
+            irreversible.extend(own.drain(at..));
+        }
+        changes.extend(own);
+    }
+    tasks.extend(differences.group_order.arrange(&differences.current, [changes, irreversible].concat()));
+
+    tasks.extend(database_tasks_in(Turn::AfterFailover, differences));
     tasks
         .extend(all.iter().filter(|group| group.is_new).flat_map(|group| creation_tasks(differences, group)));
-    tasks.extend(replicas::account_tasks(differences));
+    tasks.extend(restarts.into_iter().chain(last));
     let ports = all.iter().flat_map(|group| listeners::port_tasks(differences, group));
     order_sequentially("replicas", tasks).into_iter().chain(ports).collect()
+}
+
+fn is_upgraded(differences: &Differences, group: &str) -> bool {
+    let [old, new] = [&differences.current, &differences.desired]
+        .map(|cluster| cluster.availability_group(group).and_then(|view| view.release(view.primary())));
+    old.is_some() && new > old
+}
+
+/// Compares the new number of required secondaries with the old one, if the operation sets it.
+fn compare_required(operation: &GroupOperation) -> Option<Ordering> {
+    let GroupOperation::SetOption { key: key @ Key::RequiredSynchronizedSecondaries, from, to } = operation
+    else {
+        return None;
+    };
+    Some(key.to_windows_number(to).cmp(&key.to_windows_number(from)))
+}
+
+fn requires_more(operation: &GroupOperation) -> bool {
+    compare_required(operation) == Some(Ordering::Greater)
+}
+
+/// Builds the tasks that need today's primary, and those that the failovers and restarts of an upgrade rely on.
+pub(super) fn tasks_before_node_work(differences: &Differences) -> Vec<Task> {
+    if !differences.checks_each_step() || !differences.has_node_work() {
+        return Vec::new();
+    }
+
+    let mut tasks = Vec::new();
+    for group in differences.groups.changes.iter().filter(|group| !group.is_dropped) {
+        let Some(view) = differences.current.availability_group(&group.name) else { continue };
+        tasks.extend(operation_tasks(group, |operation| compare_required(operation) == Some(Ordering::Less)));
+        tasks.extend(supply_tasks(differences, view));
+    }
+    [tasks, database_tasks_in(Turn::BeforeNodeWork, differences)].concat()
+}
+
+#[derive(Clone, Copy, PartialEq)]
+enum Way {
+    Leaves,
+    Joins,
+}
+
+fn database_tasks_in(turn: Turn, differences: &Differences) -> Vec<Task> {
+    let mut tasks = Vec::new();
+    for way in [Way::Leaves, Way::Joins] {
+        tasks.extend(
+            differences.groups.changes.iter().flat_map(|group| database_tasks(differences, group, turn, way)),
+        );
+    }
+    tasks
+}
+
+fn database_tasks(differences: &Differences, group: &GroupChange, turn: Turn, way: Way) -> Vec<Task> {
+    operation_tasks(group, |operation| {
+        differences.database_turns.of(&group.name, operation) == Some(turn)
+            && matches!(operation, GroupOperation::AddDatabase(_)) == (way == Way::Joins)
+    })
 }
 
 fn operation_tasks(group: &GroupChange, is_due: impl Fn(&GroupOperation) -> bool) -> Vec<Task> {
@@ -137,25 +218,15 @@ fn operation_tasks(group: &GroupChange, is_due: impl Fn(&GroupOperation) -> bool
 /// Orders the tasks of a group that stays.
 fn change_tasks(differences: &Differences, group: &GroupChange) -> Vec<Task> {
     let Some(replicas) = replicas::ReplicaTasks::of(differences, &group.name) else { return Vec::new() };
-    // Commits stop if more synchronized secondaries are required than there are, so the number rises last.
-    let requires_more = |operation: &GroupOperation| {
-        matches!(
-            operation,
-            GroupOperation::SetOption { key: key @ Key::RequiredSynchronizedSecondaries, from, to }
-                if key.to_windows_number(to) > key.to_windows_number(from)
-        )
-    };
     let [new_subnets, old_subnets] =
         listeners::change_tasks(differences, group, replicas.may_reach_new_subnet);
     [
         operation_tasks(group, |one| matches!(one, GroupOperation::SetOption { .. }) && !requires_more(one)),
         replicas.preparations,
-        // A new database is on the present primary, so it joins before a failover.
-        operation_tasks(group, |one| matches!(one, GroupOperation::AddDatabase(_))),
+        database_tasks(differences, group, Turn::BeforeFailover, Way::Joins),
         new_subnets,
         replicas.changes,
         old_subnets,
-        operation_tasks(group, requires_more),
     ]
     .concat()
 }

@@ -85,9 +85,29 @@ pub(super) fn change_tasks(
                     .requires(NodesAdded, "")
                     .requires(NetworksConnected, ""),
             );
+            if old.as_ref().is_some_and(|old| must_precede_failover(differences, name, [old, new])) {
+                early.append(&mut late);
+            }
             [early, late]
         }
     }
+}
+
+/// Returns whether a listener is replaced before its group fails over to another account, which will not get the old
+/// SPNs. That needs a new listener in all subnets of the old one.
+fn must_precede_failover(
+    differences: &Differences,
+    group: &str,
+    [old, new]: [&ListenerResources; 2],
+) -> bool {
+    let [old_account, new_account] = [&differences.current, &differences.desired]
+        .map(|cluster| cluster.account_of_replica(cluster.availability_group(group)?.primary()));
+
+    differences.checks_each_step()
+        && old_account.zip(new_account).is_some_and(|(old, new)| !same_name(&old, &new))
+        && (!same_name(&old.spec.name, &new.spec.name) || old.spec.port != new.spec.port)
+        && differences.current.description().has_sql_spn(&old.spec.name)
+        && old.spec.addresses.iter().all(|address| !has_room_for(new, address))
 }
 
 /// Builds the task that ties a new group to resources that only the cluster's tools can make, such as a

@@ -20,6 +20,7 @@ mod replicas;
 mod resources;
 mod routing;
 mod server_objects;
+mod spns;
 mod subnets;
 
 use std::collections::BTreeMap;

@@ -11,7 +11,7 @@ use callboard_validator::change::{
 use callboard_validator::words::names::same_name;
 
 use super::Milestone::PhaseDone;
-use super::{Task, build_tasks, cloud, order_sequentially, releases, repairs, subnets};
+use super::{Task, build_tasks, cloud, groups, order_sequentially, releases, repairs, spns, subnets};
 use crate::plan::planner::differences::Differences;
 use crate::plan::planner::differences::replicas::{availability_groups, group_role_name};
 use crate::plan::planner::step::{Lifecycle, PlanStep, SettingChange};
@@ -160,13 +160,15 @@ pub(crate) fn tasks_in_phases(
     if makes_repairs {
         differences.repairs().into_iter().for_each(|repair| first.push(repairs::repair_task(repair)));
     }
+    groups::tasks_before_node_work(differences).into_iter().for_each(|task| first.push(task));
     subnets::move_nodes(&mut first, differences);
     releases::upgrade_nodes(&mut first, differences);
     let mut rest = match first.tasks.is_empty() {
         true => build_tasks(differences),
         false => {
             let left = Differences::between(&first.cluster, &destination(differences)?, &[])?;
-            let left = Differences { group_order: differences.group_order, ..left };
+            let mut left = Differences { group_order: differences.group_order, ..left };
+            left.database_turns.adopt(&differences.database_turns);
             first.append(&left.renames);
             build_tasks(&left)
         }
@@ -180,6 +182,7 @@ pub(crate) fn tasks_in_phases(
         .into_iter()
         .map(|task| task.requires(PhaseDone, "nodes"));
     let all = super::directory::with_directory_tasks(first.chain(rest).collect(), differences);
+    let all = spns::with_timed_spns(all, differences, order);
     Ok(cloud::with_cloud_tasks(all, differences, order))
 }
 

@@ -4,7 +4,7 @@ use callboard_sim::decisions::availability::AvailabilityGroupView;
 use callboard_sim::decisions::availability::upgrade::{UpgradeStep, rolling_upgrade};
 use callboard_sim::model::availability_group::{ReplicaInstance, SSISDB};
 use callboard_sim::model::ids::{NodeId, ReplicaId};
-use callboard_sim::model::version::WindowsVersion;
+use callboard_sim::model::version::{SqlVersion, WindowsVersion};
 use callboard_validator::change::{GroupOperation, Kind, Setting, Software, Value, Witness};
 use callboard_validator::words::names::same_name;
 
@@ -14,7 +14,7 @@ use super::groups::group_task;
 use super::phases::{Sequence, has_fixed_owner};
 use super::replicas::{failover_task, set_mode_task};
 use crate::plan::planner::differences::Differences;
-use crate::plan::planner::differences::releases::sql_release;
+use crate::plan::planner::differences::releases::{is_clustered_sql, sql_release};
 use crate::plan::planner::differences::replicas::{
     availability_group_name, availability_groups, group_role_name,
 };
@@ -25,8 +25,10 @@ type Round<'a> = [(&'a Software, &'a Value)];
 /// Appends a round for Windows and one for SQL Server. Windows goes first, unless its new release does not
 /// support the old SQL Server.
 pub(super) fn upgrade_nodes(sequence: &mut Sequence, differences: &Differences) {
+    let leaving = upgrades_of_leaving_nodes(differences);
     let (windows, sql): (Vec<_>, Vec<_>) = differences
         .upgrades()
+        .chain(leaving.iter().map(|(software, to)| (software, *to)))
         .filter(|(software, _)| software.node().is_some())
         .partition(|(software, _)| matches!(software, Software::Windows { .. }));
     let outlives_windows = |(software, _): &(&Software, &Value)| {
@@ -42,6 +44,19 @@ pub(super) fn upgrade_nodes(sequence: &mut Sequence, differences: &Differences) 
     for round in rounds.iter().filter(|round| !round.is_empty()) {
         add_round(sequence, differences, round);
     }
+}
+
+/// Lists the upgrades of clustered instances on nodes that the plan replaces. Only Setup on the last old nodes moves
+/// such an instance to the new version, and a new node can join only after that.
+fn upgrades_of_leaving_nodes(differences: &Differences) -> Vec<(Software, &Value)> {
+    let Differences { current, desired, .. } = differences;
+    let upgrade = differences.upgrades().find(|(software, _)| is_clustered_sql(software));
+    let Some((_, to)) = upgrade.filter(|_| differences.checks_each_step()) else { return Vec::new() };
+
+    let mut nodes = current.description().names(Kind::Node);
+    nodes.retain(|node| desired.node(node).is_err() && current.require_powered_on(node).is_ok());
+    let clustered = nodes.iter().flat_map(|node| current.software_on(node)).filter(is_clustered_sql);
+    clustered.map(|software| (software, to)).collect()
 }
 
 /// Follows Microsoft's order for availability groups (`ag:AG-100`) up to the last node.
@@ -92,7 +107,7 @@ fn add_round(sequence: &mut Sequence, differences: &Differences, round: &Round<'
                 for (software, to) in round.iter().filter(|(software, _)| software.node() == Some(name)) {
                     match software {
                         Software::Windows { .. } => upgrade_windows(sequence, differences, name, to),
-                        _ => upgrade_sql_server(sequence, differences, software, node),
+                        _ => upgrade_sql_server(sequence, software, node, to),
                     }
                 }
             }
@@ -151,12 +166,12 @@ fn upgrade_windows(sequence: &mut Sequence, differences: &Differences, node: &st
     }
 }
 
-fn upgrade_sql_server(sequence: &mut Sequence, differences: &Differences, software: &Software, node: NodeId) {
-    let (cluster, Some(to)) = (sequence.cluster.clone(), sql_release(&differences.desired, software)) else {
+fn upgrade_sql_server(sequence: &mut Sequence, software: &Software, node: NodeId, to: &Value) {
+    let (cluster, Some(to)) = (sequence.cluster.clone(), SqlVersion::named(&to.to_string())) else {
         return;
     };
     let host = &cluster.estate().cluster.nodes[node].name;
-    if matches!(software, Software::SqlServer { instance: None, .. }) {
+    if is_clustered_sql(software) {
         for id in cluster.clustered_instances_on(node) {
             let role = &cluster.estate().groups[id].name;
             if cluster.owner(role) == Some(host) && cluster.setup_moves_instance_to(id, to).is_none() {

@@ -1,10 +1,12 @@
 //! Plan tasks for availability groups with replicas: their settings, modes and accounts, and failovers.
 
 use callboard_sim::decisions::availability::AvailabilityGroupView;
+use callboard_sim::delegation::spn::SpnParts;
 use callboard_sim::model::availability_group::{
     AvailabilityMode, FailoverMode, ModeChange, ReplicaInstance, ReplicaLimits, ReplicaModes,
 };
 use callboard_sim::model::ids::ReplicaId;
+use callboard_validator::change::directory::DirectoryTask;
 use callboard_validator::change::{
     Key, LiveCluster, ReplicaOperation, ReplicaTask, Setting, SqlOption, Value,
 };
@@ -16,14 +18,16 @@ use super::Milestone::*;
 use super::Task;
 use super::routing::RoutingTasks;
 use super::server_objects::supply_tasks;
+use crate::plan::planner::databases::{is_newer_than_primary, newer_automatic_partners};
 use crate::plan::planner::differences::Differences;
 use crate::plan::planner::differences::replicas::{
     availability_group_name, availability_groups, group_role_name, is_data_movement_suspended,
     is_more_than_suspended, matching_replica, replica_key_changes,
 };
 use crate::plan::planner::protection::Protection;
+use crate::plan::planner::services::host_of;
 use crate::text::like_groups::describe_mode;
-use crate::text::phrases::to_sentence;
+use crate::text::phrases::{join_list, to_sentence};
 use crate::text::side_effects::Cure;
 
 pub(super) const TO_SYNCHRONOUS_COMMIT: ModeChange =
@@ -112,7 +116,10 @@ struct Restart<'a> {
     server: &'a str,
     /// The number of groups whose primary it is.
     primaries: usize,
-    tasks: Vec<Task>,
+    away: Vec<Task>,
+    restart: Task,
+    back: Vec<Task>,
+    account: &'a str,
 }
 
 /// Builds the tasks that restart instances under other accounts, as the last ones: secondaries first. A
@@ -143,6 +150,10 @@ pub(super) fn account_tasks(differences: &Differences) -> Vec<Task> {
         let hosted = || groups().filter(|one| one.estate.replicas[one.primary()].instance == new.instance);
         for hosted in hosted() {
             let partners = hosted.secondaries().filter(|one| hosted.has_all_commits(*one));
+            // No failover leads back from a newer version.
+            let partners = partners.filter(|partner| {
+                !differences.checks_each_step() || !is_newer_than_primary(hosted, *partner)
+            });
             let Some(partner) = partners.min_by_key(|one| partner_rank(hosted, *one)) else { continue };
             for (tasks, target) in [(&mut away, partner), (&mut back, hosted.primary())] {
                 let node = &hosted.estate.cluster.nodes[hosted.replica_node(target)].name;
@@ -152,11 +163,49 @@ pub(super) fn account_tasks(differences: &Differences) -> Vec<Task> {
         restarts.push(Restart {
             server: &new.server_name,
             primaries: hosted().count(),
-            tasks: [away, vec![replica_task(group, id, operation)], back].concat(),
+            away,
+            restart: replica_task(group, id, operation),
+            back,
+            account: to,
         });
     }
     restarts.sort_by_key(|one| (one.primaries, folded(one.server)));
-    restarts.into_iter().flat_map(|one| one.tasks).collect()
+
+    let mut tasks = Vec::new();
+    while let Some(first) = restarts.first().map(|restart| restart.server) {
+        let is_whole_node = shares_port_spns(differences, host_of(first));
+        let together = restarts.extract_if(.., |restart| {
+            restart.server == first || is_whole_node && same_name(host_of(restart.server), host_of(first))
+        });
+        tasks.extend(restart_together(&Vec::from_iter(together)));
+    }
+    tasks
+}
+
+/// Returns whether a node has an SPN for a port that may belong to any of several instances. Such an SPN can move in
+/// time only if these restart together.
+fn shares_port_spns(differences: &Differences, node: &str) -> bool {
+    let spns = differences.directory.tasks.iter().flat_map(DirectoryTask::spns);
+    let own =
+        spns.filter(|spn| SpnParts::parse(spn).is_some_and(|parts| same_name(parts.short_host(), node)));
+    differences.checks_each_step()
+        && own
+            .filter_map(|spn| differences.current.server_of_spn(&spn))
+            .any(|server| server.accounts.len() > 1)
+}
+
+fn restart_together(restarts: &[Restart<'_>]) -> Vec<Task> {
+    let mut joint = restarts[0].restart.clone();
+    if restarts.len() > 1 {
+        let servers = join_list(restarts.iter().map(|restart| restart.server.to_owned()), "and");
+        let mut accounts = Vec::from_iter(restarts.iter().map(|restart| restart.account.to_owned()));
+        accounts.dedup();
+        joint.title = format!("Restart {servers} under {}", accounts.join(" and "));
+        joint.writes = restarts.iter().flat_map(|restart| restart.restart.writes.clone()).collect();
+    }
+
+    let away = restarts.iter().flat_map(|restart| restart.away.clone());
+    away.chain([joint]).chain(restarts.iter().flat_map(|restart| restart.back.clone())).collect()
 }
 
 /// Ranks a secondary as the primary for a while: one that can take over, near the primary, comes first.
@@ -177,11 +226,14 @@ fn replica_settings(
         .clone()
 }
 
-fn add_replica_task(differences: &Differences, new: AvailabilityGroupView<'_>, replica: ReplicaId) -> Task {
-    let mut table = replica_settings(&differences.desired, new, replica);
+fn add_replica_task(differences: &Differences, change: &ReplicaChange<'_>) -> Task {
+    let mut table = replica_settings(&differences.desired, change.group, change.id);
+    if change.old_modes.failover_mode != change.new_modes.failover_mode {
+        table[Key::FailoverMode.name()] = json!("MANUAL");
+    }
     // The list can name replicas that are added later, so it has a task of its own.
     table.as_object_mut().and_then(|keys| keys.remove(Key::RoutingList.name()));
-    replica_task(new, replica, ReplicaOperation::Add(table)).requires(NodesAdded, "")
+    replica_task(change.group, change.id, ReplicaOperation::Add(table)).requires(NodesAdded, "")
 }
 
 /// The planned change of one replica, which may also be new or removed.
@@ -193,6 +245,7 @@ struct ReplicaChange<'a> {
     id: ReplicaId,
     is_new: bool,
     is_removed: bool,
+    /// For a new replica, the modes with which it joins.
     old_modes: ReplicaModes,
     new_modes: ReplicaModes,
     /// Whether the replica is the primary at some time, in a plan with a failover.
@@ -279,7 +332,26 @@ impl<'a> AvailabilityGroupChange<'a> {
             interim_owner: None,
         };
         change.choose_interim_owner();
+        if differences.checks_each_step() {
+            change.hold_back_newer_replicas();
+        }
         change
+    }
+
+    /// Lets a replica with a newer version join with manual failover, so that no crash upgrades the databases before the
+    /// planned failover does. The exception is one that the desired estate leaves as the partner of an older primary.
+    fn hold_back_newer_replicas(&mut self) {
+        let Some(release) = self.current_group.release(self.current_group.primary()) else { return };
+        let is_full = self.is_full_at_failover();
+
+        for replica in self.replicas.iter_mut().filter(|replica| replica.is_new) {
+            let joins_before_failover = !is_full || replica.is_in_failover;
+            let is_desired = newer_automatic_partners(replica.group).any(|partner| partner == replica.id)
+                && replica.group.release(replica.group.primary()) == Some(release);
+            if replica.group.release(replica.id) > Some(release) && joins_before_failover && !is_desired {
+                replica.old_modes.failover_mode = FailoverMode::Manual;
+            }
+        }
     }
 
     fn limits(&self) -> ReplicaLimits {
@@ -339,7 +411,7 @@ impl<'a> AvailabilityGroupChange<'a> {
         };
         let add = |is_due: &dyn Fn(&ReplicaChange<'_>) -> bool| -> Vec<Task> {
             let due = self.replicas.iter().filter(|one| one.is_new && is_due(one));
-            due.map(|one| add_replica_task(self.differences, one.group, one.id)).collect()
+            due.map(|one| add_replica_task(self.differences, one)).collect()
         };
         let demote_or_remove = |is_due: &dyn Fn(&ReplicaChange<'_>) -> bool| -> Vec<Task> {
             let due = self.replicas.iter().filter(|one| is_due(one) && !is_dead(one));
@@ -349,6 +421,7 @@ impl<'a> AvailabilityGroupChange<'a> {
             |one: &ReplicaChange<'_>| one.is_ever_synchronous() && !one.old_modes.is_synchronous();
         // In a full group, the old primary holds a place until it has failed over.
         let waits_for_room = |one: &ReplicaChange<'_>| self.is_full_at_failover() && !one.is_in_failover;
+        let joins_first = |replica: &ReplicaChange<'_>| is_full && self.can_join_before_removals(replica);
         let has_interim = self.interim_owner.is_some();
         let leaves_meanwhile = |one: &ReplicaChange<'_>| has_interim && one.is_removed && one.is_in_failover;
         let takes_over_meanwhile = |one: &ReplicaChange<'_>| has_interim && one.is_in_failover && !one.is_new;
@@ -358,11 +431,12 @@ impl<'a> AvailabilityGroupChange<'a> {
         };
         let changes = [
             set(TO_MANUAL_FAILOVER, &|one| one.old_modes.is_automatic() && !one.new_modes.is_automatic()),
+            add(&joins_first),
             demote_or_remove(&goes_first),
             set(TO_SYNCHRONOUS_COMMIT, &|one| becomes_synchronous(one) && takes_over_meanwhile(one)),
             self.interim_owner.iter().map(|node| failover_task(self.current_group, node)).collect(),
             demote_or_remove(&leaves_meanwhile),
-            add(&|one| !waits_for_room(one)),
+            add(&|one| !waits_for_room(one) && !joins_first(one)),
             early_routing,
             set(TO_SYNCHRONOUS_COMMIT, &|one| {
                 becomes_synchronous(one) && !takes_over_meanwhile(one) && !waits_for_room(one)
@@ -380,6 +454,21 @@ impl<'a> AvailabilityGroupChange<'a> {
             changes: changes.concat(),
             may_reach_new_subnet: self.new_owner.is_some() || self.replicas.iter().any(|one| one.is_new),
         }
+    }
+
+    /// Returns whether a replica is the new primary, and fits beside all old replicas. The group then has a secondary
+    /// while those make room for the other new ones.
+    fn can_join_before_removals(&self, new: &ReplicaChange<'_>) -> bool {
+        let limits = self.limits();
+        let old = || self.replicas.iter().filter(|replica| !replica.is_new);
+        let modes = || old().map(|replica| replica.old_modes).chain([new.old_modes]);
+
+        self.differences.checks_each_step()
+            && new.is_in_failover
+            && !old().any(|replica| self.is_in_the_way(replica))
+            && modes().count() <= limits.max_replicas
+            && modes().filter(|modes| modes.is_synchronous()).count() <= limits.max_synchronous_replicas
+            && modes().filter(|modes| modes.is_automatic()).count() <= limits.max_automatic_failover_replicas
     }
 
     /// Returns true if the desired replicas are too many beside those that the failover needs.
