@@ -220,7 +220,7 @@ pub(crate) fn add_patch_plan(answer: &mut Answer, plan: &PlanV1) {
     let reasons: Vec<Statement> = if plan.gate.open {
         let doubts = plan.warnings.iter().filter(|one| one.weight == WarningWeight::Doubt);
         let doubts = doubts.map(|one| one.reason.to_statement(LabelV1::Caution));
-        let tasks = plan.preparations.iter().chain(&plan.not_included);
+        let tasks = plan.preparations.iter().chain(plan.follow_ups());
         let tasks = tasks.map(|text| Statement::verbatim(LabelV1::Caution, text));
         let unsimulated =
             plan.unsimulated_steps_notice().map(|clause| Statement::new(LabelV1::Caution, clause));
