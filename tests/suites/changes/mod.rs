@@ -1,5 +1,6 @@
 //! `plan`, `apply`, `gate` and `serve`, and the PowerShell that callboard prints.
 
+mod any_change;
 mod change_script;
 mod dr_test;
 mod every_edit;

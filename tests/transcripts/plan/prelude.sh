@@ -40,3 +40,12 @@ END
 
 # Takes the AG out of such an estate.
 without_group() { grep -v '"Sales"'; }
+
+# Prints the pair of fixtures/migration, edited by these arguments of sed.
+pair() { sed -e '' "$@" "$PROJECT/tests/fixtures/migration/pair.toml"; }
+
+# Plans from now.toml to desired.toml, and prints the verdict, the lines that match a pattern, and the title of each step.
+plan_titles() {
+    callboard plan now.toml desired.toml -o plan.json | grep -E "^(READY|NOT READY|UNKNOWN|NOTHING|Problem|error)${1:+|$1}"
+    sed -n 's/^      "title": "\(.*\)",$/  \1/p' plan.json
+}

@@ -1,0 +1,40 @@
+//! A request that combines changes is as safe as a single one, up to a migration to new servers.
+
+use callboard_tests::changes::TestFolder;
+use callboard_tests::served::run_script_or_skip;
+use callboard_tests::tables::{assert_seeds_hold, long_seed_range};
+
+fn assert_passes(calls: &str) {
+    run_script_or_skip(&TestFolder::between("", ""), &format!(". $env:TESTS/migration.ps1; {calls}"));
+}
+
+#[test]
+fn a_sample_of_the_requests_holds() {
+    assert_seeds_hold("any-change", if cfg!(feature = "thorough") { "130-165" } else { "143-145" });
+}
+
+#[test]
+#[ignore = "long: in .ci/full"]
+fn many_requests_hold() {
+    assert_seeds_hold("any-change", &long_seed_range());
+}
+
+#[test]
+#[ignore = "slow: in .ci/run"]
+fn slow_a_migration_ends_or_rolls_back_by_what_is_printed() {
+    assert_passes("New-Migration; Test-WholeMigration; Test-LostPrimary 0 NEW1");
+}
+
+#[test]
+#[ignore = "long: in .ci/full"]
+fn a_migration_rolls_back_whenever_the_old_primary_is_lost() {
+    assert_passes("New-Migration; 0..4 | ForEach-Object { Test-LostPrimary $_ ERP2 }");
+}
+
+#[test]
+#[ignore = "slow: in .ci/run"]
+fn slow_the_script_names_outages_and_restarts_and_ends_its_rollback() {
+    assert_passes(
+        "Test-MissingListener; New-Patch; Test-PendingRename; Test-FinishedRollback; Test-WaitingNode",
+    );
+}
