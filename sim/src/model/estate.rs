@@ -11,6 +11,7 @@ use super::domain::Domain;
 use super::group::Group;
 use super::group_set::{AffinityRule, GroupSet};
 use super::ids::*;
+use super::object::Object;
 use super::promise::Promise;
 use super::rates::Rates;
 use super::registry::{Checkpoint, Entry};
@@ -190,17 +191,26 @@ impl Estate {
     }
 
     /// Returns whether an IP address is assumed to be one of several alternatives for a network name, because
-    /// its role's dependencies were not imported and the role has addresses in different networks.
+    /// its role's dependencies were not imported and the role has, or seems to have, addresses in different networks.
     fn is_assumed_redundant_address(&self, resource: ResourceId) -> bool {
-        let (kind, role) = (&self.resources[resource].kind, self.resources[resource].group);
-        let is_address = |kind: &ResourceKind| matches!(kind, ResourceKind::IpAddress { .. });
-        !self.unknown.is_empty()
-            && is_address(kind)
-            && self.groups[role]
-                .resources
-                .iter()
-                .map(|one| &self.resources[*one].kind)
-                .any(|other| is_address(other) && other != kind)
+        let address = &self.resources[resource];
+        let role = address.group;
+        if self.unknown.is_empty() || !matches!(address.kind, ResourceKind::IpAddress { .. }) {
+            return false;
+        }
+
+        let members = self.groups[role].resources.iter().map(|member| &self.resources[*member]);
+        let mut addresses =
+            members.clone().filter(|member| matches!(member.kind, ResourceKind::IpAddress { .. }));
+        let mut names = members.filter(|member| matches!(member.kind, ResourceKind::NetworkName { .. }));
+        // A plain listing has no networks. There, only the states show which address is for another subnet.
+        let looks_like_standby = !address.starts_online
+            && !address.starts_failed
+            && self.is_unknown(Object::Resource(resource), "network")
+            && addresses.clone().any(|other| other.starts_online)
+            && names.any(|name| name.starts_online);
+
+        (looks_like_standby || addresses.any(|other| other.kind != address.kind))
             && self.unknown.iter().any(|fact| fact.key == "depends-on" && fact.role(self) == Some(role))
     }
 
@@ -212,7 +222,15 @@ impl Estate {
         if info.is_leftover {
             return true;
         }
-        let ResourceKind::GenericService { service_name, .. } = &info.kind else { return false };
+        let service_name = if let ResourceKind::GenericService { service_name, .. } = &info.kind {
+            service_name.as_str()
+        } else if info.kind == ResourceKind::Other
+            && self.is_unknown(Object::Resource(resource), "service-name")
+        {
+            ""
+        } else {
+            return false;
+        };
         let mut members = self.groups[info.group].resources.iter();
         super::service::is_telemetry(&info.name, service_name)
             && members.any(|other| self.resources[*other].is_sql_instance_or_availability_group())

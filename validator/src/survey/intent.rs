@@ -3,7 +3,7 @@
 use callboard_sim::model::service::is_telemetry;
 
 use super::unknown::EstateTableRef;
-use super::{Survey, same_name};
+use super::{ResourceType, Survey, same_name};
 
 impl Survey {
     /// Whether the estate explicitly gives a node this initial state.
@@ -18,8 +18,9 @@ impl Survey {
 
     /// Whether a resource is a telemetry service, which many people turn off.
     pub(crate) fn is_telemetry(&self, resource: usize) -> bool {
-        self.service_name(resource)
-            .is_some_and(|service| is_telemetry(&self.resources[resource].name.value, service.value))
+        let facts = &self.resources[resource];
+        let service = self.service_name(resource).map(|service| service.value.to_owned()).unwrap_or_default();
+        facts.kind == ResourceType::GenericService && is_telemetry(&facts.name.value, &service)
     }
 
     /// Whether a resource is meant to be online; `None` if its state was not read from the real cluster.
