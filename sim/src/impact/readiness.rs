@@ -12,7 +12,7 @@ use crate::decisions::placement::possible_owners;
 use crate::model::assumptions::Assumption;
 use crate::model::availability_group::{ReplicaInstance, SynchronizationState};
 use crate::model::estate::Estate;
-use crate::model::flaw::TakeoverCondition;
+use crate::model::flaw::{FlawKind, TakeoverCondition};
 use crate::model::ids::{GroupId, NodeId, NodeSet, ReplicaId, ResourceId};
 use crate::model::object::Object;
 use crate::model::resource::ResourceKind;
@@ -77,6 +77,8 @@ pub struct Readiness {
     pub objections: Vec<Objection>,
     /// The state of each condition if nothing objects.
     evidence: [ConditionState; 6],
+    /// Whether Agent jobs take the log backups of the role's availability group.
+    has_backup_jobs: bool,
 }
 
 impl Readiness {
@@ -101,7 +103,13 @@ impl Readiness {
                 objections.push(Objection::Flaw(resource, flaw.clone()));
             }
         }
-        let mut result = Readiness { role, node, objections, evidence: [ConditionState::NotApplicable; 6] };
+        let mut result = Readiness {
+            role,
+            node,
+            objections,
+            evidence: [ConditionState::NotApplicable; 6],
+            has_backup_jobs: false,
+        };
         result.cover(TakeoverCondition::MayRun, true);
         result.object_if(!world.is_alive(node), Objection::NodeDown);
         result.object_if(world.nodes[node].paused, Objection::NodePaused);
@@ -126,7 +134,10 @@ impl Readiness {
     }
 
     pub fn objections_to(&self, condition: TakeoverCondition) -> impl Iterator<Item = &Objection> {
-        self.objections.iter().filter(move |objection| objection.judge().0 == condition)
+        let needs_agent = condition == TakeoverCondition::StaysProtected && self.has_backup_jobs;
+        self.objections.iter().filter(move |objection| {
+            objection.judge().0 == condition || needs_agent && stops_agent(objection)
+        })
     }
 
     pub fn object_if(&mut self, holds: bool, objection: Objection) {
@@ -227,6 +238,7 @@ impl Readiness {
         let has_direct_clients = group.direct_clients.iter().any(|one| one.connects_to == view.primary());
         self.object_if(has_direct_clients, Objection::DirectClients);
         self.object_if(changes_listener_account(estate, view.primary(), id), Objection::OtherListenerAccount);
+        self.has_backup_jobs = group.replicas.iter().any(|member| estate.replicas[*member].has_backup_job);
         self.cover(
             TakeoverCondition::StaysProtected,
             replica.has_backup_job && replica.product_version.is_some(),
@@ -234,6 +246,13 @@ impl Readiness {
         let is_newer = view.release(view.primary()).is_some_and(|old| Some(old) < view.release(id));
         self.object_if(is_newer, Objection::NewerVersion);
     }
+}
+
+/// Returns whether SQL Server Agent does not run on the node, or will not after a restart.
+fn stops_agent(objection: &Objection) -> bool {
+    objection.flaw().is_some_and(|flaw| {
+        matches!(meaning_of_flaw(flaw.kind).counts_as, FlawKind::AgentStopped | FlawKind::AgentCannotLogOn)
+    })
 }
 
 /// Returns the other nodes that are meant to run a role. One short list of possible owners is more often an
