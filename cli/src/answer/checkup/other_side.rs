@@ -25,7 +25,8 @@ pub(super) fn describe_unfit(
     estate: &Naming<'_>,
     IncompleteReplica { role, replica, gaps }: &IncompleteReplica,
 ) -> String {
-    let verb = if is_primary(estate, *replica) { "is" } else { "would be" };
+    let is_online = estate.resources[estate.replicas[*replica].availability_group].starts_online;
+    let verb = if is_online && is_primary(estate, *replica) { "is" } else { "would be" };
     format!("{} {verb} Online on {}, but {}", estate.subject(*role), name_host(gaps), describe_state(gaps))
 }
 

@@ -32,12 +32,14 @@ use callboard_sim::model::server_object::ServerObjectKind;
 
 use self::fact::InstanceFact;
 use self::merge::{Instance, Instances};
+use super::hosts::host_of_server_name;
 use super::inventory::{Inventory, InventoryObject};
 use super::notes::Notes;
 use super::origin::Ages;
 use super::record::{ExportRecord, ObjectKind, ParsedExport};
+use super::replica_states::has_no_primary;
 use super::replicas::{GROUP_ID_PROPERTY, PRIMARY_REPLICA_PROPERTY, REPLICA_MODE_PROPERTIES, parse_keyword};
-use crate::words::names::{folded, same_name};
+use crate::words::names::{folded, same_computer, same_name};
 
 pub(super) use self::access::find_denials;
 pub use self::access::{Denial, Right};
@@ -105,11 +107,31 @@ struct Replica<'a> {
     instance: Option<&'a Instance>,
 }
 
-fn is_readable_and_asynchronous(replica: &InventoryObject) -> bool {
+fn is_asynchronous(replica: &InventoryObject) -> bool {
     let [availability, _] = REPLICA_MODE_PROPERTIES;
     let mode = replica.text_fact(availability).and_then(|mode| parse_keyword(mode, AvailabilityMode::NAMED));
+    matches!(mode, Some((_, AvailabilityMode::AsynchronousCommit)))
+}
+
+/// Returns whether a replica is readable and asynchronous, and not the one on which its group runs.
+///
+/// During an outage, a group belongs on its synchronous replicas. Without any, or if the primary has merely not
+/// answered, the owner node of the role tells.
+fn is_for_reporting(replica: &InventoryObject, group: &InventoryObject, inventory: &Inventory) -> bool {
     let is_readable = replica.text_fact("allow-connections").is_some_and(|allowed| !same_name(allowed, "NO"));
-    is_readable && matches!(mode, Some((_, AvailabilityMode::AsynchronousCommit)))
+    if !is_readable || !is_asynchronous(replica) {
+        return false;
+    }
+    if let Some(primary) = group.text_fact(PRIMARY_REPLICA_PROPERTY) {
+        return !same_name(primary, replica.name());
+    }
+
+    let has_synchronous =
+        !inventory.children_of(ObjectKind::Replica, &[group.name()]).into_iter().all(is_asynchronous);
+    let owner =
+        inventory.get(ObjectKind::Group, &[group.name()]).and_then(|role| role.text_fact("owner-node"));
+    has_synchronous && (owner.is_none() || has_no_primary(group, inventory))
+        || owner.is_some_and(|owner| !same_computer(owner, host_of_server_name(replica.name())))
 }
 
 impl<'a> Group<'a> {
@@ -123,8 +145,7 @@ impl<'a> Group<'a> {
         let replica = |replica: &InventoryObject| Replica {
             name: replica.name().to_owned(),
             is_primary: primary.is_some_and(|primary| same_name(primary, replica.name())),
-            is_for_reporting: primary.is_some_and(|primary| !same_name(primary, replica.name()))
-                && is_readable_and_asynchronous(replica),
+            is_for_reporting: is_for_reporting(replica, object, inventory),
             instance: instances.get(&folded(replica.name())),
         };
         let mut replicas: Vec<_> =
