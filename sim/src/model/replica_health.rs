@@ -146,6 +146,9 @@ pub struct ReplicaHealth {
     pub is_instance_stopped: bool,
     pub suspect_states: Vec<String>,
     pub redo_lag: Option<Millis>,
+    pub stalled_databases: Vec<String>,
+    pub moving_state: Option<SynchronizationState>,
+    pub moving_lag: Option<Millis>,
 }
 
 impl Replica {
@@ -170,6 +173,33 @@ impl Replica {
     #[doc(hidden)]
     pub fn has_measured_lag(&self) -> bool {
         self.estimated_data_loss.is_some() || self.synchronization_state == SynchronizationState::Synchronized
+    }
+
+    /// Returns whether the estate shows how far the databases that get data are behind.
+    #[doc(hidden)]
+    pub fn has_measured_moving_lag(&self) -> bool {
+        if self.synchronization_state != SynchronizationState::NotSynchronizing {
+            return self.has_measured_lag();
+        }
+        self.health.moving_lag.is_some()
+            || self.health.moving_state == Some(SynchronizationState::Synchronized)
+    }
+
+    /// Returns the lag of the databases that get data. `estimated_data_loss` includes the stopped ones.
+    #[doc(hidden)]
+    pub fn moving_lag(&self) -> Option<Millis> {
+        if self.synchronization_state == SynchronizationState::NotSynchronizing {
+            self.health.moving_lag
+        } else {
+            self.estimated_data_loss
+        }
+    }
+
+    /// Iterates over the databases that are not joined, suspended or unusable here.
+    #[doc(hidden)]
+    pub fn stopped_databases(&self) -> impl Iterator<Item = &String> {
+        let unusable = self.health.unusable_databases.iter().map(|(name, _)| name);
+        self.missing_databases.iter().chain(&self.suspended_databases).chain(unusable)
     }
 
     /// Returns what is wrong with the login of SYSTEM. Once it has CONNECT SQL, that has been put right.

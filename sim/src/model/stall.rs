@@ -1,5 +1,7 @@
 //! Why a secondary gets no data when a run starts, or gets it too late.
 
+use std::collections::BTreeSet;
+
 use super::assumptions::{Assumption, Assumptions};
 use super::availability_group::SynchronizationState;
 use super::estate::Estate;
@@ -36,6 +38,8 @@ pub enum Stall<'a> {
     /// A database that is suspended on the primary reaches no secondary.
     SuspendedOnPrimary(ReplicaId),
     Suspended,
+    /// The reasons above concern some databases, and another one is NOT SYNCHRONIZING without any.
+    Unexplained,
 }
 
 /// The log that a secondary, or the other side of a distributed group, has yet to apply.
@@ -90,6 +94,7 @@ impl Stall<'_> {
             | Stall::UnusableOnPrimary(_)
             | Stall::Unusable(_)
             | Stall::SuspendedOnPrimary(_)
+            | Stall::Unexplained
             | Stall::Suspended => false,
         }
     }
@@ -110,6 +115,7 @@ impl Stall<'_> {
             | Stall::Disconnected(_)
             | Stall::NotJoined(_)
             | Stall::Unusable(UnusableState::Reverting | UnusableState::Initializing)
+            | Stall::Unexplained
             | Stall::SuspendedOnPrimary(_) => true,
         }
     }
@@ -123,23 +129,55 @@ impl Estate {
         group.map_or_else(Vec::new, |group| self.stalls_under(group.initial_primary, replica))
     }
 
+    /// Returns the worst state of the databases that a secondary gets data for; `None` if none is known to get any.
+    #[doc(hidden)]
+    pub fn moving_state(&self, id: ReplicaId) -> Option<SynchronizationState> {
+        let replica = &self.replicas[id];
+        if replica.synchronization_state != SynchronizationState::NotSynchronizing {
+            return Some(replica.synchronization_state);
+        }
+        let implied = replica.health.moving_lag.map(|_| SynchronizationState::Synchronizing);
+        let state = replica.health.moving_state.or(implied)?;
+        (!self.stalls(id).into_iter().any(Stall::is_disconnection)).then_some(state)
+    }
+
+    /// Returns the backlog of the databases that a secondary gets data for. Queues are read for the whole replica, so
+    /// they do not count while one of its databases is stopped.
+    #[doc(hidden)]
+    pub fn backlog(&self, id: ReplicaId) -> Option<Backlog> {
+        let replica = &self.replicas[id];
+        let primary = &self.replicas[self.availability_group(replica.availability_group)?.initial_primary];
+        let state = self.moving_state(id)?;
+
+        let are_all_moving = state == replica.synchronization_state;
+        let is_synchronous = replica.modes.is_synchronous() && primary.modes.is_synchronous();
+        let has_every_commit = is_synchronous
+            && state == SynchronizationState::Synchronized
+            && !replica.synchronization_state_is_unknown;
+        Some(Backlog {
+            lag: replica.moving_lag().filter(|_| !has_every_commit),
+            send_queue: replica.health.send_queue.filter(|_| are_all_moving),
+            redo_time: replica.redo_time.filter(|_| are_all_moving),
+            redo_lag: replica.health.redo_lag,
+            is_synchronous,
+        })
+    }
+
     /// Returns what puts a secondary that does get data too far behind.
     #[doc(hidden)]
     pub fn excess_backlog(&self, id: ReplicaId) -> Option<Excess> {
+        self.backlog(id)?.excess(&self.assumptions)
+    }
+
+    /// Lists the databases that are NOT SYNCHRONIZING on a secondary, without a reason there or on the primary.
+    #[doc(hidden)]
+    pub fn unexplained_databases(&self, id: ReplicaId) -> Vec<&String> {
         let replica = &self.replicas[id];
-        let primary = &self.replicas[self.availability_group(replica.availability_group)?.initial_primary];
-        let is_synchronous = replica.modes.is_synchronous() && primary.modes.is_synchronous();
-        let has_every_commit = is_synchronous
-            && replica.synchronization_state == SynchronizationState::Synchronized
-            && !replica.synchronization_state_is_unknown;
-        let backlog = Backlog {
-            lag: replica.estimated_data_loss.filter(|_| !has_every_commit),
-            send_queue: replica.health.send_queue,
-            redo_time: replica.redo_time,
-            redo_lag: replica.health.redo_lag,
-            is_synchronous,
-        };
-        backlog.excess(&self.assumptions)
+        let Some(group) = self.availability_group(replica.availability_group) else { return Vec::new() };
+        let explained = BTreeSet::from_iter(
+            replica.stopped_databases().chain(self.replicas[group.initial_primary].stopped_databases()),
+        );
+        replica.health.stalled_databases.iter().filter(|name| !explained.contains(name)).collect()
     }
 
     /// Lists the stalls under any primary, since a failover leaves the faults of the first one behind.
@@ -162,6 +200,13 @@ impl Estate {
             all.push(Stall::SuspendedOnPrimary(primary));
         }
         all.extend(self.has_suspension(id).then_some(Stall::Suspended));
+
+        let names_databases =
+            [id, primary].iter().any(|host| self.replicas[*host].stopped_databases().next().is_some());
+        let is_connected = !all.iter().any(|stall| stall.is_disconnection());
+        if names_databases && is_connected && !self.unexplained_databases(id).is_empty() {
+            all.push(Stall::Unexplained);
+        }
         all
     }
 
@@ -247,7 +292,11 @@ impl Estate {
             None if replica.synchronization_state != SynchronizationState::NotSynchronizing => suspended,
             None
             | Some(
-                Stall::ServerDown | Stall::UnusableOnPrimary(_) | Stall::Unusable(_) | Stall::NotJoined([]),
+                Stall::ServerDown
+                | Stall::UnusableOnPrimary(_)
+                | Stall::Unusable(_)
+                | Stall::NotJoined([])
+                | Stall::Unexplained,
             ) => {
                 format!("{name} is NOT SYNCHRONIZING")
             }

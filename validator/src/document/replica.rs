@@ -166,6 +166,14 @@ pub struct ReplicaDocument {
     pub lacks_rights: Vec<Located<String>>,
     /// The folders of the primary's databases, if this replica keeps its copies in others. Default: none.
     pub lacks_data_folders: Vec<Located<String>>,
+    /// The databases that are NOT SYNCHRONIZING on a connected secondary, although joined and not suspended. They explain
+    /// its `synchronization-state`. Default: none.
+    pub stalled_databases: Vec<Located<String>>,
+    /// The worst state of the databases that still get data on a replica that is NOT SYNCHRONIZING: "SYNCHRONIZED" or
+    /// "SYNCHRONIZING". Default: not read.
+    pub moving_state: Field<String>,
+    /// The lag of those databases by their last commits, in s. If they are SYNCHRONIZED, use `redo-lag`. Default: not read.
+    pub moving_lag: Field<Quantity>,
 }
 
 impl ReplicaDocument {

@@ -1,4 +1,4 @@
-//! Judges a replica by its worst database. Where views or instances disagree, the worse answer counts.
+//! Finds the state of each database of a replica, and the worst of them. Where views or instances disagree, the worse answer counts.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -43,16 +43,28 @@ pub(super) struct ReplicaRows<'a> {
 }
 
 /// All that the files say about the databases of one replica.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(super) struct ReplicaHealth<'a> {
     /// The worst state; `None` if a database may be worse than all that are known.
     pub(super) state: Option<SynchronizationState>,
+    /// The state of each database by its lowercase name, with its name.
+    states: BTreeMap<String, (SynchronizationState, &'a str)>,
     /// The troubled databases by their lowercase name, with name and place.
     troubles: BTreeMap<String, (Trouble, &'a str, &'a str)>,
     /// The place that says that the replica is not connected.
     disconnected_at: Option<&'a str>,
     /// The databases that would not start.
     unusable: BTreeSet<(UnusableState, &'a str)>,
+}
+
+/// The databases that a stopped one must not hide. All is empty unless the replica is NOT SYNCHRONIZING.
+#[derive(Default)]
+pub(super) struct OtherDatabases<'a> {
+    /// The databases that get no data, for no known reason.
+    pub(super) stalled: Vec<String>,
+    pub(super) moving: BTreeSet<&'a str>,
+    /// The worst state among the moving databases.
+    pub(super) moving_state: Option<SynchronizationState>,
 }
 
 fn flag(record: &ExportRecord, columns: &[&str]) -> Option<bool> {
@@ -100,6 +112,11 @@ impl<'a> ReplicaHealth<'a> {
             .iter()
             .map(|(record, at, database)| self.add_row(replica, record, at, *database))
             .collect();
+        for (state, name) in states.iter().zip(&replica.rows).filter_map(|(state, row)| state.zip(row.2)) {
+            let known = self.states.entry(folded(name)).or_insert((state, name));
+            *known = (*known).max((state, name));
+        }
+
         if let (false, Some((_, at, _))) = (replica.is_partial || replica.is_primary, replica.rows.first()) {
             for database in &replica.absent {
                 self.note(Trouble::Missing, database, at);
@@ -159,6 +176,29 @@ impl<'a> ReplicaHealth<'a> {
 
     pub(super) fn has_suspended_database(&self) -> bool {
         self.troubles.values().any(|(trouble, ..)| *trouble == Trouble::Suspended)
+    }
+
+    /// Sorts the databases of a connected secondary that have no trouble there or on the primary.
+    pub(super) fn other_databases(&self, primary: &ReplicaHealth<'_>) -> OtherDatabases<'a> {
+        let mut others = OtherDatabases::default();
+        let is_stopped = self.state == Some(SynchronizationState::NotSynchronizing);
+        if !is_stopped || self.disconnected_at.is_some() || self.states.len() + self.troubles.len() < 2 {
+            return others;
+        }
+
+        for (key, &(state, name)) in &self.states {
+            let is_unusable = UnusableState::ALL.iter().any(|kind| self.unusable.contains(&(*kind, name)));
+            if is_unusable || self.troubles.contains_key(key) || primary.troubles.contains_key(key) {
+                continue;
+            }
+            if state == SynchronizationState::NotSynchronizing {
+                others.stalled.push(name.to_owned());
+            } else {
+                others.moving.insert(name);
+                others.moving_state = others.moving_state.max(Some(state));
+            }
+        }
+        others
     }
 
     fn databases_with(&self, troubles: &[Trouble]) -> FactValue {

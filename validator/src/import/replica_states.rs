@@ -29,6 +29,7 @@ pub(super) const COMMIT_LAG_PROPERTY: &str = "CommitLag";
 pub(super) const ROLE: &str = "reported-role";
 const STATE: &str = "synchronization-state";
 const LAG: &str = "estimated-data-loss";
+pub(super) const MOVING_LAG: &str = "moving-lag";
 
 pub(super) fn complete(inventory: &mut Inventory, notes: &mut Notes) {
     for replica in inventory.objects_of_kind_mut(ObjectKind::Replica) {
@@ -115,6 +116,7 @@ fn apply_progress(replica: &mut InventoryObject) {
     let commits = replica.number_fact(OWN_COMMIT_PROPERTY).zip(replica.number_fact(MEASURED_COMMIT_PROPERTY));
     if commits.is_some_and(|(own, measured)| own.abs_diff(measured) > SAME_ROUND) {
         replica.facts.remove(LAG);
+        replica.facts.remove(MOVING_LAG);
     }
     replica.facts.remove(OWN_COMMIT_PROPERTY);
 }

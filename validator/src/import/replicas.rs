@@ -9,7 +9,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use callboard_sim::model::availability_group::{AvailabilityMode, FailoverMode, SynchronizationState};
 use jiff::civil::DateTime;
 
-use super::databases::{ReplicaHealth, ReplicaRows};
+use super::databases::{OtherDatabases, ReplicaHealth, ReplicaRows};
 use super::group_kinds::{GroupKind, ListedKinds, rejection};
 use super::instances::Links;
 use super::inventory::{Fact, FactValue, Inventory};
@@ -232,8 +232,13 @@ impl<'a> InstanceQueryResult<'a> {
 
     /// Returns how many seconds a replica's slowest database is behind the primary, if all commit times are
     /// known. `own` are its rows in its own result. If they have the primary's last commit, that took at most the time
-    /// between the two results.
-    fn max_lag_seconds(&self, rows: &[ReplicaRow<'_>], own: &[ReplicaRow<'_>]) -> Option<i64> {
+    /// between the two results. `only` limits the databases.
+    fn max_lag_seconds(
+        &self,
+        rows: &[ReplicaRow<'_>],
+        own: &[ReplicaRow<'_>],
+        only: Option<&BTreeSet<&str>>,
+    ) -> Option<i64> {
         let seen: BTreeMap<&str, i64> =
             rows.iter().filter_map(|row| row.database().zip(row.last_commit())).collect();
         let confirmed: BTreeMap<&str, i64> =
@@ -242,6 +247,7 @@ impl<'a> InstanceQueryResult<'a> {
         let delay = own.first().and_then(|row| Some((row.read_at()? - primary[0].read_at()?).max(1)));
         let commits = primary.iter().filter_map(|row| row.database().zip(row.last_commit()));
         let lags: Option<Vec<i64>> = commits
+            .filter(|(database, _)| only.is_none_or(|names| names.contains(database)))
             .map(|(database, time)| {
                 let lag = (time - seen.get(database)?).max(0);
                 let has_arrived =
@@ -475,7 +481,7 @@ fn add_states(views: &[InstanceQueryResult<'_>], listed: &ListedDatabases<'_>, i
     let mut replicas = Vec::from_iter(replicas);
     // The primary comes first: what is suspended there reaches no secondary (`SC-14`).
     replicas.sort_by_key(|replica| primary.is_none_or(|row| folded(row.replica) != **replica));
-    let mut is_suspended_for_all = false;
+    let mut of_primary = ReplicaHealth::default();
     for replica in replicas {
         let mut results: Vec<_> =
             views.iter().filter_map(|view| Some((view, view.rows_by_replica.get(replica)?))).collect();
@@ -491,10 +497,12 @@ fn add_states(views: &[InstanceQueryResult<'_>], listed: &ListedDatabases<'_>, i
             health.add(&rows);
         }
         if first.is_primary() {
-            is_suspended_for_all = health.has_suspended_database();
-        } else if is_suspended_for_all {
+            of_primary = health.clone();
+        } else if of_primary.has_suspended_database() {
             health.state = Some(SynchronizationState::NotSynchronizing);
         }
+        let others =
+            if first.is_primary() { OtherDatabases::default() } else { health.other_databases(&of_primary) };
         let mut fill =
             |key: &str, fact| inventory.fill(ObjectKind::Replica, &[group, first.replica], key, fact);
         let here = |value| Fact { value, at: first.file_and_line.clone() };
@@ -528,14 +536,41 @@ fn add_states(views: &[InstanceQueryResult<'_>], listed: &ListedDatabases<'_>, i
             if is_first_hand { "synchronization-state" } else { replica_states::READINESS_PROPERTY },
             here(FactValue::from_text(state.name())),
         );
+        if is_first_hand {
+            // Only the primary's result shows whether a database is stopped there.
+            let has_stalled = primary.is_some() && !others.stalled.is_empty();
+            fill(
+                "stalled-databases",
+                here(if has_stalled { FactValue::List(others.stalled) } else { FactValue::LeftOut }),
+            );
+            fill(
+                "moving-state",
+                here(
+                    others
+                        .moving_state
+                        .map_or(FactValue::LeftOut, |state| FactValue::from_text(state.name())),
+                ),
+            );
+        }
+
         let commit =
             results.iter().find_map(|(_, rows)| rows.iter().filter_map(ReplicaRow::last_commit).max());
         let commit = commit.map_or(FactValue::LeftOut, FactValue::Number);
         if primary.is_some() || is_synchronized {
             let is_behind = !is_synchronized && !first.is_primary();
-            let lag = results.iter().find_map(|(view, rows)| view.max_lag_seconds(rows, own));
+            let lag_of = |only| results.iter().find_map(|(view, rows)| view.max_lag_seconds(rows, own, only));
+            let lag = lag_of(None);
             if primary.is_some() {
-                let of_redo = lag.filter(|lag| is_synchronized && *lag >= DOUBTFUL_LAG);
+                let (of_redo, moving_lag) = match others.moving_state {
+                    None => (lag.filter(|_| is_synchronized), None),
+                    Some(SynchronizationState::Synchronized) => (lag_of(Some(&others.moving)), None),
+                    Some(_) => (None, lag_of(Some(&others.moving))),
+                };
+                let of_redo = of_redo.filter(|lag| *lag >= DOUBTFUL_LAG);
+                fill(
+                    replica_states::MOVING_LAG,
+                    here(moving_lag.map_or(FactValue::LeftOut, FactValue::Number)),
+                );
                 fill(
                     replica_states::COMMIT_LAG_PROPERTY,
                     here(of_redo.map_or(FactValue::LeftOut, FactValue::Number)),

@@ -2,7 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use callboard_sim::model::availability_group::{AvailabilityGroup, Listener, Replica, ReplicaInstance};
+use callboard_sim::model::availability_group::{
+    AvailabilityGroup, Listener, Replica, ReplicaInstance, SynchronizationState,
+};
 use callboard_sim::model::distributed::{Link, LinkState};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{Id, ReplicaId};
@@ -282,6 +284,8 @@ impl Lowering<'_, '_> {
     fn lower_replica_health(&mut self, facts: &ReplicaFacts, document: &ReplicaDocument) -> ReplicaHealth {
         self.check_keyword(Key::EndpointCertificate, &document.endpoint_certificate);
         let checked = document.checked.iter().map(|word| Field::of(word.clone()));
+        let moving_states = [SynchronizationState::Synchronized, SynchronizationState::Synchronizing]
+            .map(|state| (state.name(), state));
         ReplicaHealth {
             checked: checked
                 .filter_map(|word| parse_sql_keyword(self.reader, &word, ReplicaCheck::NAMED))
@@ -304,6 +308,9 @@ impl Lowering<'_, '_> {
             is_instance_stopped: self.survey.is_instance_stopped(facts.instance),
             suspect_states: names(&document.suspect_states),
             redo_lag: self.duration_if_set(Key::RedoLag, &document.redo_lag),
+            stalled_databases: names(&document.stalled_databases),
+            moving_state: parse_sql_keyword(self.reader, &document.moving_state, &moving_states),
+            moving_lag: self.duration_if_set(Key::MovingLag, &document.moving_lag),
         }
     }
 }

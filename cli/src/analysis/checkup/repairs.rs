@@ -244,7 +244,8 @@ impl Checkup {
     fn edits_against(&self, defect: &Defect) -> Vec<Fix> {
         let estate = &self.exam.estate;
         let own = candidate(estate, defect);
-        if !own.is_empty() {
+        // Resuming one database does not let the others catch up.
+        if !own.is_empty() || matches!(defect, Defect::ReplicaBehind(id) if !estate.stalls(*id).is_empty()) {
             return own;
         }
         let victim = Symptom::Defect(defect.clone()).victim(estate);

@@ -1,6 +1,7 @@
 //! Words each cause of a problem by itself, for a list of many clusters and for `diff`.
 
 use callboard_sim::model::ids::ReplicaId;
+use callboard_sim::model::stall::Stall;
 use callboard_sim::verdict::diagnosis::Defect;
 
 use super::defects::summarize;
@@ -10,6 +11,7 @@ use crate::analysis::checkup::causes::{Cause, ClusterObject, Part};
 use crate::analysis::checkup::{Checkup, Exam, Problem, Remedy, Symptom, WrongSetting};
 use crate::answer::broken_chains::describe_call;
 use crate::answer::model::unquote;
+use crate::answer::phrases::stalls;
 use crate::answer::phrases::wording::format_resource;
 use crate::json::checkup::ProblemV1;
 use crate::json::fleet::ClusterCauseV1;
@@ -84,6 +86,11 @@ pub(super) fn describe_cause(exam: &Exam, estate: &Naming<'_>, cause: &Cause<'_>
         }
         (Part::Database(name), Symptom::Defect(Defect::ReplicaWithoutData(replica))) => {
             describe_database(estate, *replica, name)
+        }
+        (Part::Whole, Symptom::Defect(Defect::ReplicaWithoutData(replica)))
+            if estate.stalls(*replica).contains(&Stall::Unexplained) =>
+        {
+            stalls::describe(estate, *replica, Stall::Unexplained, true).clause
         }
         (Part::Call(call), _) => describe_call(estate, call),
         (Part::Resource(resource), _) if cause.harm.is_some() => {

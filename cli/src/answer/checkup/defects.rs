@@ -165,6 +165,7 @@ fn add_replica_causes(estate: &Naming<'_>, defect: &Defect, problem: &mut Proble
         let server = display_host(&estate.replicas[id].server_name);
         steps.push(format!("look on {server} for a reader that blocks redo, or for a slow data disk"));
     } else if let Defect::ReplicaBehind(id) | Defect::ReplicaFarBehind(id) = *defect
+        && estate.backlog(id).is_some_and(|backlog| backlog.send_queue.is_some())
         && let Some(cause) = stalls::send_queue(&estate.replicas[id])
     {
         clauses.push(cause.clause);
@@ -259,7 +260,10 @@ pub(super) fn summarize(estate: &Naming<'_>, defect: &Defect) -> String {
         }
         Defect::ReplicaWithoutData(replica) => {
             let name = name_replica(estate, *replica);
-            match (list_missing_databases(estate, *replica), describe_lag(estate, *replica)) {
+            match (
+                list_missing_databases(estate, *replica),
+                describe_lag(estate.replicas[*replica].estimated_data_loss),
+            ) {
                 (Some(databases), _) => format!("{name} has not joined {databases}"),
                 // The lag has grown since it was measured, so it is only a lower bound.
                 (None, Some(lag)) => {
@@ -275,7 +279,7 @@ pub(super) fn summarize(estate: &Naming<'_>, defect: &Defect) -> String {
             display_duration(estate.assumptions.time(Assumption::TolerableRedo))
         ),
         // One reading shows no trend: the replica may have caught up since.
-        Defect::ReplicaBehind(replica) => match describe_lag(estate, *replica) {
+        Defect::ReplicaBehind(replica) => match describe_lag(estate.replicas[*replica].moving_lag()) {
             Some(lag) => {
                 format!("{} had not caught up, and was {lag} behind", name_replica(estate, *replica))
             }
@@ -373,8 +377,8 @@ fn list_missing_databases(estate: &Estate, replica: ReplicaId) -> Option<String>
     (!names.is_empty()).then(|| stalls::list_databases(names))
 }
 
-fn describe_lag(estate: &Estate, replica: ReplicaId) -> Option<String> {
-    estate.replicas[replica].estimated_data_loss.filter(|lag| *lag > Millis::ZERO).map(display_duration)
+fn describe_lag(lag: Option<Millis>) -> Option<String> {
+    lag.filter(|lag| *lag > Millis::ZERO).map(display_duration)
 }
 
 /// Says that a primary keeps its log for the secondaries that get no data (`ag:AG-132`).
@@ -415,11 +419,7 @@ pub(super) fn describe_stalled_capture(estate: &Estate, defects: &[Defect]) -> V
             if !is_awaited || !is_down && !defects.contains(&Defect::ReplicaWithoutData(id)) {
                 continue;
             }
-            let health = &replica.health;
-            let unusable = health.unusable_databases.iter().map(|(name, _)| name);
-            let named = Vec::from_iter(
-                replica.missing_databases.iter().chain(&replica.suspended_databases).chain(unusable),
-            );
+            let named = Vec::from_iter(replica.stopped_databases().chain(&replica.health.stalled_databases));
             let is_cut_off =
                 is_down || named.is_empty() || estate.stalls(id).iter().any(|stall| stall.is_disconnection());
             let stalled = group

@@ -80,6 +80,14 @@ pub(crate) fn describe(
             StallWording { clause: format!("{clause} on the primary"), fix }
         }
         Stall::Suspended => suspension(replica, names_databases),
+        Stall::Unexplained => {
+            let databases =
+                join_list(estate.unexplained_databases(id).into_iter().map(|name| display_host(name)), "and");
+            StallWording {
+                clause: format!("{server} gets no data for {databases}, for a reason that was not read"),
+                fix: format!("look in the error log of {server} for why {databases} stopped synchronizing"),
+            }
+        }
     };
     match Fix::of_stall(estate, id, stall).filter(|_| names_databases) {
         Some(fix) => StallWording { fix: fixes::describe(estate, &fix), ..cause },

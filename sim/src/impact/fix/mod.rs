@@ -170,6 +170,7 @@ impl Fix {
             | Stall::UnusableOnPrimary(_)
             | Stall::Disconnected(_)
             | Stall::NotJoined(_)
+            | Stall::Unexplained
             | Stall::Unusable(_) => None,
         }
     }

@@ -133,6 +133,7 @@ fn stalled_databases(view: AvailabilityGroupView<'_>, id: ReplicaId) -> Option<V
             Stall::SuspendedOnPrimary(primary) => {
                 Vec::from_iter(&estate.replicas[primary].suspended_databases)
             }
+            Stall::Unexplained => estate.unexplained_databases(id),
             Stall::Suspended => Vec::from_iter(&replica.suspended_databases),
         };
         if named.is_empty() {

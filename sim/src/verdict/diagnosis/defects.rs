@@ -304,15 +304,20 @@ fn idle_agents(estate: &Estate, world: &World, role: GroupId) -> impl Iterator<I
     })
 }
 
-/// Log that has not arrived and log that has not been redone are two defects, each with its own fix.
+/// A stopped database, log that has not arrived and log that has not been redone are three defects, each with its own
+/// fix.
 fn replica_defects(view: AvailabilityGroupView<'_>, replica: ReplicaId) -> Vec<Defect> {
-    let state = view.estate.replicas[replica].synchronization_state;
-    if state == SynchronizationState::NotSynchronizing {
-        return vec![Defect::ReplicaWithoutData(replica)];
-    }
+    let is_stopped =
+        view.estate.replicas[replica].synchronization_state == SynchronizationState::NotSynchronizing;
+    let stop = is_stopped.then_some(Defect::ReplicaWithoutData(replica));
+    let Some(state) = view.estate.moving_state(replica) else { return Vec::from_iter(stop) };
 
-    let redo = impact::readiness::long_redo(view, replica).map(|_| Defect::LongRedo(replica));
-    let lag = match view.estate.excess_backlog(replica) {
+    let excess = view.estate.excess_backlog(replica);
+    // The redo queue may be that of the stopped database, unless the last commits of the others confirm it.
+    let redo = impact::readiness::long_redo(view, replica)
+        .filter(|_| !is_stopped || matches!(excess, Some(Excess::RedoLag(_))))
+        .map(|_| Defect::LongRedo(replica));
+    let lag = match excess {
         _ if state == SynchronizationState::Synchronizing && view.is_synchronous(replica) => {
             Some(Defect::ReplicaBehind(replica))
         }
@@ -320,7 +325,7 @@ fn replica_defects(view: AvailabilityGroupView<'_>, replica: ReplicaId) -> Vec<D
         Some(_) => Some(Defect::ReplicaFarBehind(replica)),
         None => None,
     };
-    lag.into_iter().chain(redo).collect()
+    [stop, lag, redo].into_iter().flatten().collect()
 }
 
 /// Returns the estate with its nodes, witness and replicas repaired; `None` if they need no repair. Roles

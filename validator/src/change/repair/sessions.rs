@@ -4,7 +4,7 @@ use callboard_sim::impact::fix::has_running_node;
 use callboard_sim::model::availability_group::SynchronizationState;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{Id, ReplicaId};
-use callboard_sim::model::stall::Stall;
+use callboard_sim::model::stall::{Excess, Stall};
 use serde_json::Value as Json;
 
 use crate::change::object::{list_items, text_or_empty};
@@ -102,6 +102,7 @@ impl ClusterDescription {
                         | Stall::UnfitEndpoint(..)
                         | Stall::NoPrimary
                         | Stall::Resolving
+                        | Stall::Unexplained
                 )
             };
             let is_connected = !new.prevent_connection()
@@ -110,8 +111,16 @@ impl ClusterDescription {
             if new.is_suspended && !old.is_suspended || new.is_endpoint_stopped && !old.is_endpoint_stopped {
                 set(self, Key::SynchronizationState, SynchronizationState::NotSynchronizing.name().into());
             } else if is_connected && !new.is_suspended && self.gets_no_data(estate, id) {
-                for key in [Key::SynchronizationState, Key::EstimatedDataLoss, Key::SendQueue, Key::RedoTime]
-                {
+                // A resume does not end the lag of the databases that were moving all along.
+                let table = self.table_of_replica(estate, id);
+                let (lag, redo_time) = match estate.excess_backlog(id) {
+                    Some(Excess::Lag(_)) => (table[Key::MovingLag].clone(), Json::Null),
+                    Some(Excess::RedoLag(_)) => (Json::Null, table[Key::RedoTime].clone()),
+                    Some(Excess::SendQueue(_) | Excess::RedoTime(_)) | None => (Json::Null, Json::Null),
+                };
+                set(self, Key::EstimatedDataLoss, lag);
+                set(self, Key::RedoTime, redo_time);
+                for key in [Key::SynchronizationState, Key::SendQueue] {
                     set(self, key, Json::Null);
                 }
                 // SQL Server puts a partner back among the possible owners when it is ready (`ag:AG-42`).

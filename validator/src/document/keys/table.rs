@@ -760,4 +760,7 @@ keys! {
         .not_settable("it is a state that Windows reports; state it in the estate"),
     + Node: DefaultDcomAccess "default-dcom-access" as Fault => set_by_cluster(Flag).default_to_number(0)
         .not_settable("it is a state that Windows reports; state it in the estate"),
+    + Replica: StalledDatabases "stalled-databases" as Reading => set_by_cluster(UnorderedList(M::OtherObjectName)).read_from_export(L::Replicas).with_default(Empty),
+    + Replica: MovingState "moving-state" as Reading => set_by_cluster(NamedEnum(&[&["SYNCHRONIZED"], &["SYNCHRONIZING"]])).read_from_export(L::Replicas),
+    + Replica: MovingLag "moving-lag" as Reading => set_by_cluster(Time(Seconds, 0, MAX_SQL_INT)).read_from_export(L::Replicas),
 }

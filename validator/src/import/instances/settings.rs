@@ -10,7 +10,7 @@ use crate::import::inventory::{Fact, FactValue, Inventory};
 use crate::import::keys::parse_number;
 use crate::import::notes::Notes;
 use crate::import::record::ObjectKind;
-use crate::import::replica_states::COMMIT_LAG_PROPERTY;
+use crate::import::replica_states::{COMMIT_LAG_PROPERTY, MOVING_LAG};
 use crate::syntax::nearest::join_names;
 use crate::words::names::{folded, same_computer, same_name};
 
@@ -117,18 +117,17 @@ pub(super) fn separate_redo_from_loss(group: &Group<'_>, inventory: &mut Invento
             continue;
         };
         let number = |key| stated.number_fact(key).map_or(0, i64::unsigned_abs);
-        let has_arrived = stated.text_fact("synchronization-state") == Some("SYNCHRONIZING")
+        let (state_key, lag_key) = if stated.number_fact(MOVING_LAG).is_some() {
+            ("moving-state", MOVING_LAG)
+        } else {
+            ("synchronization-state", "estimated-data-loss")
+        };
+        let has_arrived = stated.text_fact(state_key) == Some("SYNCHRONIZING")
             && number("send-queue") <= USUAL_SEND_QUEUE
             && number("redo-time") > 0;
-        if has_arrived && number("estimated-data-loss") >= MIN_LAG_SECONDS {
-            let lag = stated.facts["estimated-data-loss"].clone();
-            set(
-                group,
-                replica,
-                "estimated-data-loss",
-                Fact { value: FactValue::Number(0), ..lag.clone() },
-                inventory,
-            );
+        if has_arrived && number(lag_key) >= MIN_LAG_SECONDS {
+            let lag = stated.facts[lag_key].clone();
+            set(group, replica, lag_key, Fact { value: FactValue::Number(0), ..lag.clone() }, inventory);
             set(group, replica, "redo-lag", lag, inventory);
         }
     }

@@ -10,7 +10,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use callboard_sim::impact::cause::{CauseId, CauseKind};
 use callboard_sim::model::flaw::FlawKind;
 
-use super::{Evidence, Stage};
+use super::{Check, Evidence, Stage};
 
 /// How much a cause matters, from the least to the most.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -134,6 +134,27 @@ impl CauseSnapshot {
             && parts.any(|(_, status)| status.weight >= Weight::Problem)
     }
 
+    /// Lists the problems with data movement on the replica of a cause, other than that cause.
+    fn problems_beside<'a>(&'a self, id: &'a CauseId) -> impl Iterator<Item = &'a CauseId> {
+        self.shown.keys().filter(move |other| {
+            matches!(other.kind, CauseKind::NotSynchronizing | CauseKind::Lag | CauseKind::Redo)
+                && (&other.object, &other.server) == (&id.object, &id.server)
+                && *other != id
+        })
+    }
+
+    /// Returns whether a lag of the `other` time would show here, although some databases are stopped.
+    ///
+    /// For example, Catalog is suspended at both times. A lag is then one of Orders, which Catalog does not hide.
+    fn would_show_lag_of(&self, other: &CauseSnapshot, id: &CauseId) -> bool {
+        matches!(id.kind, CauseKind::Lag | CauseKind::Redo)
+            && self.evidence.has_made(&Check::Lag.at_both(id))
+            && self
+                .problems_beside(id)
+                .all(|stop| stop.kind == CauseKind::NotSynchronizing && other.has_problem(stop))
+            && self.problems_beside(id).next().is_some()
+    }
+
     /// Returns whether a cause could be there without showing.
     pub(crate) fn hides(&self, id: &CauseId) -> bool {
         self.masks(id) || self.hides_server_of(id)
@@ -178,7 +199,8 @@ impl Times<'_> {
 
         // N2 was disconnected, so none of its databases could show that it is suspended.
         let was_cut_off = id.kind == CauseKind::NotSynchronizing && self.earlier.hides_server_of(id);
-        let was_hidden = self.earlier.masks(id) || was_cut_off;
+        let was_hidden =
+            self.earlier.masks(id) && !self.earlier.would_show_lag_of(self.later, id) || was_cut_off;
         // Resuming N2 can uncover its lag. Correcting a mistake that did no harm yet cannot uncover an outage.
         let follows_equal_repair = self.ended >= Some(new.weight);
         // SSIS could not start. After any repair it may run, and meet the wrong ServerName that was already reported.
@@ -195,7 +217,7 @@ impl Times<'_> {
     /// Decides whether a cause that has disappeared, or is no longer a problem, is really fixed.
     fn judge_fall(&self, id: &CauseId, old: &CauseStatus) -> State {
         // N2 is down today, so its stopped Agent cannot show.
-        let is_hidden = self.later.hides(id);
+        let is_hidden = self.later.hides(id) && !self.later.would_show_lag_of(self.earlier, id);
         // N2 lacked a login last week, and today's export has no logins.
         let is_unread = !self.later.evidence.has_read_again(id, old, &self.earlier.evidence);
         // The login is still missing although nobody uses it now, or N2 is connected but Orders stays suspended.

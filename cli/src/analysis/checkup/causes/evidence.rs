@@ -247,7 +247,7 @@ impl Evidence {
     fn add_unread_of_replicas(&mut self, estate: &Estate) {
         let checks = || ReplicaCheck::NAMED.iter().map(|(_, check)| *check);
         for (id, replica) in estate.replicas.pairs() {
-            if !is_primary(estate, id) && !replica.has_measured_lag() {
+            if !is_primary(estate, id) && !replica.has_measured_moving_lag() {
                 self.unread.insert(Check::Lag.at_both(&of_replica(estate, CauseKind::Lag, id)));
             }
             if replica.synchronization_state_is_unknown {

@@ -102,6 +102,15 @@ impl Cause<'_> {
                     None if replica.missing_databases.iter().any(|own| own == name) => Stage::Missing,
                     // A database that was resumed passes through these two.
                     Some((_, UnusableState::Reverting | UnusableState::Initializing)) => Stage::Stopped,
+                    // The reason is read for the whole replica, and an unusable database accounts for it.
+                    None if replica
+                        .health
+                        .unusable_databases
+                        .iter()
+                        .any(|(other, _)| replica.suspended_databases.contains(other)) =>
+                    {
+                        Stage::Stopped
+                    }
                     None => of_suspension(replica),
                 })
             }
@@ -166,6 +175,7 @@ fn of_replica_without_data(estate: &Estate, id: ReplicaId) -> Stage {
         | Stall::Resolving => Stage::Disconnected,
         Stall::SuspendedOnPrimary(primary) => of_suspension(&estate.replicas[primary]),
         Stall::Suspended => of_suspension(&estate.replicas[id]),
+        Stall::Unexplained => Stage::Stopped,
         // Each of these databases is a cause with a stage of its own.
         Stall::NotJoined(_) | Stall::UnusableOnPrimary(_) | Stall::Unusable(_) => Stage::Stopped,
     });
@@ -184,7 +194,6 @@ fn of_lag(first: Option<Excess>, redo: Option<Excess>) -> Stage {
 
 /// Returns what puts the redo of a secondary too far behind, whether or not it has all the log.
 pub(crate) fn excess_redo(estate: &Estate, id: ReplicaId) -> Option<Excess> {
-    let replica = &estate.replicas[id];
-    Backlog { redo_time: replica.redo_time, redo_lag: replica.health.redo_lag, ..Backlog::default() }
+    Backlog { lag: None, send_queue: None, is_synchronous: false, ..estate.backlog(id)? }
         .excess(&estate.assumptions)
 }

@@ -240,9 +240,7 @@ fn of_replica_without_data<'a>(
     let replica = &estate.replicas[id];
     let group = &estate.resources[replica.availability_group];
     let whole = of_replica(estate, CauseKind::NotSynchronizing, id);
-    let unusable = replica.health.unusable_databases.iter().map(|(name, _)| name);
-    let databases = replica.missing_databases.iter().chain(&replica.suspended_databases).chain(unusable);
-    let mut all = Vec::from_iter(databases.map(|name| Trace {
+    let mut all = Vec::from_iter(replica.stopped_databases().map(|name| Trace {
         id: whole.clone().about(name),
         part: Part::Database(name),
         origins: Vec::new(),
@@ -274,6 +272,7 @@ fn of_replica_without_data<'a>(
                 | Stall::InstanceStopped
                 | Stall::UnfitEndpoint(..)
                 | Stall::SuspendedOnPrimary(_)
+                | Stall::Unexplained
         )
     });
     let is_explained_by_databases = !all.is_empty() && !is_disconnected;
@@ -331,6 +330,7 @@ fn facts_behind(estate: &Estate, id: ReplicaId, stall: Stall<'_>) -> Vec<CauseId
         | Stall::UnusableOnPrimary(_)
         | Stall::Unusable(_)
         | Stall::SuspendedOnPrimary(_)
+        | Stall::Unexplained
         | Stall::Suspended => Vec::new(),
     }
 }

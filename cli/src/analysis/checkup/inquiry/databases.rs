@@ -104,10 +104,9 @@ fn stopped_databases(replica: &Replica, sign: Option<Sign>) -> Vec<&String> {
         Some(Sign::Suspended) => replica.suspended_databases.iter().collect(),
         Some(Sign::NotJoined) => replica.missing_databases.iter().collect(),
         Some(Sign::Reverting | Sign::Unusable) => unusable.collect(),
-        Some(Sign::NoData) if is_connected => unusable
-            .chain(replica.suspended_databases.iter())
-            .chain(replica.missing_databases.iter())
-            .collect(),
+        Some(Sign::NoData) if is_connected => {
+            replica.stopped_databases().chain(&health.stalled_databases).collect()
+        }
         Some(_) | None => Vec::new(),
     }
 }
