@@ -106,10 +106,14 @@ pub(super) fn health(member: Member<'_>, database: &str) -> usize {
 /// Returns how far a copy is behind the primary; `None` if the estate does not say.
 fn lag(member: Member<'_>, database: &str) -> Option<i64> {
     let is_catching_up = member.view.world.replica(member.id).session == ReplicaSessionState::CatchingUp;
+    let replica = &member.view.estate.replicas[member.id];
     let lag = match member.synchronization(database) {
         SynchronizationState::Synchronized => Some(Millis::ZERO),
         _ if is_catching_up => None,
-        _ => member.view.estate.replicas[member.id].estimated_data_loss,
+        SynchronizationState::Synchronizing => {
+            replica.moving_lag().or(replica.estimated_data_loss.map(|_| Millis::ZERO))
+        }
+        SynchronizationState::NotSynchronizing => replica.estimated_data_loss,
     };
     lag?.0.try_into().ok()
 }
