@@ -33,6 +33,7 @@ impl DownState {
             WarningKind::Down
             | WarningKind::Disconnected
             | WarningKind::Suspended
+            | WarningKind::Stalled
             | WarningKind::NoConnectGrant => None,
         });
         let is_service_stopped = estate.services.iter().any(|service| {

@@ -15,6 +15,8 @@ pub struct ImportWarning {
     /// Whether what it leaves open could change a verdict on this cluster.
     pub could_decide: bool,
     pub state: Option<WarnedState>,
+    /// The node or instance that it is about.
+    pub server: Option<String>,
 }
 
 /// A state of a node or replica that an import warning reports.
@@ -38,6 +40,8 @@ pub enum WarningKind {
     Isolated,
     /// The replica is disconnected, and the account that it shares with the primary has no CONNECT permission.
     NoConnectGrant,
+    /// A database has no state on the replica, or is NOT SYNCHRONIZING on the primary.
+    Stalled,
 }
 
 impl WarningKind {
@@ -48,6 +52,7 @@ impl WarningKind {
         ("suspended", Self::Suspended),
         ("isolated", Self::Isolated),
         ("no-connect-grant", Self::NoConnectGrant),
+        ("stalled", Self::Stalled),
     ];
 
     pub fn name(self) -> &'static str {

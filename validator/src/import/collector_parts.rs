@@ -107,20 +107,25 @@ impl UnreadPart {
         ["The instance ", "The folders of ", "The account "].iter().find_map(|words| lead.strip_prefix(words))
     }
 
-    /// Returns the server that did not answer.
-    fn host(&self) -> Option<&str> {
+    /// Returns the node or instance that did not answer.
+    fn server(&self) -> Option<&str> {
         let (lead, _) = self.reason.split_once(": ")?;
-        lead.strip_prefix("The node ").or_else(|| self.subject().map(host_of_server_name))
+        lead.strip_prefix("The node ").or(self.subject().filter(|_| self.part != "accounts"))
+    }
+
+    fn host(&self) -> Option<&str> {
+        self.server().or(self.subject()).map(host_of_server_name)
     }
 }
 
-/// Notes the parts that were not read because their node is down. Their errors need no other explanation.
-pub(super) fn note_down_nodes<'a>(
+/// Notes the server of each unread part. If its node is down, the error needs no other explanation.
+pub(super) fn note_servers<'a>(
     unread: impl Iterator<Item = &'a UnreadPart>,
     inventory: &Inventory,
     notes: &mut Notes,
 ) {
     for one in unread {
+        notes.gaps_of_servers.extend(one.server().map(|server| (one.to_string(), server.to_owned())));
         if let Some(node) = one.host().filter(|node| is_node_down(inventory, node)) {
             notes.gaps_of_down_nodes.insert(one.to_string(), node.to_owned());
             notes.script_errors.retain(|(_, error)| error.message != one.reason);

@@ -309,7 +309,7 @@ fn import_cluster(
     last.add_previous_facts(&mut inventory, &mut notes);
     last.warnings = warnings::carry_over(std::mem::take(&mut last.warnings), &exports, &mut notes);
     let unread = last.warnings.iter().filter_map(|warning| warning.unread_part.as_ref());
-    collector_parts::note_down_nodes(unread.clone(), &inventory, &mut notes);
+    collector_parts::note_servers(unread.clone(), &inventory, &mut notes);
     notes.harmless_gaps.extend(collector_parts::harmless(unread, &inventory));
     collector_parts::note_skipped(&exports, &mut inventory, &mut notes);
     health::report_unhealthy_states(&inventory, &mut notes);

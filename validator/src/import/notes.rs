@@ -40,6 +40,9 @@ pub struct Notes {
     /// The texts of the findings and exclusions that report the state of a node or replica, each with that state.
     #[doc(hidden)]
     pub states: BTreeMap<String, WarnedState>,
+    /// The texts of the findings about something unread on one node or instance, each with that server.
+    #[doc(hidden)]
+    pub gaps_of_servers: BTreeMap<String, String>,
     /// The errors of the query and the collector, each after the name of its file.
     #[doc(hidden)]
     pub script_errors: Vec<(String, super::script_errors::ScriptError)>,
@@ -64,6 +67,12 @@ impl Notes {
         if self.findings.iter().all(|known| known.text != text) {
             self.push_finding(place, text);
         }
+    }
+
+    /// Adds a finding about something that was not read on one server.
+    pub(super) fn push_gap_of_server(&mut self, server: &str, place: &str, text: String) {
+        self.gaps_of_servers.insert(text.clone(), server.to_owned());
+        self.push_finding_once(place, text);
     }
 
     /// Names a fault that has a key in the estate, and so is no import warning.

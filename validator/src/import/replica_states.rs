@@ -48,9 +48,14 @@ pub(super) fn complete(inventory: &mut Inventory, notes: &mut Notes) {
 
 /// Reports why a replica gets no data. What the estate records of a secondary needs no import warning beside it.
 fn report_troubles(replica: &InventoryObject, inventory: &Inventory, notes: &mut Notes) {
-    let [not_joined, _, suspended, _, disconnected] = WARNING_PROPERTIES;
+    let [not_joined, missing, suspended, stalled, disconnected] = WARNING_PROPERTIES;
     let state = |kind| WarnedState::of_replica(kind, replica.name(), replica.parent_name());
-    for (key, kind) in [(suspended, WarningKind::Suspended), (disconnected, WarningKind::Disconnected)] {
+    for (key, kind) in [
+        (suspended, WarningKind::Suspended),
+        (disconnected, WarningKind::Disconnected),
+        (missing, WarningKind::Stalled),
+        (stalled, WarningKind::Stalled),
+    ] {
         notes.states.extend(replica.text_fact(key).map(|text| (text.to_owned(), state(kind))));
     }
     for key in WARNING_PROPERTIES {

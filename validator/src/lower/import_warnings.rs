@@ -20,6 +20,7 @@ impl Lowering<'_, '_> {
                 source: table.source.text().unwrap_or_default().to_owned(),
                 text: text.to_owned(),
                 could_decide: table.could_decide.value().is_none_or(|flag| flag.0),
+                server: table.object.text().map(str::to_owned),
                 state: stated.or_else(|| state_in_older_warning(text)),
             });
         }

@@ -168,6 +168,8 @@ pub(super) fn append_warnings(files: &mut MemoryFiles, notes: &Notes) {
             if let Some(group) = &state.availability_group {
                 section.set_text("availability-group", Some(&clean(group)));
             }
+        } else if let Some(server) = notes.gaps_of_servers.get(&note.text).filter(|_| could_decide) {
+            section.set_text("object", Some(&clean(server)));
         }
         for (_, line) in section.to_toml_lines() {
             estate.extend(line.bytes().chain([b'\n']));

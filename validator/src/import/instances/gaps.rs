@@ -81,7 +81,7 @@ fn report_incomplete(instance: &Instance, notes: &mut Notes) {
     if let Some(truncated) = with(Completeness::Truncated) {
         let text =
             format!("{} are truncated, so they were not fully checked; {HOW_TO_SAVE}", truncated.name());
-        notes.push_finding(&truncated.first.place(), text);
+        notes.push_gap_of_server(&truncated.first.server, &truncated.first.place(), text);
     }
     let is_narrow =
         |listing: &Listing| listing.completeness == Completeness::Complete && listing.has_partial_details();
@@ -90,7 +90,7 @@ fn report_incomplete(instance: &Instance, notes: &mut Notes) {
             "{} have truncated SIDs or other details, so they were not fully checked; {HOW_TO_SAVE}",
             narrow.name()
         );
-        notes.push_finding(&narrow.first.place(), text);
+        notes.push_gap_of_server(&narrow.first.server, &narrow.first.place(), text);
     }
     if let Some(Affected { first, .. }) = with(Completeness::Contained) {
         notes.push_remark(format!(
@@ -106,7 +106,7 @@ fn report_incomplete(instance: &Instance, notes: &mut Notes) {
             if info.part.is_optional() || instance.complete(info.part).is_none() {
                 notes.harmless_gaps.insert(text.clone());
             }
-            notes.push_finding(&listing.place(), text);
+            notes.push_gap_of_server(&listing.server, &listing.place(), text);
         }
     }
     let lacks_right = |listing: &Listing| {
@@ -127,7 +127,7 @@ fn report_incomplete(instance: &Instance, notes: &mut Notes) {
         match refused.parts.iter().find_map(|info| instance.complete(info.part)) {
             Some(older) => {
                 let text = format!("{text}; the older result in {} is used", older.origin.file);
-                notes.push_finding(&refused.first.place(), text);
+                notes.push_gap_of_server(&refused.first.server, &refused.first.place(), text);
             }
             None => notes.push_remark(text),
         }
@@ -150,6 +150,6 @@ fn report_outdated(group: &Group<'_>, notes: &mut Notes) {
             "the result of `{0}` is {age} older than that of `{1}` in {2}, so changes to logins and jobs since then were not checked; run the query on `{0}` again",
             old.server, new.server, new.origin.file
         );
-        notes.push_finding_once(&old.place(), text);
+        notes.push_gap_of_server(&old.server, &old.place(), text);
     }
 }

@@ -81,7 +81,7 @@ impl Roster {
                 let text = format!(
                     "instance `{name}` has a replica in this cluster, and its availability groups were not read; run the query there too"
                 );
-                notes.push_finding(place, text);
+                notes.push_gap_of_server(name, place, text);
                 notes.instances.unread.push(name.clone());
             }
         }
