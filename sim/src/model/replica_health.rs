@@ -149,6 +149,7 @@ pub struct ReplicaHealth {
     pub stalled_databases: Vec<String>,
     pub moving_state: Option<SynchronizationState>,
     pub moving_lag: Option<Millis>,
+    pub lacks_disabled_jobs: Vec<String>,
 }
 
 impl Replica {

@@ -174,6 +174,9 @@ pub struct ReplicaDocument {
     pub moving_state: Field<String>,
     /// The lag of those databases by their last commits, in s. If they are SYNCHRONIZED, use `redo-lag`. Default: not read.
     pub moving_lag: Field<Quantity>,
+    /// The jobs of the group that are missing here, and disabled wherever they exist. Only `diff` and `report --since` use
+    /// them. Default: none.
+    pub lacks_disabled_jobs: Vec<Located<String>>,
 }
 
 impl ReplicaDocument {

@@ -311,6 +311,7 @@ impl Lowering<'_, '_> {
             stalled_databases: names(&document.stalled_databases),
             moving_state: parse_sql_keyword(self.reader, &document.moving_state, &moving_states),
             moving_lag: self.duration_if_set(Key::MovingLag, &document.moving_lag),
+            lacks_disabled_jobs: names(&document.lacks_disabled_jobs),
         }
     }
 }

@@ -65,6 +65,7 @@ fn describe(estate: &Estate, world: &World, role: GroupId) -> Option<impl Partia
         };
         replica.missing_databases.iter_mut().chain(&mut replica.suspended_databases).for_each(String::clear);
         replica.health.disk_space.clear();
+        replica.health.lacks_disabled_jobs.clear();
         replica.health.moving_lag = None;
         (replica, *world.replica(*id), *id == state.primary)
     }));

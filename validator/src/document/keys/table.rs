@@ -763,4 +763,5 @@ keys! {
     + Replica: StalledDatabases "stalled-databases" as Reading => set_by_cluster(UnorderedList(M::OtherObjectName)).read_from_export(L::Replicas).with_default(Empty),
     + Replica: MovingState "moving-state" as Reading => set_by_cluster(NamedEnum(&[&["SYNCHRONIZED"], &["SYNCHRONIZING"]])).read_from_export(L::Replicas),
     + Replica: MovingLag "moving-lag" as Reading => set_by_cluster(Time(Seconds, 0, MAX_SQL_INT)).read_from_export(L::Replicas),
+    + Replica: LacksDisabledJobs "lacks-disabled-jobs" as Reading => set_by_cluster(UnorderedList(M::OtherObjectName)).read_from_export(L::Replicas).with_default(Empty),
 }

@@ -12,8 +12,9 @@ use super::part::Part;
 use super::side::{Side, is_windows_name};
 use super::stored::{Differing, Stored};
 use crate::import::hosts::host_of_server_name;
-use crate::import::inventory::Inventory;
+use crate::import::inventory::{Fact, FactValue, Inventory};
 use crate::import::notes::Notes;
+use crate::import::record::ObjectKind;
 use crate::syntax::nearest::join_names;
 use crate::words::names::{folded, same_computer, same_name};
 
@@ -61,6 +62,34 @@ impl<'a> Comparison<'a> {
         sides.iter().for_each(|side| self.report_doubts(side, &sides, notes));
         self.report_unknown_need(&result, notes);
         result.put(self.group, self.kind, inventory);
+        if self.kind == ServerObjectKind::Job {
+            self.add_disabled_jobs(&sides, inventory);
+        }
+    }
+
+    /// Records where a job of the group is missing that is disabled on all other replicas. It looks retired, and is no
+    /// difference. Only an earlier export can show that it should run.
+    fn add_disabled_jobs(&self, sides: &[Side<'a>], inventory: &mut Inventory) {
+        let all = sides.iter().flat_map(|side| &side.objects.by_name);
+        let mut jobs = BTreeMap::from_iter(all.map(|(name, copies)| (name, copies[0])));
+        jobs.retain(|name, job| {
+            self.evidence.need_of(self.kind, job) != Need::Unused
+                && sides.iter().filter_map(|side| side.find(name, job)).all(InstanceFact::is_disabled)
+        });
+
+        for side in sides {
+            let lacking =
+                jobs.iter().filter(|(name, job)| side.shows_absence && side.find(name, job).is_none());
+            let names = Vec::from_iter(lacking.map(|(_, job)| job.name.clone()));
+            let value = if names.is_empty() { FactValue::LeftOut } else { FactValue::List(names) };
+            let fact = Fact { value, at: side.objects.basis.place() };
+            inventory.set(
+                ObjectKind::Replica,
+                &[&self.group.name, side.replica],
+                "lacks-disabled-jobs",
+                fact,
+            );
+        }
     }
 
     fn differing(&self, sides: &[Side<'a>], notes: &mut Notes) -> BTreeMap<String, Differing> {
