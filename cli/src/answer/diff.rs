@@ -7,7 +7,7 @@ use callboard_sim::model::time::Millis;
 use callboard_validator::words::names::same_name;
 
 use self::faults::FaultClauses;
-use super::checkup::describe_removal;
+use super::checkup::{describe_removal, lost_jobs};
 use super::phrases::actions::describe_action;
 use super::phrases::data_loss;
 use super::phrases::wording::{format_access_verdict, simulation_disclaimer, spell_out_states};
@@ -71,6 +71,11 @@ pub(crate) fn diff_answer(
         answer.state_first(MAX_LISTED, label, unread);
     }
     if let Some(causes) = causes {
+        let lost = causes.lost_jobs.iter().map(|job| {
+            let problem = format!("in {}, {}", diff.b, lost_jobs::describe(job));
+            vec![Statement::new(LabelV1::Problem, problem), lost_jobs::advise(&job.gap)]
+        });
+        answer.add_first(MAX_LISTED, lost.collect());
         add_missing_facts(&mut answer, diff, summary, causes);
     }
     add_limits(&mut answer, diff, summary);
@@ -193,7 +198,8 @@ fn add_notes(answer: &mut Answer, diff: &DiffV1, summary: &ComparisonSummary, ca
     if after.own.gravest_objection() == Weight::Warning
         || summary.has_uncovered_effects
         || summary.worse_case_count == 0
-            && (!after.own.problems.is_empty() || after.unread_in_other.has_harm())
+            && (after.own.problems.keys().any(|id| causes.lost_jobs.iter().all(|job| job.id() != *id))
+                || after.unread_in_other.has_harm())
     {
         answer.suggest(
             Priority::Advice,

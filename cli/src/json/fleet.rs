@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use callboard_sim::impact::Gap;
 use callboard_sim::impact::cause::CauseId;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -9,7 +10,7 @@ use serde::{Deserialize, Serialize};
 use super::accepted::{AcceptanceV1, AcceptancesV1};
 use super::checkup::StatusV1;
 use super::parts::LineV1;
-use crate::analysis::checkup::causes::{ClusterObject, kind_named};
+use crate::analysis::checkup::causes::{ClusterObject, NeededJobs, kind_named};
 
 /// The result for one cluster, or for files that could not be read and belong to no known cluster.
 #[derive(Clone, Serialize, Deserialize, JsonSchema)]
@@ -47,6 +48,12 @@ pub(crate) struct ClusterRowV1 {
     /// The objects of the earlier report that have been removed. They do not count for `--fail-on`.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(crate) gone: Vec<ClusterObject>,
+    /// The needed jobs that differ between the replicas of each availability group, in lower case.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub(crate) needed_jobs: NeededJobs,
+    /// The jobs of the open causes with `runs_nowhere`.
+    #[serde(skip)]
+    pub(crate) lost_jobs: Vec<Gap>,
     /// The reasons why the result is incomplete. Their keys begin with `missing`, `stale`, `unreadable` or
     /// `undecided`.
     pub(crate) unknown: Vec<ClusterCauseV1>,
@@ -97,6 +104,9 @@ pub(crate) struct ClusterCauseV1 {
     /// Whether it is new only to the reports, because the earlier one did not read its facts.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(crate) was_not_checked: bool,
+    /// Whether it is a job that an earlier report has shown to be needed, and that now looks retired.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) runs_nowhere: bool,
     /// The state of its object, such as `stopped`, `missing` or `disconnected`. A cause is new again at a worse stage.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) stage: Option<String>,
@@ -216,6 +226,7 @@ impl ClusterCauseV1 {
             fact: None,
             may_have_been_masked: false,
             was_not_checked: false,
+            runs_nowhere: false,
             stage: None,
             problem: None,
             broken_now: false,

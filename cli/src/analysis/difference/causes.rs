@@ -13,7 +13,7 @@ use callboard_validator::words::names::folded;
 
 use super::knowledge::Knowledge;
 use crate::analysis::checkup::causes::{
-    Change, ClusterObject, Inventory, Observation, Presence, Selection, State, Weight, compare,
+    Change, ClusterObject, IdleJob, Inventory, Observation, Presence, Selection, State, Weight, compare,
 };
 use crate::analysis::findings::role_of_finding;
 
@@ -39,10 +39,17 @@ pub(crate) struct CauseChanges {
     pub(crate) gone: Vec<ClusterObject>,
     /// Whether the second estate lacks objects that it may not have read.
     pub(crate) has_unread_objects: bool,
+    /// The jobs that the first estate needs, and that run nowhere in the second.
+    pub(crate) lost_jobs: Vec<IdleJob>,
 }
 
 impl CauseChanges {
-    pub(crate) fn between(earlier: Observation, later: Observation) -> CauseChanges {
+    pub(crate) fn between(earlier: Observation, mut later: Observation) -> CauseChanges {
+        let lost_jobs = IdleJob::lost_between(earlier.estate(), later.estate());
+        for job in &lost_jobs {
+            later.add_gap(job.replica, job.gap.clone(), Weight::Problem);
+        }
+
         let inventory = Inventory::of(later.estate());
         let missing = inventory.missing(&Inventory::of(earlier.estate()).objects);
         let has_unread_objects = missing.iter().any(|(_, presence)| *presence == Presence::NotRead);
@@ -80,7 +87,7 @@ impl CauseChanges {
             knowledge: known_later,
             observation: later,
         };
-        CauseChanges { before, after, uncovered, lost_coordinators, gone, has_unread_objects }
+        CauseChanges { before, after, uncovered, lost_coordinators, gone, has_unread_objects, lost_jobs }
     }
 
     /// Lists the resources of each SQL Server role that lacks a dependency on its disks in one estate. It would wrongly

@@ -26,7 +26,7 @@ pub(crate) fn offer(checkup: &Checkup, review: &Review) -> Vec<OfferedEntryV1> {
     .collect()
 }
 
-fn write(cause: &ListedCause, acceptances: &Acceptances) -> Vec<String> {
+pub(crate) fn write(cause: &ListedCause, acceptances: &Acceptances) -> Vec<String> {
     let is_broken = cause.level == Level::BrokenNow;
     let days = if is_broken { DAYS_WHILE_BROKEN } else { USUAL_DAYS };
     // What is broken now needs an end date, so the clock stands in for the date that a typed estate lacks.

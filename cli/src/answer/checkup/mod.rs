@@ -10,6 +10,7 @@ mod findings;
 mod folding;
 mod full_logs;
 mod inquiry;
+pub(crate) mod lost_jobs;
 mod mistakes;
 mod naming;
 mod other_side;

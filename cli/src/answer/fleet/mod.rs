@@ -57,6 +57,8 @@ impl Fleet<'_> {
             }
             answer.add_first(MAX_LISTED, labelled().map(|(one, name)| describe_new(one, name)).collect());
         }
+        let lost = self.clusters.iter().flat_map(|cluster| &cluster.lost_jobs);
+        answer.add_first(MAX_LISTED, lost.map(|job| vec![checkup::lost_jobs::advise(job)]).collect());
         let mut unknown: Vec<_> = labelled().filter(|(one, _)| !one.unknown.is_empty()).collect();
         unknown.sort_by_key(|(one, _)| !one.is_newly_unknown());
         answer.state_first(
@@ -281,7 +283,16 @@ impl Fleet<'_> {
 
     fn next_step(&self) -> Statement {
         let find = |fits: fn(&ClusterRowV1) -> bool| self.clusters.iter().find(|cluster| fits(cluster));
-        let step = |clause: &str, cluster| {
+        let step = |clause: &str, cluster: &ClusterRowV1| {
+            // The report of that cluster alone would take such a job for retired.
+            if cluster.open_causes().next().is_some_and(|cause| cause.runs_nowhere)
+                && !cluster.lost_jobs.is_empty()
+            {
+                return Statement::next(
+                    Priority::Fix,
+                    format!("restore the job in {}, then collect again", cluster.name),
+                );
+            }
             Statement::next(Priority::Fix, clause).with_commands(report_command(cluster))
         };
         let is_compared = self.earlier.is_some();

@@ -4,6 +4,7 @@
 mod causes;
 mod decisions;
 mod headroom;
+mod jobs;
 pub(crate) mod older_reports;
 pub(super) mod page;
 pub(crate) mod row;

@@ -16,7 +16,7 @@ use jiff::Timestamp;
 use super::older_reports::Signs;
 use crate::analysis::checkup::accepted::Acceptances;
 use crate::analysis::checkup::causes::calls::FailingCalls;
-use crate::analysis::checkup::causes::{Evidence, Inventory};
+use crate::analysis::checkup::causes::{Evidence, IdleJob, Inventory, needed_jobs};
 use crate::analysis::checkup::{Checkup, Exam};
 use crate::answer::Statement;
 use crate::answer::broken_chains::describe_call;
@@ -35,6 +35,7 @@ pub(crate) struct Row {
     pub(crate) json: ClusterRowV1,
     pub(super) evidence: Evidence,
     pub(super) inventory: Inventory,
+    pub(super) idle_jobs: Vec<IdleJob>,
     /// How an older report would show each cause.
     pub(super) signs: BTreeMap<CauseId, Signs>,
     /// The folded names of the nodes and replicas; `None` if the cluster could not be read.
@@ -76,6 +77,8 @@ impl Row {
             unread_checks: None,
             objects: Vec::new(),
             gone: Vec::new(),
+            needed_jobs: BTreeMap::new(),
+            lost_jobs: Vec::new(),
             stored_texts: Vec::new(),
             unknown: Vec::new(),
             readings: Vec::new(),
@@ -90,6 +93,7 @@ impl Row {
             json,
             evidence: Evidence::default(),
             inventory: Inventory::default(),
+            idle_jobs: Vec::new(),
             signs: BTreeMap::new(),
             servers: None,
             instances: ClusterInstances::default(),
@@ -115,6 +119,8 @@ impl Row {
         row.evidence = Evidence::of(&checkup.exam);
         row.inventory = Inventory::of(estate);
         row.json.objects.clone_from(&row.inventory.objects);
+        row.idle_jobs = IdleJob::find(estate);
+        row.json.needed_jobs = needed_jobs(estate);
         let unread = row.json.unread_checks.insert(BTreeMap::new());
         for one in row.evidence.checks_to_store() {
             unread.entry(one.check.keyword().to_owned()).or_default().push(one.place.clone());

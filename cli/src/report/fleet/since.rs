@@ -7,7 +7,7 @@ use callboard_validator::words::names::{folded, same_name};
 use jiff::{SignedDuration, Timestamp};
 
 use super::row::{Row, parse_time};
-use super::{causes, decisions};
+use super::{causes, decisions, jobs};
 use crate::answer::checkup;
 use crate::answer::fleet::reasons::{self, EXPORT, RESULT};
 use crate::cluster_exports::grouping::is_named_after;
@@ -34,6 +34,7 @@ pub(crate) fn compare(rows: Vec<Row>, earlier: &[ClusterRowV1], is_one_collectio
         }
         if let Some(before) = before {
             carry_readings(&mut row, before);
+            jobs::add_lost(&mut row, before);
             decisions::compare(&mut row, before);
             // The causes of an excluded instance leave the history, but nobody has fixed them.
             if row.excludes_result_of(before) {

@@ -12,7 +12,8 @@ use callboard_validator::rule::{Check, Implication};
 use callboard_validator::rules::by_code;
 
 use super::{Level, Rejection};
-use crate::analysis::checkup::causes::{Causes, Stage};
+use crate::analysis::checkup::causes::keys::GAP_RULE;
+use crate::analysis::checkup::causes::{Causes, IdleJob, Stage};
 use crate::analysis::checkup::{Checkup, Symptom, is_primary};
 
 /// One cause of a problem or a warning.
@@ -24,6 +25,18 @@ pub(crate) struct ListedCause {
     pub(crate) warning: Option<(&'static str, String)>,
     /// The reason why no entry can accept the cause.
     pub(crate) obstacle: Option<Rejection>,
+}
+
+impl ListedCause {
+    pub(crate) fn of_idle_job(job: &IdleJob) -> ListedCause {
+        ListedCause {
+            id: job.id(),
+            level: if job.is_on_primary { Level::Problem } else { Level::Warning },
+            stage: Some(Stage::of_gap(&job.gap)),
+            warning: Some((GAP_RULE, format!("job `{}` is missing on `{}`", job.gap.name, job.gap.replica))),
+            obstacle: None,
+        }
+    }
 }
 
 /// The causes of a checkup, and what follows from accepting them.

@@ -9,7 +9,7 @@ use jiff::civil::Date;
 use super::listing::{Listing, obstacle_of};
 use super::{Acceptances, Entry, Level, ListedCause};
 use crate::analysis::checkup::Checkup;
-use crate::analysis::checkup::causes::Stage;
+use crate::analysis::checkup::causes::{IdleJob, Stage};
 
 /// The most objects that a partly accepted warning names.
 const MAX_NAMED_PARTS: usize = 7;
@@ -48,7 +48,15 @@ pub(crate) struct Review {
 
 impl Review {
     pub(crate) fn new(checkup: &Checkup, acceptances: Acceptances) -> Review {
-        let listing = Listing::of(checkup);
+        let mut listing = Listing::of(checkup);
+        // Only a comparison raises such a job, but no other answer may call its entry unused.
+        for job in IdleJob::find(&checkup.exam.estate).iter().map(ListedCause::of_idle_job) {
+            if acceptances.entries().any(|entry| entry.fact == job.id)
+                && listing.causes.iter().all(|cause| cause.id != job.id)
+            {
+                listing.causes.push(job);
+            }
+        }
         let causes = BTreeMap::from_iter(listing.causes.iter().map(|cause| (&cause.id, cause)));
 
         let mut accepted = BTreeMap::new();

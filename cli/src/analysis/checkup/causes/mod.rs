@@ -3,12 +3,13 @@
 //! `states` has the causes of what is broken now, `calls` those of authentication, and `masks` what they would hide.
 //! An `observation` adds the warnings and `objections`. `comparison` decides what is new or fixed between two, with
 //! the `stage` of each cause and the `evidence` of each `check`. `removals` finds the objects that have gone.
-//! `keys` has the keys of stored reports.
+//! `idle_jobs` finds the jobs that only a comparison can tell from retired ones. `keys` has the keys of stored reports.
 
 pub(crate) mod calls;
 mod check;
 mod comparison;
 mod evidence;
+mod idle_jobs;
 pub(crate) mod keys;
 mod lingering;
 mod masks;
@@ -33,6 +34,7 @@ use self::calls::{FailingCall, FailingCalls};
 pub(crate) use self::check::Check;
 pub(crate) use self::comparison::{CauseSnapshot, CauseStatus, Change, State, Weight, compare};
 pub(crate) use self::evidence::Evidence;
+pub(crate) use self::idle_jobs::{IdleJob, NeededJobs, needed_jobs};
 pub(crate) use self::objections::{PlacedObjection, find_twin};
 pub(crate) use self::observation::{Observation, Selection};
 pub(crate) use self::removals::{ClusterObject, Inventory, Presence};

@@ -145,17 +145,17 @@ impl Observation {
     fn add_gaps(&mut self, estate: &Estate) {
         for replica in estate.replicas.ids() {
             for gap in Gap::find(estate, replica, Cost::NotWorking) {
-                let id = CauseId::from_gap(&gap);
-                let fault = self.raise(&id, Weight::Warning);
-                fault.stage = Some(Stage::of_gap(&gap));
-                fault.source.clone_from(&gap.source);
-                self.signs.push(Sign {
-                    ids: vec![id],
-                    weight: Weight::Warning,
-                    source: Source::Gap(replica, gap),
-                });
+                self.add_gap(replica, gap, Weight::Warning);
             }
         }
+    }
+
+    pub(crate) fn add_gap(&mut self, replica: ReplicaId, gap: Gap, weight: Weight) {
+        let id = CauseId::from_gap(&gap);
+        let fault = self.raise(&id, weight);
+        fault.stage = Some(Stage::of_gap(&gap));
+        fault.source.clone_from(&gap.source);
+        self.signs.push(Sign { ids: vec![id], weight, source: Source::Gap(replica, gap) });
     }
 }
 

@@ -1,0 +1,28 @@
+//! Words a job that was needed, and that runs nowhere since its group has moved to a replica without it.
+
+use callboard_sim::impact::Gap;
+use callboard_sim::model::server_object::Difference;
+
+use crate::analysis::checkup::causes::IdleJob;
+use crate::answer::Statement;
+use crate::json::parts::{CommandV1, LabelV1};
+use crate::text::phrases::{display_host, quoted_name};
+use crate::text::side_effects::{Cure, describe_gaps};
+
+pub(crate) fn describe(job: &IdleJob) -> String {
+    let gap = describe_gaps(std::slice::from_ref(&job.gap));
+    format!("{gap} on {}, and no longer runs for {}", display_host(&job.gap.replica), quoted_name(&job.group))
+}
+
+/// No fix plan has this step, because one export does not show that the job is needed.
+pub(crate) fn advise(gap: &Gap) -> Statement {
+    let Cure { mut step, command, .. } = Cure::of(gap);
+    let mut commands = Vec::from_iter(command);
+    if gap.cdc_job().is_none() {
+        step += ", and enable it on the primary";
+        commands.extend(Cure::of(&Gap { difference: Difference::Disabled, ..gap.clone() }).command);
+    }
+    Statement::new(LabelV1::Fix, step)
+        .with_commands(commands.into_iter().map(CommandV1::on_server))
+        .with_remarks(["if the job is retired, delete it on every replica".to_owned()])
+}

@@ -1,0 +1,70 @@
+//! Keeps a needed job open after its group has moved to a replica that lacks it.
+
+use callboard_sim::impact::cause::CauseId;
+
+use super::row::Row;
+use crate::analysis::checkup::accepted::ListedCause;
+use crate::analysis::checkup::causes::{IdleJob, Stage, keys};
+use crate::answer::checkup::{entries, lost_jobs};
+use crate::answer::{Statement, unquote};
+use crate::json::accepted::OfferedEntryV1;
+use crate::json::checkup::StatusV1;
+use crate::json::fleet::{CauseStateV1, ClusterCauseV1, ClusterRowV1};
+use crate::json::parts::LabelV1;
+
+/// Adds a cause for each idle job that the earlier report shows to be needed.
+pub(super) fn add_lost(row: &mut Row, before: &ClusterRowV1) {
+    for job in std::mem::take(&mut row.idle_jobs) {
+        let id = job.id();
+        let is_open = find(&before.causes, &id)
+            .is_some_and(|old| old.state < CauseStateV1::Fixed && (job.is_on_primary || old.runs_nowhere));
+        let is_acknowledged =
+            before.acknowledged.as_ref().is_some_and(|all| find(&all.problems, &id).is_some());
+        if (is_open || job.is_lost(&before.needed_jobs))
+            && !is_acknowledged
+            && find(&row.json.causes, &id).is_none()
+        {
+            add_cause(row, &job);
+        }
+    }
+
+    // A week in which the jobs were not compared must not erase what is known of them.
+    if row.json.lacks_comparison || !row.json.unknown.is_empty() {
+        for (group, jobs) in &before.needed_jobs {
+            row.json.needed_jobs.entry(group.clone()).or_default().extend(jobs.iter().cloned());
+        }
+    }
+}
+
+fn find<'a>(causes: &'a [ClusterCauseV1], id: &CauseId) -> Option<&'a ClusterCauseV1> {
+    causes.iter().find(|cause| cause.id().as_ref() == Some(id))
+}
+
+fn add_cause(row: &mut Row, job: &IdleJob) {
+    let id = job.id();
+    let text = unquote(&lost_jobs::describe(job));
+    let mut all_accepted = row.json.acceptances.iter().flat_map(|all| &all.causes);
+    let accepted = all_accepted
+        .find(|cause| cause.fact.to_id().as_ref() == Some(&id))
+        .map(|cause| cause.accepted.clone());
+
+    if accepted.is_none() {
+        row.json.status = row.json.status.min(StatusV1::Mistakes);
+        row.json.lost_jobs.push(job.gap.clone());
+        let statements = [Statement::new(LabelV1::Problem, text.clone()), lost_jobs::advise(&job.gap)];
+        row.json.lines.splice(..0, statements.iter().flat_map(Statement::to_lines));
+
+        let lines = entries::write(&ListedCause::of_idle_job(job), &row.acceptances);
+        row.offered_entries.retain(|entry| entry.lines != lines);
+        row.offered_entries.push(OfferedEntryV1 { text: text.clone(), lines });
+    }
+
+    row.json.causes.push(ClusterCauseV1 {
+        fact: Some((&id).into()),
+        stage: Some(Stage::of_gap(&job.gap).keyword().to_owned()),
+        first_seen: row.json.read_at.clone(),
+        runs_nowhere: true,
+        accepted,
+        ..ClusterCauseV1::new(keys::of_id(&id), text)
+    });
+}
