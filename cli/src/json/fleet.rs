@@ -55,7 +55,7 @@ pub(crate) struct ClusterRowV1 {
     #[serde(skip)]
     pub(crate) lost_jobs: Vec<Gap>,
     /// The reasons why the result is incomplete. Their keys begin with `missing`, `stale`, `unreadable` or
-    /// `undecided`.
+    /// `undecided`, and end with the server if they are about one. Any status can have them.
     pub(crate) unknown: Vec<ClusterCauseV1>,
     /// Everything that was read for this or an earlier report, and that the next one must read again.
     pub(crate) readings: Vec<ClusterReadingV1>,
@@ -78,6 +78,9 @@ pub(crate) struct ClusterRowV1 {
     /// All that a stored report without facts says about the cluster.
     #[serde(skip)]
     pub(crate) stored_texts: Vec<String>,
+    /// For a report before 0.2.7, whether its lines state doubts, which its `unknown` may lack.
+    #[serde(skip)]
+    pub(crate) has_unlisted_doubts: Option<bool>,
 }
 
 /// The causes that a cluster would show if its estate acknowledged no rule.

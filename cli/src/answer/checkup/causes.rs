@@ -15,7 +15,6 @@ use crate::answer::phrases::stalls;
 use crate::answer::phrases::wording::format_resource;
 use crate::json::checkup::ProblemV1;
 use crate::json::fleet::ClusterCauseV1;
-use crate::json::parts::LineV1;
 use crate::text::fixes::{Names, name_replica};
 use crate::text::phrases::{display_host, quoted_name};
 use crate::text::side_effects::describe_gaps;
@@ -145,9 +144,4 @@ pub(crate) fn describe_removal(object: &ClusterObject) -> String {
     };
     let place = if object.group.is_empty() { "the cluster".to_owned() } else { quoted_name(&object.group) };
     format!("{subject} is gone from {place}")
-}
-
-/// Returns the first reason why the result for a cluster is in doubt.
-pub(crate) fn describe_first_doubt(checkup: &Checkup) -> Option<LineV1> {
-    super::doubts::describe(&checkup.exam).first()?.to_lines().into_iter().next()
 }

@@ -3,34 +3,91 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use callboard_sim::model::estate::Estate;
-use callboard_sim::model::unknown::UnknownFact;
-use callboard_sim::verdict::diagnosis::Doubt;
+use callboard_sim::model::unknown::{UnknownFact, WarnedState, WarningKind};
+use callboard_sim::verdict::diagnosis::{Defect, Doubt};
 use callboard_sim::verdict::{MissingEvidence, SettingInfluence, UnknownSetting};
+use callboard_validator::words::names::same_name;
 
 use super::name_loss;
-use crate::analysis::checkup::Exam;
+use crate::analysis::checkup::{Checkup, Exam};
+use crate::analysis::findings::roles_with_unsimulated_problems;
 use crate::answer::Statement;
 use crate::answer::phrases::links;
 use crate::answer::phrases::origin;
 use crate::answer::phrases::unknown::summarize_missing_facts;
 use crate::answer::phrases::wording::{describe_promise, format_resource, format_role};
-use crate::json::parts::LabelV1;
+use crate::json::parts::{LabelV1, LineV1};
 use crate::text::phrases::join_list;
 use crate::text::takeover::{describe_fix, describe_flaw};
 
 /// Returns a statement for each warning of an import, and for each reason why a loss, a state or a promise
 /// can't be judged.
 pub(super) fn describe(exam: &Exam) -> Vec<Statement> {
+    origin::import_warnings(&exam.estate).chain(describe_open_questions(exam, |_| true)).collect()
+}
+
+/// One reason why a checkup is incomplete.
+pub(crate) struct WordedDoubt {
+    /// The node or instance that was not read in full.
+    pub(crate) server: Option<String>,
+    pub(crate) line: LineV1,
+}
+
+/// Lists the reasons for doubt. `beside_problems` leaves out those that only restate a problem of the checkup.
+pub(crate) fn list_doubts(checkup: &Checkup, beside_problems: bool) -> Vec<WordedDoubt> {
+    let exam = &checkup.exam;
+    let mut all = Vec::new();
+    for warning in exam.estate.import_warnings.iter().filter(|warning| warning.could_decide) {
+        let state = warning.state.as_ref().filter(|state| state.kind != WarningKind::Down);
+        if !(beside_problems && state.is_some_and(|state| is_defect(exam, state))) {
+            let server = warning.server.clone().filter(|_| state.is_none());
+            all.push((server, origin::state_import_warning(&exam.estate, warning)));
+        }
+    }
+
+    let questions =
+        describe_open_questions(exam, |doubt| !(beside_problems && follows_from_problem(checkup, doubt)));
+    all.extend(questions.into_iter().map(|question| (None, question)));
+    all.into_iter()
+        .filter_map(|(server, statement)| {
+            Some(WordedDoubt { server, line: statement.to_lines().into_iter().next()? })
+        })
+        .collect()
+}
+
+/// Returns whether the state in an import warning is listed as broken now.
+fn is_defect(Exam { estate, diagnosis, .. }: &Exam, state: &WarnedState) -> bool {
+    diagnosis.defects.iter().any(|defect| {
+        if let Defect::ReplicaWithoutData(id) | Defect::DatabaseUnusable(id, _) = defect {
+            let group = &estate.resources[estate.replicas[*id].availability_group].name;
+            state.availability_group.as_ref().is_some_and(|name| same_name(name, group))
+        } else {
+            matches!(defect, Defect::NodeDown(node) if same_name(&estate.cluster.nodes[*node].name, &state.object))
+        }
+    })
+}
+
+/// Returns whether a loss is in doubt only because of findings that are listed as problems.
+fn follows_from_problem(checkup: &Checkup, doubt: &Doubt) -> bool {
+    let findings = checkup.problems.iter().flat_map(|problem| problem.findings(&checkup.exam));
+    let roles = roles_with_unsimulated_problems(&checkup.exam.estate, &Vec::from_iter(findings.cloned()));
+    doubt.facts.is_empty()
+        && !doubt.evidence.is_empty()
+        && doubt.evidence.iter().all(
+            |reason| matches!(reason, MissingEvidence::RoleMayFailOnNode(role, _) if roles.contains(role)),
+        )
+}
+
+fn describe_open_questions(exam: &Exam, counts: impl Fn(&Doubt) -> bool) -> Vec<Statement> {
     let Exam { estate, diagnosis, .. } = exam;
     let unknown = |clause: String| Statement::new(LabelV1::Unknown, clause);
     let depends_on = |facts: &[UnknownFact]| {
         summarize_missing_facts(estate, facts.iter().copied()).map(|facts| format!("that depends on {facts}"))
     };
-    let mut statements: Vec<Statement> = origin::import_warnings(estate).collect();
-    statements.extend(links::describe_unread(estate).map(unknown));
+    let mut statements = Vec::from_iter(links::describe_unread(estate).map(unknown));
     let mut by_reason: BTreeMap<Option<String>, Vec<String>> = BTreeMap::new();
     for loss in &diagnosis.losses {
-        if let Some(doubt) = &loss.doubt {
+        if let Some(doubt) = loss.doubt.as_ref().filter(|doubt| counts(doubt)) {
             by_reason
                 .entry(describe_evidence(estate, doubt))
                 .or_default()

@@ -31,8 +31,8 @@ use callboard_sim::model::verb::Action;
 use callboard_sim::placement::possible_owners;
 use callboard_sim::verdict::diagnosis::{Damage, Defect};
 
-pub(crate) use self::causes::{describe_causes, describe_first_doubt, describe_removal, fold_causes};
-pub(crate) use self::doubts::deciding_facts;
+pub(crate) use self::causes::{describe_causes, describe_removal, fold_causes};
+pub(crate) use self::doubts::{WordedDoubt, deciding_facts, list_doubts};
 pub(crate) use self::findings::ExaminedFile;
 pub(crate) use self::inquiry::Facts;
 use self::naming::Naming;

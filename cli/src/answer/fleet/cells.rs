@@ -1,17 +1,18 @@
 //! The cells of a cluster's row, for the terminal and the page.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use callboard_sim::impact::cause::CauseKind;
 use callboard_validator::words::names::folded;
 
+use super::reasons;
 use crate::answer::checkup::describe_removal;
 use crate::answer::model::unquote;
 use crate::json::checkup::StatusV1;
 use crate::json::fleet::{CauseStateV1, ClusterCauseV1, ClusterRowV1};
 use crate::library::listed_name;
 use crate::text::count_with_noun;
-use crate::text::phrases::join_list;
+use crate::text::phrases::{display_host, join_list};
 
 /// Names each cluster. Namesakes get a node, or their path if they share their nodes too.
 pub(crate) fn labels(clusters: &[ClusterRowV1]) -> Vec<String> {
@@ -64,6 +65,20 @@ pub(crate) fn since(cluster: &ClusterRowV1) -> String {
 }
 
 pub(crate) fn why(cluster: &ClusterRowV1) -> String {
+    let verdict = explain_verdict(cluster);
+    if cluster.status == StatusV1::Unknown || cluster.unknown.is_empty() {
+        return verdict;
+    }
+
+    let servers = BTreeSet::from_iter(cluster.unknown.iter().filter_map(reasons::server_of));
+    if servers.is_empty() {
+        return format!("{verdict}; some facts are missing");
+    }
+    let names = servers.into_iter().map(|server| display_host(&server.to_uppercase()));
+    format!("{verdict}; not fully read: {}", join_list(names, "and"))
+}
+
+fn explain_verdict(cluster: &ClusterRowV1) -> String {
     let causes = shown(cluster);
     // A new cause must not pass for the reason why a cluster is broken now.
     if causes.first().is_some_and(|first| !first.broken_now) && cluster.status == StatusV1::BrokenNow {

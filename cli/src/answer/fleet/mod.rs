@@ -111,7 +111,7 @@ impl Fleet<'_> {
 
     fn change(&self) -> Headline {
         let new = self.count(|one| one.has(CauseStateV1::New), "has a new problem", "have new problems");
-        let unknown = self.count(|one| !one.unknown.is_empty(), "is unknown", "are unknown");
+        let unknown = self.count(is_change_unknown, "is unknown", "are unknown");
         let fixed = self.count(|one| one.has(CauseStateV1::Fixed), "has improved", "have improved");
         let is_broken = |one: &ClusterRowV1| one.causes_in(CauseStateV1::Same).any(|cause| cause.broken_now);
         let remaining = [
@@ -123,6 +123,11 @@ impl Fleet<'_> {
             ),
         ];
         let remaining: Vec<String> = remaining.into_iter().flatten().collect();
+        let incomplete = self.count(
+            |one| !one.unknown.is_empty() && !is_change_unknown(one),
+            "still lacks facts",
+            "still lack facts",
+        );
         let tone = if remaining.is_empty() { ToneV1::Good } else { ToneV1::Bad };
         let has_only_more_facts = |one: &ClusterRowV1| {
             one.has(CauseStateV1::New)
@@ -148,7 +153,7 @@ impl Fleet<'_> {
             };
         let mut clause = format!("of {}, {}", self.total(), join_list(changes.into_iter().flatten(), "and"));
         if !remaining.is_empty() {
-            clause += &format!("; {}", join_list(remaining, "and"));
+            clause += &format!("; {}", join_list(remaining.into_iter().chain(incomplete), "and"));
         }
         let since = self.earlier.map(|earlier| format!("since {}: ", earlier.file)).unwrap_or_default();
         headline.saying(since + &clause)
@@ -305,7 +310,7 @@ impl Fleet<'_> {
             return step("see the worst remaining problem and its fix", cluster);
         }
         match find(ClusterRowV1::is_newly_unknown).or_else(|| find(|one| !one.unknown.is_empty())) {
-            Some(cluster) if cluster.unknown[0].key == reasons::UNDECIDED => {
+            Some(cluster) if reasons::is_undecided(&cluster.unknown[0]) => {
                 step("see which facts are missing", cluster)
             }
             Some(cluster) if cluster.unknown[0].key == reasons::missing_cluster().key => Statement::next(
@@ -323,6 +328,13 @@ impl Fleet<'_> {
             None => Statement::next(Priority::Look, "open the HTML report for the details of each cluster"),
         }
     }
+}
+
+/// A cluster with problems can be compared although it lacks facts, if it has always lacked them.
+fn is_change_unknown(cluster: &ClusterRowV1) -> bool {
+    cluster.status == StatusV1::Unknown
+        || cluster.is_newly_unknown()
+        || !cluster.unknown.iter().all(reasons::is_undecided)
 }
 
 fn describe_new(cluster: &ClusterRowV1, name: &str) -> Vec<Statement> {

@@ -12,7 +12,7 @@ pub(crate) const RESULT: &str = "result";
 /// The [`ClusterReadingV1::part`] of any other file.
 pub(crate) const EXPORT: &str = "export";
 const STALE: &str = "stale";
-pub(super) const UNDECIDED: &str = "undecided";
+const UNDECIDED: &str = "undecided";
 
 fn name_reading(ClusterReadingV1 { server, part, .. }: &ClusterReadingV1) -> String {
     let what = match part.as_str() {
@@ -58,4 +58,27 @@ pub(crate) fn undecided(doubt: Option<&LineV1>) -> ClusterCauseV1 {
         None => "some facts are missing".to_owned(),
     };
     ClusterCauseV1::new(UNDECIDED.to_owned(), text)
+}
+
+pub(crate) fn unread_server(server: &str, doubt: &LineV1) -> ClusterCauseV1 {
+    ClusterCauseV1::new(format!("{UNDECIDED}/{}", folded(server)), doubt.text.clone())
+}
+
+/// Returns whether a reason comes from the cluster's own report, and not from its files or its history.
+pub(crate) fn is_undecided(reason: &ClusterCauseV1) -> bool {
+    reason.key.starts_with(UNDECIDED)
+}
+
+/// Returns the part and the folded server of a reason that [`missing`] has made.
+pub(crate) fn missing_part(reason: &ClusterCauseV1) -> Option<(&str, &str)> {
+    reason.key.strip_prefix("missing/")?.split_once('/')
+}
+
+/// Returns the folded name of the one server that a reason is about.
+pub(crate) fn server_of(reason: &ClusterCauseV1) -> Option<&str> {
+    let server = match missing_part(reason) {
+        Some((_, server)) => server,
+        None => reason.key.strip_prefix(UNDECIDED)?.strip_prefix('/')?,
+    };
+    (!server.is_empty()).then_some(server)
 }

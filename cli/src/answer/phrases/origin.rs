@@ -85,7 +85,7 @@ pub(crate) fn new_import_warnings<'a>(
     estate.import_warnings_since(earlier).map(|warning| state_import_warning(estate, warning))
 }
 
-fn state_import_warning(estate: &Estate, warning: &ImportWarning) -> Statement {
+pub(crate) fn state_import_warning(estate: &Estate, warning: &ImportWarning) -> Statement {
     // The answer names such a node as a problem, and the export has nothing to look up.
     let mut down = estate.cluster.nodes.iter().filter(|node| !node.starts_up);
     if let Some(state) = warning.state.as_ref().filter(|state| state.kind == WarningKind::Down)

@@ -54,12 +54,17 @@ impl EarlierReport {
                 "it is the report of a plan or of an older version, and lists no clusters".to_owned(),
             ));
         }
-        if clusters.iter().any(|row| row.masked.is_none() && row.path.is_some()) {
+
+        let release = Vec::from_iter(version.split('.').map_while(|number| number.parse::<u32>().ok()));
+        let omits_doubts = release[..] < [0, 2, 7][..];
+        let lacks_facts = |row: &ClusterRowV1| row.masked.is_none() && row.path.is_some();
+        if omits_doubts || clusters.iter().any(lacks_facts) {
             let whole = serde_json::from_str(&text).unwrap_or_default();
-            for (at, row) in
-                clusters.iter_mut().enumerate().filter(|(_, row)| row.masked.is_none() && row.path.is_some())
-            {
-                row.stored_texts = older_reports::texts_of(&whole, at);
+            for (at, row) in clusters.iter_mut().enumerate() {
+                row.has_unlisted_doubts = omits_doubts.then(|| older_reports::states_doubt(&whole, at));
+                if lacks_facts(row) {
+                    row.stored_texts = older_reports::texts_of(&whole, at);
+                }
             }
         }
         Ok(EarlierReport { file, version, clusters })

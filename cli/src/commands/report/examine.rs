@@ -169,13 +169,11 @@ fn examine_side_by_side(
 
 fn examine(target: &Target, options: Options, io: &mut Io<'_>) -> Outcome {
     let mut outcome = Outcome::default();
-    let mut is_import_unreliable = false;
     let mut instances = ClusterInstances::default();
     let (path, estate) = match target {
         Target::Argument(path) => (portable_file_name(path), inputs::resolve_estate(path, io)),
         Target::Exports(exports) => {
             let estate = exports.import(io).and_then(|imported| {
-                is_import_unreliable = !imported.notes.doubts.is_empty();
                 instances = imported.notes.instances.clone();
                 outcome.assumptions.clone_from(&imported.notes.assumptions);
                 outcome.row.json.name = imported.cluster.clone().unwrap_or_default();
@@ -198,7 +196,6 @@ fn examine(target: &Target, options: Options, io: &mut Io<'_>) -> Outcome {
         Err(error) => outcome.error = Some(error),
     }
     let row = &mut outcome.row;
-    row.is_import_unreliable = is_import_unreliable;
     if let Target::Exports(exports) = target {
         outcome.is_dated_by_files = add_files(row, exports, &mut outcome.skipped);
         row.add_instances(instances);

@@ -1,5 +1,6 @@
 //! The report of many clusters: `row` sums one cluster up, `since` and `causes` compare the rows with those of an
-//! earlier report, and `page` arranges them for `fleet.html`.
+//! earlier report, and `page` arranges them for `fleet.html`. `unknown` records what was not read, and `jobs` keeps
+//! the jobs open that a failover has left behind.
 
 mod causes;
 mod decisions;
@@ -9,3 +10,4 @@ pub(crate) mod older_reports;
 pub(super) mod page;
 pub(crate) mod row;
 pub(crate) mod since;
+mod unknown;

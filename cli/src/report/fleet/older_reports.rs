@@ -228,6 +228,12 @@ pub(crate) fn texts_of(report: &Json, at: usize) -> Vec<String> {
     all
 }
 
+/// Returns whether the lines of the stored cluster at a position say that something was not read.
+pub(crate) fn states_doubt(report: &Json, at: usize) -> bool {
+    let mut lines = report["clusters"][at]["lines"].as_array().into_iter().flatten();
+    lines.any(|line| line["label"] == "unknown" || line["label"] == "caution")
+}
+
 /// The causes of a stored row that have no `fact`, and its sentences.
 pub(super) struct OlderReport<'a> {
     by_key: BTreeMap<&'a str, &'a ClusterCauseV1>,

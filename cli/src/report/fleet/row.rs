@@ -28,7 +28,7 @@ use crate::json::accepted::OfferedEntryV1;
 use crate::json::checkup::{ProblemsV1, StatusV1};
 use crate::json::fleet::{ClusterCauseV1, ClusterReadingV1, ClusterRowV1, ShareWitnessV1};
 use crate::json::parts::LabelV1;
-use crate::json::parts::{LineV1, PartsV1, ToneV1};
+use crate::json::parts::{PartsV1, ToneV1};
 
 /// A row, with what its comparison with an earlier one needs.
 pub(crate) struct Row {
@@ -44,10 +44,8 @@ pub(crate) struct Row {
     pub(super) instances: ClusterInstances,
     /// The files that could not be read.
     pub(super) unreadable: Vec<String>,
-    /// The first reason why its own report is in doubt.
-    pub(super) doubt: Option<LineV1>,
-    /// Whether the import found rows missing, or files that disagree.
-    pub(crate) is_import_unreliable: bool,
+    /// The reasons why its own report is in doubt.
+    pub(super) doubts: Vec<checkup::WordedDoubt>,
     /// The position of the input that it was made from; `None` for a missing cluster.
     pub(crate) input: Option<usize>,
     pub(crate) acceptances: Acceptances,
@@ -80,6 +78,7 @@ impl Row {
             needed_jobs: BTreeMap::new(),
             lost_jobs: Vec::new(),
             stored_texts: Vec::new(),
+            has_unlisted_doubts: None,
             unknown: Vec::new(),
             readings: Vec::new(),
             witness: None,
@@ -98,8 +97,7 @@ impl Row {
             servers: None,
             instances: ClusterInstances::default(),
             unreadable: Vec::new(),
-            doubt: None,
-            is_import_unreliable: false,
+            doubts: Vec::new(),
             input: None,
             acceptances: Acceptances::default(),
             offered_entries: Vec::new(),
@@ -138,7 +136,7 @@ impl Row {
             .iter()
             .map(|cause| (cause.id.clone(), Signs::of(&checkup.exam.estate, cause)))
             .collect();
-        row.doubt = checkup::describe_first_doubt(checkup);
+        row.doubts = checkup::list_doubts(checkup, row.json.status < StatusV1::Unknown);
         row.json.witness = share_witness(&checkup.exam);
         row.json.warnings = problems.other_warnings;
         row.json.lacks_comparison = problems.not_compared.is_some();

@@ -7,7 +7,7 @@ use callboard_validator::words::names::{folded, same_name};
 use jiff::{SignedDuration, Timestamp};
 
 use super::row::{Row, parse_time};
-use super::{causes, decisions, jobs};
+use super::{causes, decisions, jobs, unknown};
 use crate::answer::checkup;
 use crate::answer::fleet::reasons::{self, EXPORT, RESULT};
 use crate::cluster_exports::grouping::is_named_after;
@@ -42,14 +42,12 @@ pub(crate) fn compare(rows: Vec<Row>, earlier: &[ClusterRowV1], is_one_collectio
             }
         }
         causes::make_keys_unique(&mut row.json.causes);
-        conclude(&mut row, is_stale);
+        unknown::add_doubts(&mut row);
+        conclude(&mut row.json, is_stale);
         for reason in &mut row.json.unknown {
             reason.first_seen = newest.map(|time| time.to_string());
-            if let Some(known) =
-                before.and_then(|before| before.unknown.iter().find(|one| one.key == reason.key))
-            {
-                reason.state = CauseStateV1::Same;
-                reason.first_seen.clone_from(&known.first_seen);
+            if let Some(before) = before {
+                unknown::compare(reason, before);
             }
         }
         all.push(row);
@@ -62,11 +60,7 @@ pub(crate) fn compare(rows: Vec<Row>, earlier: &[ClusterRowV1], is_one_collectio
 }
 
 /// Sets the verdict. A file that is missing hides no problem that the others show.
-fn conclude(Row { json: row, doubt, is_import_unreliable, .. }: &mut Row, is_stale: bool) {
-    let is_in_doubt = row.status == StatusV1::Unknown || *is_import_unreliable && doubt.is_some();
-    if is_in_doubt && row.unknown.is_empty() {
-        row.unknown.push(reasons::undecided(doubt.as_ref()));
-    }
+fn conclude(row: &mut ClusterRowV1, is_stale: bool) {
     if is_stale || row.status == StatusV1::NothingToFix && !row.unknown.is_empty() {
         row.status = StatusV1::Unknown;
     }
