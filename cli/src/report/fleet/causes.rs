@@ -3,13 +3,14 @@
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
-use callboard_sim::impact::cause::CauseId;
+use callboard_sim::impact::cause::{CauseId, CauseKind};
 
 use super::older_reports::{self, OlderReport};
 use super::row::Row;
 use crate::analysis::checkup::causes::{
     self, CauseSnapshot, CauseStatus, Check, ClusterObject, Evidence, Presence, Stage, State, Weight, keys,
 };
+use crate::answer::fleet::reasons::{EXPORT, RESULT, missing_part};
 use crate::json::fleet::{CauseFactV1, CauseStateV1, ClusterCauseV1, ClusterRowV1};
 
 fn to_fault(cause: &ClusterCauseV1) -> CauseStatus {
@@ -53,6 +54,11 @@ pub(super) fn compare(row: &mut Row, before: &ClusterRowV1) {
         stopped.for_each(|one| one.stage = Some(Stage::SuspendedBySystem));
     }
     let later = to_faults(&row.json, row.evidence.clone());
+    if has_withheld_fixes(before) {
+        let mut unconfirmed = std::mem::take(&mut earlier.unconfirmed);
+        unconfirmed.retain(|id, _| !later.shown.contains_key(id) || earlier.hides(id));
+        earlier.unconfirmed = unconfirmed;
+    }
     let open = Vec::from_iter(before.causes.iter().filter(|cause| cause.state < CauseStateV1::Fixed));
     // An older report gives only a part of an identity, which is enough to ask whether its cause is gone.
     let partial = open.iter().filter_map(|old| Some((older_reports::identify(old)?, to_fault(old))));
@@ -97,7 +103,8 @@ pub(super) fn compare(row: &mut Row, before: &ClusterRowV1) {
             None if taken.contains(&old.key) || older.is_second_key(old) => continue,
             None => older_reports::identify(old),
         };
-        let is_fixed = row.json.unknown.is_empty() && state_of(id.as_ref()) == Some(State::Fixed);
+        let is_fixed = state_of(id.as_ref()) == Some(State::Fixed)
+            && id.as_ref().is_some_and(|id| !row.json.unknown.iter().any(|reason| may_hide(row, reason, id)));
         let lost = missing
             .iter()
             .find(|(one, _)| id.as_ref().is_some_and(|id| row.inventory.may_have_gone_with(one, id)));
@@ -114,6 +121,44 @@ pub(super) fn compare(row: &mut Row, before: &ClusterRowV1) {
         });
     }
     row.json.causes.sort_by_key(|cause| cause.state);
+}
+
+/// Returns whether an older version has missed an export that it had, and so has called nothing fixed. A cause that
+/// such a report left unconfirmed is new when it returns.
+fn has_withheld_fixes(before: &ClusterRowV1) -> bool {
+    before.has_unlisted_doubts.is_some()
+        && matches!(&before.unknown[..], [only] if missing_part(only) == Some((EXPORT, "")))
+        && before.readings.iter().any(|reading| reading.part == EXPORT && !reading.server.is_empty())
+}
+
+/// Returns whether a reason for an incomplete result can be why a cause no longer shows.
+///
+/// One server can stay unread for months. A state that the others report must still count as fixed, or its return would
+/// not be new. What is concluded from many facts needs all servers.
+fn may_hide(row: &Row, reason: &ClusterCauseV1, id: &CauseId) -> bool {
+    use CauseKind::*;
+    let Some((part, server)) = missing_part(reason) else { return true };
+    if server.is_empty() || !row.evidence.has_made_checks_of(id) {
+        return true;
+    }
+
+    if let Gap(kind) = id.kind {
+        [RESULT, kind.info().name].contains(&part) && !row.inventory.are_unrelated(server, &id.server)
+    } else if matches!(id.kind, NotSynchronizing | Lag | Redo) {
+        part == RESULT && server == id.server
+    } else {
+        !matches!(
+            id.kind,
+            NodeDown
+                | NodePaused
+                | WitnessOffline
+                | Offline
+                | ManualFailover
+                | Asynchronous
+                | LogFull
+                | LogNearlyFull
+        )
+    }
 }
 
 /// Records the objects that have gone, keeps those that were not read for the next report, and returns both.

@@ -171,8 +171,11 @@ fn carry_readings(row: &mut Row, before: &ClusterRowV1) {
     let is_of_former_replica = |old: &ClusterReadingV1| {
         former_hosts.contains(&folded(&old.server)) && ![EXPORT, "service"].contains(&old.part.as_str())
     };
+    // The collector's file counts as an export without a server only in a week in which no instance answers.
+    let has_export = row.json.readings.iter().any(|reading| reading.part == EXPORT);
     let is_missing = |old: &&ClusterReadingV1| {
         find_reading(&row.json, old).is_none()
+            && !(has_export && old.part == EXPORT && old.server.is_empty())
             && !has_left(&old.server)
             && !is_excluded(old)
             && !is_of_former_replica(old)

@@ -41,6 +41,8 @@ pub(crate) struct Evidence {
     has_read_servers: bool,
     has_states: bool,
     has_settings: bool,
+    /// Whether the replica modes are reliable. Each instance reports those of all, so one may be unread.
+    has_modes: bool,
     has_failovers: bool,
     has_objects: bool,
 }
@@ -77,7 +79,7 @@ impl Evidence {
         let runs = !diagnosis.defects.contains(&Defect::NoQuorum);
         // What an import could not read may be just what showed a cause.
         let deciding = estate.import_warnings.iter().filter(|warning| warning.could_decide);
-        let warnings = BTreeSet::from_iter(deciding.map(|warning| warning.text.clone()));
+        let warnings = BTreeSet::from_iter(deciding.clone().map(|warning| warning.text.clone()));
         let has_settings = runs && warnings.is_empty();
 
         let mut evidence = Evidence {
@@ -90,6 +92,7 @@ impl Evidence {
                 && diagnosis.unread_states.is_empty()
                 && estate.replicas.iter().all(|replica| !replica.synchronization_state_is_unknown),
             has_settings,
+            has_modes: runs && deciding.clone().all(|warning| warning.server.is_some()),
             has_failovers: has_settings
                 && diagnosis.promises.open.is_empty()
                 && diagnosis.losses.iter().all(|loss| loss.doubt.is_none()),
@@ -113,6 +116,10 @@ impl Evidence {
 
     pub(crate) fn has_made(&self, check: &PlacedCheck) -> bool {
         !self.unread.contains(check)
+    }
+
+    pub(crate) fn has_made_checks_of(&self, id: &CauseId) -> bool {
+        checks_of(id, None).iter().all(|check| self.has_made(check))
     }
 
     /// Returns whether the fact behind a cause is still true, although it is no problem at present.
@@ -197,7 +204,7 @@ impl Evidence {
             }
             Redo => self.has_states && self.has_checked_instance(&id.server, ReplicaCheck::Redo),
             ManualFailover | Asynchronous => {
-                self.has_failovers || self.has_settings && self.right_modes.contains(id)
+                self.has_failovers || self.has_modes && self.right_modes.contains(id)
             }
             PackagesUnserved => self.has_failovers && self.has_made(&Check::SetupFolder.anywhere()),
             Rule(_) | NoAddress | NotPossibleOwner | RequiredSecondaries | NoAutoStart | AntiAffinity

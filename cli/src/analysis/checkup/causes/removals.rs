@@ -195,6 +195,18 @@ impl Inventory {
         earlier.iter().filter_map(host).filter(|name| !present.contains(name)).collect()
     }
 
+    /// Returns whether two instances are known to have their replicas in different groups.
+    pub(crate) fn are_unrelated(&self, instance: &str, other: &str) -> bool {
+        let [own, others] = [instance, other].map(|server| {
+            let replicas = self
+                .keys
+                .iter()
+                .filter(|(kind, _, name)| *kind == ClusterObjectKind::Replica && name == server);
+            BTreeSet::from_iter(replicas.map(|(_, group, _)| group))
+        });
+        !own.is_empty() && !others.is_empty() && own.is_disjoint(&others)
+    }
+
     fn has(&self, ClusterObject { kind, name, group }: &ClusterObject) -> bool {
         let has = |kind| self.keys.contains(&(kind, folded(group), folded(name)));
         if name.is_empty() {
