@@ -110,24 +110,19 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
             changed = settings::differences(io.files.as_ref(), &a, &b);
             let _progress = ProgressLine::start("trying each fault", &io.progress);
             let moved = AfterFailover::of(&input_a, &input_b);
-            let earlier = moved.as_ref().map_or(&*input_a, |moved| &moved.estate);
+            let [earlier, later] =
+                moved.as_ref().map_or([&*input_a, &*input_b], |moved| [&moved.earlier, &moved.later]);
             // A what-if leaves out the rules that need a run, whose findings `report` counts.
             let [all_a, all_b] = [&a, &b].map(|name| check::estate(io.files.as_ref(), name).findings);
-            let mut before =
-                Observation::new(&input_a, &all_a, &input_b, &io.stop).with_grid(earlier, &input_b);
-            let after = Observation::new(&input_b, &all_b, &input_a, &io.stop).with_grid(&input_b, earlier);
+            let mut before = Observation::new(&input_a, &all_a, &input_b, &io.stop).with_grid(earlier, later);
+            let after = Observation::new(&input_b, &all_b, &input_a, &io.stop).with_grid(later, earlier);
             reopen_lapsed_causes([&a, &b], &mut before, &after, io)?;
             let changes = CauseChanges::between(before, after);
             ignored = changes.incomparable_resources();
             causes = Some(changes);
-            if let Some(AfterFailover { estate, roles }) = moved {
-                let groups = roles.iter().map(|role| &estate.groups[*role]);
-                failovers.extend(
-                    groups.map(|group| {
-                        (group.name.clone(), estate.cluster.nodes[group.owner_node].name.clone())
-                    }),
-                );
-                beyond_failovers = estates::compare_ignoring(estate, (*input_b).clone(), &ignored).ok();
+            if let Some(AfterFailover { earlier, later, moves }) = moved {
+                failovers = moves;
+                beyond_failovers = estates::compare_ignoring(earlier, later, &ignored).ok();
             }
             estates::compare_ignoring(*input_a, *input_b, &ignored)
                 .map_err(|count| too_many_faults_error(&a, count))?

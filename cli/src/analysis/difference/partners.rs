@@ -1,5 +1,5 @@
 //! Recognizes a planned failover between equal partners. It only changes whose loss interrupts a role, so the two
-//! estates are judged as if the earlier one had failed over too.
+//! estates are judged with that role on the same node.
 
 use std::collections::BTreeMap;
 
@@ -13,35 +13,69 @@ use callboard_validator::words::names::same_name;
 
 use super::comparison::Comparison;
 use super::estates;
-use crate::analysis::checkup::causes::find_twin;
+use crate::analysis::checkup::causes::{IdleJob, find_twin};
 
-/// The earlier estate, with the roles that have moved to an equal partner on their later nodes.
+type Moves = BTreeMap<GroupId, NodeId>;
+
+/// Two estates, in which each role that has moved to an equal partner is on the same node.
 pub(crate) struct AfterFailover {
-    pub(crate) estate: Estate,
-    pub(crate) roles: Vec<GroupId>,
+    pub(crate) earlier: Estate,
+    pub(crate) later: Estate,
+    /// The name of each such role, and of its new node.
+    pub(crate) moves: Vec<(String, String)>,
 }
 
 impl AfterFailover {
     /// Returns `None` if no role has moved to an equal partner.
     pub(crate) fn of(earlier: &Estate, later: &Estate) -> Option<AfterFailover> {
-        let owners = later
-            .groups
-            .pairs()
-            .filter_map(|(role, group)| find_twin(later, earlier, role, group.owner_node));
-        let mut moves: BTreeMap<GroupId, NodeId> =
-            owners.filter(|(role, node)| earlier.groups[*role].owner_node != *node).collect();
-        if moves.is_empty() {
+        if moves_between(earlier, later).is_empty() {
             return None;
         }
-        let mut grid = Grid::new(earlier);
-        moves.retain(|role, node| are_set_up_alike(earlier, &grid.row(*role, *node)));
-        let comparison = estates::compare(earlier.clone(), with_owners(earlier, later, &moves)).ok()?;
-        moves.retain(|role, _| survives_as_much(earlier, *role, &comparison));
+        let forward = moves_to_equal_partners(earlier, later);
+        let moved = with_owners(earlier, later, &forward);
+
+        // The partner may have been repaired first. The later estate, failed back, is then the state after the repair.
+        let mut back = moves_between(later, &moved);
+        let after_repair = moves_to_equal_partners(&with_owners(later, &moved, &back), later);
+        let lost_jobs = IdleJob::lost_between(earlier, later);
+        let without_job = Vec::from_iter(
+            lost_jobs.iter().map(|job| later.resources[later.replicas[job.replica].availability_group].group),
+        );
+        back.retain(|role, _| after_repair.contains_key(role) && !without_job.contains(role));
+
+        let moves = Vec::from_iter(name_owners(&moved, &forward).chain(name_owners(later, &back)));
         (!moves.is_empty()).then(|| AfterFailover {
-            estate: with_owners(earlier, later, &moves),
-            roles: moves.into_keys().collect(),
+            later: with_owners(later, &moved, &back),
+            earlier: moved,
+            moves,
         })
     }
+}
+
+fn name_owners(estate: &Estate, moves: &Moves) -> impl Iterator<Item = (String, String)> {
+    let roles = moves.keys().map(|role| &estate.groups[*role]);
+    roles.map(|role| (role.name.clone(), estate.cluster.nodes[role.owner_node].name.clone()))
+}
+
+/// Returns the moves that would put the roles of one estate where another has them.
+fn moves_between(from: &Estate, to: &Estate) -> Moves {
+    let owners = to.groups.pairs().filter_map(|(role, group)| find_twin(to, from, role, group.owner_node));
+    owners.filter(|(role, node)| from.groups[*role].owner_node != *node).collect()
+}
+
+fn moves_to_equal_partners(from: &Estate, to: &Estate) -> Moves {
+    let mut moves = moves_between(from, to);
+    let mut grid = Grid::new(from);
+    moves.retain(|role, node| are_set_up_alike(from, &grid.row(*role, *node)));
+    if moves.is_empty() {
+        return moves;
+    }
+
+    let Ok(comparison) = estates::compare(from.clone(), with_owners(from, to, &moves)) else {
+        return Moves::new();
+    };
+    moves.retain(|role, _| survives_as_much(from, *role, &comparison));
+    moves
 }
 
 fn are_set_up_alike(estate: &Estate, target: &Readiness) -> bool {
@@ -77,7 +111,7 @@ fn survives_as_much(estate: &Estate, role: GroupId, comparison: &Comparison) -> 
     stops[0] == stops[1] && losses[0] == losses[1]
 }
 
-fn with_owners(earlier: &Estate, later: &Estate, moves: &BTreeMap<GroupId, NodeId>) -> Estate {
+fn with_owners(earlier: &Estate, later: &Estate, moves: &Moves) -> Estate {
     let mut moved = earlier.clone();
     for (&role, &node) in moves {
         let former = std::mem::replace(&mut moved.groups[role].owner_node, node);

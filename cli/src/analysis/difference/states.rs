@@ -34,7 +34,8 @@ pub(crate) fn summarize_beyond_states(
     };
     if summary.has(direction) && has_state(changed) {
         let [earlier, later] = [fixed, new].map(|side| with_everything_running(side.observation.estate()));
-        let earlier = AfterFailover::of(&earlier, &later).map_or(earlier, |moved| moved.estate);
+        let [earlier, later] = AfterFailover::of(&earlier, &later)
+            .map_or([earlier, later], |moved| [moved.earlier, moved.later]);
         if compare_ignoring(earlier, later, ignored).is_ok_and(|running| !summarize(&running).has(direction))
         {
             summary.discount(direction);
