@@ -4,6 +4,7 @@ mod faults;
 
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::time::Millis;
+use callboard_validator::finding::Finding;
 use callboard_validator::words::names::same_name;
 
 use self::faults::FaultClauses;
@@ -54,7 +55,12 @@ pub(crate) fn diff_answer(
     let mut results = list_results(diff, summary, &clauses, redo);
     let gone = causes.iter().flat_map(|causes| &causes.gone);
     let mut removals = gone.map(|one| format!("in {}, {}", diff.b, describe_removal(one)));
-    if verdict == DiffVerdict::Neither
+    let is_worse_by_removal = matches!(verdict, DiffVerdict::Worse | DiffVerdict::PartlyWorse)
+        && clauses.harms[0].is_empty()
+        && causes.is_some_and(has_lost_target);
+    if is_worse_by_removal && let Some(first) = removals.next() {
+        answer.head(headline(diff, verdict, first));
+    } else if verdict == DiffVerdict::Neither
         && let Some(first) = removals.next()
     {
         answer.head(Headline::new(ToneV1::Caution, "DIFFERENT").saying(first));
@@ -82,9 +88,15 @@ pub(crate) fn diff_answer(
     add_tables(&mut answer, &summary.rows, groups, causes.map(|causes| causes.after.observation.estate()));
     if let Some(causes) = causes {
         add_notes(&mut answer, diff, summary, causes);
-        if verdict == DiffVerdict::Better {
-            answer.state_first(MAX_LISTED, LabelV1::Warning, faults::describe_new_warnings(&diff.b, causes));
-        }
+        answer.state_first(
+            MAX_LISTED,
+            LabelV1::Warning,
+            faults::describe_new_warnings(
+                &diff.b,
+                faults::untold_warnings(causes),
+                &causes.before.observation.checkup.exam.findings,
+            ),
+        );
     }
     if summary.worse_case_count > 0 {
         answer.add(Statement::to_do("check the rows marked worse before you make this change"));
@@ -102,6 +114,11 @@ pub(crate) fn diff_answer(
         );
     }
     answer.finish()
+}
+
+/// Returns whether a node can no longer take a group over, because its replica was removed.
+fn has_lost_target(CauseChanges { after, .. }: &CauseChanges) -> bool {
+    after.own.objections.iter().any(|objection| objection.lacks_replica(after.observation.estate()))
 }
 
 /// Never empty. The first is the reason for the verdict.
@@ -195,7 +212,9 @@ fn add_notes(answer: &mut Answer, diff: &DiffV1, summary: &ComparisonSummary, ca
         answer
             .add(Statement::new(LabelV1::Note, "the times in the table leave out the redo after a failover"));
     }
-    if after.own.gravest_objection() == Weight::Warning
+    let mut fixable =
+        after.own.objections.iter().filter(|objection| !objection.lacks_replica(after.observation.estate()));
+    if fixable.any(|objection| objection.weight() == Weight::Warning)
         || summary.has_uncovered_effects
         || summary.worse_case_count == 0
             && (after.own.problems.keys().any(|id| causes.lost_jobs.iter().all(|job| job.id() != *id))
@@ -315,10 +334,15 @@ fn add_limits(answer: &mut Answer, diff: &DiffV1, summary: &ComparisonSummary) {
 }
 
 /// Builds the answer for two estates of which at least one has no cluster.
-pub(crate) fn unclustered_diff_answer(diff: &DiffV1, verdict: DiffVerdict) -> AnswerV1 {
+pub(crate) fn unclustered_diff_answer(
+    diff: &DiffV1,
+    verdict: DiffVerdict,
+    [old, new]: [&[Finding]; 2],
+) -> AnswerV1 {
     let mut answer = open_answer(diff, &Groups::default());
     let result = describe_same_results(diff, &count_with_noun(diff.compared, "chain"));
     answer.head(headline(diff, verdict, result));
+    answer.state_first(MAX_LISTED, LabelV1::Warning, faults::describe_new_warnings(&diff.b, new, old));
     answer.finish()
 }
 

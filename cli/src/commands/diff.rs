@@ -188,7 +188,8 @@ fn compare_unclustered_estates(
         None,
         result.chains.iter().any(|chain| chain.is_worse),
     );
-    write_diff(args, &answer::diff::unclustered_diff_answer(&result, verdict), &result, io)
+    let [old, new] = [&result.a, &result.b].map(|name| check::estate(io.files.as_ref(), name).findings);
+    write_diff(args, &answer::diff::unclustered_diff_answer(&result, verdict, [&old, &new]), &result, io)
 }
 
 fn write_diff(args: &Args, answer: &AnswerV1, result: &DiffV1, io: &mut Io<'_>) -> Result<Exit, Error> {

@@ -41,6 +41,8 @@ pub(crate) struct CauseChanges {
     pub(crate) has_unread_objects: bool,
     /// The jobs that the first estate needs, and that run nowhere in the second.
     pub(crate) lost_jobs: Vec<IdleJob>,
+    /// All new causes, including those of mere warnings.
+    pub(crate) new: BTreeSet<CauseId>,
 }
 
 impl CauseChanges {
@@ -87,7 +89,9 @@ impl CauseChanges {
             knowledge: known_later,
             observation: later,
         };
-        CauseChanges { before, after, uncovered, lost_coordinators, gone, has_unread_objects, lost_jobs }
+        let new =
+            changes.into_iter().filter(|change| change.state == State::New).map(|change| change.id).collect();
+        CauseChanges { new, before, after, uncovered, lost_coordinators, gone, has_unread_objects, lost_jobs }
     }
 
     /// Lists the resources of each SQL Server role that lacks a dependency on its disks in one estate. It would wrongly

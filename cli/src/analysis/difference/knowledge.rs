@@ -112,7 +112,7 @@ impl Knowledge {
         knowledge
     }
 
-    pub(super) fn has_more_facts(&self) -> bool {
+    pub(crate) fn has_more_facts(&self) -> bool {
         self.has_more_settings || !self.facts.is_empty()
     }
 }

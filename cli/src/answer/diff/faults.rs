@@ -22,7 +22,7 @@ use crate::json::parts::LabelV1;
 use crate::text::count_with_noun;
 use crate::text::like_groups::Groups;
 use crate::text::line::{GROUP, Line};
-use crate::text::phrases::display_host;
+use crate::text::phrases::{display_host, quoted_name};
 use crate::text::side_effects::describe_gaps;
 use crate::text::takeover::describe_objection_to;
 use crate::text::transactions::describe_lost_coordinator;
@@ -98,15 +98,41 @@ impl FaultClauses {
     }
 }
 
-/// Names the new warnings that no simulated case shows, so that a better result does not hide its cost.
-pub(super) fn describe_new_warnings(file: &str, causes: &CauseChanges) -> Vec<String> {
-    let [old, new] = [&causes.before, &causes.after].map(|side| &side.observation.checkup.exam.findings);
-    let warnings = new.iter().filter(|one| {
-        one.severity == Severity::Warning
-            && one.stated_causes.is_empty()
-            && !old.iter().chain(&causes.after.own.findings).any(|known| known.covers(one))
+/// Names the warnings among some findings that the `old` ones lack, so that no verdict hides the cost of a change.
+pub(super) fn describe_new_warnings<'a>(
+    file: &str,
+    findings: impl IntoIterator<Item = &'a Finding>,
+    old: &[Finding],
+) -> Vec<String> {
+    let warnings = findings.into_iter().filter(|finding| {
+        finding.severity == Severity::Warning && !old.iter().any(|known| known.covers(finding))
     });
-    warnings.map(|one| Direction::New(file).lead() + &finding_clause(one)).collect()
+    warnings.map(|finding| Direction::New(file).lead() + &finding_clause(finding)).collect()
+}
+
+/// Lists the warnings of the second estate that may be new, and that no other clause names.
+pub(super) fn untold_warnings(causes: &CauseChanges) -> Vec<&Finding> {
+    let Side { observation, own, .. } = &causes.after;
+    let mut told = told_causes(&causes.after, &NamedFindings::of(causes));
+    told.extend(own.problems.keys().cloned());
+
+    let mut warnings = observation.checkup.other_warnings();
+    warnings.retain(|finding| {
+        finding.causes().iter().any(|id| {
+            !told.contains(id)
+                && (causes.new.contains(id)
+                    || finding.stated_causes.is_empty() && !causes.after.knowledge.has_more_facts())
+        })
+    });
+    warnings
+}
+
+/// Returns the causes that the clauses about gaps, objections and findings name.
+fn told_causes(Side { observation, own, .. }: &Side, findings: &NamedFindings<'_>) -> BTreeSet<CauseId> {
+    let mut told = causes_of_gaps(own);
+    told.extend(own.objections.iter().flat_map(|objection| objection.ids(observation.estate())));
+    told.extend(findings.causes());
+    told
 }
 
 /// The findings that an answer has room for.
@@ -175,7 +201,14 @@ fn describe_objections(
     for one in side.own.objections.iter().filter(|one| selects(one)) {
         let why = describe_objection_to(estate, one.node, &one.objection);
         let node = NodeSet::of(one.node);
-        if matches!(one.objection, Objection::NodeDown | Objection::NodePaused) {
+        if one.lacks_replica(estate) {
+            // A replica that has gone is named among the removals.
+            if let (Direction::Fixed(file), Objection::NotPossibleOwner) = (direction, &one.objection) {
+                let role = quoted_name(&estate.groups[one.role].name);
+                clauses
+                    .push(format!("in {file}, {role} has a new replica on {}", format_nodes(estate, node)));
+            }
+        } else if matches!(one.objection, Objection::NodeDown | Objection::NodePaused) {
             if !unavailable.contains(one.node) {
                 let name = format_nodes(estate, node);
                 let state = if one.objection == Objection::NodeDown { "down" } else { "paused" };
@@ -213,13 +246,11 @@ fn describe_objections(
 /// Words the problems that no other clause names: those that are broken now, and the others.
 fn describe_problems(
     direction: Direction<'_>,
-    Side { observation, own, .. }: &Side,
+    side @ Side { observation, own, .. }: &Side,
     findings: &NamedFindings<'_>,
 ) -> [Vec<String>; 2] {
     let estate = observation.estate();
-    let mut told = causes_of_gaps(own);
-    told.extend(own.objections.iter().flat_map(|one| one.ids(estate)));
-    told.extend(findings.causes());
+    let told = told_causes(side, findings);
 
     let mut all = observation.checkup.causes().all;
     if let Direction::Fixed(_) = direction {

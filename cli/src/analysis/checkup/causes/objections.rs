@@ -64,6 +64,13 @@ impl PlacedObjection {
         }
     }
 
+    /// Returns whether the role is an availability group without a replica on the node, which no fix changes.
+    pub(crate) fn lacks_replica(&self, estate: &Estate) -> bool {
+        let group = estate.availability_group_in_role(self.role);
+        !matches!(self.objection, Objection::NodeDown | Objection::NodePaused)
+            && group.is_some_and(|group| estate.replica_able_to_run_on(group, self.node).is_none())
+    }
+
     /// Returns whether its end is an improvement. Another mode is a choice, and reading more changes nothing.
     pub(crate) fn is_fault(&self) -> bool {
         let is_unread = matches!(self.objection, Objection::Unread(..))
