@@ -78,9 +78,9 @@ pub(crate) struct ClusterRowV1 {
     /// All that a stored report without facts says about the cluster.
     #[serde(skip)]
     pub(crate) stored_texts: Vec<String>,
-    /// For a report before 0.2.7, whether its lines state doubts, which its `unknown` may lack.
+    /// For a report before 0.2.7, the doubts in its lines, which its `unknown` may lack.
     #[serde(skip)]
-    pub(crate) has_unlisted_doubts: Option<bool>,
+    pub(crate) unlisted_doubts: Option<Vec<String>>,
 }
 
 /// The causes that a cluster would show if its estate acknowledged no rule.

@@ -61,7 +61,7 @@ impl EarlierReport {
         if omits_doubts || clusters.iter().any(lacks_facts) {
             let whole = serde_json::from_str(&text).unwrap_or_default();
             for (at, row) in clusters.iter_mut().enumerate() {
-                row.has_unlisted_doubts = omits_doubts.then(|| older_reports::states_doubt(&whole, at));
+                row.unlisted_doubts = omits_doubts.then(|| older_reports::doubts_of(&whole, at));
                 if lacks_facts(row) {
                     row.stored_texts = older_reports::texts_of(&whole, at);
                 }

@@ -126,7 +126,7 @@ pub(super) fn compare(row: &mut Row, before: &ClusterRowV1) {
 /// Returns whether an older version has missed an export that it had, and so has called nothing fixed. A cause that
 /// such a report left unconfirmed is new when it returns.
 fn has_withheld_fixes(before: &ClusterRowV1) -> bool {
-    before.has_unlisted_doubts.is_some()
+    before.unlisted_doubts.is_some()
         && matches!(&before.unknown[..], [only] if missing_part(only) == Some((EXPORT, "")))
         && before.readings.iter().any(|reading| reading.part == EXPORT && !reading.server.is_empty())
 }

@@ -12,6 +12,7 @@ use callboard_sim::model::estate::Estate;
 use callboard_sim::model::flaw::FlawKind;
 use callboard_sim::verdict::HarmedObject;
 use callboard_validator::rules::by_code;
+use callboard_validator::words::names::same_name;
 use serde_json::Value as Json;
 
 use crate::analysis::checkup::causes::keys::GAP_RULE;
@@ -228,10 +229,26 @@ pub(crate) fn texts_of(report: &Json, at: usize) -> Vec<String> {
     all
 }
 
-/// Returns whether the lines of the stored cluster at a position say that something was not read.
-pub(crate) fn states_doubt(report: &Json, at: usize) -> bool {
-    let mut lines = report["clusters"][at]["lines"].as_array().into_iter().flatten();
-    lines.any(|line| line["label"] == "unknown" || line["label"] == "caution")
+/// Collects the lines of the stored cluster at a position which say that something was not read.
+pub(crate) fn doubts_of(report: &Json, at: usize) -> Vec<String> {
+    let lines = report["clusters"][at]["lines"].as_array().into_iter().flatten();
+    let doubts = lines.filter(|line| line["label"] == "unknown" || line["label"] == "caution");
+    doubts.filter_map(|line| line["text"].as_str()).map(words).collect()
+}
+
+/// Returns whether a report before 0.2.7 had not read a server, or without one, whether it had any doubt. Beside a
+/// problem, such a report gave no reason for that.
+pub(super) fn had_doubt(before: &ClusterRowV1, server: Option<&str>) -> bool {
+    /// The most doubts that those reports named.
+    const MAX_LISTED: usize = 3;
+    let Some(doubts) = &before.unlisted_doubts else { return false };
+    let Some(server) = server else { return !doubts.is_empty() };
+
+    // A clustered instance without a replica has no readings, so only the lines tell.
+    let host = server.split('\\').next().unwrap_or(server);
+    let lacks_reading = before.nodes.iter().any(|node| same_name(node, host))
+        && !before.readings.iter().any(|reading| same_name(&reading.server, server));
+    lacks_reading || doubts.len() > MAX_LISTED || doubts.iter().any(|doubt| Phrase::new(server).is_in(doubt))
 }
 
 /// The causes of a stored row that have no `fact`, and its sentences.

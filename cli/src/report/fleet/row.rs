@@ -78,7 +78,7 @@ impl Row {
             needed_jobs: BTreeMap::new(),
             lost_jobs: Vec::new(),
             stored_texts: Vec::new(),
-            has_unlisted_doubts: None,
+            unlisted_doubts: None,
             unknown: Vec::new(),
             readings: Vec::new(),
             witness: None,

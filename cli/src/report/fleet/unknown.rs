@@ -1,8 +1,9 @@
 //! Records why the result for a cluster is incomplete, beside any verdict, and decides which of those reasons are new.
 
 use callboard_sim::impact::readiness::FlawCheck;
-use callboard_validator::words::names::{folded, same_name};
+use callboard_validator::words::names::folded;
 
+use super::older_reports;
 use super::row::Row;
 use crate::analysis::checkup::causes::Check;
 use crate::answer::fleet::reasons::{self, EXPORT, RESULT, is_undecided, missing_part, server_of};
@@ -40,7 +41,7 @@ pub(super) fn compare(reason: &mut ClusterCauseV1, before: &ClusterRowV1) {
     if let Some(known) = same.or_else(|| before.unknown.iter().find(|old| includes(before, old, reason))) {
         reason.state = CauseStateV1::Same;
         reason.first_seen.clone_from(&known.first_seen);
-    } else if is_undecided(reason) && was_left_unlisted(before, server_of(reason)) {
+    } else if is_undecided(reason) && older_reports::had_doubt(before, server_of(reason)) {
         reason.state = CauseStateV1::Same;
         reason.first_seen.clone_from(&before.read_at);
     }
@@ -64,12 +65,4 @@ fn lacked_export(before: &ClusterRowV1, node: &str) -> bool {
     let unread =
         before.unread_checks.as_ref().and_then(|all| all.get(Check::Flaw(FlawCheck::Services).keyword()));
     unread.is_some_and(|nodes| nodes.iter().any(|name| name == node))
-}
-
-/// Returns whether a report before 0.2.7 had a doubt, or had not read a server, without a reason of its own for that.
-fn was_left_unlisted(before: &ClusterRowV1, server: Option<&str>) -> bool {
-    let Some(had_doubts) = before.has_unlisted_doubts else { return false };
-    let mut files =
-        before.readings.iter().filter(|reading| [RESULT, EXPORT].contains(&reading.part.as_str()));
-    had_doubts || server.is_some_and(|server| !files.any(|reading| same_name(&reading.server, server)))
 }
