@@ -10,7 +10,7 @@ use super::row::Row;
 use crate::analysis::checkup::causes::{
     self, CauseSnapshot, CauseStatus, Check, ClusterObject, Evidence, Presence, Stage, State, Weight, keys,
 };
-use crate::answer::fleet::reasons::{EXPORT, RESULT, missing_part};
+use crate::answer::fleet::reasons::{EXPORT, RESULT, is_undecided, missing_part, server_of};
 use crate::json::fleet::{CauseFactV1, CauseStateV1, ClusterCauseV1, ClusterRowV1};
 
 fn to_fault(cause: &ClusterCauseV1) -> CauseStatus {
@@ -54,10 +54,8 @@ pub(super) fn compare(row: &mut Row, before: &ClusterRowV1) {
         stopped.for_each(|one| one.stage = Some(Stage::SuspendedBySystem));
     }
     let later = to_faults(&row.json, row.evidence.clone());
-    if has_withheld_fixes(before) {
-        let mut unconfirmed = std::mem::take(&mut earlier.unconfirmed);
-        unconfirmed.retain(|id, _| !later.shown.contains_key(id) || earlier.hides(id));
-        earlier.unconfirmed = unconfirmed;
+    if has_withheld_fixes(before) || lacks_same_servers(&row.json, before) {
+        earlier.forget_returned(&later);
     }
     let open = Vec::from_iter(before.causes.iter().filter(|cause| cause.state < CauseStateV1::Fixed));
     // An older report gives only a part of an identity, which is enough to ask whether its cause is gone.
@@ -123,12 +121,20 @@ pub(super) fn compare(row: &mut Row, before: &ClusterRowV1) {
     row.json.causes.sort_by_key(|cause| cause.state);
 }
 
-/// Returns whether an older version has missed an export that it had, and so has called nothing fixed. A cause that
-/// such a report left unconfirmed is new when it returns.
+/// Returns whether an older version has missed an export that it had, and so has called nothing fixed.
 fn has_withheld_fixes(before: &ClusterRowV1) -> bool {
     before.unlisted_doubts.is_some()
         && matches!(&before.unknown[..], [only] if missing_part(only) == Some((EXPORT, "")))
         && before.readings.iter().any(|reading| reading.part == EXPORT && !reading.server.is_empty())
+}
+
+/// Returns whether the earlier report was incomplete only because of servers that are still unread.
+fn lacks_same_servers(today: &ClusterRowV1, before: &ClusterRowV1) -> bool {
+    !before.unknown.is_empty()
+        && before
+            .unknown
+            .iter()
+            .all(|old| server_of(old).is_some() && today.unknown.iter().any(|reason| reason.key == old.key))
 }
 
 /// Returns whether a reason for an incomplete result can be why a cause no longer shows.
@@ -137,7 +143,7 @@ fn has_withheld_fixes(before: &ClusterRowV1) -> bool {
 /// not be new. What is concluded from many facts needs all servers.
 fn may_hide(row: &Row, reason: &ClusterCauseV1, id: &CauseId) -> bool {
     use CauseKind::*;
-    let Some((part, server)) = missing_part(reason) else { return true };
+    let Some((part, server)) = missing_part(reason) else { return !is_undecided(reason) };
     if server.is_empty() || !row.evidence.has_made_checks_of(id) {
         return true;
     }

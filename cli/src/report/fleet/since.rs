@@ -34,6 +34,10 @@ pub(crate) fn compare(rows: Vec<Row>, earlier: &[ClusterRowV1], is_one_collectio
         }
         if let Some(before) = before {
             carry_readings(&mut row, before);
+        }
+        unknown::add_doubts(&mut row);
+
+        if let Some(before) = before {
             jobs::add_lost(&mut row, before);
             decisions::compare(&mut row, before);
             // The causes of an excluded instance leave the history, but nobody has fixed them.
@@ -42,7 +46,6 @@ pub(crate) fn compare(rows: Vec<Row>, earlier: &[ClusterRowV1], is_one_collectio
             }
         }
         causes::make_keys_unique(&mut row.json.causes);
-        unknown::add_doubts(&mut row);
         conclude(&mut row.json, is_stale);
         for reason in &mut row.json.unknown {
             reason.first_seen = newest.map(|time| time.to_string());

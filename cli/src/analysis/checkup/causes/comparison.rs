@@ -120,18 +120,25 @@ pub(crate) fn compare(earlier: &CauseSnapshot, later: &CauseSnapshot) -> Vec<Cha
 }
 
 impl CauseSnapshot {
+    /// Forgets the unconfirmed causes that show again, although the `later` export has read no more than this one. They
+    /// were gone in between, and so are new.
+    pub(crate) fn forget_returned(&mut self, later: &CauseSnapshot) {
+        let mut unconfirmed = std::mem::take(&mut self.unconfirmed);
+        unconfirmed.retain(|id, _| {
+            !later.shown.contains_key(id) || self.hides(id) || !self.evidence.has_made_checks_of(id)
+        });
+        self.unconfirmed = unconfirmed;
+    }
+
     fn has_problem(&self, id: &CauseId) -> bool {
         self.shown.get(id).is_some_and(|status| status.weight >= Weight::Problem)
     }
 
-    /// Returns whether a replica that did not synchronize at all still has a database that does not.
-    fn has_part_of(&self, id: &CauseId) -> bool {
-        let mut parts = self.shown.range(id..).take_while(|(other, _)| {
-            (other.kind, &other.object, &other.server) == (id.kind, &id.object, &id.server)
-        });
+    /// Returns whether a replica that did not synchronize, for no known reason, now has a database that explains it.
+    fn has_new_part_of(&self, earlier: &CauseSnapshot, id: &CauseId) -> bool {
         id.kind == CauseKind::NotSynchronizing
             && id.item.is_empty()
-            && parts.any(|(_, status)| status.weight >= Weight::Problem)
+            && self.problems_beside(id).any(|part| part.kind == id.kind && !earlier.has_problem(part))
     }
 
     /// Lists the problems with data movement on the replica of a cause, other than that cause.
@@ -220,8 +227,9 @@ impl Times<'_> {
         let is_hidden = self.later.hides(id) && !self.later.would_show_lag_of(self.earlier, id);
         // N2 lacked a login last week, and today's export has no logins.
         let is_unread = !self.later.evidence.has_read_again(id, old, &self.earlier.evidence);
-        // The login is still missing although nobody uses it now, or N2 is connected but Orders stays suspended.
-        let remains = self.later.evidence.still_holds(id) || self.later.has_part_of(id);
+        // The login is still missing although nobody uses it now, or N2 gets no data because Orders is suspended.
+        let remains = self.later.evidence.still_holds(id)
+            || old.stage < Some(Stage::Disconnected) && self.later.has_new_part_of(self.earlier, id);
 
         if is_hidden {
             State::Hidden
