@@ -2,6 +2,7 @@
 
 mod agreement;
 mod answer_laws;
+mod any_week;
 mod browser;
 mod diagnosis_laws;
 mod files;

@@ -1,0 +1,20 @@
+//! The weekly report holds on histories that are drawn at random. The generator is `tests/random/any-week`.
+
+use callboard_tests::tables::{assert_seeds_hold, long_seed_range};
+
+#[test]
+fn the_report_holds_on_one_drawn_history() {
+    assert_seeds_hold("any-week", "1");
+}
+
+#[test]
+#[ignore = "slow: in .ci/run"]
+fn slow_the_report_holds_on_a_fixed_sample() {
+    assert_seeds_hold("any-week", "2-8");
+}
+
+#[test]
+#[ignore = "long: in .ci/full"]
+fn the_report_holds_on_many_drawn_histories() {
+    assert_seeds_hold("any-week", &long_seed_range());
+}
