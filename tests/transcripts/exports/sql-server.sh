@@ -135,14 +135,14 @@ second() { sed "/^N2 .*Old bills/ $1" all-results.txt > changed.txt && import ch
 second 's/CONNECTED 0 1/CONNECTED NULL 0/'
 #>   changed.txt: the query for replicas
 #>   changed.txt:6: replica `N2` of `Sales EU` has not joined database `Old bills`
-#> [[replica]]    estimated-data-loss = 0  missing-databases = ["Old bills"]  synchronization-state = "NOT SYNCHRONIZING"
+#> [[replica]]    estimated-data-loss = 0  missing-databases = ["Old bills"]  moving-state = "SYNCHRONIZED"  synchronization-state = "NOT SYNCHRONIZING"
 callboard validate imported/estate.toml | without_next | grep -A 1 CLU040
 #> Warning  CLU040 imported/estate.toml:159: replica `N2` of `Sales EU` has not joined the database `Old bills`
 #> Fix      seed or restore "Old bills" on N2, and join the AG there
 second 's/CONNECTED 0 1/CONNECTED 1 1/'
 #>   changed.txt: the query for replicas
 #>   changed.txt:6: on replica `N2` of `Sales EU`, data movement is suspended for database `Old bills`
-#> [[replica]]    estimated-data-loss = 0  suspended-databases = ["Old bills"]  synchronization-state = "NOT SYNCHRONIZING"
+#> [[replica]]    estimated-data-loss = 0  moving-state = "SYNCHRONIZED"  suspended-databases = ["Old bills"]  synchronization-state = "NOT SYNCHRONIZING"
 second 's/ CONNECTED/ DISCONNECTED/'
 #>   changed.txt: the query for replicas
 #>   changed.txt:6: replica `N2` of `Sales EU` is DISCONNECTED
@@ -154,8 +154,8 @@ second 's/bills 1 SYNCHRONIZED/bills 0 SYNCHRONIZED/'
 second d
 #>   changed.txt: the query for replicas
 #>   changed.txt:5: replica `N2` of `Sales EU` has no state for database `Old bills`, which it has probably not joined
-#> [[replica]]    missing-databases = ["Old bills"]  synchronization-state = "NOT SYNCHRONIZING"
-#> [[import-warning]]  source = "changed.txt:5"  text = "replica `N2` of `Sales EU` has no state for database `Old bills`, which it has probably not joined"
+#> [[replica]]    missing-databases = ["Old bills"]  moving-state = "SYNCHRONIZED"  synchronization-state = "NOT SYNCHRONIZING"
+#> [[import-warning]]  kind = "stalled"  availability-group = "Sales EU"  object = "N2"  source = "changed.txt:5"  text = "replica `N2` of `Sales EU` has no state for database `Old bills`, which it has probably not joined"
 
 ## A query that failed, or came back empty, is told with its cause
 failed() { printf '%s\n' "$@" > result.txt && callboard import result.txt | labelled Warning Exit; }
