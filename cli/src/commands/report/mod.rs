@@ -39,6 +39,7 @@ use crate::plan::planner::Plan;
 use crate::render;
 use crate::render::parts::Detail;
 use crate::report::estate::EstateReportV1;
+use crate::report::fleet::row::Row;
 use crate::report::fleet::since;
 use crate::report::plan::PlanReportV1;
 use crate::report::{ReportV1, html, recovery_table};
@@ -182,13 +183,16 @@ fn report_clusters(
     let is_one_collection = has_fleet || args.is_scheduled() || targets.len() > MAX_FULL_REPORTS;
     let options = Options { threads, today: args.today, has_namesake: false };
     let examined = examine_all(&targets, options, is_one_collection, io)?;
-    accepted::note_other_clusters(examined.rows.iter().map(|row| &row.acceptances), io)?;
     drop(targets);
     skipped.extend(examined.skipped);
     let seemed_sound = examined.rows.iter().all(|row| row.json.status == StatusV1::NothingToFix);
     let before = earlier.as_ref().map_or(&[][..], |earlier| &earlier.clusters);
     let mut rows = since::compare(examined.rows, before, is_one_collection);
     rows.retain(|row| row.was_read() || !args.retire.iter().any(|name| row.is_called(name)));
+    // An entry can be for a cluster that has not answered this week.
+    if rows.iter().all(Row::was_read) {
+        accepted::note_other_clusters(rows.iter().map(|row| &row.acceptances), io)?;
+    }
     let mut report = ReportV1::of_clusters(rows, examined.reports);
     let fleet = Fleet {
         clusters: &report.clusters,

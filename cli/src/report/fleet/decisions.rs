@@ -78,6 +78,7 @@ pub(super) fn compare(row: &mut Row, before: &ClusterRowV1) {
     row.json.causes.extend(problems.into_iter().map(|cause| ClusterCauseV1 { state, ..cause }));
     causes::compare(row, &earlier);
     reopen(&mut row.json, &earlier);
+    keep_entries_of_unchecked(row);
 
     if row.was_read() {
         let known = BTreeSet::from_iter(known.warnings.iter().filter_map(ClusterCauseV1::id));
@@ -90,6 +91,18 @@ pub(super) fn compare(row: &mut Row, before: &ClusterRowV1) {
     let problems = row.json.causes.extract_if(.., |cause| cause.is_acknowledged).collect();
     let is_known = row.was_read() || before.acknowledged.is_some();
     row.json.acknowledged = is_known.then_some(AcknowledgedV1 { problems, warnings });
+}
+
+/// An entry is not unused while its cause is only hidden or unread. Without it, that cause would come back as new.
+fn keep_entries_of_unchecked(row: &mut Row) {
+    let unchecked = row.json.causes.iter().filter(|cause| cause.state == CauseStateV1::NotChecked);
+    let unchecked = BTreeSet::from_iter(unchecked.filter_map(ClusterCauseV1::id));
+    let needed = row.acceptances.entries().filter(|entry| unchecked.contains(&entry.fact));
+    let lines = BTreeSet::from_iter(needed.map(|entry| entry.location.line));
+
+    if let Some(acceptances) = &mut row.json.acceptances {
+        acceptances.rejected.retain(|entry| !(entry.is_unused && lines.contains(&entry.line)));
+    }
 }
 
 /// Makes a cause new again if the decision about it has ended, or was made before the cause did harm.
