@@ -9,6 +9,7 @@ mod files;
 mod fleet;
 mod pages;
 mod templates;
+mod weeks;
 
 use callboard::disk::DiskFiles;
 use callboard_tests::json::{items, run_json};
