@@ -239,10 +239,15 @@ fn could_decide(relevance: Relevance, subject: Option<&str>, inventory: &Invento
     }
 }
 
-/// A group whose replicas nobody has listed has an error of its own.
+/// Any instance may have a replica of a group that none has listed.
 fn may_serve_role(server: &str, inventory: &Inventory) -> bool {
     let is_on_node = inventory.get(ObjectKind::Node, &[host_of_server_name(server)]).is_some();
+    let resources = inventory.objects_of_kind(ObjectKind::Resource).into_iter();
+    let groups =
+        resources.filter(|resource| resource_type_of(resource) == Some(ResourceType::AvailabilityGroup));
+
     !is_on_node
+        || groups.count() > inventory.objects_of_kind(ObjectKind::AvailabilityGroup).len()
         || server.contains(',')
         || inventory
             .objects_of_kind(ObjectKind::Replica)

@@ -18,6 +18,7 @@ use serde_json::Value as Json;
 use crate::analysis::checkup::causes::keys::GAP_RULE;
 use crate::analysis::checkup::causes::{Cause, Part, Stage};
 use crate::analysis::checkup::{Symptom, WrongSetting, is_primary};
+use crate::answer::fleet::reasons::RESULT;
 use crate::json::fleet::{ClusterCauseV1, ClusterRowV1};
 
 /// Stands for any words in a phrase.
@@ -247,7 +248,10 @@ pub(super) fn had_doubt(before: &ClusterRowV1, server: Option<&str>) -> bool {
     // A clustered instance without a replica has no readings, so only the lines tell.
     let host = server.split('\\').next().unwrap_or(server);
     let lacks_reading = before.nodes.iter().any(|node| same_name(node, host))
-        && !before.readings.iter().any(|reading| same_name(&reading.server, server));
+        && !before
+            .readings
+            .iter()
+            .any(|reading| reading.part == RESULT && same_name(&reading.server, server));
     lacks_reading || doubts.len() > MAX_LISTED || doubts.iter().any(|doubt| Phrase::new(server).is_in(doubt))
 }
 
