@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use callboard_sim::impact::cause::CauseId;
 use callboard_sim::impact::fix::is_primary;
 use callboard_sim::impact::readiness::{Listing, Objection};
+use callboard_sim::model::down_state::DownState;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::flaw::TakeoverCondition;
 use callboard_sim::model::ids::NodeSet;
@@ -214,7 +215,12 @@ fn describe_objections(
                 let state = if one.objection == Objection::NodeDown { "down" } else { "paused" };
                 clauses.push(match direction {
                     Direction::New(file) => {
-                        format!("new in {file}: {name} is {state}, so no role can move to it")
+                        let predicate = if one.objection == Objection::NodeDown {
+                            DownState::of(estate, one.node).predicate()
+                        } else {
+                            "is paused"
+                        };
+                        format!("new in {file}: {name} {predicate}, so no role can move to it")
                     }
                     Direction::Fixed(file) => format!("fixed in {file}: {name} is no longer {state}"),
                 });
