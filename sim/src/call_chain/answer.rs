@@ -5,6 +5,7 @@ use super::defaults::{DecidingDefault, find_deciding_defaults};
 use super::fault::ChainFault;
 use super::follow::{follow_calls, simulate_chain, simulate_settings};
 use super::hazards::FixHazard;
+use super::masked::{LaterFault, find_later_faults};
 use super::observed;
 use super::outcome::CallChainOutcome;
 use super::premises::find_premises;
@@ -89,6 +90,9 @@ pub struct ChainAnswer {
     pub kerberos_fix: Option<CallChainFix>,
     /// The bearing of [`ChainQuery::error`] on the chain, if it can be about it.
     pub error_trace: Option<ErrorTrace>,
+    /// The faults that those of `outcome` hide. They are searched for together with the fixes.
+    #[doc(hidden)]
+    pub later_faults: Vec<LaterFault>,
 }
 
 /// Returns the distinct results of each selected call chain, starting with the result for the owner nodes
@@ -169,6 +173,7 @@ pub fn evaluate_chains(estate: &Estate, query: ChainQuery<'_>) -> Option<Vec<Cha
                 answer.fixes = Some(Vec::new());
             } else if fix_searches.next().is_some() {
                 answer.fixes = Some(answer.withhold_guesses(search(&answer.route)));
+                answer.later_faults = find_later_faults(&answer, query.kdc_mode);
             }
             all.push(answer);
         }
@@ -272,6 +277,7 @@ fn distinct_chain_outcomes(
                 needed_fact: None,
                 kerberos_fix: None,
                 error_trace: None,
+                later_faults: Vec::new(),
             });
         }
     }

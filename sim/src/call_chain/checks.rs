@@ -65,6 +65,17 @@ impl<'a> CheckedCall<'a> {
         self.to.called_host(&self.route.legs[self.hop].call)
     }
 
+    /// Whether the call goes to an alias that nobody has looked up, so that it may be a CNAME.
+    pub fn has_unresolved_alias(self) -> bool {
+        let call = &self.route.legs[self.hop].call;
+        let is_alias = |host: &String| {
+            !short_host_name(host).eq_ignore_ascii_case(short_host_name(&self.to.service.host))
+        };
+        call.target_host.as_ref().is_some_and(is_alias)
+            && call.cname_target.is_none()
+            && self.check(CheckKind::NameResolution, CallEnd::Caller, "").is_none()
+    }
+
     /// Whether the call goes to a host, or asks for an SPN. A short name stands for any full one.
     pub fn goes_to(self, target: &str) -> bool {
         if target.contains('/') {

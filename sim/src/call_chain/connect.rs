@@ -19,7 +19,7 @@ use crate::delegation::mode::KdcMode;
 use crate::delegation::refusal::{KrbError, Refusal};
 use crate::delegation::step::StepKind;
 use crate::model::call::{Authentication, Call, CallAccount};
-use crate::model::service_type::{AcceptedProtocols, TicketDecryptionAccount};
+use crate::model::service_type::AcceptedProtocols;
 use crate::second_hop::placement::RolePlacement;
 
 /// The failure of a call in a chain: the resulting verdict, and its causes.
@@ -290,9 +290,7 @@ impl<'a> Connection<'a> {
     }
 
     pub(super) fn note_identity_assumption(&mut self, endpoint: ServiceEndpoint<'_>) {
-        if endpoint.service.identity_is_assumed
-            && endpoint.type_info().ticket_decryption_account != TicketDecryptionAccount::Computer
-        {
+        if endpoint.has_assumed_account() {
             self.assumptions.push(ChainAssumption::RunsAsComputer(endpoint.service.name.clone()));
         }
     }
@@ -337,8 +335,15 @@ impl<'a> Connection<'a> {
     /// Converts a KDC's refusal of a ticket to the failure of the call, for cases without a fallback to NTLM.
     /// `requesters` are the accounts involved besides the called service's.
     pub(super) fn kdc_refusal_failure(&mut self, refusal: Refusal, requesters: &[&str]) -> CallFailure {
+        let fault = self.fault_of_refusal(refusal, requesters);
+        // The domain controller has judged the holder of the SPN, which a repair must not take for the service.
+        let causes = self.diagnose_misplaced_spn().into_iter().chain([self.cause(fault)]).collect();
+        CallFailure { verdict: ChainVerdict::Refused, causes }
+    }
+
+    fn fault_of_refusal(&mut self, refusal: Refusal, requesters: &[&str]) -> ChainFault {
         if refusal.krb_error() != Some(KrbError::KDC_ERR_ETYPE_NOSUPP) {
-            return self.refused(ChainFault::OtherKdcRefusal(refusal));
+            return ChainFault::OtherKdcRefusal(refusal);
         }
         self.assumptions.extend(
             self.route.domain_policy.kdc_update.is_none().then_some(ChainAssumption::NewestKdcUpdate),
@@ -355,6 +360,6 @@ impl<'a> Connection<'a> {
             let mismatch = kdc.ticket_cipher(account).err()?;
             Some(ChainFault::NoCommonEncryptionType { account: account.name.clone(), mismatch })
         });
-        self.refused(fault.unwrap_or(ChainFault::OtherKdcRefusal(refusal)))
+        fault.unwrap_or(ChainFault::OtherKdcRefusal(refusal))
     }
 }

@@ -12,6 +12,7 @@ use crate::delegation::refusal::Refusal;
 use crate::delegation::s4u2proxy::DelegationPermission;
 use crate::delegation::s4u2self::{self, S4u2SelfForwardability};
 use crate::delegation::spn;
+use crate::model::call::ProcessIdentity;
 
 impl Connection<'_> {
     /// Lists the causes of failed constrained delegation, in the order in which to repair them. The list is
@@ -32,6 +33,7 @@ impl Connection<'_> {
             causes.extend(no_kerberos);
             causes.extend(self.diagnose_missing_permission(attempt, requester, causes.is_empty()));
             causes.extend(self.diagnose_protocol_transition(attempt, requester, user));
+            causes.extend(self.diagnose_misplaced_spn());
         } else {
             causes.extend(no_kerberos);
         }
@@ -68,6 +70,21 @@ impl Connection<'_> {
             _ => None,
         });
         earlier.into_iter().chain([self.cause(ChainFault::PackageNeedsTgt { account })]).collect()
+    }
+
+    /// Returns the cause if the estate lists the SPN of the call for an account that the service does not have.
+    pub(super) fn diagnose_misplaced_spn(&self) -> Option<FailureCause> {
+        let spn = self.outcome.spn.as_ref()?;
+        let (registered, holders) = self.route.spn_owners(spn);
+        let [owner] = <[String; 1]>::try_from(holders).ok()?;
+        let key = self.target.decrypting_account()?;
+
+        let mut own = self.target.decrypting_accounts().into_iter().chain(self.target.network_account());
+        let is_misplaced = registered == *spn
+            && self.route.context.has_stated_spns(&owner)
+            && !matches!(self.target.identity, ProcessIdentity::UnknownSqlAccount(_))
+            && !own.any(|account| account.eq_ignore_ascii_case(&owner));
+        is_misplaced.then(|| self.cause(ChainFault::WrongDecryptionKey { owner, key }))
     }
 
     fn diagnose_user_protection(&self, user: &Account) -> Option<FailureCause> {
@@ -199,9 +216,12 @@ impl Connection<'_> {
         Some(self.cause(fault))
     }
 
-    /// Whether the requester's `msDS-AllowedToDelegateTo` or the target's account allows this delegation.
+    /// Whether the requester's `msDS-AllowedToDelegateTo` or the target's account allows this delegation. A misplaced
+    /// SPN is a cause of its own, so the account that should have it counts too.
     fn is_delegation_allowed(&self, requester: &Account) -> bool {
-        self.delegation_target(requester).is_some_and(|target| {
+        let rightful =
+            self.diagnose_misplaced_spn().and_then(|_| self.find_account(&self.target.decrypting_account()?));
+        self.delegation_target(requester).into_iter().chain(rightful).any(|target| {
             matches!(
                 self.exchanges.kdc.permission(requester, target, &self.delegated_spn(), true),
                 DelegationPermission::Listed | DelegationPermission::ResourceBased

@@ -24,6 +24,12 @@ impl FailureCause {
     pub fn is_doubt(&self) -> bool {
         matches!(self.fault, ChainFault::OutcomeUnknown(_))
     }
+
+    /// Whether the call crosses into a domain with which the estate lists no trust.
+    #[doc(hidden)]
+    pub fn is_unstated_trust(&self) -> bool {
+        matches!(self.fault, ChainFault::OutcomeUnknown(UnknownOutcomeReason::TrustNotStated(_)))
+    }
 }
 
 /// One reason why a call does not pass on the user's identity. Accounts are given by `sAMAccountName`.

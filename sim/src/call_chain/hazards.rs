@@ -62,13 +62,15 @@ pub(super) fn find(
         }
         let account = name.clone();
         let hazard = match change {
-            AccountChange::RemoveSpn(spn) => Some(match called.and_then(|called| called.doubtful_fact()) {
-                Some((owner, fact)) => FixHazard::RemovesOnGuess(owner, fact),
-                None => {
-                    let host = SpnParts::parse(spn).map_or("", SpnParts::short_host).to_owned();
-                    FixHazard::TakesSpn { account, host }
-                }
-            }),
+            AccountChange::RemoveSpn(spn) => Some(
+                match doubt_about_holder(before, placement, name, spn).or_else(|| called?.doubtful_fact()) {
+                    Some((owner, fact)) => FixHazard::RemovesOnGuess(owner, fact),
+                    None => {
+                        let host = SpnParts::parse(spn).map_or("", SpnParts::short_host).to_owned();
+                        FixHazard::TakesSpn { account, host }
+                    }
+                },
+            ),
             AccountChange::AddSpn(_) => called.and_then(|called| {
                 let fact =
                     called.doubtful_fact().map(|(_, fact)| fact).or_else(|| called.assumed_setting())?;
@@ -83,6 +85,35 @@ pub(super) fn find(
         hazards.extend(hazard.filter(|hazard| !hazards.contains(hazard)));
     }
     hazards
+}
+
+/// Returns the unread fact by which an account that would lose an SPN may be the one whose key a service uses.
+fn doubt_about_holder(
+    route: &CallRoute,
+    placement: &RolePlacement,
+    holder: &str,
+    spn: &str,
+) -> Option<(FactOwner, ChainFact)> {
+    let class = SpnParts::parse(spn)?.class;
+    let endpoints = (0..route.legs.len()).map(|hop| route.endpoint(hop, placement));
+    let meant = Called::by(spn, route, route, placement).map(|called| &called.to.service.name);
+
+    for to in endpoints.filter(|to| to.service.service_class.eq_ignore_ascii_case(class)) {
+        let service = FactOwner::Service(to.service.name.clone());
+        let Some(account) =
+            to.network_account().filter(|_| meant.is_none_or(|name| *name == to.service.name))
+        else {
+            continue;
+        };
+        if to.has_assumed_account() {
+            return Some((service, ChainFact::ServiceAccount));
+        } else if to.may_use_pool_key() && account.eq_ignore_ascii_case(holder) {
+            return Some((service, ChainFact::AppPoolCredentials));
+        } else if route.may_be_same_account(holder, &account) {
+            return Some((FactOwner::Account(account), ChainFact::Spns));
+        }
+    }
+    None
 }
 
 fn narrows_resource_based(before: &CallRoute, after: &CallRoute, name: &str) -> bool {

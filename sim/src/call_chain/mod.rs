@@ -8,6 +8,7 @@
 //! * `defaults` tries other values for each key that the file leaves out.
 //! * `doubts` follows each way in which an undocumented behavior or a missing fact can turn out.
 //! * `trace` finds the values that lead to a given error message, and `masked` the faults and doubts that do.
+//! * `supposed` builds the chains on which `trace` tries those values.
 //! * `hazards` finds the harm that a fix can do outside the file.
 //! * `premises` finds the unread facts on which a fix depends.
 //! * `checks` applies what was measured (`[[logon-check]]`).
@@ -42,6 +43,7 @@ mod remedies;
 mod repair;
 mod route;
 mod side_effects;
+mod supposed;
 mod symptom;
 mod trace;
 
@@ -67,7 +69,7 @@ pub use fault::{
 pub use follow::simulate_chain;
 pub use hazards::FixHazard;
 #[doc(hidden)]
-pub use masked::UnmaskedChain;
+pub use masked::{LaterFault, UnmaskedChain};
 pub use outcome::{CallChainOutcome, ChainVerdict, HopOutcome, HopProtocol};
 #[doc(hidden)]
 pub use premises::FixPremise;

@@ -2,7 +2,7 @@
 
 use super::assumption::ChainAssumption;
 use super::doubts::ChainBranch;
-use super::fault::{FailureCause, NoKerberosReason};
+use super::fault::{ChainFault, FailureCause, NoKerberosReason};
 use crate::delegation::hop::Mechanism;
 use crate::delegation::step::HopStep;
 
@@ -129,6 +129,14 @@ impl CallChainOutcome {
     #[doc(hidden)]
     pub fn faults(&self) -> impl Iterator<Item = &FailureCause> {
         self.failure_causes.iter().filter(|cause| !cause.is_doubt())
+    }
+
+    /// Iterates over the reasons why calls use NTLM, whether or not that does harm.
+    #[doc(hidden)]
+    pub fn ntlm_causes(&self) -> impl Iterator<Item = FailureCause> {
+        self.hops.iter().enumerate().filter_map(|(hop_index, hop)| {
+            Some(FailureCause { hop_index, fault: ChainFault::NoKerberos(hop.ntlm_reason.clone()?) })
+        })
     }
 
     /// Returns the outcome without the causes that other branches have added to a certain failure.

@@ -322,8 +322,7 @@ impl Connection<'_> {
     /// the SPN (`chains:C-12`).
     fn assume_iis_kernel_mode(&mut self) {
         let to = self.target;
-        if to.decrypts_in_kernel() && to.has_domain_account() && to.service.use_app_pool_credentials.is_none()
-        {
+        if to.may_use_pool_key() {
             self.assumptions.push(ChainAssumption::IisKernelModeAuth(to.service.name.clone()));
         }
     }

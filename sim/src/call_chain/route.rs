@@ -13,7 +13,9 @@ use crate::delegation::directory::Directory;
 use crate::delegation::policy::DomainPolicy;
 use crate::delegation::spn;
 use crate::delegation::trust::Trusts;
-use crate::model::call::{Call, CallGraph, CallOrigin, CalledService, Caller, SqlDriver, short_host_name};
+use crate::model::call::{
+    Call, CallGraph, CallOrigin, CalledService, Caller, NameDoubt, SqlDriver, short_host_name,
+};
 use crate::model::estate::Estate;
 use crate::model::fact::{ChainFact, FactOwner, FactSet};
 use crate::model::ids::{GroupId, Id};
@@ -70,6 +72,8 @@ pub(super) struct RouteContext {
     missing_accounts: BTreeSet<String>,
     /// The accounts from which some account accepts resource-based delegation, in lowercase.
     pub(super) accepted_fronts: BTreeSet<String>,
+    /// The accounts whose names are in doubt, in lowercase.
+    doubtful_names: BTreeSet<(String, NameDoubt)>,
     pub(super) farms: Farms,
     pub(super) checks: CheckIndex,
 }
@@ -101,6 +105,12 @@ impl RouteContext {
             accepted_fronts: stated()
                 .flat_map(|one| &one.allowed_to_act)
                 .map(|name| name.to_lowercase())
+                .collect(),
+            doubtful_names: estate
+                .call_graph
+                .doubtful_names
+                .iter()
+                .map(|(name, doubt)| (name.to_lowercase(), *doubt))
                 .collect(),
             farms: Farms::of(estate),
             checks: CheckIndex::new(&estate.call_graph.checks),
@@ -205,6 +215,28 @@ impl CallRoute {
     /// Whether the estate states a fact in full, so that no default stands in for it.
     pub fn states(&self, owner: &FactOwner, fact: ChainFact) -> bool {
         self.context.stated_facts.contains(owner, fact)
+    }
+
+    /// Whether a list of an account exists, and was not read in full.
+    #[doc(hidden)]
+    pub fn has_unread_list(&self, account: &str, list: ChainFact) -> bool {
+        self.context.unread_facts.contains(&FactOwner::Account(account.to_owned()), list)
+    }
+
+    /// Whether the name of an account is in doubt for this reason.
+    #[doc(hidden)]
+    pub fn doubts_name(&self, account: &str, doubt: NameDoubt) -> bool {
+        self.context.doubtful_names.contains(&(account.to_lowercase(), doubt))
+    }
+
+    /// Whether the holder of an SPN may be `account` under its common name. The SPNs of `account` would tell.
+    #[doc(hidden)]
+    pub fn may_be_same_account(&self, holder: &str, account: &str) -> bool {
+        self.doubts_name(holder, NameDoubt::CommonName)
+            && self.directory.account(account).is_some_and(|listed| {
+                matches!(listed.kind, AccountKind::User | AccountKind::ManagedServiceAccount)
+            })
+            && !self.states(&FactOwner::Account(account.to_owned()), ChainFact::Spns)
     }
 
     /// Whether the estate lists an account.

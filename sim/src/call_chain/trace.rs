@@ -6,7 +6,6 @@
 use std::cmp::Reverse;
 
 use super::answer::ChainAnswer;
-use super::change::account_mut;
 use super::defaults::{Judge, Odds, Variant, try_other_values};
 use super::fault::{ChainFault, FailureCause, UnknownOutcomeReason};
 use super::follow::follow_calls;
@@ -16,11 +15,11 @@ use super::observed;
 use super::outcome::{CallChainOutcome, ChainVerdict, HopProtocol};
 use super::repair::{Bystander, CallChainFix, find_fixes};
 use super::route::CallRoute;
+use super::supposed::{self, best_case, without_guessed_account};
 use super::symptom::{ReportedError, Symptom};
-use crate::delegation::account::UserAccountControl;
 use crate::delegation::mode::KdcMode;
 use crate::delegation::ntlm::ANONYMOUS_LOGON;
-use crate::model::call::{Authentication, ProcessIdentity, SqlDriver};
+use crate::model::call::{Authentication, SqlDriver};
 use crate::model::fact::{ChainFact, FactOwner};
 use crate::model::service_type::{AcceptedProtocols, ServiceType};
 
@@ -37,9 +36,9 @@ pub struct ErrorTrace {
     pub best_outcome: CallChainOutcome,
     /// The other values of defaults that give the message, likeliest first.
     pub causes: Vec<TracedCause>,
-    /// The chain with computer accounts, if the simulated causes hold only for accounts that were guessed.
+    /// The chains that fit the message with a computer account in place of one that was guessed.
     #[doc(hidden)]
-    pub without_guesses: Option<Box<UnguessedChain>>,
+    pub without_guesses: Vec<UnguessedChain>,
     /// The chain without its earlier faults, if it then gives the message.
     #[doc(hidden)]
     pub unmasked: Option<Box<UnmaskedChain>>,
@@ -48,7 +47,7 @@ pub struct ErrorTrace {
     pub doubts: Vec<(usize, FailureCause)>,
 }
 
-/// A chain without the accounts that were guessed from an SPN. It works, or gives the message for other reasons.
+/// A chain without an account that was guessed from an SPN. It works, or gives the message for other reasons.
 #[derive(Debug, Clone)]
 #[doc(hidden)]
 pub struct UnguessedChain {
@@ -56,16 +55,26 @@ pub struct UnguessedChain {
     pub outcome: CallChainOutcome,
     /// The call that gives the message; `None` if the chain works.
     pub hop: Option<usize>,
+    /// The call to the service whose account was guessed.
+    pub guessed_hop: usize,
 }
 
 impl UnguessedChain {
-    fn of(error: &ReportedError, answer: &ChainAnswer, mode: KdcMode) -> Option<Box<UnguessedChain>> {
-        let route = without_guessed_accounts(&answer.route)?;
-        let outcome = follow_calls(&route, &answer.role_placement, mode);
+    fn of(
+        error: &ReportedError,
+        answer: &ChainAnswer,
+        guessed_hop: usize,
+        mode: KdcMode,
+    ) -> Option<UnguessedChain> {
+        let placement = &answer.role_placement;
+        let route = without_guessed_account(&answer.route, guessed_hop)?;
+        let route = supposed::with_unread_settings(&route, placement, mode).unwrap_or(route);
+        let outcome = follow_calls(&route, placement, mode);
+
         let hop = error.hop_in(&route, &outcome);
         let is_plausible = hop.is_some() || outcome.verdict == ChainVerdict::AsUser;
         let differs = outcome.failure_causes != answer.outcome.failure_causes;
-        (is_plausible && differs).then(|| Box::new(UnguessedChain { route, outcome, hop }))
+        (is_plausible && differs).then_some(UnguessedChain { route, outcome, hop, guessed_hop })
     }
 }
 
@@ -97,50 +106,6 @@ pub(super) fn apply_implied_facts(error: &ReportedError, route: &mut CallRoute) 
     }
 }
 
-/// Returns the chain as it is if all that the estate leaves out is in order.
-fn best_case(answer: &ChainAnswer) -> &CallRoute {
-    let mut fixes = answer.fixes.iter().flatten().chain(&answer.kerberos_fix);
-    let unstated = fixes.find(|fix| fix.changes.iter().all(|change| change.may_be_in_place(&answer.route)));
-    unstated.map_or(&answer.route, |fix| &fix.fixed_route)
-}
-
-/// Returns the chain with computer accounts in place of those that were guessed from an SPN, if there are any. A wrong
-/// guess breaks the chain, and would hide every other cause.
-fn without_guessed_accounts(route: &CallRoute) -> Option<CallRoute> {
-    let mut route = route.clone();
-    let mut is_changed = false;
-    for leg in route.legs.iter_mut().filter(|leg| leg.service.identity_is_assumed) {
-        if let [identity @ ProcessIdentity::DomainAccount { .. }] = &mut leg.service.identity_per_node[..] {
-            *identity = ProcessIdentity::COMPUTER_ACCOUNT;
-            is_changed = true;
-        }
-    }
-    is_changed.then_some(route)
-}
-
-/// Returns the chain with unconstrained delegation in the middle, unless the estate rules that out.
-fn with_unconstrained_delegation(answer: &ChainAnswer) -> Option<CallRoute> {
-    let mut route = best_case(answer).clone();
-    let name = route.endpoint(0, &answer.role_placement).decrypting_account()?;
-    let has_list =
-        answer.route.directory.account(&name).is_some_and(|one| !one.allowed_to_delegate_to.is_empty());
-    if route.legs.len() < 2
-        || has_list
-        || route.states(&FactOwner::Account(name.clone()), ChainFact::AccountControl)
-    {
-        return None;
-    }
-    let account = account_mut(&mut route, &name);
-    account.allowed_to_delegate_to.clear();
-    account.flags = account.flags.with(UserAccountControl::TRUSTED_FOR_DELEGATION);
-    // The best case may rest on resource-based delegation, which would hide a missing TGT.
-    if let Some(target) = route.endpoint(1, &answer.role_placement).decrypting_account() {
-        let stated = answer.route.directory.account(&target).map(|one| one.allowed_to_act.clone());
-        account_mut(&mut route, &target).allowed_to_act = stated.unwrap_or_default();
-    }
-    Some(route)
-}
-
 /// Takes a message as a fact about a chain, without its causes. Returns `None` if it cannot be about the chain.
 /// `is_only_chain` says that it can be about no other.
 pub(super) fn locate(
@@ -162,7 +127,8 @@ pub(super) fn locate(
     if hops.iter().any(has_windows_logon) {
         hops.retain(has_windows_logon);
     }
-    let best_outcome = follow_calls(best_case(answer), &answer.role_placement, mode);
+    let best_outcome =
+        follow_calls(best_case(answer, mode).as_ref().unwrap_or(route), &answer.role_placement, mode);
     let hop = simulated_at.or(hops.first().copied())?;
     let unmasked = masked::unmask(error, answer, mode).map(Box::new);
     let doubts = masked::doubts_behind(error, answer);
@@ -182,7 +148,9 @@ pub(super) fn locate(
             end_with_error(start, hop, error.symptom, is_only_chain && hops.len() == 1),
         )
     };
-    let without_guesses = simulated_at.and_then(|_| UnguessedChain::of(error, answer, mode));
+    let without_guesses = (0..route.legs.len())
+        .filter_map(|guessed| UnguessedChain::of(error, answer, guessed, mode))
+        .collect();
     Some(ErrorTrace {
         hops,
         simulated_at,
@@ -234,12 +202,17 @@ pub(super) fn find_causes(
         route.legs[hop].call.authentication = Some(Authentication::Ntlm);
         route
     });
-    let mut starts = vec![&answer.route, best_case(answer)];
-    starts.dedup_by(|one, other| std::ptr::eq(*one, *other));
-    let as_computers = without_guessed_accounts(&answer.route);
-    starts.extend(over_ntlm.iter().chain(&as_computers));
-    let unconstrained = with_unconstrained_delegation(answer);
-    let starts = starts.into_iter().map(|start| (start, false));
+    let best = best_case(answer, mode);
+    let usual = supposed::usual_setup(answer, mode);
+    let in_order = || [best.as_ref().unwrap_or(&answer.route)].into_iter().chain(&usual);
+    let mut others = Vec::from_iter(over_ntlm);
+    others.extend((0..answer.route.legs.len()).filter_map(|hop| without_guessed_account(&answer.route, hop)));
+    others.extend(in_order().filter_map(|start| supposed::with_lists_for_instances(start, placement)));
+    let unconstrained =
+        Vec::from_iter(in_order().filter_map(|start| supposed::with_unconstrained_delegation(answer, start)));
+
+    let starts =
+        [&answer.route].into_iter().chain(&best).chain(&usual).chain(&others).map(|start| (start, false));
     for (start, is_supposed) in starts.chain(unconstrained.iter().map(|start| (start, true))) {
         let outcome = follow_calls(start, placement, mode);
         search.supposes_unconstrained = is_supposed;
@@ -267,10 +240,18 @@ struct Search<'a> {
 }
 
 impl Judge for Search<'_> {
+    fn tries_faults_of_other_accounts(&self) -> bool {
+        true
+    }
+
     fn is_settled(&self, _owner: &FactOwner, fact: ChainFact, _odds: Odds) -> bool {
+        // Across domains, only a forwarded TGT gets a ticket for the wrong holder of an SPN.
         let needs_unconstrained = matches!(
             fact,
-            ChainFact::CredentialGuard | ChainFact::ForwardsTicket | ChainFact::ImpersonationLevel
+            ChainFact::CredentialGuard
+                | ChainFact::ForwardsTicket
+                | ChainFact::ImpersonationLevel
+                | ChainFact::SpnHolders
         );
         self.supposes_unconstrained && !needs_unconstrained
     }
@@ -301,7 +282,9 @@ impl Search<'_> {
         let is_of_earlier_call = variant.outcome.first_hop_to_repair().is_some_and(|at| at < hop);
 
         match variant.fact {
-            _ if self.supposes_unconstrained => variant.odds.min(Odds::Common),
+            fact if self.supposes_unconstrained && fact != ChainFact::SpnHolders => {
+                variant.odds.min(Odds::Common)
+            }
             _ if is_wrong_key && self.error.symptom == Symptom::AccessDenied => variant.odds.min(Odds::Rare),
             // Microsoft calls this the usual cause.
             ChainFact::SpnHolders if is_wrong_key => Odds::Expected,

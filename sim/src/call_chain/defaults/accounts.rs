@@ -48,7 +48,7 @@ pub(super) fn delegating_accounts(
 }
 
 /// Registers an SPN for an account, which takes it from those that have it only by default.
-fn list_spn(route: &mut CallRoute, name: &str, wanted: &str) {
+pub(super) fn list_spn(route: &mut CallRoute, name: &str, wanted: &str) {
     for account in route.directory.accounts.iter_mut().filter(|one| !route.context.has_stated_spns(&one.name))
     {
         account.spns.retain(|known| !spn::same(known, wanted));

@@ -71,6 +71,11 @@ pub(super) trait Judge {
         false
     }
 
+    /// Whether another account of a service is also tried with a fault of its own, which changes two facts at once.
+    fn tries_faults_of_other_accounts(&self) -> bool {
+        false
+    }
+
     fn judge(&mut self, variant: Variant);
 }
 

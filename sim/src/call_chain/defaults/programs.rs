@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use super::Odds::{self, Common, Expected, Occasional, Rare, Remote, Usual};
 use super::Trials;
-use super::accounts::{OTHER_ACCOUNT, delegating_accounts, serving_accounts};
+use super::accounts::{OTHER_ACCOUNT, delegating_accounts, list_spn, serving_accounts};
 use crate::call_chain::accounts::default_account;
 use crate::call_chain::change::account_mut;
 use crate::call_chain::checks::CheckedCall;
@@ -18,7 +18,6 @@ use crate::model::call::{
     Authentication, Call, CallAccount, CalledService, ProcessIdentity, SqlDriver, short_host_name,
 };
 use crate::model::fact::{ChainFact as Fact, FactOwner};
-use crate::model::logon_check::{CallEnd, CheckKind};
 use crate::model::service_type::{AcceptedProtocols, ServiceType, SpnSuffix, TicketDecryptionAccount};
 use crate::second_hop::names::full_name;
 
@@ -97,18 +96,13 @@ impl Trials<'_> {
         let own = [to.full_name(), short_host_name(&to.service.host).to_owned()];
         let other = [full_name(OTHER_HOST, to.dns_name), OTHER_ADDRESS.to_owned()];
         let hosts: BTreeSet<String> = listed.chain(own).chain(other).collect();
-        let is_alias = call.target_host.as_ref().is_some_and(|host| {
-            !short_host_name(host).eq_ignore_ascii_case(short_host_name(&to.service.host))
-        });
-        // A look-up that finds a CNAME states it.
-        let is_resolved = CheckedCall::new(self.route, self.placement, self.outcome, hop)
-            .check(CheckKind::NameResolution, CallEnd::Caller, "")
-            .is_some();
+        let may_be_cname =
+            CheckedCall::new(self.route, self.placement, self.outcome, hop).has_unresolved_alias();
         for host in hosts {
             self.try_value(&owner, Fact::Host, Common, |route| {
                 route.legs[hop].call.target_host = Some(host.clone());
             });
-            if is_alias && !is_resolved {
+            if may_be_cname {
                 self.try_value(&owner, Fact::CnameOf, Usual, |route| {
                     route.legs[hop].call.cname_target = Some(host);
                 });
@@ -142,6 +136,9 @@ impl Trials<'_> {
                     add_account(route, &account);
                     route.legs[hop].service.identity_per_node = vec![identity_of(&account)];
                 });
+                if !is_fixed && self.judge.tries_faults_of_other_accounts() {
+                    self.try_faults_of_account(hop, &account);
+                }
             }
         }
         let spns = self.related_spns(hop);
@@ -178,6 +175,32 @@ impl Trials<'_> {
                     attempt(Fact::Instance, Occasional, &|one| one.instance_name = Some(suffix.clone()));
                 }
             }
+        }
+    }
+
+    /// Tries a service that uses the key of an account which the estate does not give for it, with and without AES.
+    fn try_faults_of_account(&mut self, hop: usize, account: &Account) {
+        let use_key = |route: &mut CallRoute| {
+            add_account(route, account);
+            let service = &mut route.legs[hop].service;
+            service.identity_per_node = vec![identity_of(account)];
+            service.use_app_pool_credentials.get_or_insert(true);
+            service.accepted_protocols.get_or_insert(service.service_type.properties().accepted_protocols);
+        };
+        if self.route.legs[hop].service.service_type.is_web_site() {
+            self.try_setting(hop, Fact::ServiceAccount, Common, use_key);
+        }
+
+        let spn = self.outcome.hops[hop]
+            .spn
+            .clone()
+            .filter(|spn| !self.route.states(&FactOwner::Spn(spn.clone()), Fact::SpnHolders));
+        if !self.route.states(&FactOwner::Account(account.name.clone()), Fact::HasAesKeys) {
+            self.try_setting(hop, Fact::ServiceAccount, Occasional, |route| {
+                use_key(route);
+                spn.iter().for_each(|spn| list_spn(route, &account.name, spn));
+                account_mut(route, &account.name).has_aes_keys = false;
+            });
         }
     }
 

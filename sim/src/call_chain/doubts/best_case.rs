@@ -13,7 +13,7 @@ use crate::model::call::ProcessIdentity;
 use crate::second_hop::placement::RolePlacement;
 
 /// Puts all domains into one forest, which allows whatever any trust allows.
-pub(super) fn in_one_forest(mut route: CallRoute) -> CallRoute {
+pub(in crate::call_chain) fn in_one_forest(mut route: CallRoute) -> CallRoute {
     let domains = Vec::from_iter(route.trusts.domain_names().map(str::to_owned));
     for other in domains.iter().skip(1) {
         let direction = TrustDirection { trusted: other.clone(), trusting: domains[0].clone() };

@@ -9,6 +9,7 @@ mod best_case;
 use std::cmp::Reverse;
 
 use self::alternatives::{Alternative, alternatives};
+pub(super) use self::best_case::in_one_forest;
 use super::fault::{ChainFault, FailureCause, UnknownOutcomeReason};
 use super::follow::follow_until_doubt;
 use super::outcome::{CallChainOutcome, ChainVerdict};

@@ -132,6 +132,17 @@ pub(super) fn propose_remedies(
     all
 }
 
+/// Proposes the remedies for any one cause of an outcome, without the workarounds.
+pub(super) fn remedies_for_cause(
+    route: &CallRoute,
+    placement: &RolePlacement,
+    outcome: &CallChainOutcome,
+    cause: &FailureCause,
+) -> Vec<CandidateRemedy> {
+    FailingHop { route, role_placement: placement, chain_outcome: outcome, hop_index: cause.hop_index }
+        .remedies_for_fault(&cause.fault)
+}
+
 fn candidate_remedy(
     approach: FixApproach,
     changes: impl IntoIterator<Item = RouteChange>,
