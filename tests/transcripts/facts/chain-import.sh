@@ -124,7 +124,7 @@ causes shop
 #>       "verdict": "anonymous",
 #>       "causes": [
 #>         "Client Anna logs on to \"Shop\" with NTLM, because no account has the SPN HTTP/shop.contoso.example (assumed); NTLM cannot be delegated.",
-#>         "The computer account WEB1$ may delegate with \"Kerberos only\", and has no ticket for the user: the user logged on with NTLM."
+#>         "The computer account WEB1$ may delegate with \"Kerberos only\", and has no ticket for the user: the user logged on with NTLM; this assumes that no other account has the SPN HTTP/shop.contoso.example."
 #>       ],
 
 ## If the search for SPNs was refused, a stated holder stays and nothing counts as searched

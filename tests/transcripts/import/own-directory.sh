@@ -74,7 +74,7 @@ callboard import setspn.txt -o shop | labelled Warning | wc -l; grep MSSQLSvc sh
 printf 'Registered ServicePrincipalNames for CN=SQL Service,DC=corp,DC=example:\n\tMSSQLSvc/db1:1433\n' > setspn.txt
 callboard import setspn.txt | grep CN
 
-#> Note     assumed: the logon name of `SQL Service` is the same as its common name (CN), which is all that the file has. If not, import the output with its command
+#> Note     assumed: the logon name of `SQL Service` is the same as its common name (CN), which is all that the file has. If not, import `setspn -L LOGON-NAME` with its command line
 ## The duplicates of `setspn -X` are on both accounts
 cat > x.txt <<'END'
 Checking domain DC=corp,DC=example

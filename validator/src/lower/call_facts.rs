@@ -1,7 +1,7 @@
 //! Records which facts about its chains of calls an estate states, so that the others can be named as defaults.
 
 use callboard_sim::delegation::trust::Trust;
-use callboard_sim::model::call::CallGraph;
+use callboard_sim::model::call::{CallGraph, NameDoubt, short_host_name};
 use callboard_sim::model::fact::{ChainFact as Fact, FactOwner, FactSet};
 use callboard_sim::model::logon_check::{CheckKind, LogonCheck};
 
@@ -13,6 +13,7 @@ use crate::reader::names::report_unknown_name;
 use crate::source::Located;
 use crate::survey::directory::account_name;
 use crate::survey::same_name;
+use crate::words::accounts::Account;
 
 /// The lists of an account, which it can name under `unknown`.
 const LISTS: [Fact; 6] = [
@@ -107,6 +108,7 @@ fn add(set: &mut FactSet, owner: &FactOwner, facts: impl IntoIterator<Item = Fac
 impl Lowering<'_, '_> {
     pub(super) fn lower_call_facts(&mut self, graph: &mut CallGraph) {
         self.lower_account_facts(graph);
+        self.note_unfamiliar_domains(graph);
         let checks = &self.survey.document.logon_check;
         graph.checks = checks.iter().filter_map(|check| self.lower_check(check)).collect();
         let (survey, stated) = (self.survey, &mut graph.stated_facts);
@@ -150,6 +152,22 @@ impl Lowering<'_, '_> {
         }
     }
 
+    fn note_unfamiliar_domains(&self, graph: &mut CallGraph) {
+        let survey = self.survey;
+        let Some(own) = survey.document.directory.domain.text() else { return };
+        let users = survey.calling_clients.iter().map(|client| &client.value.user);
+        let services = survey.document.service.iter().map(|service| &service.value.account);
+        let logins = survey.document.call.iter().map(|call| &call.value.login);
+
+        for written in users.chain(services).chain(logins).filter_map(|field| field.text()) {
+            let domain = Account::of(written).domain;
+            let is_own = ["", own, short_host_name(own)].iter().any(|name| same_name(name, domain));
+            if !is_own && !survey.trusts.knows(domain) {
+                graph.doubtful_names.push((account_name(&survey.trusts, written), NameDoubt::OtherDomain));
+            }
+        }
+    }
+
     fn lower_check(&mut self, table: &Located<LogonCheckDocument>) -> Option<LogonCheck> {
         let document = &table.value;
         if document.kind.0.is_none() || document.passed.0.is_none() {
@@ -174,8 +192,13 @@ impl Lowering<'_, '_> {
         }
         let names = self.survey.account_names();
         for account in accounts.iter().map(|account| &account.value) {
-            let Some(owner) = names.resolve_account(account).map(FactOwner::Account) else { continue };
-            for written in &account.unknown {
+            let Some(name) = names.resolve_account(account) else { continue };
+            if account.has_only_common_name() {
+                graph.doubtful_names.push((name.clone(), NameDoubt::CommonName));
+            }
+
+            let owner = FactOwner::Account(name);
+            for written in account.unknown.iter().filter(|key| key.value != AccountDocument::UNKNOWN_NAME) {
                 match LISTS.iter().find(|fact| same_name(Key::of_fact(**fact).name(), &written.value)) {
                     Some(fact) => graph.unread_facts.insert(&owner, *fact),
                     None => report_unknown_name(

@@ -90,7 +90,10 @@ fn check_service_spns(survey: &Survey, estate: &Estate, findings: &mut Findings<
                     other.name
                 ),
                 None if service.identity_is_assumed => {
-                    format!("{}; or state the `account` of the service", move_spn_help(entry, &key))
+                    "state the `account` of the service; the SPN may be where it belongs".to_owned()
+                }
+                None if service_endpoints(estate, service).any(|site| may_use_key_of(site, entry)) => {
+                    "set useAppPoolCredentials in IIS, and state `use-app-pool-credentials`".to_owned()
                 }
                 None => move_spn_help(entry, &key),
             };
@@ -178,7 +181,18 @@ fn report_misplaced_spn<'f>(
     findings.report(spn, entry.spn.place, message)
 }
 
+fn may_use_key_of(site: ServiceEndpoint<'_>, entry: &DeclaredSpn<'_>) -> bool {
+    site.may_use_pool_key()
+        && site.network_account().is_some_and(|pool| same_name(&pool, &entry.owner_account))
+}
+
 fn move_spn_help(entry: &DeclaredSpn<'_>, account: &str) -> String {
+    if entry.has_common_name {
+        return format!(
+            "`{}` is only a common name (CN); move the SPN only if `setspn -L` does not list it for `{account}`",
+            entry.owner_account
+        );
+    }
     format!(
         "delete it from `{}` with `setspn -D`, and register it on `{account}` with `setspn -S`",
         entry.owner_account

@@ -17,6 +17,8 @@ pub(crate) struct DeclaredSpn<'a> {
     pub(crate) spn: Located<&'a str>,
     /// The `sAMAccountName` of the account on which the SPN is registered.
     pub(crate) owner_account: String,
+    /// Whether `owner_account` is only a common name (CN), which any account can have.
+    pub(crate) has_common_name: bool,
 }
 
 /// Resolves account names as people write them to `sAMAccountName`s.
@@ -97,6 +99,7 @@ impl Survey {
                 stated.push(DeclaredSpn {
                     spn: Located::new(spn.value.trim(), spn.place),
                     owner_account: owner.clone(),
+                    has_common_name: account.value.has_only_common_name(),
                 });
             }
         }

@@ -108,19 +108,28 @@ fn check_against(trust: Trust, earlier: &[Trust]) -> Result<Trust, TrustProblem>
 struct Logon<'a> {
     domain: &'a str,
     computer: &'a str,
-    is_of_service: bool,
+    /// False for a client that only connects to SSIS.
+    is_on_chain: bool,
 }
 
 /// Lists the logons with domain accounts whose names have a domain.
 fn logons(document: &EstateDocument) -> Vec<Logon<'_>> {
     let services = document.service.iter().map(|one| (&one.value.account, &one.value.computer, true));
-    let clients = document.client.iter().map(|one| (&one.value.user, &one.value.computer, false));
-    let logons = services.chain(clients).filter_map(|(account, computer, is_of_service)| {
+    let callers =
+        BTreeSet::from_iter(document.call.iter().filter_map(|call| call.value.from.text()).map(folded));
+    let clients = document.client.iter().map(|client| &client.value).map(|client| {
+        (
+            &client.user,
+            &client.computer,
+            client.name.text().is_some_and(|name| callers.contains(&folded(name))),
+        )
+    });
+    let logons = services.chain(clients).filter_map(|(account, computer, is_on_chain)| {
         let (account, computer) = (account.text()?, computer.text().unwrap_or_default().trim());
         let domain = Account::of(account).domain;
         let is_local = NetworkIdentity::of(account) == NetworkIdentity::Machine
             || ["", "IIS APPPOOL", short_host_name(computer)].iter().any(|local| same_name(local, domain));
-        (!is_local).then_some(Logon { domain, computer, is_of_service })
+        (!is_local).then_some(Logon { domain, computer, is_on_chain })
     });
     logons.collect()
 }
@@ -133,7 +142,7 @@ fn add_shown_domains(trusts: &mut Trusts, own: &str, document: &EstateDocument) 
     let (has_trusts, knows_own_prefix) = (!trusts.is_one_domain(), !own_logons.is_empty());
     // Both the account and the computer must show a domain. One of the two alone does not, because a domain can
     // have another NetBIOS name, and its computers other DNS suffixes.
-    for Logon { domain, computer, .. } in others.iter().filter(|logon| has_trusts || logon.is_of_service) {
+    for Logon { domain, computer, .. } in others.iter().filter(|logon| has_trusts || logon.is_on_chain) {
         let suffix = normalize(computer.split_once('.').map_or("", |(_, suffix)| suffix));
         let is_name = suffix.starts_with(|c: char| !c.is_ascii_digit());
         let is_other = same_name(short_host_name(domain), short_host_name(&suffix))

@@ -129,7 +129,7 @@ pub struct AccountDocument {
     pub allowed_to_authenticate: Field<Vec<Located<String>>>,
     /// Whether the directory has the account. `import` sets it to false if a search did not find it. Default: true.
     pub exists: Field<Flag>,
-    /// The lists of this account that were not read, or only in part.
+    /// The lists of this account that were not read, or only in part; "name" if that is only its common name (CN).
     pub unknown: Vec<Located<String>>,
     /// Whether the account is locked out, so that it cannot log on or start a service. Default 0.
     pub locked_out: Field<Flag>,
@@ -138,4 +138,13 @@ pub struct AccountDocument {
     /// Whether the password has expired or must be changed, so that the account cannot log on or start a service.
     /// Default 0.
     pub password_expired: Field<Flag>,
+}
+
+impl AccountDocument {
+    /// The entry of `unknown` which says that the logon name was not read.
+    pub(crate) const UNKNOWN_NAME: &str = "name";
+
+    pub(crate) fn has_only_common_name(&self) -> bool {
+        self.unknown.iter().any(|key| key.value == Self::UNKNOWN_NAME)
+    }
 }

@@ -9,7 +9,9 @@ use callboard_sim::model::service::NetworkIdentity;
 use callboard_sim::second_hop::names::host_spns;
 
 use super::EstateBuilder;
+use super::common_names::{CommonNames, has_only_common_name};
 use super::section::EstateSection;
+use crate::document::estate::AccountDocument;
 use crate::import::inventory::{
     DECIDING_LISTS, DUPLICATE_SPNS_PROPERTY, FactValue, InventoryObject, MORE_ENTRIES,
 };
@@ -21,7 +23,7 @@ use crate::words::names::{folded, same_name, strip_prefix_ignore_case};
 /// The largest number of accounts that is imported in full. A larger export counts as a whole domain, and
 /// only the accounts relevant to the cluster are kept.
 const MAX_ACCOUNTS_IMPORTED_IN_FULL: usize = 500;
-const SPNS_KEY: &str = "service-principal-name";
+pub(super) const SPNS_KEY: &str = "service-principal-name";
 const DELEGATION_KEYS: [&str; 2] =
     ["ms-ds-allowed-to-delegate-to", "ms-ds-allowed-to-act-on-behalf-of-other-identity"];
 const LISTS_AND_FLAGS: [&str; 5] = {
@@ -59,7 +61,7 @@ impl EstateBuilder<'_> {
         if accounts.is_empty() || self.lacks_a_service_account() || !accounts.iter().all(is_complete) {
             self.toml_sections[0].mark_unknown_if_missing(&["directory"]);
         }
-        self.add_directory_table(&self.cluster_account_names(), None, false);
+        self.add_directory_table(&self.cluster_account_names(), None, None);
     }
 
     /// Adds only the `[directory]` table, for the text of an estate whose other tables were written by hand.
@@ -69,7 +71,7 @@ impl EstateBuilder<'_> {
         self.add_directory_table(
             &names.flat_map(|name| [folded(name), folded(name) + "$"]).collect(),
             own_domain,
-            true,
+            Some(estate),
         );
         let accounts = self.inventory.objects_of_kind(ObjectKind::Account);
         if !accounts.iter().any(|account| {
@@ -82,10 +84,19 @@ impl EstateBuilder<'_> {
     }
 
     /// Adds the `[directory]` table and its accounts. `used` has the lowercase names of the accounts that the
-    /// estate refers to. For a chain of calls, what was read and is empty or false is a fact, and only what is missing a
-    /// default.
-    fn add_directory_table(&mut self, used: &BTreeSet<String>, own_domain: Option<&str>, is_for_chain: bool) {
-        let accounts = self.inventory.objects_of_kind(ObjectKind::Account);
+    /// estate refers to. For the text of a `chain` file, what was read and is empty or false is a fact, and only what is
+    /// missing a default.
+    fn add_directory_table(
+        &mut self,
+        used: &BTreeSet<String>,
+        own_domain: Option<&str>,
+        chain: Option<&str>,
+    ) {
+        let is_for_chain = chain.is_some();
+        let mut accounts = self.inventory.objects_of_kind(ObjectKind::Account);
+        let common_names = CommonNames::new(chain.unwrap_or_default(), used, &accounts);
+        accounts.retain(|account| !common_names.is_repeated(account));
+
         let mut directory = EstateSection::new("[directory]", "");
         let cluster_domain = self.inventory.cluster().and_then(|cluster| cluster.text_fact("Domain"));
         directory.set_text("domain", own_domain.or(cluster_domain).or(common_domain(&accounts).as_deref()));
@@ -114,6 +125,12 @@ impl EstateBuilder<'_> {
                 }
             }
             self.mark_cut_lists(&mut section, account);
+            if let Some(spns) = common_names.spns_of(account) {
+                section.set_value(SPNS_KEY, FactValue::List(spns.to_vec()));
+            }
+            if common_names.is_in_doubt(account) {
+                section.unknown_keys.insert(AccountDocument::UNKNOWN_NAME.to_owned());
+            }
             if account.has_fact(DUPLICATE_SPNS_PROPERTY) && !account.has_fact(SPNS_KEY) {
                 section.set_value(SPNS_KEY, FactValue::List(duplicate_and_host_spns(account)));
                 let name = account.name();
@@ -122,13 +139,10 @@ impl EstateBuilder<'_> {
                 );
                 self.notes.push_assumption(text);
             }
-            if account.has_fact("DistinguishedName")
-                && !account.has_fact("SamAccountName")
-                && !account.name().ends_with('$')
-            {
+            if has_only_common_name(account) {
                 let name = account.name();
                 self.notes.push_assumption(format!(
-                    "the logon name of `{name}` is the same as its common name (CN), which is all that the file has. If not, import the output with its command"
+                    "the logon name of `{name}` is the same as its common name (CN), which is all that the file has. If not, import `setspn -L LOGON-NAME` with its command line"
                 ));
             }
             self.toml_sections.push(section);

@@ -3,6 +3,7 @@
 mod accounts;
 mod artefacts;
 mod cluster;
+mod common_names;
 mod replicas;
 mod rights;
 mod roles;

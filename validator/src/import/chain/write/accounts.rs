@@ -11,6 +11,7 @@ use callboard_sim::second_hop::placement::RolePlacement;
 use super::checks::record_if_notable;
 use super::domains::Domains;
 use super::editor::{DIRECTORY, Editor, Entry, Kind};
+use crate::document::estate::AccountDocument;
 use crate::document::keys::Key;
 use crate::import::chain::facts::{Account, Facts, Lookup};
 use crate::words::names::{folded, same_name};
@@ -22,7 +23,7 @@ const PASSWORD_EXPIRED: u32 = 0x80_0000;
 const EXISTS: &str = "exists";
 pub(super) const SPNS: &str = "service-principal-name";
 const DELEGATES_TO: &str = "ms-ds-allowed-to-delegate-to";
-const ACCEPTS_FROM: &str = "ms-ds-allowed-to-act-on-behalf-of-other-identity";
+pub(super) const ACCEPTS_FROM: &str = "ms-ds-allowed-to-act-on-behalf-of-other-identity";
 /// The name that stands for an account which has an SPN, and which the file does not name.
 #[doc(hidden)]
 pub const OTHER_ACCOUNT: &str = "OTHER-ACCOUNT";
@@ -70,6 +71,7 @@ pub(super) fn write_accounts(editor: &mut Editor<'_>, domains: &Domains, facts: 
         let entry = tables.find_or_add(editor, &key);
         write_account(editor, entry, domains, account, facts.is_complete("accounts"));
         editor.remove(entry, EXISTS);
+        editor.update_list(entry, "unknown", &[], &[AccountDocument::UNKNOWN_NAME.to_owned()]);
         written.insert(folded(&key));
     }
     for name in facts.missing_accounts() {

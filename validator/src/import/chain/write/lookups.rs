@@ -1,9 +1,10 @@
 //! Writes the results of commands that read one thing in the directory.
 
-use super::accounts::{AccountTables, SPNS};
+use super::accounts::{ACCEPTS_FROM, AccountTables, SPNS};
 use super::domains::{Domains, find_or_add};
 use super::editor::{DIRECTORY, Editor, Entry, Kind};
 use crate::import::chain::facts::{Facts, Lookup};
+use crate::words::accounts::Account;
 use crate::words::names::{folded, same_name};
 
 /// Returns the names of the accounts that were written.
@@ -22,6 +23,9 @@ pub(super) fn write_lookups(editor: &mut Editor<'_>, domains: &Domains, facts: &
                 let name = |item: &String| if item.contains('\\') { domains.key(item) } else { item.clone() };
                 editor.set_list(entry, key, &items.iter().map(name).collect::<Vec<_>>());
                 editor.update_list(entry, "unknown", &[], &[(*key).to_owned()]);
+                if *key == ACCEPTS_FROM {
+                    doubt_common_names(editor, entry, items);
+                }
             }
             Lookup::EncryptionTypes { account, bits } => {
                 let entry = table_of(editor, account);
@@ -55,6 +59,31 @@ pub(super) fn write_lookups(editor: &mut Editor<'_>, domains: &Domains, facts: &
         }
     }
     written
+}
+
+/// Leaves a list for resource-based delegation open if an entry may be the common name of a caller's account.
+fn doubt_common_names(editor: &mut Editor<'_>, account: Entry, entries: &[String]) {
+    let bare = |name: &str| folded(Account::of(name).name.trim_end_matches('$'));
+    let keys = [(Kind::Account, "name"), (Kind::Service, "account"), (Kind::Service, "computer")];
+    let is_known = |name: &&String| {
+        keys.iter().any(|(kind, key)| {
+            editor.all(*kind).into_iter().any(|table| bare(editor.text(table, key)) == bare(name))
+        })
+    };
+    let calls_as_user = |service: Entry| {
+        let written = editor.text(service, "account");
+        written.contains(['\\', '@']) && !written.ends_with('$') && !editor.calls("from", service).is_empty()
+    };
+
+    if let Some(name) = entries.iter().find(|name| !is_known(name))
+        && editor.all(Kind::Service).into_iter().any(calls_as_user)
+    {
+        editor.update_list(account, "unknown", &[ACCEPTS_FROM.to_owned()], &[]);
+        editor.report(format!(
+            "{} is only a common name (CN); `hop --collector` reads whose it is",
+            Account::of(name).name
+        ));
+    }
 }
 
 fn set_holders(editor: &mut Editor<'_>, spn: &str, holders: &[Entry]) {
