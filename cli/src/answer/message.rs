@@ -211,10 +211,8 @@ fn add_logon_causes(answer: &mut Answer, query: &str, found: &MessageSearchResul
     );
     // A message with only a `reason` can be about a cluster too.
     let has_symptom = found.matches.first().is_some_and(|best| !best.traits.symptoms.is_empty());
-    let is_inside_event =
-        found.outer.is_some_and(|outer| outer.codes.iter().any(|code| code.event_source().is_some()));
     if is_settled
-        || is_inside_event
+        || found.is_inside_event()
         || error.reason.is_some() && !has_symptom
         || error.targets == [ServiceType::AnalysisServices]
     {

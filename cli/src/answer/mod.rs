@@ -27,6 +27,7 @@ pub(crate) mod fleet;
 pub(crate) mod hop;
 pub(crate) mod import;
 pub(crate) mod incident;
+pub(crate) mod logon;
 pub(crate) mod message;
 pub(crate) mod plan;
 pub(crate) mod progress;

@@ -78,6 +78,16 @@ impl NamedSymptomV1 {
 }
 
 impl JudgedCauseV1 {
+    /// Describes a cause that `hop` has judged. It holds if there are facts. The simulated fix replaces general advice.
+    pub(crate) fn of_hop(id: &str, text: &str, facts: Vec<String>) -> JudgedCauseV1 {
+        let state = if facts.is_empty() { StandingV1::NotChecked } else { StandingV1::Holds };
+        JudgedCauseV1 { id: id.to_owned(), text: text.to_owned(), state, facts, advice: None }
+    }
+
+    pub(crate) fn holds(&self) -> bool {
+        matches!(self.state, StandingV1::Holds)
+    }
+
     pub(crate) fn new(cause: &UsualCause, standing: &Standing<'_>, facts: Vec<String>) -> JudgedCauseV1 {
         let state = match standing {
             Standing::Holds(_) => StandingV1::Holds,

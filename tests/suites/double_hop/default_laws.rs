@@ -128,8 +128,12 @@ fn the_short_answer_has_the_first_defaults_with_their_commands_and_the_long_one_
     assert!(short[0] && !short[3] && short.iter().rev().is_sorted(), "{short:?}");
     assert!(defaults.len() > 3 && !shown(&["-v"]).contains(&false));
     assert_eq!(chain["causes"][0], "The computer account C1$ is not trusted for delegation (assumed).");
-    let stated =
-        chains(&callboard_tests::chains::estate(&shop(&json!({ "ms-ds-allowed-to-delegate-to": [] }))));
+
+    known["accounts"] = json!({
+        "C1$": { "ms-ds-allowed-to-delegate-to": [], "user-account-control": [] },
+        "sql": { "ms-ds-allowed-to-act-on-behalf-of-other-identity": [] },
+    });
+    let stated = chains(&callboard_tests::chains::estate(&known));
     assert_eq!(stated[0]["causes"][0], "The computer account C1$ is not trusted for delegation.");
 }
 

@@ -62,7 +62,7 @@ fn the_output_of_a_check_confirms_its_cause_or_rules_it_out() {
     );
     // An account with unconstrained delegation has an empty list too.
     let empty = after_answers(&file, ANONYMOUS, &[check]);
-    assert_eq!(empty["error"]["causes"][0]["stated"], true);
+    assert_eq!(empty["error"]["causes"][0]["stated"], false);
     assert!(cause_ids(&empty).contains(&"credential-guard"));
     assert_eq!(empty["next_question"]["id"], "directory");
     let missing =

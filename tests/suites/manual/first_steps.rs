@@ -135,10 +135,11 @@ fn a_terminal_refuses_a_wrong_answer_at_once_and_keeps_the_others() {
         ),
         (
             "chain",
-            "no idea|a.example|?|I don’t know|not sure|iis|no|W1|don't know|No.||dunno|DB1|unknown|yes|n",
-            4,
+            "no idea|a.example|?|I don’t know|not sure||idk|iis|no|W1|don't know|No.|?||dunno|DB1|unknown|yes|n",
+            7,
             "--domain a.example --via iis --via-server W1 --server DB1 --via-alias no",
         ),
+        ("chain", "a.example||||||DB1||?", 0, "--domain a.example --server DB1 --alias unknown"),
         ("chain", "a.example||||no||NO1||none", 0, "--domain a.example --server NO1"),
         ("cluster", "don't know|A,B||don't know|no|no|?|no|idk", 1, "--servers A,B --witness none"),
         ("chain", "CORP|a.example||||none||DB1,x|DB1||", 2, "--domain a.example --server DB1"),

@@ -64,11 +64,11 @@ ask 'EAST\ben' WS1.west.example
 #> as-user
 #> as-user
 
-## Without a trust, a client shows no second domain
+## A client whose user and computer both name another domain asks for the trust
 across 'NORTH\ben' WS1.north.example
 account 'WEB1$' "$UNCONSTRAINED"
 verdict my.toml
-#> as-user
+#> unknown
 
 ## A list does not reach an account that has the NetBIOS name of a child domain
 across 'EAST\ben' WS1 child.east.example within-forest

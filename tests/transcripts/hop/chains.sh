@@ -194,7 +194,7 @@ cat > my.toml <<'END'
 directory.domain = "corp.example"
 directory.account = [{ name = "svc-app", service-principal-name = ["HTTP/deploy.corp.example"] }]
 client = [{ name = "Ben", computer = "WS1" }]
-service = [{ name = "Deploy", kind = "aspnet-core", computer = "APP1", account = 'CORP\svc-app' }]
+service = [{ name = "Deploy", kind = "aspnet-core", computer = "APP1", account = 'CORP\svc-app', use-app-pool-credentials = false }]
 call = [{ from = "Ben", to = "Deploy", host = "deploy.corp.example" }]
 END
 callboard hop my.toml --show fixes | grep 'setspn -[SD]'

@@ -1,4 +1,4 @@
-# What the cases about chains across domains share.
+# What the cases about chains share.
 
 LIST='ms-ds-allowed-to-delegate-to = ["MSSQLSvc/DB1.east.example:1433"]'
 UNCONSTRAINED='user-account-control = ["TRUSTED_FOR_DELEGATION"]'
@@ -43,4 +43,25 @@ imported() {
     rm -rf out
     callboard import my.toml "$1" -o out | labelled Warning Exit
     verdict out/estate.toml
+}
+
+SPN=MSSQLSvc/DB1.corp.example:1433
+SSPI='Cannot generate SSPI context'
+
+# These write chain.toml, and take options of `new chain`.
+chain() { callboard new chain --domain corp.example --user 'CORP\anna' --client PC1 "$@" -o - > chain.toml; }
+linked() { chain --via sql-server --via-server MID1 --via-account 'CORP\svc-mid' --server DB1 --account 'CORP\svc-sql' "$@"; }
+
+# These add an account with its keys, or a searched SPN, to chain.toml.
+listed() { name=$1; shift; printf '%s\n' '[[directory.account]]' "name = '$name'" "$@" >> chain.toml; }
+searched() { sed -i "/^domain/a searched-spns = ['$1']" chain.toml; }
+
+# The outputs of setspn. They take the common name of the account, and for a list its SPN.
+search_spn() { printf 'PS C:\\> setspn -F -Q %s\nCN=%s,DC=corp,DC=example\n\t%s\n\nExisting SPN found!\n' "$SPN" "$1" "$SPN"; }
+list_spns() { printf 'PS C:\\> setspn -L svc-sql\nRegistered ServicePrincipalNames for CN=%s,DC=corp,DC=example:\n\t%s\n' "$1" "${2:-}"; }
+
+# Lists the causes of a message on chain.toml, each as a fact or as possible. Takes the message and an answer.
+causes() {
+    callboard hop chain.toml --error "$1" ${2:+--answer "$2"} --format json |
+        sed -n '/"text": /{s/^[^:]*: "//; s/",$//; s/\\\(.\)/\1/g; h}; /"stated": true/{g; s/^/fact: /p}; /"stated": false/{g; s/^/possible: /p}'
 }

@@ -90,9 +90,8 @@ impl SimulatedChain<'_> {
             UndocumentedDelegation | ConflictingFileShareDocs => {
                 (of_account(&caller.computer_account(), ChainFact::AllowedToDelegateTo), true)
             }
-            AcrossTrust(_) | TrustNotStated(_) | NeedsMatchingLocalAccount(_) => {
-                (of_call(ChainFact::OfferedProtocol), true)
-            }
+            TrustNotStated(_) => (of_call(ChainFact::OfferedProtocol), false),
+            AcrossTrust(_) | NeedsMatchingLocalAccount(_) => (of_call(ChainFact::OfferedProtocol), true),
             PackageUnderExecuteAs => (of_call(ChainFact::ExecuteAs), true),
             AccountNotFound(account) => (of_account(account, ChainFact::AccountControl), true),
             AccountNotImported(account) => (of_account(account, ChainFact::Spns), false),
@@ -114,6 +113,11 @@ impl SimulatedChain<'_> {
         let (route, to) = (self.call_route, self.call_route.endpoint(*hop, self.role_placement));
         let of = |account: &str, fact| Some((FactOwner::Account(account.to_owned()), fact));
         let spn = FactOwner::Spn(self.outcome.hops[*hop].spn.clone().unwrap_or_default());
+        let is_of_this_call = |(owner, fact): &(FactOwner, ChainFact)| {
+            *owner == FactOwner::Service(to.service.name.clone()) && *fact != ChainFact::AppPoolCredentials
+                || *owner == FactOwner::Call(route.legs[*hop].call.index_in_file)
+        };
+
         match fault {
             ChainFault::NotAllowedToDelegate { account, .. } => of(account, ChainFact::AllowedToDelegateTo),
             ChainFault::TargetInOtherDomain { target, .. } => of(target, ChainFact::AllowedToAct),
@@ -132,7 +136,9 @@ impl SimulatedChain<'_> {
             {
                 Some((FactOwner::Service(to.service.name.clone()), ChainFact::AppPoolCredentials))
             }
-            ChainFault::WrongDecryptionKey { .. } if self.needed_fact.is_some() => self.needed_fact.cloned(),
+            ChainFault::WrongDecryptionKey { .. } if self.needed_fact.is_some_and(is_of_this_call) => {
+                self.needed_fact.cloned()
+            }
             ChainFault::WrongDecryptionKey { owner, key } if !route.states(&spn, ChainFact::SpnHolders) => {
                 let is_listed = route.states(&FactOwner::Account(owner.clone()), ChainFact::Spns)
                     && self.outcome.hops[*hop]

@@ -3,20 +3,19 @@
 use std::cmp::Reverse;
 
 use callboard_sim::call_chain::{
-    CallChainFix, ChainAnswer, ChainFault, ErrorTrace, FailureCause, NoKerberosReason, Odds, ReportedError,
-    Symptom, TracedCause, UnguessedChain, Variant,
+    CallChainFix, ChainAnswer, ChainFault, ChainVerdict, ErrorTrace, FailureCause, NoKerberosReason, Odds,
+    ReportedError, Symptom, TracedCause, UnguessedChain, Variant,
 };
 use callboard_sim::delegation::spn::SpnParts;
-use callboard_sim::model::call::{Authentication, CalledService};
+use callboard_sim::model::call::Authentication;
 use callboard_sim::model::fact::{ChainFact, FactOwner};
 use callboard_sim::model::logon_check::CheckKind;
-use callboard_sim::model::service_type::TicketDecryptionAccount;
 use callboard_validator::document::keys::Key;
 
-use super::SimulatedChain;
-use super::reason;
+use super::conditions::Condition;
+use super::{SimulatedChain, later_faults, reason};
 use crate::reference::messages::Entry;
-use crate::reference::symptoms::{CAUSES, Finding, LogonCause, MISSING_SPN, Situation, all_causes};
+use crate::reference::symptoms::{CAUSES, Finding, LogonCause, MISSING_SPN, Proof, Situation, all_causes};
 
 pub(crate) struct RankedCause<'a> {
     /// The call that would give the message.
@@ -34,13 +33,24 @@ pub(crate) enum Evidence<'a> {
         cause: FailureCause,
         owner: FactOwner,
         fact: ChainFact,
-        is_stated: bool,
-        service_without_account: Option<&'a CalledService>,
+        is_read: bool,
     },
     /// The chain gives the message with another value of a default.
-    OtherValue { variant: &'a Variant, earlier_ntlm_hop: Option<usize>, fix: Option<&'a CallChainFix> },
-    /// The chain gives the message if its services do not run under the accounts that were guessed from SPNs.
-    OtherAccount { chain: &'a UnguessedChain, cause: FailureCause, owner: FactOwner, fact: ChainFact },
+    OtherValue {
+        variant: &'a Variant,
+        earlier_ntlm_hop: Option<usize>,
+        fix: Option<&'a CallChainFix>,
+        /// The stated fault that the default hides.
+        uncovers: Option<&'a FailureCause>,
+    },
+    /// The chain gives the message if a service does not run under the account that was guessed from its SPN.
+    OtherAccount {
+        chain: SimulatedChain<'a>,
+        guessed_hop: usize,
+        cause: FailureCause,
+        owner: FactOwner,
+        fact: ChainFact,
+    },
     /// The directory has SPNs for another port or name than the assumed one, so the assumption may be what is wrong.
     OtherAddress { owner: FactOwner, fact: ChainFact },
     /// The call fits a known cause that cannot be simulated.
@@ -71,10 +81,31 @@ impl<'a> RankedCause<'a> {
         }
     }
 
-    /// Whether the estate shows the cause.
+    /// Whether the cause is a fact.
     pub(crate) fn is_proved(&self) -> bool {
+        self.is_read() && self.condition().is_none()
+    }
+
+    pub(crate) fn condition(&self) -> Option<Condition> {
         match &self.evidence {
-            Evidence::Simulated { is_stated, .. } => *is_stated,
+            Evidence::Simulated { chain, cause, .. } => chain.condition_of(cause),
+            Evidence::OtherAccount { chain, guessed_hop, .. } => {
+                Condition::account_of(chain.situation(*guessed_hop).to)
+            }
+            Evidence::Row { row, call, .. } if row.id == MISSING_SPN.id => Condition::alias_of(call),
+            Evidence::Row { row, call, .. } => {
+                let is_about_account = matches!(row.proof, Proof::OfService(_) | Proof::ServiceState(_));
+                Condition::account_of(call.to)
+                    .filter(|_| is_about_account && call.to.has_domain_account() && self.is_read())
+            }
+            Evidence::OtherValue { .. } | Evidence::OtherAddress { .. } | Evidence::Message { .. } => None,
+        }
+    }
+
+    /// Whether the estate states the wrong setting, which may still be the cause only on a condition.
+    pub(crate) fn is_read(&self) -> bool {
+        match &self.evidence {
+            Evidence::Simulated { is_read, .. } => *is_read,
             // The missing SPN gives the message only with a second fault.
             Evidence::Row { row, finding, .. } => finding.is_proved() && row.id != MISSING_SPN.id,
             Evidence::OtherValue { .. }
@@ -105,6 +136,12 @@ impl<'a> RankedCause<'a> {
         use Evidence::*;
         match (&self.evidence, &other.evidence) {
             (Simulated { cause, .. }, Simulated { cause: known, .. }) => cause == known,
+            (Simulated { cause, .. }, _) | (_, Simulated { cause, .. }) if cause.is_unstated_trust() => false,
+            (OtherValue { variant, .. }, OtherAccount { .. })
+                if variant.fact == ChainFact::ServiceAccount =>
+            {
+                other.condition().and_then(|condition| condition.fact()) == self.fact()
+            }
             (OtherValue { variant, .. }, OtherValue { variant: known, .. }) => {
                 // Another instance has another port, so these two are one cause.
                 let is_address = |fact| matches!(fact, ChainFact::Port | ChainFact::Instance);
@@ -140,11 +177,13 @@ pub(crate) fn rank_causes<'a>(
     let is_certain = trace.simulated_at.is_some()
         && trace.best_outcome == answer.outcome
         && trace.causes.is_empty()
-        && trace.without_guesses.is_none()
-        && found.iter().all(|cause| matches!(cause.evidence, Evidence::Simulated { is_stated: true, .. }));
+        && trace.without_guesses.is_empty()
+        && found.iter().all(RankedCause::is_proved);
     let calls = reached_calls(error, answer, trace);
     found.extend(proved_rows(&calls, trace));
     found.extend(masked_causes(answer, trace));
+    found.extend(earlier_ntlm(error.symptom, answer, trace));
+    found.extend(doubtful_trusts(error.symptom, answer, trace));
     if !is_certain {
         found.extend(
             trace.doubts.iter().filter_map(|(hop, doubt)| SimulatedChain::of(answer).rank_doubt(*hop, doubt)),
@@ -155,8 +194,8 @@ pub(crate) fn rank_causes<'a>(
                 .filter(|call| trace.hops.contains(&call.hop))
                 .flat_map(|call| fitting_rows(*call, trace)),
         );
-        found.extend(trace.causes.iter().map(from_other_value));
         found.extend(trace.without_guesses.iter().flat_map(|chain| from_other_account(answer, chain)));
+        found.extend(trace.causes.iter().map(|cause| from_other_value(error.symptom, answer, cause)));
     }
     if let Some(hop) = answer.outcome.unexplained_ntlm_hop() {
         add_reasons_for_ntlm(
@@ -187,7 +226,7 @@ pub(crate) fn rank_causes<'a>(
             }
         }
     }
-    found.sort_by_key(|cause| Reverse((cause.is_proved(), cause.odds)));
+    found.sort_by_cached_key(|cause| Reverse((cause.is_proved(), cause.is_read(), cause.odds)));
     reason::put_first(&mut found, &calls, trace);
     let mut causes = Vec::new();
     for cause in found {
@@ -209,9 +248,55 @@ fn masked_causes<'a>(answer: &'a ChainAnswer, trace: &'a ErrorTrace) -> Vec<Rank
     let mut causes = chain.causes_at(unmasked.hop);
     // A default counts only if the message cannot come from the call at which the chain stops.
     if answer.outcome.stopped_at_hop.is_some_and(|stop| trace.hops.contains(&stop)) {
-        causes.retain(RankedCause::is_proved);
+        causes.retain(RankedCause::is_read);
     }
     causes
+}
+
+/// Lists the stated reasons why an earlier call leaves no ticket to pass on, if a doubt keeps the simulation from blaming them.
+fn earlier_ntlm<'a>(symptom: Symptom, answer: &'a ChainAnswer, trace: &ErrorTrace) -> Vec<RankedCause<'a>> {
+    let chain = SimulatedChain::of(answer);
+    let is_open = answer.outcome.verdict == ChainVerdict::Unknown
+        && matches!(symptom, Symptom::Anonymous | Symptom::AccessDenied);
+    let causes =
+        answer.outcome.ntlm_causes().filter(|cause| is_open && trace.hops.contains(&(cause.hop_index + 1)));
+    causes
+        .filter_map(|cause| chain.rank_fault(cause.hop_index + 1, cause))
+        .filter(RankedCause::is_read)
+        .collect()
+}
+
+/// Lists the trusts that may give the message, although the simulation stops for another reason or in other words.
+fn doubtful_trusts<'a>(
+    symptom: Symptom,
+    answer: &'a ChainAnswer,
+    trace: &ErrorTrace,
+) -> Vec<RankedCause<'a>> {
+    use Symptom::*;
+
+    let may_be_refusal = matches!(
+        symptom,
+        SspiContext
+            | UntrustedDomain
+            | Unauthorized
+            | UsesNtlm
+            | UnknownSpn
+            | AuthenticationFirewall
+            | NoController
+    );
+    let is_about_delegation = matches!(symptom, Anonymous | AccessDenied | ProxyWithoutTicket);
+    let own = answer.outcome.failure_causes.iter().filter(|cause| cause.is_unstated_trust());
+
+    let mut found = Vec::new();
+    for (chain, doubt) in own.map(|doubt| (SimulatedChain::of(answer), doubt)).chain(later_faults(answer)) {
+        if let Some(hop) = trace.hops.iter().find(|hop| **hop >= doubt.hop_index)
+            && (is_about_delegation || may_be_refusal && doubt.is_unstated_trust())
+        {
+            let odds = if is_about_delegation { Odds::Expected } else { Odds::Usual };
+            found.extend(chain.rank_doubt(*hop, doubt).map(|cause| RankedCause { odds, ..cause }));
+        }
+    }
+    found
 }
 
 /// Adds the rows that explain why a call was seen to use NTLM, and puts the other rows last.
@@ -230,25 +315,40 @@ fn add_reasons_for_ntlm<'a>(found: &mut Vec<RankedCause<'a>>, call: Situation<'a
     }
 }
 
-/// Returns the faults that the estate states, and that would give another message.
+/// Returns the faults that are no causes of the message: all that the estate states, and those that it cannot avoid.
 pub(crate) fn other_faults<'a>(
     answer: &'a ChainAnswer,
     trace: &'a ErrorTrace,
     listed: &[RankedCause<'_>],
-) -> Vec<&'a FailureCause> {
-    let outcome = if answer.outcome.unexplained_ntlm_hop().is_some() {
+) -> Vec<(SimulatedChain<'a>, FailureCause)> {
+    let chain = SimulatedChain::of(answer);
+    let own = if answer.outcome.unexplained_ntlm_hop().is_some() {
         // These remain once the call uses Kerberos.
-        &trace.best_outcome
-    } else if trace.simulated_at.is_none() && trace.best_outcome.stopped_at_hop.is_some() {
-        &answer.outcome
+        let with_kerberos = SimulatedChain { outcome: &trace.best_outcome, ..chain };
+        Vec::from_iter(trace.best_outcome.failure_causes.iter().map(|cause| (with_kerberos, cause)))
     } else {
-        return Vec::new();
+        let fails_anyway = trace.simulated_at.is_none() && trace.best_outcome.stopped_at_hop.is_some();
+        let is_shown = |cause: &&FailureCause| {
+            fails_anyway || chain.fact_behind(cause).is_some() && chain.is_read(cause)
+        };
+        Vec::from_iter(answer.outcome.failure_causes.iter().filter(is_shown).map(|cause| (chain, cause)))
     };
+    let mut faults = Vec::from_iter(
+        own.into_iter().chain(later_faults(answer)).map(|(chain, cause)| (chain, cause.clone())),
+    );
+
+    // A duplicate is a fault even where NTLM makes up for it.
+    for cause in answer.outcome.ntlm_causes().filter(|cause| !answer.outcome.failure_causes.contains(cause)) {
+        if matches!(cause.fault, ChainFault::NoKerberos(NoKerberosReason::SpnDuplicate(_))) {
+            faults.push((chain, cause));
+        }
+    }
 
     let is_listed = |fault: &FailureCause| {
-        listed.iter().any(|one| matches!(&one.evidence, Evidence::Simulated { cause, .. } if cause == fault))
+        listed.iter().any(|one| matches!(&one.evidence, Evidence::Simulated { cause, .. } | &Evidence::OtherValue { uncovers: Some(cause), .. } if cause == fault))
     };
-    outcome.failure_causes.iter().filter(|fault| !is_listed(fault)).collect()
+    faults.retain(|(_, fault)| !is_listed(fault));
+    faults
 }
 
 /// Lists the common causes of a message on any chain, those without a condition first.
@@ -288,7 +388,7 @@ fn proved_rows<'a>(calls: &[Situation<'a>], trace: &ErrorTrace) -> Vec<RankedCau
     rows.sort_by_key(|(row, call)| Reverse(row.odds(call.error.symptom)));
     rows.into_iter()
         .filter_map(|(row, call)| RankedCause::of_row(row, call, Odds::Expected))
-        .filter(RankedCause::is_proved)
+        .filter(RankedCause::is_read)
         .collect()
 }
 
@@ -296,10 +396,14 @@ fn fitting_rows<'a>(call: Situation<'a>, trace: &ErrorTrace) -> Vec<RankedCause<
     // A chain that gives the message as it is names its own faults.
     let lacks_spn = trace.simulated_at.is_none() && MISSING_SPN.finding(&call).is_proved();
     let rows = lacks_spn.then_some(&MISSING_SPN).into_iter().chain(CAUSES).filter(|row| (row.applies)(&call));
-    rows.filter_map(|row| RankedCause::of_row(row, call, row.odds(call.error.symptom)?)).collect()
+    rows.filter_map(|row| RankedCause::of_row(row, call, row.odds_at(&call)?)).collect()
 }
 
-fn from_other_value(TracedCause { variant, hop, fix }: &TracedCause) -> RankedCause<'_> {
+fn from_other_value<'a>(
+    symptom: Symptom,
+    answer: &ChainAnswer,
+    TracedCause { variant, hop, fix }: &'a TracedCause,
+) -> RankedCause<'a> {
     let uses_ntlm_earlier =
         |cause: &&FailureCause| cause.hop_index < *hop && matches!(cause.fault, ChainFault::NoKerberos(_));
     let earlier_ntlm_hop =
@@ -308,22 +412,59 @@ fn from_other_value(TracedCause { variant, hop, fix }: &TracedCause) -> RankedCa
     let is_made_up =
         matches!(variant.fact, ChainFact::Host | ChainFact::CnameOf | ChainFact::Port | ChainFact::Instance);
     let fix = fix.as_ref().filter(|_| !is_made_up);
+
+    // A ban on NTLM is rare, but it is all that a stated fault needs in order to give this message.
+    let tried = SimulatedChain { outcome: &variant.outcome, ..SimulatedChain::of(answer) };
+    let completes_fault = variant.fact == ChainFact::Ntlm
+        && matches!(symptom, Symptom::UntrustedDomain | Symptom::Unauthorized)
+        && variant
+            .outcome
+            .faults()
+            .any(|cause| !matches!(cause.fault, ChainFault::NtlmBarred(_)) && tried.is_read(cause));
+    let is_hidden = |fault: &&FailureCause| later_faults(answer).any(|(_, later)| later == *fault);
+    let uncovers = variant
+        .outcome
+        .faults()
+        .find(is_hidden)
+        .filter(|_| variant.fact == ChainFact::AcceptedProtocols && variant.odds >= Odds::Usual);
     RankedCause {
         hop: *hop,
-        odds: variant.odds,
-        evidence: Evidence::OtherValue { variant, earlier_ntlm_hop, fix },
+        odds: if completes_fault || uncovers.is_some() { Odds::Expected } else { variant.odds },
+        evidence: Evidence::OtherValue { variant, earlier_ntlm_hop, fix, uncovers },
     }
 }
 
 fn from_other_account<'a>(answer: &'a ChainAnswer, chain: &'a UnguessedChain) -> Vec<RankedCause<'a>> {
-    let tried =
-        SimulatedChain { call_route: &chain.route, outcome: &chain.outcome, ..SimulatedChain::of(answer) };
+    let tried = SimulatedChain {
+        call_route: &chain.route,
+        outcome: &chain.outcome,
+        needed_fact: None,
+        ..SimulatedChain::of(answer)
+    };
     let rank = |cause: &FailureCause| {
         let (owner, fact) = tried.fact_behind(cause)?;
-        let evidence = Evidence::OtherAccount { chain, cause: cause.clone(), owner, fact };
-        Some(RankedCause { hop: chain.hop?, odds: Odds::Common, evidence })
+        let evidence = Evidence::OtherAccount {
+            chain: tried,
+            guessed_hop: chain.guessed_hop,
+            cause: cause.clone(),
+            owner,
+            fact,
+        };
+        let is_misplaced = matches!(cause.fault, ChainFault::WrongDecryptionKey { .. })
+            && chain.outcome.failure_causes.len() == 1;
+        Some(RankedCause {
+            hop: chain.hop?,
+            odds: if is_misplaced { Odds::Expected } else { Odds::Common },
+            evidence,
+        })
     };
-    chain.outcome.failure_causes.iter().filter_map(rank).collect()
+    chain
+        .outcome
+        .failure_causes
+        .iter()
+        .filter(|cause| !answer.outcome.failure_causes.contains(cause))
+        .filter_map(rank)
+        .collect()
 }
 
 impl<'a> SimulatedChain<'a> {
@@ -335,47 +476,19 @@ impl<'a> SimulatedChain<'a> {
             }
             _ => self.outcome.failure_causes.clone(),
         };
-        let rank = |cause: FailureCause| {
-            let (owner, fact) = self.fact_behind(&cause)?;
-            let evidence = Evidence::Simulated {
-                chain: self,
-                is_stated: !self.rests_on_default(&cause),
-                service_without_account: self.assumed_user_of(&owner),
-                cause,
-                owner,
-                fact,
-            };
-            Some(RankedCause { hop, odds: Odds::Expected, evidence })
-        };
-        faults.into_iter().filter_map(rank).collect()
+        faults.into_iter().filter_map(|cause| self.rank_fault(hop, cause)).collect()
     }
 
-    fn rank_doubt(self, hop: usize, doubt: &FailureCause) -> Option<RankedCause<'a>> {
-        let ((owner, fact), is_stated) = self.fact_behind_doubt(doubt)?;
-        let evidence = Evidence::Simulated {
-            chain: self,
-            cause: doubt.clone(),
-            owner,
-            fact,
-            is_stated,
-            service_without_account: None,
-        };
+    fn rank_fault(self, hop: usize, cause: FailureCause) -> Option<RankedCause<'a>> {
+        let (owner, fact) = self.fact_behind(&cause)?;
+        let evidence = Evidence::Simulated { chain: self, is_read: self.is_read(&cause), cause, owner, fact };
         Some(RankedCause { hop, odds: Odds::Expected, evidence })
     }
 
-    /// Returns the service that has this account only by default. If that guess is wrong, so is the check.
-    fn assumed_user_of(self, owner: &FactOwner) -> Option<&'a CalledService> {
-        let FactOwner::Account(account) = owner else { return None };
-        let has_account = |hop| {
-            let to = self.call_route.endpoint(hop, self.role_placement);
-            to.service.service_type.properties().ticket_decryption_account
-                != TicketDecryptionAccount::Computer
-                && to.network_account().is_some_and(|own| own.eq_ignore_ascii_case(account))
-        };
-        let mut services = self.call_route.legs.iter().map(|leg| &leg.service).enumerate();
-        services
-            .find(|(hop, service)| service.identity_is_assumed && has_account(*hop))
-            .map(|(_, service)| service)
+    fn rank_doubt(self, hop: usize, doubt: &FailureCause) -> Option<RankedCause<'a>> {
+        let ((owner, fact), is_read) = self.fact_behind_doubt(doubt)?;
+        let evidence = Evidence::Simulated { chain: self, cause: doubt.clone(), owner, fact, is_read };
+        Some(RankedCause { hop, odds: Odds::Expected, evidence })
     }
 
     /// Returns the assumed port or name behind a missing SPN, if the account has an SPN with another.

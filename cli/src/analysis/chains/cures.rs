@@ -19,7 +19,7 @@ pub(crate) fn cures_beside<'a>(
     let before = SimulatedChain::of(answer);
     let after = SimulatedChain { call_route: &fix.fixed_route, outcome: &fix.outcome_after_fix, ..before };
     let mut all = Vec::new();
-    for cause in listed.iter().filter(|cause| cause.is_proved()) {
+    for cause in listed.iter().filter(|cause| cause.is_read()) {
         if let Evidence::Row { row, call, .. } = &cause.evidence {
             all.push((*row, Situation { error: call.error, ..after.situation(call.hop) }));
         }

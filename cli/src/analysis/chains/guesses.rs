@@ -7,7 +7,6 @@ use callboard_sim::call_chain::{
 use callboard_sim::delegation::spn::SpnParts;
 use callboard_sim::delegation::trust::logon_name;
 use callboard_sim::model::call::{CallAccount, ProcessIdentity, short_host_name};
-use callboard_sim::model::service_type::TicketDecryptionAccount;
 use callboard_sim::second_hop::placement::RolePlacement;
 
 use super::is_computer_account;
@@ -137,10 +136,6 @@ pub(crate) fn service_assumed_to_use<'a>(
     usage: AccountUse<'_>,
 ) -> Option<&'a str> {
     let is_it = |own: Option<String>| own.is_some_and(|own| own.eq_ignore_ascii_case(account));
-    let is_assumed = |one: &ServiceEndpoint<'_>| {
-        one.service.identity_is_assumed
-            && one.type_info().ticket_decryption_account != TicketDecryptionAccount::Computer
-    };
     let all = (0..route.legs.len()).map(|hop| route.endpoint(hop, placement));
     let found = match usage {
         AccountUse::Caller => {
@@ -148,10 +143,10 @@ pub(crate) fn service_assumed_to_use<'a>(
                 is_computer_account(route, account) && !all.clone().any(|one| is_it(one.network_account()));
             let callers = all.take(route.legs.len() - 1);
             callers
-                .filter(is_assumed)
+                .filter(ServiceEndpoint::has_assumed_account)
                 .find(|one| is_it(one.network_account()) || is_of_other_node && one.service.role.is_some())
         }
-        AccountUse::Key(spn) => all.filter(is_assumed).find(|one| {
+        AccountUse::Key(spn) => all.filter(ServiceEndpoint::has_assumed_account).find(|one| {
             let class = &one.service.service_class;
             let is_meant =
                 spn.and_then(SpnParts::parse).is_none_or(|spn| spn.class.eq_ignore_ascii_case(class));

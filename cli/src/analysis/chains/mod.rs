@@ -3,6 +3,7 @@
 
 mod basis;
 pub(crate) mod causes;
+pub(crate) mod conditions;
 pub(crate) mod cures;
 pub(crate) mod guesses;
 pub(crate) mod questions;
@@ -14,7 +15,7 @@ pub(crate) mod suspects;
 mod tests;
 pub(crate) mod warnings;
 
-use callboard_sim::call_chain::{CallChainOutcome, CallRoute, ChainAnswer, CheckedCall};
+use callboard_sim::call_chain::{CallChainOutcome, CallRoute, ChainAnswer, CheckedCall, FailureCause};
 use callboard_sim::delegation::account::AccountKind;
 use callboard_sim::model::fact::{ChainFact, FactOwner};
 use callboard_sim::second_hop::placement::RolePlacement;
@@ -44,6 +45,32 @@ impl<'a> SimulatedChain<'a> {
             needed_fact: answer.needed_fact.as_ref(),
         }
     }
+}
+
+/// Lists the stated faults and the doubtful trusts that an earlier fault hides, each with the chain that meets it.
+/// The states of accounts are among the warnings.
+pub(crate) fn later_faults(
+    answer: &ChainAnswer,
+) -> impl Iterator<Item = (SimulatedChain<'_>, &FailureCause)> {
+    let all = answer.later_faults.iter().map(|later| {
+        (
+            SimulatedChain {
+                call_route: &later.route,
+                outcome: &later.outcome,
+                ..SimulatedChain::of(answer)
+            },
+            &later.cause,
+        )
+    });
+    all.filter(|(chain, cause)| {
+        (cause.is_doubt() || chain.is_read(cause)) && cause.fault.blocked_account().is_none()
+    })
+}
+
+/// Whether a chain has an open point that the question about the directory cannot settle, and the collector can.
+pub(crate) fn needs_collector(answer: &ChainAnswer) -> bool {
+    answer.outcome.failure_causes.iter().any(|cause| SimulatedChain::of(answer).needs_collector(cause))
+        || later_faults(answer).any(|(chain, cause)| chain.needs_collector(cause))
 }
 
 pub(crate) fn is_computer_account(route: &CallRoute, account: &str) -> bool {

@@ -7,15 +7,17 @@ use callboard_sim::model::logon_check::{CallEnd, CheckKind};
 use callboard_sim::model::service_type::ServiceType;
 use callboard_validator::import::ChainQuestion;
 
-use super::SimulatedChain;
 use super::causes::{Evidence, RankedCause};
 use super::reason::named_causes;
+use super::{SimulatedChain, needs_collector, without_repeats};
 use crate::reference::symptoms::{LogonCause, Situation};
 
 /// What the user has handed back.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Reply {
     To(ChainQuestion),
+    /// The output of the collector, which answers the question about the directory in full.
+    Collected,
     /// An empty file, which skips the question that was open.
     Empty,
 }
@@ -24,6 +26,7 @@ pub(crate) struct OpenQuestion {
     pub(crate) question: ChainQuestion,
     /// Whether the cause is known already.
     pub(crate) is_for_fix: bool,
+    pub(crate) needs_collector: bool,
 }
 
 pub(crate) fn next_question(
@@ -35,21 +38,39 @@ pub(crate) fn next_question(
     let mut about_causes = questions_about_causes(&answer.route, error, causes);
     about_causes.extend(questions_about_masking_faults(answer));
     // If no question can confirm an assumed cause, facts for its fix would only distract from the check.
-    let is_assumed = causes.first().is_some_and(|first| {
-        !first.is_proved() && matches!(first.evidence, Evidence::Simulated { is_stated: false, .. })
-    });
+    let is_assumed = causes.first().is_some_and(|first| first.is_simulated() && !first.is_read());
     let awaits_check = is_assumed && about_causes.is_empty() && replies.is_empty();
     let about_fix =
         if leads_to_fix(causes) && !awaits_check { questions_about_fix(answer) } else { Vec::new() };
     let useful =
         ChainQuestion::ALL.into_iter().filter(|one| about_causes.contains(one) || about_fix.contains(one));
-    let question = first_unanswered(useful.collect(), replies)?;
-    Some(OpenQuestion { question, is_for_fix: about_causes.is_empty() })
+    let mut open = Vec::from_iter(useful);
+    let skipped = remove_answered(&mut open, replies);
+
+    // The collector repeats the first question, and takes the place of the one that bears on the least likely causes.
+    let given = without_repeats(replies.iter().copied().filter(|reply| *reply != Reply::Empty));
+    let answered = given.len();
+    if given == [Reply::To(ChainQuestion::Directory), Reply::Collected] {
+        open.sort_by_key(|question| {
+            causes.iter().take_while(|cause| !bears_on(*question, &answer.route, cause)).count()
+        });
+    } else if given.last() == Some(&Reply::To(ChainQuestion::Directory))
+        && !given.contains(&Reply::Collected)
+        && needs_collector(answer)
+    {
+        open.insert(0, ChainQuestion::Directory);
+    }
+
+    let asked = answered + replies.iter().filter(|reply| **reply == Reply::Empty).count();
+    let question = *open.get(skipped).filter(|_| asked < ChainQuestion::ALL.len())?;
+    let needs_collector = question == ChainQuestion::Directory
+        && (needs_collector(answer) || !answer.route.trusts.is_one_domain());
+    Some(OpenQuestion { question, is_for_fix: about_causes.is_empty(), needs_collector })
 }
 
 /// Whether the fixes of the chain answer the message: its first cause is simulated, or is proved and cured with them.
 pub(crate) fn leads_to_fix(causes: &[RankedCause<'_>]) -> bool {
-    causes.first().is_some_and(|first| first.is_proved() || first.is_simulated())
+    causes.first().is_some_and(|first| first.is_read() || first.is_simulated())
 }
 
 /// Asks about the defaults by which the chain would stop before it gets to the message. One of them is wrong.
@@ -106,12 +127,12 @@ fn questions_about_causes(
     let named = named_causes(error);
     let count = causes.iter().take_while(|cause| named.contains(&cause.id())).count();
     let causes = if count == 0 { causes } else { &causes[..count] };
-    if matches!(first.evidence, Evidence::Simulated { is_stated: true, .. })
+    let is_explained = first.is_simulated()
+        && first.is_proved()
         && !causes.iter().any(casts_doubt)
-        && !may_have_protocol_transition(route, causes)
-    {
-        return Vec::new();
-    }
+        && !may_have_protocol_transition(route, causes);
+    // Beside a fact, only the other faults that were read are worth a question.
+    let causes = Vec::from_iter(causes.iter().filter(|cause| !is_explained || cause.is_read()));
     let is_useful = |question: &ChainQuestion| {
         causes.iter().any(|cause| cause.odds > Odds::Remote && bears_on(*question, route, cause))
     };
@@ -121,9 +142,10 @@ fn questions_about_causes(
 /// A site that accepts only NTLM can still delegate, and only the directory says whether it may. Its account must be
 /// known, because the holder of an SPN that is not used proves nothing about that.
 fn may_have_protocol_transition(route: &CallRoute, causes: &[RankedCause<'_>]) -> bool {
-    let mut simulated = causes
-        .iter()
-        .filter(|cause| matches!(cause.evidence, Evidence::Simulated { service_without_account: None, .. }));
+    let mut simulated = causes.iter().filter(|cause| {
+        cause.is_simulated()
+            && !cause.condition().is_some_and(|condition| condition.is_about_service_account())
+    });
     matches!(causes[0].evidence, Evidence::Simulated { fact: ChainFact::AcceptedProtocols, .. })
         && simulated.any(|cause| bears_on(ChainQuestion::Directory, route, cause))
 }
@@ -138,24 +160,38 @@ fn casts_doubt(cause: &RankedCause<'_>) -> bool {
     }
 }
 
-fn first_unanswered(mut open: Vec<ChainQuestion>, replies: &[Reply]) -> Option<ChainQuestion> {
+/// Removes the questions that were answered, or skipped before a later one. Returns how many were skipped since.
+fn remove_answered(open: &mut Vec<ChainQuestion>, replies: &[Reply]) -> usize {
     let mut skipped = 0;
     for reply in replies {
-        match reply {
-            Reply::Empty => skipped += 1,
-            Reply::To(answered) => {
-                open.retain(|question| question > answered || question < answered && skipped == 0);
-                skipped = 0;
+        let answered = match reply {
+            Reply::Empty => {
+                skipped += 1;
+                continue;
             }
-        }
+            Reply::To(question) => question,
+            Reply::Collected => &ChainQuestion::Directory,
+        };
+        open.retain(|question| question > answered || question < answered && skipped == 0);
+        skipped = 0;
     }
-    open.get(skipped).copied()
+    skipped
 }
 
 fn bears_on(question: ChainQuestion, route: &CallRoute, cause: &RankedCause<'_>) -> bool {
+    if let Some(condition) = cause.condition().filter(|_| cause.is_read()) {
+        let source = condition
+            .fact()
+            .map_or(Some(ChainQuestion::Directory), |(owner, fact)| source_of(route, &owner, fact));
+        return source == Some(question);
+    }
+
     match &cause.evidence {
-        Evidence::Simulated { owner, fact, is_stated, .. } => {
-            !is_stated && source_of(route, owner, *fact) == Some(question)
+        Evidence::Simulated { cause, .. } if cause.is_unstated_trust() => {
+            question == ChainQuestion::Directory
+        }
+        Evidence::Simulated { owner, fact, is_read, .. } => {
+            !is_read && source_of(route, owner, *fact) == Some(question)
         }
         Evidence::OtherValue { variant, earlier_ntlm_hop, .. } => {
             let shows_in_protocol =
@@ -177,6 +213,9 @@ fn bears_on(question: ChainQuestion, route: &CallRoute, cause: &RankedCause<'_>)
 fn question_for_row(row: &LogonCause, call: &Situation<'_>, odds: Odds) -> Option<ChainQuestion> {
     if let Some((owner, fact)) = row.fact(call) {
         return source_of(call.route, &owner, fact);
+    }
+    if row.kind() == Some(CheckKind::Ticket) {
+        return Some(ChainQuestion::Directory);
     }
     let is_measured =
         row.is_about_computer() || row.kind() == Some(CheckKind::LoginMapping) && odds < Odds::Expected;
@@ -236,7 +275,11 @@ mod tests {
 
     #[test]
     fn a_skipped_question_does_not_come_back() {
-        let next = |replies: &[Reply]| first_unanswered(ChainQuestion::ALL.into(), replies);
+        let next = |replies: &[Reply]| {
+            let mut open = Vec::from(ChainQuestion::ALL);
+            let skipped = remove_answered(&mut open, replies);
+            open.get(skipped).copied()
+        };
         assert_eq!(next(&[Reply::Empty]), Some(Protocol));
         assert_eq!(next(&[Reply::Empty, Reply::To(Protocol)]), Some(Names));
         assert_eq!(next(&[Reply::To(Protocol)]), Some(Directory));

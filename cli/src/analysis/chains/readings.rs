@@ -43,7 +43,7 @@ fn is_dropped_connection(error: &ReportedError) -> bool {
 /// How well a chain supports one meaning of a message. An earlier field counts more.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Support {
-    is_proved: bool,
+    is_read: bool,
     /// Whether the chain gives the message as it is.
     gives_message: bool,
     has_simulated_cause: bool,
@@ -58,7 +58,7 @@ pub(crate) fn support(error: &ReportedError, chains: &[ChainAnswer]) -> Option<S
         let causes = rank_causes(error, answer, trace);
         let first = causes.first()?;
         Some(Support {
-            is_proved: first.is_proved(),
+            is_read: first.is_read(),
             gives_message: trace.simulated_at.is_some(),
             has_simulated_cause: first.is_simulated(),
             fits_layout: error.symptom != Symptom::Anonymous || trace.hops != [0],

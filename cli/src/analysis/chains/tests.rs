@@ -77,7 +77,7 @@ fn the_likeliest_cause_comes_first_and_a_stated_one_stands_alone() {
         let chain = simulate(calls, Some(&error));
         let causes = rank_causes(&error, &chain, chain.error_trace.as_ref().expect("the message fits"));
         let first = match &causes[0].evidence {
-            Evidence::Simulated { fact, is_stated: true, .. } => ("stated", Key::of_fact(*fact).name()),
+            Evidence::Simulated { fact, is_read: true, .. } => ("stated", Key::of_fact(*fact).name()),
             Evidence::Simulated { fact, .. } => ("assumed", Key::of_fact(*fact).name()),
             Evidence::OtherValue { variant, .. } => ("other value", Key::of_fact(variant.fact).name()),
             Evidence::OtherAccount { fact, .. } => ("other account", Key::of_fact(*fact).name()),

@@ -117,7 +117,7 @@ impl<'a> SimulatedChain<'a> {
             let is_said = |state: AccountState| {
                 let mut blocked =
                     self.outcome.failure_causes.iter().filter_map(|cause| cause.fault.blocked_account());
-                let mut facts = listed.iter().filter(|cause| cause.is_proved()).filter_map(RankedCause::fact);
+                let mut facts = listed.iter().filter(|cause| cause.is_read()).filter_map(RankedCause::fact);
                 blocked.any(|(name, own)| is_own(name) && own == state)
                     || facts.any(|(owner, fact)| {
                         matches!(&owner, FactOwner::Account(name) if is_own(name))

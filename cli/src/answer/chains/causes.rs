@@ -1,43 +1,94 @@
 //! Describes in a clause each cause for which a chain of calls fails.
 
 use callboard_sim::call_chain::{
-    ChainFault, FailureCause, HopProtocol, MissingTicketReason, NoKerberosReason, NtlmBlocker,
+    ChainFault, ChainVerdict, FailureCause, HopProtocol, MissingTicketReason, NoKerberosReason, NtlmBlocker,
     UnknownOutcomeReason,
 };
 use callboard_sim::delegation::account::Account;
 use callboard_sim::delegation::encryption::CipherMismatch;
 use callboard_sim::delegation::forwarded_tgt::TgtWithheldReason;
 use callboard_sim::delegation::referral::TrustDoubt;
+use callboard_sim::delegation::trust::logon_name;
 use callboard_sim::model::call::Authentication;
-use callboard_sim::model::fact::FactOwner;
+use callboard_sim::model::fact::{ChainFact, FactOwner};
 use callboard_validator::document::keys::Key;
 
 use super::cmdlets::spn_to_search;
 use super::error::describe_row;
 use super::wording::{CallChainDescriber, display_caller, domain_of, truncate_identifier};
+use crate::analysis::chains::conditions::Condition;
 use crate::analysis::chains::is_computer_account;
-use crate::json::parts::{CommandV1, StepV1};
+use crate::json::chains::FaultClause;
+use crate::json::parts::CommandV1;
 use crate::reference::symptoms::describe_state;
 use crate::text::phrases::{join_list, quoted_name};
 use crate::text::powershell::string_literal_for_console as literal;
 
+pub(super) const READ_TRUSTS: &str = "Get-ADTrust -Filter *";
+
 impl CallChainDescriber<'_> {
-    pub(super) fn describe_cause(self, cause: &FailureCause) -> StepV1 {
-        let mut clause = self.describe_fault(cause);
+    pub(super) fn describe_cause(self, cause: &FailureCause) -> FaultClause {
+        let mut clause = self.describe_fault(cause) + &self.describe_condition_of(cause);
         if cause.is_doubt() && self.outcome.verdict.is_broken() && !self.outcome.branches.is_empty() {
             clause += " (the chain fails either way)";
         }
-        match self.settling_command(cause) {
-            Some(command) => StepV1::new(format!("{clause}; to check"), [CommandV1::on_server(command)]),
-            None => StepV1::new(clause, []),
+        let command = self.settling_command(cause).map(CommandV1::on_server);
+        FaultClause {
+            fault: cause.fault.clone(),
+            text: if command.is_some() { clause + "; to check" } else { clause },
+            command,
+            is_read: self.simulated().is_read(cause),
+            is_fact: self.simulated().is_fact(cause),
         }
     }
 
+    /// Words the condition of a cause that is not marked as assumed anyway. A ban on NTLM stands beside its origin.
+    fn describe_condition_of(self, cause: &FailureCause) -> String {
+        let chain = self.simulated();
+        if chain.rests_on_default(cause) || matches!(cause.fault, ChainFault::NtlmBarred(_)) {
+            return String::new();
+        }
+        chain.condition_of(cause).map(|condition| self.describe_condition(&condition)).unwrap_or_default()
+    }
+
+    /// Words a condition so that it can follow its cause.
+    pub(super) fn describe_condition(self, condition: &Condition) -> String {
+        let assumed = match condition {
+            Condition::Default(owner, fact) => self.describe_fact(owner, *fact).assumed,
+            Condition::NotListed(account, list) => {
+                let kind = if *list == ChainFact::AllowedToAct { "resource-based" } else { "constrained" };
+                format!(
+                    "the unread entries for {kind} delegation on {} are for other calls",
+                    self.display_account(account)
+                )
+            }
+            Condition::TwoAccounts { holder, account } => {
+                format!(
+                    "{} is not just the common name (CN) of {}",
+                    quoted_name(logon_name(holder)),
+                    self.display_account(account)
+                )
+            }
+            Condition::OwnDomain(account) => {
+                format!(
+                    "{} is in the domain that was searched, but the names suggest another domain",
+                    truncate_identifier(logon_name(account))
+                )
+            }
+        };
+        let lead = if condition.is_about_service_account() {
+            "you gave no service account, so callboard"
+        } else {
+            "this"
+        };
+        format!("; {lead} assumes that {assumed}")
+    }
+
     /// Returns the command that shows the fact behind an unknown result.
-    pub(super) fn settling_command(self, cause: &FailureCause) -> Option<String> {
+    fn settling_command(self, cause: &FailureCause) -> Option<String> {
         let ChainFault::OutcomeUnknown(reason) = &cause.fault else { return None };
         match reason {
-            UnknownOutcomeReason::TrustNotStated(_) => Some("Get-ADTrust -Filter *".to_owned()),
+            UnknownOutcomeReason::TrustNotStated(_) => Some(READ_TRUSTS.to_owned()),
             UnknownOutcomeReason::ListNotRead { account, fact } => {
                 Some(self.describe_fact(&FactOwner::Account(account.clone()), *fact).check.command)
             }
@@ -65,7 +116,7 @@ impl CallChainDescriber<'_> {
     pub(super) fn describe_ntlm_reason(self, hop: usize) -> Option<String> {
         let reason = self.outcome.hops[hop].ntlm_reason.as_ref()?;
         let cause = FailureCause { hop_index: hop, fault: ChainFault::NoKerberos(reason.clone()) };
-        Some(self.no_kerberos_reason(hop, reason) + self.hedge(&cause))
+        Some(self.no_kerberos_reason(hop, reason) + self.hedge(&cause) + &self.describe_condition_of(&cause))
     }
 
     /// Describes a cause, and marks the statement in it that rests on a default.
@@ -240,6 +291,11 @@ impl CallChainDescriber<'_> {
         );
         let is_kernel = self.call_route.endpoint(hop, self.role_placement).decrypts_in_kernel();
         let mode = if is_kernel { " in kernel mode" } else { "" };
+        if self.outcome.verdict == ChainVerdict::Anonymous {
+            return format!(
+                "the SPN {spn} is on the wrong account, {owner}{hedge}: {to} decrypts tickets with the key of {key}{mode}"
+            );
+        }
         format!(
             "the ticket for {spn} is encrypted for {owner}{hedge}, but {to} decrypts it with the key of \
              {key}{mode} (KRB_AP_ERR_MODIFIED)"

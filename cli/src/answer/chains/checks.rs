@@ -63,6 +63,20 @@ pub(super) fn confirming_output(fact: ChainFact) -> &'static str {
     }
 }
 
+/// Returns the output of a fact's check which confirms a cause that assumes its default.
+pub(super) fn output_of_default(fact: ChainFact) -> &'static str {
+    use ChainFact::*;
+    match fact {
+        ServiceAccount => "that account",
+        CnameOf => "no second name",
+        Spns => "a list without that SPN",
+        AccountControl => "TrustedForDelegation : False",
+        TgtDelegation => "False",
+        AllowedToDelegateTo | AllowedToAct | AcceptedProtocols | SpnHolders => confirming_output(fact),
+        _ => "the assumed value",
+    }
+}
+
 /// A command, and where to run it.
 pub(super) struct Check {
     pub(super) command: String,

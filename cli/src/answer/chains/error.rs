@@ -7,9 +7,9 @@ use callboard_sim::model::fact::{ChainFact, FactOwner};
 use callboard_sim::second_hop::placement::RolePlacement;
 use callboard_validator::document::keys::Key;
 
-use super::checks::{Check, confirming_output};
+use super::causes::READ_TRUSTS;
+use super::checks::{Check, confirming_output, output_of_default};
 use super::cmdlets::{account_cmdlet, spn_to_search, sql_address};
-use super::facts::describe_assumed_account;
 use super::fixes::describe_fix;
 use super::wording::{CallChainDescriber, format_account, truncate_identifier};
 use crate::analysis::chains::causes::{Evidence, RankedCause, common_rows};
@@ -20,33 +20,61 @@ use crate::reference::symptoms::{Finding, LogonCause, Place, Restart, Situation}
 use crate::text::phrases::to_sentence;
 use crate::text::powershell::string_literal_for_console as literal;
 
+/// Words a cause with its condition. Once the fault itself was read, the check is that of the condition.
 pub(super) fn describe_ranked_cause(answer: &ChainAnswer, ranked: &RankedCause<'_>) -> ErrorCauseV1 {
+    let mut cause = ErrorCauseV1 {
+        is_stated: ranked.is_proved(),
+        is_read: ranked.is_read(),
+        ..describe_evidence(answer, ranked)
+    };
+    let Some(condition) = ranked.condition() else { return cause };
+    let chain = CallChainDescriber::of(answer);
+
+    match &ranked.evidence {
+        Evidence::Simulated { chain: simulated, cause: fault, .. } if simulated.rests_on_default(fault) => {
+            cause
+                .text
+                .extend(condition.is_about_service_account().then(|| chain.describe_condition(&condition)));
+            return cause;
+        }
+        Evidence::OtherAccount { .. } => {
+            cause.text.insert_str(0, "if the service uses its computer's account: ");
+        }
+        _ => cause.text += &chain.describe_condition(&condition),
+    }
+
+    let (check, confirmed_by) = match condition.fact() {
+        Some((owner, fact)) => (chain.describe_fact(&owner, fact).check, output_of_default(fact)),
+        None => (Check { command: READ_TRUSTS.to_owned(), run_on: None }, "no trust with that domain"),
+    };
+    ErrorCauseV1 { command: check.command, run_on: check.run_on, confirmed_by, ..cause }
+}
+
+fn describe_evidence(answer: &ChainAnswer, ranked: &RankedCause<'_>) -> ErrorCauseV1 {
     let chain = CallChainDescriber::of(answer);
     match &ranked.evidence {
-        Evidence::Simulated { chain: simulated, cause, owner, fact, is_stated, service_without_account } => {
-            let chain =
-                CallChainDescriber { call_route: simulated.call_route, outcome: simulated.outcome, ..chain };
-            let mut text = chain.describe_fault(cause);
-            if let Some(service) = service_without_account {
-                text += &format!(
-                    "; you gave no service account, so callboard assumes that {}",
-                    describe_assumed_account(service)
-                );
-            }
-            let mut described = chain.cause_from_fact(owner, *fact, ranked, text);
-            if let Some(command) = chain.settling_command(cause).filter(|_| *is_stated) {
-                described.command = command;
+        Evidence::Simulated { chain, cause, owner, fact, .. } => {
+            let chain = CallChainDescriber::of_chain(*chain);
+            let mut described = chain.cause_from_fact(owner, *fact, ranked, chain.describe_fault(cause));
+            if cause.is_unstated_trust() {
+                READ_TRUSTS.clone_into(&mut described.command);
                 described.run_on = None;
+                described.confirmed_by = "IntraForest : False, or no such trust";
             }
-            ErrorCauseV1 { is_stated: *is_stated, kind: CauseKind::Simulated, ..described }
+            ErrorCauseV1 { kind: CauseKind::Simulated, ..described }
         }
-        Evidence::OtherValue { variant, earlier_ntlm_hop, fix } => {
+        Evidence::OtherValue { variant, earlier_ntlm_hop, fix, uncovers } => {
             let tried = CallChainDescriber { call_route: &variant.route, outcome: &variant.outcome, ..chain };
             let mut text = tried.describe_fact(&variant.owner, variant.fact).otherwise;
-            if let Some(hop) = earlier_ntlm_hop {
+            if let Some(fault) = uncovers {
+                text = format!("{}; this assumes that {text}", tried.describe_fault(fault));
+            } else if let Some(hop) = earlier_ntlm_hop {
                 text += &format!("; hop {} then uses NTLM", hop + 1);
             }
             let mut cause = chain.cause_from_fact(&variant.owner, variant.fact, ranked, text);
+            if uncovers.is_some() {
+                cause.confirmed_by = "Negotiate";
+            }
             cause.message.clone_from(&variant.outcome.error_message);
             if let Some((_, fix)) = fix.map(|fix| describe_fix(answer, fix, &[], &[])) {
                 cause.cure = Some(fix.change);
@@ -55,11 +83,9 @@ pub(super) fn describe_ranked_cause(answer: &ChainAnswer, ranked: &RankedCause<'
             }
             cause
         }
-        Evidence::OtherAccount { chain: other, cause, owner, fact } => {
-            let tried = CallChainDescriber { call_route: &other.route, outcome: &other.outcome, ..chain };
-            let text = tried.describe_cause(cause).text
-                + "; that matters if the service uses its computer's account";
-            tried.cause_from_fact(owner, *fact, ranked, text)
+        Evidence::OtherAccount { chain, cause, owner, fact, .. } => {
+            let tried = CallChainDescriber::of_chain(*chain);
+            tried.cause_from_fact(owner, *fact, ranked, tried.describe_fault(cause))
         }
         Evidence::OtherAddress { owner, fact } => {
             let text = format!(
@@ -68,9 +94,7 @@ pub(super) fn describe_ranked_cause(answer: &ChainAnswer, ranked: &RankedCause<'
             );
             chain.cause_from_fact(owner, *fact, ranked, text)
         }
-        Evidence::Row { row, call, .. } => {
-            ErrorCauseV1 { odds: ranked.odds, is_stated: ranked.is_proved(), ..describe_row(row, call) }
-        }
+        Evidence::Row { row, call, .. } => ErrorCauseV1 { odds: ranked.odds, ..describe_row(row, call) },
         Evidence::Message { entry, .. } => describe_reason(entry, ranked),
     }
 }
@@ -101,6 +125,7 @@ impl CallChainDescriber<'_> {
             cautions: Vec::new(),
             caution_clauses: Vec::new(),
             is_stated: false,
+            is_read: false,
             odds: ranked.odds,
         }
     }
@@ -124,6 +149,7 @@ fn describe_reason(entry: &Entry, ranked: &RankedCause<'_>) -> ErrorCauseV1 {
         cautions: Vec::new(),
         caution_clauses: Vec::new(),
         is_stated: false,
+        is_read: false,
         odds: ranked.odds,
     }
 }
@@ -165,6 +191,7 @@ pub(super) fn describe_row(row: &LogonCause, call: &Situation<'_>) -> ErrorCause
         cautions: Vec::new(),
         caution_clauses: Vec::new(),
         is_stated: false,
+        is_read: false,
         odds: Odds::Expected,
     }
 }

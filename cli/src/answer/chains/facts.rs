@@ -232,6 +232,13 @@ impl Subject<'_> {
                 describe_assumed_account(self.to.service),
                 if *self.to.identity == ProcessIdentity::LocalService {
                     format!("{service} runs as LocalService, which is anonymous on the network")
+                } else if self
+                    .to
+                    .network_account()
+                    .and_then(|name| self.route.directory.account(&name))
+                    .is_some_and(|account| !account.has_aes_keys)
+                {
+                    format!("{service} runs under a domain account that has no AES keys")
                 } else {
                     format!("{service} runs under a different account from the one that was set up for it")
                 },

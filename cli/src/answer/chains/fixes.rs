@@ -192,7 +192,7 @@ fn describe_hazard(answer: &ChainAnswer, fix: &CallChainFix, hazard: &FixHazard)
         }
         FixHazard::LacksPort(service) => format!("look up the port of {} first", quoted_name(service)),
         FixHazard::TakesSpn { account, host } => format!(
-            "confirm first that no other service on {} runs as {}: its Kerberos logons would fail",
+            "confirm first on {} itself that neither this service nor another runs as {}: its Kerberos logons would fail",
             display_host(host),
             shown(account)
         ),

@@ -9,7 +9,7 @@ mod facts;
 mod fixes;
 mod premises;
 mod program_steps;
-mod questions;
+pub(super) mod questions;
 mod refresh;
 pub(crate) mod result;
 mod steps;
@@ -18,8 +18,8 @@ mod warnings;
 pub(crate) mod wording;
 
 use super::Statement;
-use crate::json::chains::ChainV1;
-use crate::json::parts::{LabelV1, StepV1};
+use crate::json::chains::{ChainV1, FaultClause};
+use crate::json::parts::LabelV1;
 use crate::text::phrases::{display_host, join_list, quoted_name, to_sentence};
 
 /// Returns the chains of service calls, sorted with the worst result first. If a change to the domain is
@@ -56,8 +56,9 @@ pub(crate) fn chain_summary(chain: &ChainV1) -> String {
 
 /// Returns the causes of a chain's result, in the order in which to fix them.
 pub(crate) fn cause_statements(chain: &ChainV1) -> impl Iterator<Item = Statement> {
-    let state =
-        |cause: &StepV1| Statement::new(LabelV1::Cause, &cause.text).with_commands(cause.commands.clone());
+    let state = |cause: &FaultClause| {
+        Statement::new(LabelV1::Cause, &cause.text).with_commands(cause.command.clone())
+    };
     chain.clauses.causes.iter().map(state)
 }
 

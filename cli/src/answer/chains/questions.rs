@@ -16,6 +16,8 @@ use crate::analysis::chains::without_repeats;
 use crate::json::chains::NextQuestionV1;
 use crate::text::powershell::string_literal_for_console as literal;
 
+pub(crate) const RUN_COLLECTOR: &str = r".\collect-chain.ps1 -Only Directory -Print";
+
 /// Needs `$domain`, `$names` and `$spns`. The second search follows nested groups.
 const READ_DIRECTORY: &str = r#"[string[]]$all = '*', 'msDS-User-Account-Control-Computed'; "now: $((Get-Date).ToFileTime())"
 $ErrorActionPreference = 'Stop'; Add-Type -AssemblyName System.DirectoryServices.Protocols
@@ -76,7 +78,7 @@ if ($map -and "$($map[0].uses_self_credential)" -or @($all)[0].sa -eq 1) {
 
 impl CallChainDescriber<'_> {
     pub(super) fn describe_question(self, open: &OpenQuestion) -> NextQuestionV1 {
-        let OpenQuestion { question, is_for_fix } = *open;
+        let OpenQuestion { question, is_for_fix, needs_collector } = *open;
         let route = self.call_route;
         let block = |lines: Vec<String>| {
             format!(
@@ -87,16 +89,11 @@ impl CallChainDescriber<'_> {
         };
         let client = &self.outcome.hops[0].from_computer;
         let server = &self.outcome.hops[0].to_computer;
-        let needs_collector = question == ChainQuestion::Directory && !route.trusts.is_one_domain();
         let (text, command, run_on) = match question {
             ChainQuestion::Directory => (
                 "read the accounts and SPNs: paste this into PowerShell on any computer in the domain"
                     .to_owned(),
-                if needs_collector {
-                    r".\collect-chain.ps1 -Only Directory -Print".to_owned()
-                } else {
-                    block(self.read_directory())
-                },
+                if needs_collector { RUN_COLLECTOR.to_owned() } else { block(self.read_directory()) },
                 None,
             ),
             ChainQuestion::Protocol if route.client.runs_linux() => (

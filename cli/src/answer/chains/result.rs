@@ -15,13 +15,14 @@ use super::error::{describe_ranked_cause, describe_row};
 use super::fixes::describe_fix;
 use super::wording::CallChainDescriber;
 use crate::analysis::chains::causes::{RankedCause, other_faults, rank_causes};
+use crate::analysis::chains::conditions::Condition;
 use crate::analysis::chains::questions::{Reply, leads_to_fix, next_question};
-use crate::analysis::chains::without_repeats;
+use crate::analysis::chains::{later_faults, needs_collector, without_repeats};
 use crate::json::chains::{
     BrokenChainV1, ChainBaselineV1, ChainClauses, ChainErrorV1, ChainHopV1, ChainQuestionV1, ChainV1,
+    FaultClause,
 };
 use crate::json::hops::protocol_exchange_to_json;
-use crate::json::parts::StepV1;
 use crate::text::phrases::{capitalize, to_sentence};
 
 pub(crate) fn from_break(estate: &Estate, broken: &CallChainBreak) -> BrokenChainV1 {
@@ -52,8 +53,10 @@ pub(crate) fn with_error(
     let Some(trace) = &answer.error_trace else { return chain };
     let wording = CallChainDescriber::of(answer);
     let ranked = rank_causes(reported, answer, trace);
-    let others: Vec<StepV1> =
-        other_faults(answer, trace, &ranked).into_iter().map(|cause| wording.describe_cause(cause)).collect();
+    let others: Vec<FaultClause> = other_faults(answer, trace, &ranked)
+        .into_iter()
+        .map(|(chain, cause)| CallChainDescriber::of_chain(chain).describe_cause(&cause))
+        .collect();
     let causes = Vec::from_iter(ranked.iter().map(|cause| describe_ranked_cause(answer, cause)));
     let error = ChainErrorV1 {
         hops: trace.hops.iter().map(|hop| hop + 1).collect(),
@@ -73,11 +76,31 @@ pub(crate) fn with_error(
     if is_simulated || has_proved_fault && leads_to_fix(&ranked) {
         add_fixes(&mut chain, estate, answer, &ranked);
     }
+    chain.question = chain.question.or_else(|| ask_for_account(wording, &ranked));
+    chain.clauses.needs_collector = needs_collector(answer) && !replies.contains(&Reply::Collected);
     chain.clauses.other_faults = others;
     chain.error = Some(error);
     chain.next_question = next_question(answer, reported, &ranked, replies)
         .map(|question| wording.describe_question(&question));
     wording.with_warnings(chain, &ranked)
+}
+
+/// Asks for the account of a service, if the likeliest cause or a stated fault depends on it. No question reads it.
+fn ask_for_account(wording: CallChainDescriber<'_>, causes: &[RankedCause<'_>]) -> Option<ChainQuestionV1> {
+    let unguessed = causes.first().filter(|first| !first.is_simulated());
+    let mut conditions = unguessed
+        .into_iter()
+        .chain(causes.iter().filter(|cause| cause.is_read()))
+        .filter_map(RankedCause::condition);
+    let (owner, fact) = conditions.find(Condition::is_about_service_account)?.fact()?;
+
+    let row = wording.describe_fact(&owner, fact);
+    Some(ChainQuestionV1 {
+        key: Key::of_fact(fact).name(),
+        text: format!("whether {}", row.assumed),
+        command: row.check.command,
+        run_on: row.check.run_on,
+    })
 }
 
 fn add_fixes(chain: &mut ChainV1, estate: &Estate, answer: &ChainAnswer, listed: &[RankedCause<'_>]) {
@@ -96,8 +119,8 @@ fn hop_that_awaits_port(answer: &ChainAnswer) -> Option<usize> {
     route.endpoint(hop, &answer.role_placement).lacks_port(&route.legs[hop].call).then_some(hop)
 }
 
-fn cause_to_sentence(cause: &StepV1) -> String {
-    match cause.commands.first() {
+fn cause_to_sentence(cause: &FaultClause) -> String {
+    match &cause.command {
         Some(command) => format!("{}: {}", capitalize(&cause.text), command.text),
         None => to_sentence(&cause.text),
     }
@@ -117,6 +140,11 @@ fn ask_for_fact(answer: &ChainAnswer) -> Option<ChainQuestionV1> {
                 "the port of {}, which the fix needs: over TCP, drivers ask for the SPN with the port",
                 wording.display_callee(hop)
             ),
+            None if *fact == ChainFact::Spns => {
+                format!(
+                    "whether {assumed}; `setspn -Q` shows only a common name (CN), so no fix moves the SPN yet"
+                )
+            }
             None => {
                 format!("whether {assumed}; if not, the SPN may be where it belongs, so no fix moves it yet")
             }
@@ -157,6 +185,13 @@ pub(crate) fn from_answer(estate: &Estate, answer: &ChainAnswer) -> ChainV1 {
     let others = without_repeats(other_assumptions(answer).filter(|one| !is_deciding_default(answer, one)));
     assumed.extend(others.into_iter().map(|one| wording.describe_assumption(one)));
     let mut chain = from_outcome(estate, wording);
+    for (repaired, cause) in later_faults(answer).filter(|_| !outcome.verdict.is_success()) {
+        let clause = CallChainDescriber::of_chain(repaired).describe_cause(cause);
+        let clause = FaultClause { text: format!("once that is fixed: {}", clause.text), ..clause };
+        chain.causes.push(cause_to_sentence(&clause));
+        chain.clauses.causes.push(clause);
+    }
+    chain.clauses.needs_collector = needs_collector(answer);
     add_fixes(&mut chain, estate, answer, &[]);
     let doubtful = answer.deciding_defaults.iter().flatten().filter(|one| one.is_doubtful);
     ChainV1 {

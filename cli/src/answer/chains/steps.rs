@@ -6,6 +6,7 @@ use callboard_sim::delegation::account::Account;
 use callboard_sim::delegation::encryption::Cipher;
 use callboard_sim::delegation::s4u2self::AUTHORIZATION_ACCESS_GROUP;
 use callboard_sim::delegation::trust::{TrustDirection, TrustKind, logon_name};
+use callboard_sim::model::call::NameDoubt;
 use callboard_validator::import::UNNAMED_HOLDER;
 
 use super::arguments::AccountArguments;
@@ -82,6 +83,15 @@ impl CallChainWithFix<'_> {
                     ]
                 }),
             ),
+            AccountChange::RemoveSpn(_) if self.call_route.doubts_name(name, NameDoubt::CommonName) => {
+                let prompt = literal(&format!("Logon name of {}", logon_name(name)));
+                step(
+                    format!(
+                        "look up the logon name of {who}, which is a common name (CN); unless that account runs the service, remove {names} from it"
+                    ),
+                    spns.iter().map(|spn| format!("setspn -D {} (Read-Host -Prompt {prompt})", literal(spn))),
+                )
+            }
             AccountChange::RemoveSpn(_) => step(format!("remove {names} from {who}"), setspn("-D")),
             AccountChange::AllowDelegationTo(_) => step(
                 format!("allow {who} to delegate to {names} (constrained delegation)"),

@@ -85,6 +85,11 @@ impl<'a> CallChainDescriber<'a> {
         }
     }
 
+    pub(super) fn of_chain(chain: SimulatedChain<'a>) -> Self {
+        let SimulatedChain { call_route, role_placement, outcome, needed_fact } = chain;
+        CallChainDescriber { call_route, role_placement, outcome, needed_fact }
+    }
+
     pub(super) fn simulated(self) -> SimulatedChain<'a> {
         let CallChainDescriber { call_route, role_placement, outcome, needed_fact } = self;
         SimulatedChain { call_route, role_placement, outcome, needed_fact }

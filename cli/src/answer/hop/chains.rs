@@ -24,7 +24,11 @@ pub(crate) fn chains_answer(file: &str, chains: &[ChainV1], change: Option<&str>
     doubts.into_iter().for_each(|doubt| answer.lacks(doubt));
     let Some(worst) = ranked.first() else { return answer };
     if is_shown_in_full(&ranked) {
-        answer.add_first(MAX_LISTED_CAUSES, cause_statements(worst).map(|cause| vec![cause]).collect());
+        let stated = worst.clauses.causes.iter().rposition(|cause| cause.is_read).map_or(0, |last| last + 1);
+        answer.add_first(
+            MAX_LISTED_CAUSES.max(stated),
+            cause_statements(worst).map(|cause| vec![cause]).collect(),
+        );
         statements::add_path(&mut answer, worst);
     }
     statements::add_warnings(&mut answer, &ranked);

@@ -7,10 +7,13 @@ use super::statements;
 use crate::answer::chains::checks::place;
 use crate::answer::chains::describe_owner_nodes;
 use crate::answer::chains::error::describe_other_meaning;
+use crate::answer::chains::questions::RUN_COLLECTOR;
 use crate::answer::chains::wording::{display_server, service_on_server};
 use crate::answer::{Answer, Headline, Priority, Prominence, Statement};
 use crate::json::advice::AdviceV1;
-use crate::json::chains::{CauseKind, ChainErrorV1, ChainV1, ErrorCauseV1, FixClauses, NextQuestionV1};
+use crate::json::chains::{
+    CauseKind, ChainErrorV1, ChainV1, ErrorCauseV1, FaultClause, FixClauses, NextQuestionV1,
+};
 use crate::json::parts::{CommandV1, LabelV1, StepV1, ToneV1};
 use crate::reference::messages::Entry;
 use crate::reference::messages::logon::explanation;
@@ -125,12 +128,7 @@ fn causes_answer(
     let owners = describe_owner_nodes(chain).map(|owners| format!(", with {owners}")).unwrap_or_default();
     let mut answer = Answer::new(verdict.saying(summarize(chain, error, symptom) + &owners));
     statements::add_path(&mut answer, chain);
-    let warn = |fault: &StepV1| {
-        let clause = format!("the file shows another problem: {}", fault.text);
-        let commands = fault.commands.iter().filter(|_| chain.next_question.is_none()).cloned();
-        vec![Statement::new(LabelV1::Warning, clause).with_commands(commands)]
-    };
-    answer.add_first(1, chain.clauses.other_faults.iter().map(warn).collect());
+    add_other_faults(&mut answer, chain);
     statements::add_warnings(&mut answer, &[chain]);
     let Some(first) = error.causes.first() else {
         answer.add(Statement::new(
@@ -142,7 +140,7 @@ fn causes_answer(
     };
     let fix = statements::recommended_fix(chain)
         .or(chain.clauses.kerberos_fix.as_ref())
-        .filter(|_| first.kind == CauseKind::Simulated || first.is_stated);
+        .filter(|_| first.kind == CauseKind::Simulated || first.is_read);
     let question = chain.next_question.as_ref();
     let is_cause_open = question.is_some_and(|question| !question.is_for_fix);
     add_causes(&mut answer, &error.causes, question.is_none(), is_cause_open);
@@ -171,6 +169,13 @@ fn causes_answer(
             ));
             statements::add_fix(&mut answer, chain, fix, "unless the answer shows another fault, ");
         }
+        Some(fix) if error.causes.iter().any(is_unconfirmed_fault) => {
+            answer.add(Statement::new(
+                LabelV1::Caution,
+                "check each possible cause above first, because the fix may change",
+            ));
+            statements::add_fix(&mut answer, chain, fix, condition);
+        }
         Some(fix) => statements::add_fix(&mut answer, chain, fix, condition),
         None => {}
     }
@@ -181,6 +186,12 @@ fn causes_answer(
             Prominence::Verbose
         };
         answer.add_group(fix_for_cause(number, cause).into_iter().map(|one| one.weighing(weight)).collect());
+    }
+    if chain.clauses.needs_collector && !question.is_some_and(|question| question.needs_collector) {
+        let clause = "only the collector reads other domains and resource-based delegation; add its output with --answer";
+        let commands = [write_collector(file), CommandV1::on_server(RUN_COLLECTOR)];
+        let request = Statement::to_do(clause).with_commands(commands);
+        answer.add(if question.is_none() { request.claiming_next(Priority::Fetch) } else { request });
     }
     if let Some(question) = question {
         let port = chain.question.iter().filter(|_| chain.clauses.awaits_port && !is_cause_open);
@@ -195,6 +206,30 @@ fn causes_answer(
         answer.add_all(fix.and_then(|fix| last_checks(fix, follow_up)));
     }
     answer
+}
+
+/// Warns of every stated fault that is no cause of the message, and of one that is only assumed.
+fn add_other_faults(answer: &mut Answer, chain: &ChainV1) {
+    let warn = |fault: &FaultClause| {
+        let lead = if fault.is_fact { "the file shows" } else { "there may be" };
+        let command = fault.command.clone().filter(|_| chain.next_question.is_none());
+        vec![
+            Statement::new(LabelV1::Warning, format!("{lead} another problem: {}", fault.text))
+                .with_commands(command),
+        ]
+    };
+    let (read, assumed): (Vec<_>, Vec<_>) =
+        chain.clauses.other_faults.iter().partition(|fault| fault.is_read);
+    answer.add_first(read.len().max(1), read.into_iter().chain(assumed).map(warn).collect());
+}
+
+/// Whether the simulated chain has a cause, and its fix covers it, although it is no fact.
+fn is_unconfirmed_fault(cause: &ErrorCauseV1) -> bool {
+    !cause.is_stated && (cause.kind == CauseKind::Simulated || cause.is_read)
+}
+
+fn write_collector(file: &str) -> CommandV1 {
+    CommandV1::callboard(format!("hop {} --collector -o collect-chain.ps1", quote_argument(file)))
 }
 
 /// Offers the checks of the unread facts that no question has settled, as far as `--answer` can judge them.
@@ -233,6 +268,7 @@ fn add_next_step(answer: &mut Answer, first: &ErrorCauseV1, follow_up: &FollowUp
                 format!("run check 1, save its command line and output as {}, then run", follow_up.file);
             return answer.suggest(Priority::Fetch, &clause, &follow_up.arguments);
         }
+        _ if first.is_read => "run check 1, and add what it shows to the file".to_owned(),
         CauseKind::Check(Some(kind)) => format!(
             "run check 1 and judge it yourself; if it is good, add a [[logon-check]] with `kind = \"{}\"` and `passed = true` to the file",
             kind.name()
@@ -245,8 +281,7 @@ fn add_next_step(answer: &mut Answer, first: &ErrorCauseV1, follow_up: &FollowUp
 }
 
 fn ask(answer: &mut Answer, file: &str, question: &NextQuestionV1, follow_up: &FollowUp) {
-    let collector = format!("hop {} --collector -o collect-chain.ps1", quote_argument(file));
-    let preparation = question.needs_collector.then(|| CommandV1::callboard(collector));
+    let preparation = question.needs_collector.then(|| write_collector(file));
     let commands = preparation.into_iter().chain(question.command.lines().map(CommandV1::on_server));
     answer.add(Statement::to_do(format!("{} (read-only)", question.text)).with_commands(commands));
     let clause =
@@ -306,7 +341,8 @@ fn add_causes(answer: &mut Answer, causes: &[ErrorCauseV1], shows_checks: bool, 
     let is_shown = |cause: &&ErrorCauseV1| {
         cause.odds > Odds::Remote && (cause.is_stated || cause.kind == CauseKind::Message || !is_settled)
     };
-    let shown = causes.iter().take(MAX_CAUSES).take_while(is_shown).count().max(1);
+    let read = causes.iter().rposition(|cause| cause.is_read).map_or(0, |last| last + 1);
+    let shown = causes.iter().take(MAX_CAUSES.max(read)).take_while(is_shown).count().max(1);
     // A count would take as much room as the one line that it hides.
     let shown = if is_open && causes.len() == shown + 1 { causes.len() } else { shown };
     let lead = match causes {
@@ -315,8 +351,11 @@ fn add_causes(answer: &mut Answer, causes: &[ErrorCauseV1], shows_checks: bool, 
         [_] => "the only one that fits",
         _ => "most likely first",
     };
-    let rest =
-        if shown < causes.len() { format!("; {} more (-v)", causes.len() - shown) } else { String::new() };
+    let rest = if shown < causes.len() && !is_settled {
+        format!("; {} more (-v)", causes.len() - shown)
+    } else {
+        String::new()
+    };
     let steps = causes[..shown]
         .iter()
         .map(|cause| if shows_checks { check(cause) } else { StepV1::new(&cause.text, []) });
@@ -329,15 +368,25 @@ fn add_causes(answer: &mut Answer, causes: &[ErrorCauseV1], shows_checks: bool, 
             statement.with_commands([CommandV1::on_server(&cause.command)]).weighing(Prominence::Verbose),
         );
     }
-    for (number, StepV1 { text, commands }) in (1..).zip(causes.iter().map(check)).skip(shown) {
-        group.push(
-            Statement::new(LabelV1::Cause, format!("({number}) {text}"))
-                .with_commands(commands)
-                .weighing(Prominence::Verbose),
-        );
+
+    let mut hidden = 0;
+    for (number, cause) in (1..).zip(causes).skip(shown) {
+        let StepV1 { text, commands } = check(cause);
+        let label = if is_settled && !cause.is_stated { "possible: " } else { "" };
+        let statement =
+            Statement::new(LabelV1::Cause, format!("({number}) {label}{text}")).with_commands(commands);
+        let has_line = cause.is_read || causes[0].is_stated && is_settled && is_unconfirmed_fault(cause);
+        hidden += usize::from(!has_line);
+        group.push(if has_line { statement } else { statement.weighing(Prominence::Verbose) });
     }
+
     // The checks are work for the reader, so scripts find them in `to_do`.
-    answer.add_group(group.into_iter().map(|cause| cause.with_advice(AdviceV1::default())).collect());
+    let count =
+        Statement::new(LabelV1::Cause, format!("{} (-v)", count_with_noun(hidden, "other possible cause")));
+    let count = (is_settled && hidden > 0).then(|| count.weighing(Prominence::Count).without_advice());
+    answer.add_group(
+        group.into_iter().map(|cause| cause.with_advice(AdviceV1::default())).chain(count).collect(),
+    );
 }
 
 fn fix_for_cause(number: usize, cause: &ErrorCauseV1) -> Vec<Statement> {

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use callboard_sim::call_chain::{ChainVerdict, HopProtocol, Odds};
+use callboard_validator::document::keys::Key;
 use callboard_validator::files::BUILT_IN_FILE_PREFIX;
 
 use crate::analysis::chains::without_repeats;
@@ -137,7 +138,11 @@ pub(crate) fn handover(fix: &FixClauses) -> Statement {
             "hand the fix to your administrators; --show fixes says who can do each step",
         );
     }
-    Statement::next(Priority::Proceed, format!("hand the fix to {}", fix.who.join("; and to ")))
+    let is_covered = |who: &str| {
+        who.split_once(", or ").is_some_and(|(first, _)| fix.who.iter().any(|other| other == first))
+    };
+    let needed = Vec::from_iter(fix.who.iter().map(String::as_str).filter(|who| !is_covered(who)));
+    Statement::next(Priority::Proceed, format!("hand the fix to {}", needed.join("; and to ")))
 }
 
 /// Adds the safest fix, and counts the others.
@@ -167,11 +172,16 @@ pub(super) fn add_fix(answer: &mut Answer, chain: &ChainV1, best: &FixClauses, c
 pub(super) fn add_question(answer: &mut Answer, chain: &ChainV1) {
     let Some(question) = &chain.question else { return };
     answer.add(Statement::new(LabelV1::Unknown, &question.text));
-    let clause = format!(
-        "look it up{}, and add it to the file as `{}`",
-        place(question.run_on.as_deref()),
-        question.key
-    );
+    // Only the output itself links a logon name to its common name.
+    let clause = if question.key == Key::ServicePrincipalName.name() {
+        "run this, save its command line and output, and add that file with --answer".to_owned()
+    } else {
+        format!(
+            "look it up{}, and add it to the file as `{}`",
+            place(question.run_on.as_deref()),
+            question.key
+        )
+    };
     answer.add(
         Statement::to_do(clause)
             .with_commands([CommandV1::on_server(&question.command)])
@@ -212,7 +222,7 @@ pub(super) fn add_defaults(answer: &mut Answer, file: &str, chain: &ChainV1) {
         return;
     }
     let unread = recommended_fix(chain).and_then(|fix| premises(fix, Odds::Common));
-    if !defaults.is_empty() || unread.is_some() {
+    if !defaults.is_empty() || unread.is_some() || chain.clauses.needs_collector {
         suggest_collector(answer, file, "verify the assumptions first");
     }
     answer.add_all(unread);

@@ -5,6 +5,7 @@ mod checks;
 mod clocks;
 pub mod code_or_message;
 mod input;
+mod logon;
 mod logs;
 pub mod moment;
 pub mod placement;

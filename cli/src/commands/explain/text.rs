@@ -49,6 +49,10 @@ impl TextQuery<'_> {
             Some(Recognition::Sure(complaint)) => Some(complaint),
             None => None,
         };
+        if let Some(answer) = self.ask_hop(found, complaint, io) {
+            return Ok(answer);
+        }
+
         let examined = self.cluster.map(|path| examine(path, io));
         if let Some(Err(error)) = &examined {
             io.notify(NoticeKind::Warning, format!("the answer does not use your cluster: {error}"))?;

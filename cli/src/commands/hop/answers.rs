@@ -84,13 +84,18 @@ pub(super) fn apply(paths: &[PathBuf], estate: &str, io: &mut Io<'_>) -> Result<
                 // A check that could not run decides nothing, but the earlier answers still count.
                 Err(error) => answers.remarks = import::why_checks_prove_nothing(&text).ok_or(error)?,
             }
-            answers.replies.extend(ChainQuestion::all_answered_by(&text).into_iter().map(Reply::To));
-            answers.searched_hosts.extend(ChainQuestion::searched_hosts(&text));
+            let hosts = ChainQuestion::searched_hosts(&text);
+            for question in ChainQuestion::all_answered_by(&text) {
+                let is_collected = question == ChainQuestion::Directory && hosts.is_empty();
+                answers.replies.push(if is_collected { Reply::Collected } else { Reply::To(question) });
+            }
+            answers.searched_hosts.extend(hosts);
         }
         answers.files.push(name);
     }
     // The search of the directory also covers the SPN with a port that only a later answer gives.
-    if !answers.searched_hosts.is_empty() && answers.replies.len() > 1 {
+    let has_search = !answers.searched_hosts.is_empty() || answers.replies.contains(&Reply::Collected);
+    if has_search && answers.replies.len() > 1 {
         for name in &merged {
             merge(name, estate, &mut folder, io.files.as_ref())?;
         }

@@ -8,7 +8,7 @@ use clap::ValueEnum;
 
 use crate::text::phrases::{display_host, join_list, singular_or_plural};
 
-#[derive(Debug, clap::Args)]
+#[derive(Debug, Default, clap::Args)]
 pub(super) struct DomainChange {
     /// Show what stops working when the domain controllers get this update, such as 2026-04
     #[arg(long, value_name = "YEAR-MONTH")]

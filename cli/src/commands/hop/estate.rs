@@ -17,12 +17,14 @@ use callboard_validator::finding::{Report, Severity};
 use clap::ValueEnum;
 
 use super::KdcOption;
+use super::answers::Answers;
 use super::domain_change::DomainChange;
 use super::selection::HopFilter;
 use crate::analysis::chains::readings::{logon_errors_in, support};
 use crate::analysis::store_access;
 use crate::answer::hop::error::FollowUp;
 use crate::answer::hop::package_stores;
+use crate::answer::logon::HopOpinion;
 use crate::answer::phrases::packages::describe_assumed_users;
 use crate::answer::{self, Answer};
 use crate::commands::accepted::Accepted;
@@ -136,12 +138,71 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let name = inputs::resolve_estate(path, io)?;
     let message =
         args.error.as_ref().map(|argument| super::message::read(argument, &name, io)).transpose()?;
-    let mut answers = super::answers::apply(&args.answers, &name, io)?;
-    let errors = message.as_deref().map(logon_errors_in).unwrap_or_default();
-    let (mut estate, report) = read_estate_cluster_optional(&name, io)?;
+    let answers = super::answers::apply(&args.answers, &name, io)?;
+    let (estate, report) = read_estate_cluster_optional(&name, io)?;
     if args.collector {
         return super::collector::print_script(&name, &estate, &report, io);
     }
+
+    let examined = examine(args, &name, (estate, &report), message.as_deref(), answers, io)?;
+    let Examined { estate, chains, rows, hops, answers, .. } = &examined;
+    write_hop_results(args, &name, hops, Simulated { estate, chains, requests: rows }, answers.clone(), io)?;
+    exit_code(args, &examined, io)
+}
+
+/// Returns what `hop` says about an estate that the user has named as `path`, for `explain`.
+pub(in crate::commands) fn consult(
+    path: &str,
+    name: &str,
+    message: Option<&str>,
+    io: &mut Io<'_>,
+) -> Result<HopOpinion, Error> {
+    let args = Args {
+        estate: Some(path.into()),
+        error: None,
+        answers: Vec::new(),
+        collector: false,
+        clients: Vec::new(),
+        targets: Vec::new(),
+        as_stated: false,
+        mode: KdcOption(KdcMode::Windows),
+        change: DomainChange::default(),
+        fail_on: Vec::new(),
+        format: HopsFormat::Text,
+        view: VerbosityOptions::default(),
+    };
+    let (estate, report) = read_estate_cluster_optional(name, io)?;
+    let Examined { hops, answers, stated_clients, .. } =
+        examine(&args, name, (estate, &report), message, Answers::default(), io)?;
+
+    let has_ssis_double_hop = hops.hops.iter().any(|request| {
+        request.outcome == RequestVerdict::DeniedDoubleHop && stated_clients.contains(&request.client)
+    });
+    Ok(HopOpinion { answer: join_answers(answers), chains: hops.chains, has_ssis_double_hop })
+}
+
+/// The simulated chains and SSIS requests of an estate.
+struct Examined {
+    /// The estate, with a client on each node if it has package stores.
+    estate: Estate,
+    stated_clients: Vec<String>,
+    has_ssis: bool,
+    chains: Vec<ChainAnswer>,
+    rows: Vec<Row>,
+    hops: HopsV1,
+    /// The short answers about the chains and about the package stores.
+    answers: (Option<Answer>, Option<Answer>),
+}
+
+fn examine(
+    args: &Args,
+    name: &str,
+    (mut estate, report): (Estate, &Report),
+    message: Option<&str>,
+    mut answers: Answers,
+    io: &mut Io<'_>,
+) -> Result<Examined, Error> {
+    let errors = message.map(logon_errors_in).unwrap_or_default();
     let baseline = args.change.apply_to_estate(&mut estate);
     let has_ssis = estate.services.ids().any(|one| estate.is_ssis(one));
     // Without SSIS, an estate with calls has nobody who could open a package store.
@@ -150,16 +211,15 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let estate = if has_stores { with_client_on_each_node(estate) } else { estate };
     let filter = HopFilter::new(&estate, has_stores, &args.clients, &args.targets)?;
     let (error, mut chains) =
-        first_that_fits(&errors, |error| simulate_chains(&estate, &filter, args, baseline, error, &name))?;
+        first_that_fits(&errors, |error| simulate_chains(&estate, &filter, args, baseline, error, name))?;
     let error = error.as_ref();
     answers.set_aside_other_servers(&chains);
     // A message that no chain can produce is taken for one from the SSIS service.
-    let ssis_message =
-        message.as_deref().filter(|_| has_ssis && chains.iter().all(|chain| chain.error_trace.is_none()));
+    let ssis_message = message.filter(|_| has_ssis && chains.iter().all(|chain| chain.error_trace.is_none()));
     let rows = if error.is_some() && ssis_message.is_none() {
         Vec::new()
     } else {
-        simulate_store_access(&estate, &filter, args, &name)?
+        simulate_store_access(&estate, &filter, args, name)?
     };
     if ssis_message.is_some() && !rows.is_empty() {
         chains.clear();
@@ -171,7 +231,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         } else {
             "package store of SSIS and no `[[call]]`"
         };
-        return Err(Error::NothingFound { name, what });
+        return Err(Error::NothingFound { name: name.to_owned(), what });
     }
     let mut hops = HopsV1::of(&estate, args.mode.0, &rows);
     let to_json = |chain| match &error {
@@ -188,17 +248,17 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
             earlier.domain.controller_policy = policy;
             earlier.domain.clear_directory_cache();
             let before =
-                HopsV1::of(&earlier, args.mode.0, &simulate_store_access(&earlier, &filter, args, &name)?);
+                HopsV1::of(&earlier, args.mode.0, &simulate_store_access(&earlier, &filter, args, name)?);
             effect = Some(package_stores::describe_lost_access(&change, &before, &hops));
         }
-        let mut answer = package_stores::package_store_access_answer(&name, &estate, (&rows, &hops), effect);
+        let mut answer = package_stores::package_store_access_answer(name, &estate, (&rows, &hops), effect);
         answer.state(LabelV1::Assumed, describe_assumed_users(&estate));
         if !hops.hops.iter().all(package_stores::is_access_allowed) {
-            add_ssis_remedy(&mut answer, &name, &estate, &report, io);
+            add_ssis_remedy(&mut answer, name, &estate, report, io);
         }
         if let Some(message) = ssis_message {
             answer = answer::hop::ssis_error::with_message(
-                (&name, &estate),
+                (name, &estate),
                 answer,
                 &requests_of(&stated_clients, &hops),
                 recognize_for_ssis(message),
@@ -209,37 +269,42 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let mut chains_answer = match &error {
         _ if hops.chains.is_empty() => None,
         Some(error) => Some(answer::hop::error::error_answer(
-            &name,
+            name,
             &hops.chains,
-            message.as_deref().unwrap_or_default(),
+            message.unwrap_or_default(),
             error,
-            &follow_up(args, message.as_deref().unwrap_or_default(), &answers.files),
+            &follow_up(args, message.unwrap_or_default(), &answers.files),
         )),
-        None => Some(build_chain_answer(&name, &estate, &hops, args, baseline)),
+        None => Some(build_chain_answer(name, &estate, &hops, args, baseline)),
     };
     if let Some(answer) = stores_answer.as_mut().or(chains_answer.as_mut()) {
         answer.state_first(MAX_REMARKS, LabelV1::Note, answers.remarks);
-        add_estate_problems(answer, &name, &estate, &report, !rows.is_empty());
-        answer::checkup::accepted::add_all(answer, Accepted::read(&name, io).map(|one| one.words).as_ref());
+        add_estate_problems(answer, name, &estate, report, !rows.is_empty());
+        answer::checkup::accepted::add_all(answer, Accepted::read(name, io).map(|one| one.words).as_ref());
         answer::hop::qualify_if_cluster_is_down(answer, &estate, &hops);
     }
     if let (Some(answer), None) = (&chains_answer, &stores_answer) {
         hops.assumed.clone_from(&answer.assumed);
     }
-    write_hop_results(
-        args,
-        &name,
-        &hops,
-        Simulated { estate: &estate, chains: &chains, requests: &rows },
-        (chains_answer, stores_answer),
-        io,
-    )?;
+    Ok(Examined {
+        estate,
+        stated_clients,
+        has_ssis,
+        chains,
+        rows,
+        hops,
+        answers: (chains_answer, stores_answer),
+    })
+}
+
+fn exit_code(args: &Args, examined: &Examined, io: &mut Io<'_>) -> Result<Exit, Error> {
+    let Examined { estate, stated_clients, rows, hops, .. } = examined;
     let is_checked = |row: &Row| {
         let client = &estate.clients[row.client];
         let is_asked_for = !client.is_assumed || !args.clients.is_empty();
-        has_ssis
+        examined.has_ssis
             && stated_clients.contains(&client.name)
-            && (is_asked_for || store_access::concerns_everybody(&estate, row))
+            && (is_asked_for || store_access::concerns_everybody(estate, row))
     };
     let requests =
         Vec::from_iter(rows.iter().zip(&hops.hops).filter(|(row, _)| is_checked(row)).map(|(_, hop)| hop));

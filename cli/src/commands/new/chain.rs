@@ -7,8 +7,8 @@ use clap::builder::{EnumValueParser, PossibleValue, TypedValueParser};
 
 use super::draft::Draft;
 use super::invalid;
-use super::questions::Answers;
-use super::replies::given_name;
+use super::questions::{Answers, IfUnknown};
+use super::replies::{Reply, given_name};
 use crate::error::Error;
 
 #[derive(Debug, Default, PartialEq, clap::Args)]
@@ -128,6 +128,20 @@ impl Answers for ChainAnswers {
         }
     }
 
+    fn if_unknown(option: &str) -> IfUnknown {
+        match option {
+            "--system" => IfUnknown::AskAgain("ask the user who gets the error"),
+            "--via" => IfUnknown::AskAgain(
+                "choose what the user opens first, or type none if that is the server that refuses the logon",
+            ),
+            "--to" => IfUnknown::AskAgain(
+                "choose the service that refuses the logon; \"Login failed\" comes from SQL Server",
+            ),
+            "--alias" | "--via-alias" => IfUnknown::PassOn,
+            _ => IfUnknown::UseDefault,
+        }
+    }
+
     fn applies(&self, option: &str) -> bool {
         self.via.is_some() || !option.starts_with("--via-")
     }
@@ -160,6 +174,12 @@ impl Answers for ChainAnswers {
         for service in &services {
             service.add_to(&mut draft, caller);
             caller = &service.name;
+        }
+        for (service, alias) in services.iter().rev().zip([&self.alias, &self.via_alias]) {
+            if alias.as_deref().and_then(Reply::recognize) == Some(Reply::DoNotKnow) {
+                draft
+                    .assume(format!("{} is called by the name of its server, not by an alias", service.name));
+            }
         }
         draft.assume("nobody has set up delegation, and only the usual SPNs exist");
         Ok(draft)

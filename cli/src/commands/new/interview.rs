@@ -1,6 +1,6 @@
 //! Asks the questions of `new` in a terminal, and checks each answer before the next question.
 
-use super::questions::{self, Answers, Choice, Question};
+use super::questions::{self, Answers, Choice, IfUnknown, Question};
 use super::replies::Reply;
 use super::{invalid, refuse_invalid};
 use crate::error::Error;
@@ -32,7 +32,7 @@ impl Interview {
                 self.0.truncate(answered.pop().unwrap_or_default());
                 continue;
             }
-            let checked = interpret(question, &typed).and_then(|value| {
+            let checked = interpret::<A>(question, &typed).and_then(|value| {
                 self.0.push(value.map(|value| format!("{}={value}", question.option)));
                 self.check::<A>(&questions[position + 1..], io)
             });
@@ -106,7 +106,7 @@ fn prompt(question: &Question, io: &mut Io<'_>) -> Result<String, Error> {
 }
 
 /// Returns the value for the option, or `None` for its default.
-fn interpret(question: &Question, typed: &str) -> Result<Option<String>, String> {
+fn interpret<A: Answers>(question: &Question, typed: &str) -> Result<Option<String>, String> {
     let reply = reply_to(question, typed);
     let is_meant = |(number, choice): &(usize, &Choice)| {
         typed.parse() == Ok(*number)
@@ -120,7 +120,11 @@ fn interpret(question: &Question, typed: &str) -> Result<Option<String>, String>
 
     let asks_for_name = question.choices.is_empty();
     let is_skipped = match reply {
-        Some(Reply::DoNotKnow) => true,
+        Some(Reply::DoNotKnow) => match A::if_unknown(&question.option) {
+            IfUnknown::UseDefault => true,
+            IfUnknown::PassOn => return Ok(Some(typed.to_owned())),
+            IfUnknown::AskAgain(help) => return Err(format!("the result depends on this answer; {help}")),
+        },
         Some(Reply::No) => asks_for_name || question.default == Some(NONE),
         Some(Reply::Yes) => false,
         None => typed.is_empty(),

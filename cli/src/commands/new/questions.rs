@@ -16,11 +16,25 @@ pub(in crate::commands) trait Answers: clap::Args + Default + PartialEq {
     /// Returns the meaning of a skipped question, or `None` if it needs an answer.
     fn default_of(option: &str) -> Option<&'static str>;
 
+    /// Says what becomes of the reply "don't know".
+    fn if_unknown(_option: &str) -> IfUnknown {
+        IfUnknown::UseDefault
+    }
+
     /// Returns false for a question that the earlier answers make pointless.
     fn applies(&self, option: &str) -> bool;
 
     /// Makes the estate. `windows` is the global option. An error names the later of two conflicting options.
     fn to_draft(&self, windows: Option<WindowsVersion>) -> Result<Draft, Error>;
+}
+
+/// The ways to go on after the reply "don't know".
+pub(in crate::commands) enum IfUnknown {
+    UseDefault,
+    /// The option gets the reply, so that the estate can list its default as an assumption.
+    PassOn,
+    /// No default is safe. The text says how to find the answer.
+    AskAgain(&'static str),
 }
 
 #[derive(Debug, Serialize)]

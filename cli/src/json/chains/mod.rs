@@ -5,7 +5,7 @@ pub(crate) mod edits;
 
 use std::collections::BTreeMap;
 
-use callboard_sim::call_chain::{ChainVerdict, HopProtocol, Odds};
+use callboard_sim::call_chain::{ChainFault, ChainVerdict, HopProtocol, Odds};
 use callboard_sim::model::logon_check::CheckKind;
 use schemars::JsonSchema;
 use serde::Serialize;
@@ -13,7 +13,7 @@ use serde::Serialize;
 pub use edits::EstateEditV1;
 
 use super::hops::ProtocolExchangeV1;
-use super::parts::StepV1;
+use super::parts::{CommandV1, StepV1};
 
 /// The result of one chain of calls from a client through services, for one placement of its roles.
 #[derive(Debug, Clone, Serialize, JsonSchema)]
@@ -100,17 +100,30 @@ pub struct ChainV1 {
 pub(crate) struct ChainClauses {
     pub(crate) summary: String,
     /// The causes, each with the command that settles it, if there is one.
-    pub(crate) causes: Vec<StepV1>,
+    pub(crate) causes: Vec<FaultClause>,
     pub(crate) fixes: Vec<FixClauses>,
     pub(crate) kerberos_fix: Option<FixClauses>,
     /// The faults that would give another message than that of `--error`.
-    pub(crate) other_faults: Vec<StepV1>,
+    pub(crate) other_faults: Vec<FaultClause>,
     /// The failed checks that stop the chain.
     pub(crate) failed_checks: Vec<ErrorCauseV1>,
     /// Whether the safest fix is held back until a port is known.
     pub(crate) awaits_port: bool,
     /// Whether an undocumented behavior or a missing fact is among the causes.
     pub(crate) has_doubt: bool,
+    /// Whether only the collector can settle one of the causes.
+    pub(crate) needs_collector: bool,
+}
+
+/// A fault of a chain in words, and how far the estate shows it.
+#[derive(Debug, Clone)]
+pub(crate) struct FaultClause {
+    pub(crate) fault: ChainFault,
+    pub(crate) text: String,
+    /// The command that settles it, if it is a doubt.
+    pub(crate) command: Option<CommandV1>,
+    pub(crate) is_read: bool,
+    pub(crate) is_fact: bool,
 }
 
 /// The clauses behind a [`ChainFixV1`].
@@ -213,9 +226,12 @@ pub struct ErrorCauseV1 {
     pub confirmed_by: &'static str,
     /// The risks of that cure.
     pub cautions: Vec<String>,
-    /// Whether the estate states the cause.
+    /// Whether the estate states the cause, and no usual value of an unread setting would remove it.
     #[serde(rename = "stated")]
     pub is_stated: bool,
+    /// Whether the estate states the wrong setting, which may still be the cause only on a condition.
+    #[serde(skip)]
+    pub(crate) is_read: bool,
     #[serde(skip)]
     pub(crate) odds: Odds,
     #[serde(skip)]

@@ -38,6 +38,11 @@ pub(crate) fn recognize_for_ssis(message: &str) -> Option<SsisError> {
 }
 
 impl MessageSearchResult {
+    /// Whether an event quotes the error, which is then about the logon of a service and not of a user.
+    pub(crate) fn is_inside_event(&self) -> bool {
+        self.outer.is_some_and(|outer| outer.codes.iter().any(|code| code.event_source().is_some()))
+    }
+
     /// Returns the logon error that the best match is.
     pub(crate) fn logon_error(&self, message: &str) -> ReportedError {
         report(message, self.matches.iter().copied().take(1).filter(|entry| self.advice_applies(entry)))

@@ -4,6 +4,7 @@ use callboard_sim::call_chain::{Odds, Symptom};
 use callboard_sim::delegation::account_state::AccountState;
 use callboard_sim::model::fact::{ChainFact, FactOwner};
 use callboard_sim::model::logon_check::{CallEnd, CheckKind, LogonCheck};
+use callboard_sim::model::service_type::ServiceType;
 
 use super::{Situation, findings};
 
@@ -52,7 +53,8 @@ pub(crate) enum Restart {
 /// One cause. `answer::chains::error` fills in the `{placeholders}`.
 pub(crate) struct LogonCause {
     pub(crate) id: &'static str,
-    /// The messages that it can give, each with the odds that it is behind that one.
+    /// The messages that it can give, each with the odds that it is behind that one. Their
+    /// [`VAGUER_MESSAGES`] are implied.
     pub(super) gives: &'static [(Symptom, Odds)],
     pub(crate) applies: fn(&Situation<'_>) -> bool,
     /// The circumstance that it needs, for a reader without a chain; empty if it is the usual one.
@@ -66,9 +68,42 @@ pub(crate) struct LogonCause {
     pub(crate) cure: &'static str,
 }
 
+/// The failures of Kerberos, each with the vaguer messages in which some kind of service reports it.
+const VAGUER_MESSAGES: [(Symptom, &[Symptom]); 5] = {
+    use Symptom::*;
+    const REFUSALS: &[Symptom] = &[SspiContext, Unauthorized, AccessDenied, ProxyWithoutTicket];
+    [
+        (WrongKey, REFUSALS),
+        (EncryptionType, REFUSALS),
+        (AccountBlocked, REFUSALS),
+        (AuthenticationFirewall, REFUSALS),
+        (Anonymous, &[Unauthorized, AccessDenied, ProxyWithoutTicket]),
+    ]
+};
+
 impl LogonCause {
     pub(crate) fn odds(&self, symptom: Symptom) -> Option<Odds> {
+        self.own_odds(symptom).or_else(|| self.failures_worded_as(symptom).next().map(|_| Odds::Rare))
+    }
+
+    /// Returns the odds for the message of a call. Remoting has words of its own for some failures.
+    pub(crate) fn odds_at(&self, call: &Situation<'_>) -> Option<Odds> {
+        let symptom = call.error.symptom;
+        let has_own_words = call.goes_to(ServiceType::WinRm)
+            && symptom == Symptom::AccessDenied
+            && self
+                .failures_worded_as(symptom)
+                .all(|failure| matches!(failure, Symptom::WrongKey | Symptom::Anonymous));
+        if has_own_words { self.own_odds(symptom) } else { self.odds(symptom) }
+    }
+
+    fn own_odds(&self, symptom: Symptom) -> Option<Odds> {
         self.gives.iter().find(|(one, _)| *one == symptom).map(|(_, odds)| *odds)
+    }
+
+    fn failures_worded_as(&self, symptom: Symptom) -> impl Iterator<Item = Symptom> {
+        let fitting = VAGUER_MESSAGES.into_iter().filter(move |(_, messages)| messages.contains(&symptom));
+        fitting.map(|(failure, _)| failure).filter(|failure| self.own_odds(*failure).is_some())
     }
 
     pub(crate) fn kind(&self) -> Option<CheckKind> {
@@ -152,5 +187,38 @@ impl LogonCause {
             || cuts_off
                 && self.end() == CallEnd::Caller
                 && matches!(symptom, Anonymous | UsesNtlm | ProxyWithoutTicket)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use callboard_sim::model::service_type::SERVICE_TYPES;
+
+    use super::*;
+    use crate::reference::messages::logon::recognize;
+    use crate::reference::symptoms::all_causes;
+
+    #[test]
+    fn a_cause_is_listed_for_each_message_in_which_a_service_reports_its_failure() {
+        for service in SERVICE_TYPES {
+            let messages = service.refusal_messages;
+            let of_delegation =
+                service.delegation_failure_messages.iter().map(|(_, text)| (Symptom::Anonymous, *text));
+            let of_refusal = [
+                (Symptom::WrongKey, messages.wrong_ticket_key_message),
+                (Symptom::EncryptionType, messages.other_refusal_message),
+                (Symptom::AccountBlocked, messages.other_refusal_message),
+                (Symptom::AuthenticationFirewall, messages.other_refusal_message),
+                (Symptom::Anonymous, messages.anonymous_logon_message),
+            ];
+
+            for (failure, message) in of_refusal.into_iter().chain(of_delegation) {
+                let message = message.replace("{host}", "S1").replace("{message}", "ANONYMOUS LOGON");
+                let symptom = recognize(&message).symptom;
+                for cause in all_causes().filter(|cause| cause.odds(failure).is_some()) {
+                    assert!(cause.odds(symptom).is_some(), "{} is no cause of: {message}", cause.id);
+                }
+            }
+        }
     }
 }

@@ -9,7 +9,7 @@ use callboard_sim::model::logon_check::CheckKind as Kind;
 use callboard_sim::model::service_type::ServiceType;
 
 use super::cause::Proof::*;
-use super::cause::{LogonCause, Place};
+use super::cause::{Finding, LogonCause, Place};
 use super::commands::*;
 use super::findings;
 
@@ -332,7 +332,7 @@ pub(crate) static CAUSES: &[LogonCause] = &[
     },
     LogonCause {
         id: "ntlm-refused",
-        gives: &[(UntrustedDomain, Occasional)],
+        gives: &[(UntrustedDomain, Occasional), (Unauthorized, Rare), (AccessDenied, Rare)],
         applies: |call| {
             let may_be_blocked = !call.route.states(&FactOwner::Directory, ChainFact::Ntlm);
             call.has_ticket() && (may_be_blocked || call.lacks_fact_of_user(ChainFact::MemberOf))
@@ -506,6 +506,17 @@ pub(crate) static CAUSES: &[LogonCause] = &[
         cure: "run klist purge on the client, and connect again",
     },
     LogonCause {
+        id: "server-in-other-domain",
+        gives: &[(Anonymous, Rare)],
+        applies: |call| call.is_delegated() && call.may_be_outside_domain(),
+        only: "across domains",
+        text: "{host} is in another domain, which the list for constrained delegation does not reach",
+        check: (Place::Anywhere, "setspn -F -Q {host-spn}"),
+        sign: "an account in another domain, or none",
+        proof: Derived(|_| Finding::Open),
+        cure: "add the [[directory.trust]] to the file, and run this again",
+    },
+    LogonCause {
         id: "caller-without-credentials",
         gives: &[(Anonymous, Usual)],
         applies: |call| call.hop == 0 && call.is_remote(),
@@ -573,7 +584,7 @@ pub(crate) static CAUSES: &[LogonCause] = &[
     },
     LogonCause {
         id: "servers-ciphers",
-        gives: &[(WrongKey, Common)],
+        gives: &[(WrongKey, Common), (SspiContext, Common)],
         applies: |call| call.is_remote(),
         only: "",
         text: "the policy of {server} forbids the encryption type of the ticket",
@@ -607,7 +618,11 @@ pub(crate) static CAUSES: &[LogonCause] = &[
     LogonCause {
         id: "selective-authentication",
         gives: &[(AuthenticationFirewall, Usual)],
-        applies: |call| call.is_remote(),
+        applies: |call| {
+            call.is_remote()
+                && (matches!(call.error.symptom, AuthenticationFirewall | Unknown)
+                    || call.may_cross_selective_trust())
+        },
         only: "",
         text: "a trust has selective authentication, and {user} is not \"Allowed to authenticate\" on {server}",
         check: (Place::Anywhere, "Get-ADTrust -Filter * | Format-Table Name, SelectiveAuthentication"),

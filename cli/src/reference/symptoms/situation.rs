@@ -3,6 +3,7 @@
 use callboard_sim::call_chain::{
     CallRoute, CheckedCall, HopOutcome, HopProtocol, ReportedError, ServiceEndpoint, Symptom,
 };
+use callboard_sim::delegation::trust::TrustPath;
 use callboard_sim::model::call::{Call, CallAccount, SqlDriver, short_host_name};
 use callboard_sim::model::fact::{ChainFact, FactOwner};
 use callboard_sim::model::service_type::ServiceType;
@@ -145,6 +146,12 @@ impl<'a> Situation<'a> {
         !self.to.has_domain_account()
             && (self.route.has_foreign_suffix(&self.to.service.host)
                 || self.route.lacks_account(&self.to.host_account()))
+    }
+
+    /// Whether the caller crosses a trust of which the estate says nothing. The simulation tries those that it lists.
+    pub(super) fn may_cross_selective_trust(&self) -> bool {
+        let call = self.checked();
+        matches!(self.route.trusts.path(&call.calling_account(), &call.key_account()), TrustPath::Unstated(_))
     }
 
     /// Whether the service has an account whose password a person sets.
