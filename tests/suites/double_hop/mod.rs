@@ -1,5 +1,6 @@
 //! Kerberos delegation and `hop`.
 
+mod any_hop;
 mod any_ssis;
 mod chain_fixes;
 mod chain_laws;
