@@ -1,7 +1,7 @@
 //! Answers the questions of `hop --error` from the true state of a chain.
 
 use callboard_sim::call_chain::{CallRoute, HopProtocol};
-use callboard_sim::delegation::account::UserAccountControl;
+use callboard_sim::delegation::account::{Account, UserAccountControl};
 use callboard_sim::delegation::account_state::AccountState;
 use callboard_sim::delegation::encryption::EncTypes;
 use callboard_sim::delegation::forwarded_tgt::TgtForwarding;
@@ -21,6 +21,36 @@ fn list_in<'a>(block: &'a str, variable: &str) -> Vec<&'a str> {
     list.split('\'').skip(1).step_by(2).collect()
 }
 
+fn control_bits(account: &Account) -> u32 {
+    (0..32).map(|bit| 1 << bit).filter(|bit| account.flags.has(UserAccountControl::from_bits(*bit))).sum()
+}
+
+/// Prints what the collector adds to the first answer: the accounts with resource-based delegation.
+fn print_collected(truth: &CallRoute) -> String {
+    let in_domain = |name: &String| format!("contoso.example\\{name}");
+    let describe = |account: &Account| {
+        json!({
+            "Name": in_domain(&account.name),
+            "Class": if account.name.ends_with('$') { "computer" } else { "user" },
+            "Control": control_bits(account),
+            "Spns": account.spns,
+            "DelegatesTo": account.allowed_to_delegate_to,
+            "AcceptsDelegationFrom": Vec::from_iter(account.allowed_to_act.iter().map(in_domain)),
+            "PasswordIsOlderThanAes": !account.has_aes_keys,
+            "EncryptionTypes": account.enc_types.map(EncTypes::bits),
+        })
+    };
+    let accounts = truth.directory.accounts.iter().filter(|account| !account.allowed_to_act.is_empty());
+
+    let facts = json!({
+        "schema": "chain-facts/1",
+        "computer": { "Name": "ADMIN1", "Domain": "contoso.example" },
+        "domains": [{ "Name": "contoso.example", "NetbiosName": "CONTOSO", "Forest": "contoso.example" }],
+        "accounts": Vec::from_iter(accounts.map(describe)),
+    });
+    format!("{facts:#}")
+}
+
 fn print_directory(truth: &CallRoute, block: &str) -> Vec<String> {
     let (names, searched) = (list_in(block, "names"), list_in(block, "spns"));
     let mut lines = vec!["domain: contoso.example\nnow: 1".to_owned()];
@@ -31,9 +61,7 @@ fn print_directory(truth: &CallRoute, block: &str) -> Vec<String> {
         if !names.contains(&account.name.as_str()) && !account.spns.iter().any(is_searched) {
             continue;
         }
-        let bits =
-            (0..32).map(|bit| 1 << bit).filter(|bit| account.flags.has(UserAccountControl::from_bits(*bit)));
-        lines.push(format!("account: {}\nuseraccountcontrol:{}", account.name, bits.sum::<u32>()));
+        lines.push(format!("account: {}\nuseraccountcontrol:{}", account.name, control_bits(account)));
         let computed = if account.states.contains(&AccountState::LockedOut) { 16 } else { 0 };
         lines.push(format!("msds-user-account-control-computed: {computed}\naccountexpires: 0"));
         lines.extend(account.spns.iter().map(|spn| format!("serviceprincipalname:{spn}")));
@@ -159,6 +187,7 @@ pub fn answer_all(
         let health = || print_health(&chain["next_question"]["run_on"], hidden);
         answers.push(match id {
             _ if block == "klist -f" => print_tickets(truth, hidden),
+            "directory" if block.contains("collect-chain.ps1") => print_collected(truth),
             "directory" => pasted_output(id, &print_directory(truth, block).join("\n")),
             "protocol" => pasted_output(id, &(print_client(truth, block).join("\n") + &health())),
             _ => pasted_output(id, &(print_server(truth, block).join("\n") + &health())),
