@@ -212,59 +212,86 @@ class Shop:
     def make(self, slip: str) -> None:
         last = self.passive[-1:]
         match slip:
-            case "automatic": self.set_start(self.nodes, "Automatic")
-            case "automatic-on-passive": self.set_start(self.passive, "Automatic")
-            case "automatic-on-active": self.set_start([self.active], "Automatic")
-            case "disabled-on-passive": self.set_start(self.passive[:1], "Disabled")
-            case "not-installed-on-passive": self.set_start(last, "")
-            case "service-name-of-page": self.ssis |= {"service-name": "MsDtsServer", "state": "Failed"}
-            case "no-checkpoint": self.checkpoint = {}
-            case "checkpoint-of-100": self.checkpoint["key"] = KEY.format(100)
+            case "automatic":
+                self.set_start(self.nodes, "Automatic")
+            case "automatic-on-passive":
+                self.set_start(self.passive, "Automatic")
+            case "automatic-on-active":
+                self.set_start([self.active], "Automatic")
+            case "disabled-on-passive":
+                self.set_start(self.passive[:1], "Disabled")
+            case "not-installed-on-passive":
+                self.set_start(last, "")
+            case "service-name-of-page":
+                self.ssis |= {"service-name": "MsDtsServer", "state": "Failed"}
+            case "no-checkpoint":
+                self.checkpoint = {}
+            case "checkpoint-of-100":
+                self.checkpoint["key"] = KEY.format(100)
             case "stale-checkpoint":  # Only while SSIS is not online can the saved entry differ from the owner's.
                 self.checkpoint["copy"] = self.text("saved.reg", reg({self.number: self.local_path}))
                 self.ssis.setdefault("state", "Offline")
-            case "entry-unchanged": self.set_entry(self.nodes, self.local_path)
+            case "entry-unchanged":
+                self.set_entry(self.nodes, self.local_path)
             case "entry-below-100":
                 for node in self.nodes:
                     node.entries = {self.number: self.local_path, 100: self.shared_path}
-            case "entry-only-on-active": self.set_entry(self.passive, self.local_path)
+            case "entry-only-on-active":
+                self.set_entry(self.passive, self.local_path)
             case "entry-only-on-passive":
                 self.set_entry(self.passive, self.shared_path)
                 self.set_entry([self.active], self.local_path)
-            case "entry-is-folder": self.set_entry(self.nodes, self.shared_path.removesuffix(FILE))
+            case "entry-is-folder":
+                self.set_entry(self.nodes, self.shared_path.removesuffix(FILE))
             case "shared-file-without-resource":
                 self.has_shared_file = True
                 self.set_entry(self.nodes, self.shared_path)
                 for node in self.nodes:
                     node.file = OF_SETUP
-            case "file-not-copied": self.has_shared_file = False
-            case "passive-file-unedited": last[0].file = OF_SETUP
-            case "passive-file-outdated": last[0].file = dict(list(self.file.items())[:-1]) or OF_SETUP
-            case "dot": self.file["MSDB"] = "." + self.instance
-            case "node-name": self.file["MSDB"] = self.active.name + self.instance
-            case "wrong-instance-part": self.file["MSDB"] = "SALESSQL" if self.instance else r"SALESSQL\MSSQLSERVER"
-            case "name-of-ssis": self.file["MSDB"] = "ETLSRV" + self.instance
+            case "file-not-copied":
+                self.has_shared_file = False
+            case "passive-file-unedited":
+                last[0].file = OF_SETUP
+            case "passive-file-outdated":
+                last[0].file = dict(list(self.file.items())[:-1]) or OF_SETUP
+            case "dot":
+                self.file["MSDB"] = "." + self.instance
+            case "node-name":
+                self.file["MSDB"] = self.active.name + self.instance
+            case "wrong-instance-part":
+                self.file["MSDB"] = "SALESSQL" if self.instance else r"SALESSQL\MSSQLSERVER"
+            case "name-of-ssis":
+                self.file["MSDB"] = "ETLSRV" + self.instance
             case "relative-store" if "default" in self.recipe.stores:  # The shared folder was never added.
                 self.set_store("")
                 del self.file["Packages"]
-            case "relative-store": self.set_store(RELATIVE)
+            case "relative-store":
+                self.set_store(RELATIVE)
             case "local-store":
                 self.set_store(r"D:\Packages")
                 self.active.folders[r"D:\Packages"] = ["Daily"]
-            case "folder-not-made": del self.folders[self.main]
+            case "folder-not-made":
+                del self.folders[self.main]
             case "store-of-other-role":
                 self.set_store(r"S:\Etl")
                 self.folders[r"S:\Etl"] = ["Daily"]
             case "extra-local-folder":
                 self.file["Finance"] = r"D:\Finance"
                 self.active.folders[r"D:\Finance"] = ["Ledger"]
-            case "no-disk-dependency": self.ssis["depends-on"].remove(self.disk)
-            case "no-dependencies": self.ssis["depends-on"] = []
-            case "one-owner": self.ssis["possible-owners"] = [self.active.name]
-            case "offline": self.ssis.setdefault("state", "Offline")
-            case "core-group": self.role = "Cluster Group"
-            case "wrong-end-tag" | "leftover-resource" | "default-folder-used": pass  # They are made later.
-            case _: raise ValueError(slip)
+            case "no-disk-dependency":
+                self.ssis["depends-on"].remove(self.disk)
+            case "no-dependencies":
+                self.ssis["depends-on"] = []
+            case "one-owner":
+                self.ssis["possible-owners"] = [self.active.name]
+            case "offline":
+                self.ssis.setdefault("state", "Offline")
+            case "core-group":
+                self.role = "Cluster Group"
+            case "wrong-end-tag" | "leftover-resource" | "default-folder-used":
+                pass  # They are made later.
+            case _:
+                raise ValueError(slip)
 
     def save_locally(self) -> None:
         """Setup's folder can hold packages only through a slip, and on a node whose SSIS has shown it."""
