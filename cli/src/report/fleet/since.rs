@@ -176,9 +176,10 @@ fn carry_readings(row: &mut Row, before: &ClusterRowV1) {
     };
     // The collector's file counts as an export without a server only in a week in which no instance answers.
     let has_export = row.json.readings.iter().any(|reading| reading.part == EXPORT);
+    let is_superseded = |old: &ClusterReadingV1| has_export && old.part == EXPORT && old.server.is_empty();
     let is_missing = |old: &&ClusterReadingV1| {
         find_reading(&row.json, old).is_none()
-            && !(has_export && old.part == EXPORT && old.server.is_empty())
+            && !is_superseded(old)
             && !has_left(&old.server)
             && !is_excluded(old)
             && !is_of_former_replica(old)

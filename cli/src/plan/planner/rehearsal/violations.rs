@@ -240,10 +240,10 @@ impl CopyTracker<'_> {
                     .collect();
             }
             RemoveDatabase(name) => {
-                self.add(std::slice::from_ref(name), primary, CopyOrigin::RemovedFromGroup)
+                self.add(std::slice::from_ref(name), primary, CopyOrigin::RemovedFromGroup);
             }
             Drop(spec) => {
-                self.add(spec.databases.as_deref().unwrap_or_default(), primary, CopyOrigin::GroupDropped)
+                self.add(spec.databases.as_deref().unwrap_or_default(), primary, CopyOrigin::GroupDropped);
             }
             SetOption { .. }
             | AddListener(_)
