@@ -2,7 +2,7 @@
 
 use callboard_sim::call_chain::{ChainFault, NoKerberosReason};
 
-use super::hop::error::rank_by_error;
+use super::chains::error::rank_by_error;
 use super::{Answer, Statement};
 use crate::json::answer::AnswerV1;
 use crate::json::chains::{ChainErrorV1, ChainV1, FaultClause};

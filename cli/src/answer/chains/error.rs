@@ -13,7 +13,7 @@ use super::cmdlets::{account_cmdlet, spn_to_search, sql_address};
 use super::fixes::describe_fix;
 use super::wording::{CallChainDescriber, format_account, truncate_identifier};
 use crate::analysis::chains::causes::{Evidence, RankedCause, common_rows};
-use crate::json::chains::{CauseKind, ErrorCauseV1};
+use crate::json::chains::{CauseKind, ChainErrorV1, ChainV1, ErrorCauseV1};
 use crate::reference::messages::Entry;
 use crate::reference::symptoms::commands::READ_CLOCK;
 use crate::reference::symptoms::{Finding, LogonCause, Place, Restart, Situation};
@@ -283,4 +283,14 @@ fn command_of(placeholder: &str, call: &Situation<'_>) -> Option<String> {
         "resolve" => Some(by_system("Resolve-DnsName", "getent hosts")),
         _ => None,
     }
+}
+
+/// Lists the chains that the message can be about, beginning with the one that explains it best.
+pub(crate) fn rank_by_error(chains: &[ChainV1]) -> Vec<(&ChainV1, &ChainErrorV1)> {
+    let mut meant: Vec<_> = chains.iter().filter_map(|chain| Some((chain, chain.error.as_ref()?))).collect();
+    meant.sort_by_key(|(chain, error)| {
+        let is_in_file = error.causes.first().is_some_and(|first| first.kind == CauseKind::Simulated);
+        (!error.simulated, !is_in_file, error.causes.is_empty(), chain.after_failover)
+    });
+    meant
 }

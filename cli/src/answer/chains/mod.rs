@@ -4,7 +4,7 @@ mod arguments;
 mod causes;
 pub(crate) mod checks;
 mod cmdlets;
-pub(super) mod error;
+pub(crate) mod error;
 mod facts;
 mod fixes;
 mod premises;

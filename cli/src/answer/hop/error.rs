@@ -6,7 +6,7 @@ use callboard_validator::import::site_of_check;
 use super::statements;
 use crate::answer::chains::checks::place;
 use crate::answer::chains::describe_owner_nodes;
-use crate::answer::chains::error::describe_other_meaning;
+use crate::answer::chains::error::{describe_other_meaning, rank_by_error};
 use crate::answer::chains::questions::RUN_COLLECTOR;
 use crate::answer::chains::wording::{display_server, service_on_server};
 use crate::answer::{Answer, Headline, Priority, Prominence, Statement};
@@ -29,16 +29,6 @@ pub(crate) struct FollowUp {
     pub(crate) file: String,
     /// The arguments of the call that reads it, with the message and the earlier answers.
     pub(crate) arguments: String,
-}
-
-/// Lists the chains that the message can be about, beginning with the one that explains it best.
-pub(crate) fn rank_by_error(chains: &[ChainV1]) -> Vec<(&ChainV1, &ChainErrorV1)> {
-    let mut meant: Vec<_> = chains.iter().filter_map(|chain| Some((chain, chain.error.as_ref()?))).collect();
-    meant.sort_by_key(|(chain, error)| {
-        let is_in_file = error.causes.first().is_some_and(|first| first.kind == CauseKind::Simulated);
-        (!error.simulated, !is_in_file, error.causes.is_empty(), chain.after_failover)
-    });
-    meant
 }
 
 pub(crate) fn error_answer(
