@@ -22,6 +22,9 @@ function Invoke-Migration([string] $Expected, [hashtable] $Options = @{}) {
     while ($result.exit -eq 3010 -and $result.message -ne $task) {
         $task = $result.message
         if ($task -match 'Continue on (\w+)') { $env:COMPUTERNAME = $Matches[1] }
+        if ($task -match 'On (\w+), run SQL Server Setup.*(/ACTION=\w+).*SQL Server \((\w+)\)') {
+            Invoke-Command $Matches[1] ([scriptblock]::Create("setup.exe $($Matches[2]) /INSTANCENAME=$($Matches[3])"))
+        }
         $result = ./apply.ps1 -Json -RunSql @Options -Done:($task -match ' -Done') | ConvertFrom-Json
     }
     if ($result.message -cnotmatch $Expected) { throw "expected '$Expected': $($result.message)" }
@@ -41,6 +44,17 @@ function Test-WholeMigration {
     $steps = (& $env:CALLBOARD_PROGRAM plan after estate/desired.toml --format json 2>$null | ConvertFrom-Json).steps
     Assert-Same $LASTEXITCODE 0
     Assert-Same (@($steps.title) -notmatch 'the account|SPNs') ''
+}
+
+function Test-ClusteredMigration {
+    Set-Content estate/desired.toml ((Import-LivedIn fci) -creplace 'NODE([12])', 'NEW$1' -replace '(?m)^node-id.*')
+    Invoke-Callboard plan estate/estate.toml estate/desired.toml -o plan.json
+    Invoke-Callboard apply plan.json --backend script
+    $env:CALLBOARD_SPARE = 'estate/desired.toml'
+
+    Start-Migration clustered
+    Invoke-Migration '^DONE\.'
+    Assert-Same (Get-ClusterNode) 'NEW1 NEW2'
 }
 
 # Loses the old primary so many steps before the point of no return, and rolls back from a node.

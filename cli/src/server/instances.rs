@@ -27,6 +27,20 @@ fn agent_resources(estate: &Estate, engine: ResourceId) -> impl Iterator<Item = 
         .filter(|dependent_id| matches!(estate.resources[*dependent_id].kind, ResourceKind::SqlServerAgent))
 }
 
+/// The state of an instance that Setup has removed from a node.
+const REMOVED: Value = Value::Word("removed");
+
+/// Returns whether a service that the estate lists has left a node with its instance.
+pub(super) fn is_removed_service(cluster: &LiveCluster, node: NodeId, service: &str) -> bool {
+    let estate = cluster.estate();
+    sql_instances(estate).any(|(engine, instance)| {
+        [engine_service_name(instance), agent_service_name(instance)]
+            .iter()
+            .any(|name| same_name(name, service))
+            && cluster.read(&instance_installed_setting(estate, engine, node)) == REMOVED
+    })
+}
+
 fn instance_installed_setting(estate: &Estate, engine: ResourceId, node: NodeId) -> Setting {
     let (node, resource) = (estate.cluster.nodes[node].name.clone(), estate.resources[engine].name.clone());
     Setting::InstanceSetupOnNode { node, resource }
@@ -108,5 +122,5 @@ pub(super) fn simulate_sql_setup(
         let names = cluster.read(&owners).names().into_iter().chain([host.to_owned()]);
         cluster.write(&owners, &Value::Set(names.collect()))?;
     }
-    cluster.write(&setting, &if adds { Value::PRESENT } else { Value::None })
+    cluster.write(&setting, &if adds { Value::PRESENT } else { REMOVED })
 }

@@ -147,6 +147,9 @@ fn node_services(cluster: &LiveCluster, node: NodeId) -> Vec<Json> {
     })];
     entries.extend(instances::instance_services(cluster, node));
     for (id, service) in estate.services_on(node).map(|id| (id, &estate.services[id])) {
+        if instances::is_removed_service(cluster, node, &service.name) {
+            continue;
+        }
         let at = entries
             .iter()
             .position(|known| known["Name"].as_str().is_some_and(|name| same_name(name, &service.name)))

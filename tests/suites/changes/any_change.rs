@@ -38,3 +38,9 @@ fn slow_the_script_names_outages_and_restarts_and_ends_its_rollback() {
         "Test-MissingListener; New-Patch; Test-PendingRename; Test-FinishedRollback; Test-WaitingNode",
     );
 }
+
+#[test]
+#[ignore = "slow: in .ci/run"]
+fn slow_clustered_instances_move_to_new_nodes() {
+    assert_passes("Test-ClusteredMigration");
+}
