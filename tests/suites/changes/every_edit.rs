@@ -10,6 +10,11 @@ fn a_sample_of_the_edits_is_accounted_for() {
 }
 
 #[test]
+fn a_file_of_setup_that_the_desired_estate_leaves_out_is_named() {
+    assert_holds("every-edit/check.py", &["--only", "delete node.file"]);
+}
+
+#[test]
 #[ignore = "long: in .ci/full"]
 fn every_edit_is_accounted_for() {
     assert_holds("every-edit/check.py", &[]);

@@ -1,7 +1,7 @@
 //! The differences that only come from what an export covers.
 
 use callboard_validator::change::ssis::stores::is_made_by_setup;
-use callboard_validator::change::{Setting, Value, Volume};
+use callboard_validator::change::{Kind, Setting, Value, Volume};
 
 use super::Differences;
 
@@ -23,11 +23,19 @@ impl Differences {
             Setting::Rights { volume: volume @ Volume::Local(_), path, .. } if is_made_by_setup(path) => {
                 old.file_or_folder_value(&Setting::Folder(volume.clone(), path.clone())).is_none()
             }
-            Setting::File(Volume::Local(_), path) if is_made_by_setup(path) => {
+            Setting::File(Volume::Local(node), path) if is_made_by_setup(path) => {
                 let is_unused = !self.desired.estate().intended.is_empty();
-                old.is_unseen(setting) && is_unused
-                    || (old.is_collected() || old.rules().accounts_for_stores)
-                        && !matches!(new.file_or_folder_value(setting), Some(Value::File(_)))
+                let [was_listed, is_listed] =
+                    [old, new].map(|side| matches!(side.file_or_folder_value(setting), Some(Value::File(_))));
+                let is_kept = !is_listed && (old.is_collected() || old.rules().accounts_for_stores);
+
+                // Between two typed estates, leaving the file out is an edit, which must not meet silence.
+                if is_kept && was_listed && !old.is_collected() && new.has(Kind::Node, node) {
+                    self.manual_follow_ups.push(format!(
+                        "The desired estate leaves out {path} on {node}. It belongs to Setup, so no step deletes it."
+                    ));
+                }
+                is_kept || old.is_unseen(setting) && is_unused
             }
             _ => false,
         }
