@@ -183,7 +183,7 @@ def main() -> None:
     parser.add_argument("--only", nargs="+", choices=works, default=works)
     args = parser.parse_args()
     if not args.program:
-        build = "cargo build --release -q --workspace --features thorough --bin callboard --example problem"
+        build = "cargo build --release -q --workspace --bin callboard --example problem"
         subprocess.run(build.split(), cwd=ROOT, check=True)
     program = (args.program or ROOT / "target/release/callboard").resolve()
     with tempfile.TemporaryDirectory() as folder:

@@ -26,7 +26,7 @@ PROGRAM = os.path.join(ROOT, "target", "release", "callboard")
 PROBLEM = os.path.join(ROOT, "target", "release", "examples", "problem")
 BENCHES = ["what_if", "every_loss", "queue", "lives", "rare", "polls", "validate"]
 # As in .ci/full. Another selection would compile the program again.
-PACKAGES = ["--workspace", "--features", "thorough"]
+PACKAGES = ["--workspace"]
 LARGEST = "64x1000"
 
 lines = []

@@ -17,7 +17,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [library, long, trips, laws, collector, wine, nodes, page]
+        part: [quick, library, long, trips, laws, collector, wine, nodes, page]
     steps:
       - uses: actions/checkout@v4
       - run: >-

@@ -2,19 +2,19 @@
 
 use proptest::test_runner::Config;
 
-/// The share of its cases that a property gets without the feature `thorough`. The seed is fixed, so they are
-/// the first of the same cases.
+/// The share of its cases that a property gets in the quick tests. The seed is fixed, so they are the first
+/// of the same cases.
 pub const QUICK_SHARE: u32 = 4;
 
-/// `count` with the feature `thorough`, and else a share of it.
+/// `count` in the thorough tests, and else a share of it.
 pub fn share_of(count: u32) -> u32 {
-    if cfg!(feature = "thorough") { count } else { count.div_ceil(QUICK_SHARE) }
+    if cfg!(thorough) { count } else { count.div_ceil(QUICK_SHARE) }
 }
 
-/// All generated cases with the feature `thorough`, and else every seventh. The step is a prime, so that a product of
+/// All generated cases in the thorough tests, and else every seventh. The step is a prime, so that a product of
 /// short lists still has each of their values.
 pub fn thinned<I: Iterator>(all: I) -> std::iter::StepBy<I> {
-    all.step_by(if cfg!(feature = "thorough") { 1 } else { 7 })
+    all.step_by(if cfg!(thorough) { 1 } else { 7 })
 }
 
 /// As many cases as [`share_of`] says.

@@ -158,33 +158,28 @@ impl Files for Overlay {
 /// `CALLBOARD_PROGRAM` names one that is built already.
 pub fn program() -> &'static str {
     static PROGRAM: LazyLock<String> = LazyLock::new(|| {
-        if let Ok(built) = std::env::var("CALLBOARD_PROGRAM") {
-            return built;
-        }
-        // With the profile and the features of the tests, whose build is used again: they run from `PROFILE/deps`.
-        let test = std::env::current_exe().expect("the test is a file");
-        let folder = test.iter().nth_back(2).and_then(|name| name.to_str()).expect("it lies in `deps`");
-        let profile = if folder == "debug" { "test" } else { folder };
-        let built = Command::new(env!("CARGO"))
-            .current_dir(workspace())
-            .args([
-                "build",
-                "--workspace",
-                "--bin",
-                "callboard",
-                "--message-format",
-                "json",
-                "--profile",
-                profile,
-            ])
-            .args(cfg!(feature = "thorough").then_some("--features=thorough"))
-            .output()
-            .expect("cargo starts");
-        let messages = serde_json::Deserializer::from_slice(&built.stdout).into_iter::<serde_json::Value>();
-        messages
-            .flatten()
-            .find_map(|message| message["executable"].as_str().map(str::to_owned))
-            .expect("the program builds")
+        std::env::var("CALLBOARD_PROGRAM").unwrap_or_else(|_| build_executable(&["--bin", "callboard"]))
     });
     &PROGRAM
+}
+
+/// Builds the target of the workspace that `selection` names, and returns its path.
+fn build_executable(selection: &[&str]) -> String {
+    // The tests run from `PROFILE/deps`. With their profile, their build is used again.
+    let test = std::env::current_exe().expect("the test is a file");
+    let folder = test.iter().nth_back(2).and_then(|name| name.to_str()).expect("it lies in `deps`");
+    let profile = if folder == "debug" { "test" } else { folder };
+
+    let built = Command::new(env!("CARGO"))
+        .current_dir(workspace())
+        .args(["build", "--workspace", "--message-format", "json", "--profile", profile])
+        .args(selection)
+        .output()
+        .expect("cargo starts");
+
+    let messages = serde_json::Deserializer::from_slice(&built.stdout).into_iter::<serde_json::Value>();
+    messages
+        .flatten()
+        .find_map(|message| message["executable"].as_str().map(str::to_owned))
+        .expect("the program builds")
 }

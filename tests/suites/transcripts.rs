@@ -1,7 +1,7 @@
 //! Sessions at a terminal: each file below `transcripts/` is shell commands, with what they print in `#>` lines.
 //!
 //! A line `## SENTENCE` begins a case and says what it shows. `TRANSCRIPTS=WORD` runs the files whose path has that word.
-//! Without it and the feature `thorough`, a share of the files runs.
+//! Without it, the quick tests run a share of the files.
 
 use std::path::Path;
 use std::process::{Command, Stdio};
@@ -84,7 +84,7 @@ fn commands_print_what_their_transcripts_say() {
     let mut files = files_below(&workspace().join("tests/transcripts"), &["sh"]);
     files.retain(|path| path.to_string_lossy().contains(&word) && !path.ends_with("prelude.sh"));
     assert!(!files.is_empty(), "no transcript has `{word}` in its path");
-    if !cfg!(feature = "thorough") && word.is_empty() && std::env::var_os("UPDATE").is_none() {
+    if !cfg!(thorough) && word.is_empty() && std::env::var_os("UPDATE").is_none() {
         // A file is chosen by its own name, so that a new one does not change which others run.
         files.retain(|path| {
             path.file_name()

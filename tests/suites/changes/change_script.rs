@@ -205,7 +205,7 @@ fn assert_names_stay_data(names: &[String]) {
 }
 
 #[test]
-#[cfg_attr(not(feature = "thorough"), ignore = "in .ci/run")]
+#[cfg_attr(not(thorough), ignore = "in .ci/run")]
 fn a_run_resumes_where_readings_and_marks_put_it() {
     let Some(mut shell) = powershell::or_skip("position.ps1") else { return };
     let output = shell.arg("-File").arg(powershell::file("position.ps1")).output().unwrap();

@@ -136,7 +136,7 @@ fn with_one_change_undone(current: &Json, desired: &Json) -> Vec<Json> {
 }
 
 #[test]
-#[cfg_attr(not(feature = "thorough"), ignore = "in .ci/run")]
+#[cfg_attr(not(thorough), ignore = "in .ci/run")]
 fn mistakes_are_cured_or_named_and_each_change_is_needed() {
     let mut seen = BTreeSet::new();
     for seed in 0..ROUNDS {

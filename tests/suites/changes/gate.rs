@@ -128,7 +128,7 @@ fn halfway_only_the_remaining_steps_count_and_keep_their_numbers() {
 }
 
 #[test]
-#[cfg_attr(not(feature = "thorough"), ignore = "in .ci/run")]
+#[cfg_attr(not(thorough), ignore = "in .ci/run")]
 fn a_patch_stops_if_the_instance_would_no_longer_start_on_its_other_node() {
     let change = TestFolder::between(&flaws::instance(1, ""), "");
     for flaw in flaws::of_instances().into_iter().filter(|flaw| flaw.verdict != "yes") {

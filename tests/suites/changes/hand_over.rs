@@ -108,7 +108,7 @@ fn the_gate_takes_only_the_script_of_the_plan_with_or_without_a_signature() {
 }
 
 #[test]
-#[cfg_attr(not(feature = "thorough"), ignore = "in .ci/run")]
+#[cfg_attr(not(thorough), ignore = "in .ci/run")]
 fn each_run_is_logged_without_secrets_and_needs_no_log() {
     let job = "resource = [{ name = 'Job', type = 'Generic Application', group = 'G', command-line = 'a -p hunter1' }]";
     let desired =

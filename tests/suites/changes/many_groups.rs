@@ -36,7 +36,7 @@ fn the_shortcuts_change_no_plan() {
     {
         assert_shortcuts_change_nothing(&estate_with_groups(4, &[(3, 3)]), "what-if", faults);
     }
-    if cfg!(feature = "thorough") {
+    if cfg!(thorough) {
         assert_for_drawn_cluster(0);
     }
 }

@@ -149,7 +149,7 @@ fn assert_ways(seeds: std::ops::Range<u64>) {
 }
 
 #[test]
-#[cfg_attr(not(feature = "thorough"), ignore = "in .ci/run")]
+#[cfg_attr(not(thorough), ignore = "in .ci/run")]
 fn no_step_there_or_back_breaks_a_limit_and_the_undo_restores_what_the_query_reads() {
     assert_ways(0..8);
 }

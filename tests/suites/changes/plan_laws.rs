@@ -26,7 +26,7 @@ fn assert_ways(seeds: std::ops::Range<u64>) {
 }
 
 #[test]
-#[cfg_attr(not(feature = "thorough"), ignore = "in .ci/run")]
+#[cfg_attr(not(thorough), ignore = "in .ci/run")]
 fn there_is_a_way_between_healthy_clusters_and_back() {
     assert_ways(0..25);
 }
@@ -38,7 +38,7 @@ fn there_is_a_way_between_many_healthy_clusters_and_back() {
 }
 
 #[test]
-#[cfg_attr(not(feature = "thorough"), ignore = "in .ci/run")]
+#[cfg_attr(not(thorough), ignore = "in .ci/run")]
 fn untidy_estates_get_a_plan_or_a_reason() {
     for seed in 0..25 {
         let [current, desired] =

@@ -26,7 +26,7 @@ fn plan(both: &str, desired: &str) -> Value {
 }
 
 #[test]
-#[cfg_attr(not(feature = "thorough"), ignore = "in .ci/run")]
+#[cfg_attr(not(thorough), ignore = "in .ci/run")]
 fn procedures_with_a_person_are_ready_and_name_their_source() {
     let mut text = String::new();
     for (name, change) in with_a_person() {

@@ -165,7 +165,7 @@ fn slow_no_check_strands_anybody_and_the_last_lines_are_true() {
 }
 
 #[test]
-#[cfg_attr(not(feature = "thorough"), ignore = "in .ci/run")]
+#[cfg_attr(not(thorough), ignore = "in .ci/run")]
 fn the_checklist_has_the_checks_of_the_script() {
     let patch = planned(Instance, &[], PATCH).read("checklist.md");
     let (start, steps) = patch.split_once("## Steps").unwrap();

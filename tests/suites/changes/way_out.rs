@@ -199,7 +199,7 @@ fn harmless_differences_in_logins_and_jobs_stop_no_dr_test() {
 }
 
 #[test]
-#[cfg_attr(not(feature = "thorough"), ignore = "in .ci/run")]
+#[cfg_attr(not(thorough), ignore = "in .ci/run")]
 fn another_spelling_of_an_account_and_an_unused_sid_are_no_faults() {
     assert_cases(&[("Test-AccountRow", &TestFolder::between("", ""))]);
 }

@@ -45,7 +45,7 @@ fn admits_stuck_proxy(estate: &Value) -> bool {
 }
 
 #[test]
-#[cfg_attr(not(feature = "thorough"), ignore = "in .ci/run")]
+#[cfg_attr(not(thorough), ignore = "in .ci/run")]
 fn every_broken_chain_has_fixes_that_work_in_the_file_and_the_safe_ones_come_first() {
     let (mut tried, mut wrong) = (0, Vec::new());
     for estate in estates() {
@@ -153,7 +153,7 @@ fn no_fix_has_a_step_that_can_be_dropped() {
 }
 
 #[test]
-#[cfg_attr(not(feature = "thorough"), ignore = "in .ci/run")]
+#[cfg_attr(not(thorough), ignore = "in .ci/run")]
 fn the_order_of_tables_and_a_redaction_change_no_result() {
     for estate in estates().step_by(3) {
         let expected = behavior(&chains(&estate));

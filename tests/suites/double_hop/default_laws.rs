@@ -64,7 +64,7 @@ fn hide_each_fact(step: usize) -> usize {
 }
 
 #[test]
-#[cfg_attr(not(feature = "thorough"), ignore = "in .ci/run")]
+#[cfg_attr(not(thorough), ignore = "in .ci/run")]
 fn a_hidden_fact_that_changes_the_verdict_is_named() {
     assert!(hide_each_fact(4) > 15);
 }

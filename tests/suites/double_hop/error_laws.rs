@@ -68,7 +68,7 @@ fn places_of_hidden_faults(step: usize) -> Vec<usize> {
 
 #[test]
 fn a_hidden_fault_is_among_the_causes_of_its_message() {
-    let (step, least) = if cfg!(feature = "thorough") { (6, 30) } else { (24, 0) };
+    let (step, least) = if cfg!(thorough) { (6, 30) } else { (24, 0) };
     assert!(places_of_hidden_faults(step).len() > least);
 }
 

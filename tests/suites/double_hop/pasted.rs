@@ -48,7 +48,7 @@ fn a_wrapped_answer_gives_the_same_causes_or_is_refused() {
     let (file, text) = (chain_through("sql-server"), both_answers().concat());
     let expected = after_answers(&file, ANONYMOUS, &both_answers());
     let (mut read, mut refused) = (0, 0);
-    for width in (60..=120).step_by(if cfg!(feature = "thorough") { 1 } else { 12 }) {
+    for width in (60..=120).step_by(if cfg!(thorough) { 1 } else { 12 }) {
         for breaks in [&[][..], &[' '], &[' ', '-']] {
             let said = run_with_answers(&file, ANONYMOUS, &[wrap(&text, width, breaks)], "json");
             if said.code == 2 {

@@ -177,7 +177,7 @@ fn check_law(chains: usize, per_kind: usize) -> usize {
 }
 
 #[test]
-#[cfg_attr(not(feature = "thorough"), ignore = "in .ci/run")]
+#[cfg_attr(not(thorough), ignore = "in .ci/run")]
 fn three_answers_lead_to_a_hidden_fault() {
     check_law(16, 3);
 }

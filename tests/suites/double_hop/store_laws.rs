@@ -73,7 +73,7 @@ fn assert_agreement((column, layout): (&str, &str), account: &str, users: &[&str
 }
 
 #[test]
-#[cfg_attr(not(feature = "thorough"), ignore = "in .ci/run")]
+#[cfg_attr(not(thorough), ignore = "in .ci/run")]
 fn a_domain_account_changes_no_answer() {
     for layout in [LAYOUTS[0], LAYOUTS[2]] {
         assert_agreement(layout, ACCOUNTS[0], &[], "allowed");

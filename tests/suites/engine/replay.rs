@@ -65,7 +65,7 @@ impl Traces {
 }
 
 #[test]
-#[cfg_attr(not(feature = "thorough"), ignore = "in .ci/run")]
+#[cfg_attr(not(thorough), ignore = "in .ci/run")]
 fn drawn_clusters_run_as_their_golden() {
     let mut traces = Traces::default();
     for seed in 0..1_200 {
@@ -83,7 +83,7 @@ fn drawn_clusters_run_as_their_golden() {
 
 /// Each shipped scenario is disturbed, just when something happens in it, by a fault or by one of its own lines.
 #[test]
-#[cfg_attr(not(feature = "thorough"), ignore = "in .ci/run")]
+#[cfg_attr(not(thorough), ignore = "in .ci/run")]
 fn disturbed_scenarios_run_as_their_golden() {
     let mut traces = Traces::default();
     for name in shipped_scenarios() {

@@ -184,7 +184,7 @@ fn assert_same_steps(seeds: Range<u64>) {
 }
 
 #[test]
-#[cfg_attr(not(feature = "thorough"), ignore = "in .ci/run")]
+#[cfg_attr(not(thorough), ignore = "in .ci/run")]
 fn a_healthy_cluster_and_its_import_get_the_same_steps() {
     assert_same_steps(0..2);
 }
@@ -236,7 +236,7 @@ fn assert_gates_agree(seeds: Range<u64>) {
 #[test]
 fn the_gate_stops_what_would_block_a_new_plan_and_lets_normal_lag_pass() {
     assert!(assert_gate_agrees(0), "the first fault blocks no plan");
-    if cfg!(feature = "thorough") {
+    if cfg!(thorough) {
         assert_gates_agree(1..3);
     }
 }

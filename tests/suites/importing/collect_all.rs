@@ -133,7 +133,7 @@ fn assert_query_suffices(seeds: std::ops::Range<u64>) {
 }
 
 #[test]
-#[cfg_attr(not(feature = "thorough"), ignore = "in .ci/run")]
+#[cfg_attr(not(thorough), ignore = "in .ci/run")]
 fn the_query_alone_tells_whether_each_group_survives_the_loss_of_each_node() {
     assert_query_suffices(0..16);
 }

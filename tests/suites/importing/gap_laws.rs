@@ -46,7 +46,7 @@ fn assert_never_better(before: &str, afterwards: Vec<(String, String)>) {
 }
 
 #[test]
-#[cfg_attr(not(feature = "thorough"), ignore = "in .ci/run")]
+#[cfg_attr(not(thorough), ignore = "in .ci/run")]
 fn a_failed_part_of_the_query_is_named_with_its_error() {
     let change = TestFolder::between("", "");
     for (part, text) in with_each_part_failed(&Results::of("", 0)) {
@@ -57,7 +57,7 @@ fn a_failed_part_of_the_query_is_named_with_its_error() {
 }
 
 #[test]
-#[cfg_attr(not(feature = "thorough"), ignore = "in .ci/run")]
+#[cfg_attr(not(thorough), ignore = "in .ci/run")]
 fn a_failed_part_of_the_query_restores_no_permission() {
     assert_never_better(&Results::of(REVOKED, 0).to_json(), with_each_part_failed(&Results::of(REVOKED, 7)));
 }

@@ -317,7 +317,7 @@ fn importing_again_keeps_what_people_wrote_and_follows_the_cluster() {
 }
 
 #[test]
-#[cfg_attr(not(feature = "thorough"), ignore = "in .ci/run")]
+#[cfg_attr(not(thorough), ignore = "in .ci/run")]
 fn import_write_import_gives_the_same_estate() {
     let all = samples("");
     for seed in 0..120 {

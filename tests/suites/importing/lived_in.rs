@@ -4,7 +4,7 @@ use callboard_tests::platform::python_or_skip;
 use callboard_tests::{program, workspace};
 
 #[test]
-#[cfg_attr(not(feature = "thorough"), ignore = "in .ci/run")]
+#[cfg_attr(not(thorough), ignore = "in .ci/run")]
 fn healthy_clusters_have_nothing_to_fix_and_can_be_patched() {
     let Some(mut python) = python_or_skip() else { return };
     let ran = python.arg(workspace().join("tests/tables/lived-in/check.py")).arg(program()).output().unwrap();

@@ -7,7 +7,7 @@ use callboard_validator::tsql::LOCAL_SYSTEM_SID;
 use serde_json::json;
 
 #[test]
-#[cfg_attr(not(feature = "thorough"), ignore = "in .ci/run")]
+#[cfg_attr(not(thorough), ignore = "in .ci/run")]
 fn each_fault_of_a_secondary_comes_back_with_its_cause_or_fix() {
     for (keys, verdict, words) in [
         (REVOKED, "FIX NEEDED", "GRANT ALTER ANY AVAILABILITY GROUP, VIEW SERVER STATE"),

@@ -101,7 +101,7 @@ fn the_examples_of_the_format_have_the_same_findings_and_runs() {
 }
 
 #[test]
-#[cfg_attr(not(feature = "thorough"), ignore = "in .ci/run")]
+#[cfg_attr(not(thorough), ignore = "in .ci/run")]
 fn the_examples_of_rules_keep_their_findings() {
     let mut differing = Vec::new();
     // A file that can't be decoded, or is too large, is not copied. A pseudonym has neither the length nor the

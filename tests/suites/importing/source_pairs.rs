@@ -64,7 +64,7 @@ fn assert_each_pair_agrees(clusters: &[(&str, &str)], collects: bool) {
 }
 
 #[test]
-#[cfg_attr(not(feature = "thorough"), ignore = "in .ci/run")]
+#[cfg_attr(not(thorough), ignore = "in .ci/run")]
 fn a_typed_estate_and_the_query_pass_each_others_gate_until_a_mode_changes() {
     assert_each_pair_agrees(&[("two-data-centers", "N1 N2 N3")], false);
 }

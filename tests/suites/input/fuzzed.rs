@@ -79,7 +79,7 @@ fn shipped_files_hold() {
 }
 
 #[test]
-#[cfg_attr(not(feature = "thorough"), ignore = "in .ci/run")]
+#[cfg_attr(not(thorough), ignore = "in .ci/run")]
 fn no_text_of_a_file_commands_anything_in_any_command_or_format() {
     let all = command_sequences::hold_every_command();
     let answered = all.iter().filter(|said| said.code < 2 && said.out.contains("stop-commands")).count();
@@ -87,7 +87,7 @@ fn no_text_of_a_file_commands_anything_in_any_command_or_format() {
 }
 
 #[test]
-#[cfg_attr(not(feature = "thorough"), ignore = "in .ci/run")]
+#[cfg_attr(not(thorough), ignore = "in .ci/run")]
 fn drawn_sequences_of_commands_hold() {
     let all: Vec<_> = (0..120).flat_map(|seed| command_sequences::hold(&drawn::bytes(seed, 200))).collect();
     let answered = all.iter().filter(|said| said.code < 2).count();

@@ -12,7 +12,7 @@ use callboard_tests::callboard;
 use serde_json::Value;
 
 /// A quick run tries every fourth case.
-const STRIDE: usize = if cfg!(feature = "thorough") { 1 } else { 4 };
+const STRIDE: usize = if cfg!(thorough) { 1 } else { 4 };
 
 fn words(text: &str) -> Vec<String> {
     text.split(|c: char| !c.is_alphanumeric())

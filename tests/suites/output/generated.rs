@@ -73,7 +73,7 @@ fn assert_whole(said: &Said, format: &str, call: &[&str]) {
 
 /// Each estate takes the next format of each command, and so all are made several times at a fraction of the cost.
 #[test]
-#[cfg_attr(not(feature = "thorough"), ignore = "in .ci/run")]
+#[cfg_attr(not(thorough), ignore = "in .ci/run")]
 fn each_command_makes_each_of_its_formats() {
     const ESTATES: u64 = 36;
     let folder = callboard_tests::scratch::folder();

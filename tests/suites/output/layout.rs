@@ -119,7 +119,7 @@ fn assert_verbose_says_everything_once(case: &Case) {
 }
 
 #[test]
-#[cfg_attr(not(feature = "thorough"), ignore = "in .ci/run")]
+#[cfg_attr(not(thorough), ignore = "in .ci/run")]
 fn an_answer_has_a_verdict_whole_commands_and_one_next_step_and_loses_nothing() {
     for question in QUESTIONS {
         let case = ask_case(question).expect(question);

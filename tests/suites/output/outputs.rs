@@ -35,8 +35,8 @@ fn assert_valid(name: &str, json: &str) {
 
 #[test]
 fn every_json_output_obeys_its_schema() {
-    // Only `thorough` has the schemas; without it, a few scenarios show that the output is JSON.
-    let scenarios = if cfg!(feature = "thorough") { "scenarios" } else { "scenarios/ssis/registry-key" };
+    // Only the thorough tests check schemas. In the others, a few scenarios show that the output is JSON.
+    let scenarios = if cfg!(thorough) { "scenarios" } else { "scenarios/ssis/registry-key" };
     assert_valid("runs", &callboard(&["run", scenarios, "--format", "json"]).out);
     assert_valid("findings", &callboard(&["validate", scenarios, "--format", "json"]).out);
     assert_valid("rules", &callboard(&["rules", "--format", "json"]).out);

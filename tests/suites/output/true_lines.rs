@@ -66,7 +66,7 @@ fn assert_lines_are_true(text: &str, question: &str) -> [usize; 2] {
 #[test]
 fn each_risk_is_true_of_its_run() {
     let mut total = [0, 0];
-    for nodes in 2..=if cfg!(feature = "thorough") { 4 } else { 2 } {
+    for nodes in 2..=if cfg!(thorough) { 4 } else { 2 } {
         for witness in ["", "type = 'Cloud Witness'"] {
             for is_dynamic in [false, true] {
                 let text = SmallCluster::new("2022", is_dynamic, witness, nodes).estate();

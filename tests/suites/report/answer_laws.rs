@@ -117,7 +117,7 @@ fn demands_of_what_if(result: &Json) -> Vec<Demand> {
 }
 
 #[test]
-#[cfg_attr(not(feature = "thorough"), ignore = "in .ci/run")]
+#[cfg_attr(not(thorough), ignore = "in .ci/run")]
 fn each_problem_data_loss_and_deciding_unknown_is_shown_or_counted() {
     let mut omissions = Vec::new();
     let mut kinds = BTreeSet::new();
@@ -150,7 +150,7 @@ fn each_problem_data_loss_and_deciding_unknown_is_shown_or_counted() {
 fn a_name_that_is_an_english_word_changes_only_that_name() {
     const WORDS: [&str; 3] = ["Data", "Test", "Import"];
     const RENAMED: [&str; 4] = ["Mail", "Shop", "Mail service", "Mail disk"];
-    let step = if cfg!(feature = "thorough") { 1 } else { QUICK_SHARE as usize };
+    let step = if cfg!(thorough) { 1 } else { QUICK_SHARE as usize };
     for (number, (context, estate)) in estates().step_by(step).enumerate() {
         let estate = estate.replace("\"Data\"", "\"Volume\"");
         let renames = RENAMED.iter().cycle().skip(number).zip(WORDS);

@@ -33,7 +33,7 @@ impl Stated {
 
 /// The number of shapes in which each flaw is tried.
 fn shapes_per_flaw() -> usize {
-    if cfg!(feature = "thorough") { 3 } else { 1 }
+    if cfg!(thorough) { 3 } else { 1 }
 }
 
 fn problems(list: &Json) -> Vec<(&str, &str)> {
@@ -97,7 +97,7 @@ fn a_flaw_is_a_problem_in_every_command_and_hides_no_loss() {
 }
 
 #[test]
-#[cfg_attr(not(feature = "thorough"), ignore = "in .ci/run")]
+#[cfg_attr(not(thorough), ignore = "in .ci/run")]
 fn a_patch_night_has_one_verdict() {
     let sound = (0..8).map(Shape::drawn).map(|shape| (format!("{shape:?}"), shape, shape.estate()));
     let mut gates = BTreeSet::new();
@@ -158,7 +158,7 @@ fn steps(stated: &Stated, change: &str) -> Vec<Vec<String>> {
 
 #[test]
 fn names_and_the_order_of_tables_change_no_diagnosis_and_no_order_of_steps() {
-    let step = if cfg!(feature = "thorough") { 1 } else { 3 };
+    let step = if cfg!(thorough) { 1 } else { 3 };
     for (context, _, mut estate) in flawed(1).step_by(step) {
         let original = Stated::new(&estate);
         for list in ["node", "network", "group", "resource", "replica"] {

@@ -407,7 +407,7 @@ fn assert_mishaps_show(name: &str) {
 #[test]
 fn a_mishap_with_a_result_is_named_or_changes_nothing() {
     assert_mishaps_show("SQL01B.txt");
-    if cfg!(feature = "thorough") {
+    if cfg!(thorough) {
         assert_mishaps_show("SQL01A.txt");
     }
 }

@@ -4,7 +4,7 @@ use callboard_tests::tables::{assert_seeds_hold, long_seed_range};
 
 #[test]
 fn a_sample_of_bad_nights_is_told_as_it_happened() {
-    assert_seeds_hold("any-outage", if cfg!(feature = "thorough") { "1-30" } else { "1-2" });
+    assert_seeds_hold("any-outage", if cfg!(thorough) { "1-30" } else { "1-2" });
 }
 
 #[test]

@@ -177,7 +177,7 @@ fn check_pairs_of_faults(all: &[Fault], count: usize) {
 
 #[test]
 fn some_pairs_of_faults_hide_nothing() {
-    check_pairs_of_faults(&Fault::of(&Layout::THREE_NODES), if cfg!(feature = "thorough") { 20 } else { 3 });
+    check_pairs_of_faults(&Fault::of(&Layout::THREE_NODES), if cfg!(thorough) { 20 } else { 3 });
 }
 
 #[test]

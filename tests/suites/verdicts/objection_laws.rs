@@ -261,7 +261,7 @@ impl Trial {
 }
 
 fn check_all(node: &'static str) {
-    let stride = if cfg!(feature = "thorough") { 1 } else { 10 };
+    let stride = if cfg!(thorough) { 1 } else { 10 };
     let mut wrong = Vec::new();
     for (number, Case { layout, setup, fault, plan, is_raised }) in cases().into_iter().rev().enumerate() {
         // Most faults block a plan for a second reason too. A long redo does so only as an objection.

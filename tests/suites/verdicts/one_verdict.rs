@@ -41,7 +41,7 @@ fn a_plan_is_blocked_whenever_what_if_says_no_and_is_a_no_only_if_blocked() {
         "",
     ];
     let mut refusals = 0;
-    for seed in 0..if cfg!(feature = "thorough") { 24 } else { 4 } {
+    for seed in 0..if cfg!(thorough) { 24 } else { 4 } {
         let genes: Vec<usize> = drawn::bytes(seed, 5).into_iter().map(usize::from).collect();
         let [first, second, target] = [0, 1, 2].map(|at| ["N2", "N3"][genes[at] % 2]);
         let (layout, clients, faults) =
@@ -260,7 +260,7 @@ fn no_verdict_changes_if_an_object_has_the_name_of_another_kind_of_object() {
     );
     let pairs = names.iter().flat_map(|one| names.iter().map(move |other| (one, other)));
     let renames = pairs.filter(|(one, other)| one.0 != other.0 && !other.1.contains(' '));
-    for ((_, old), (_, new)) in renames.take(if cfg!(feature = "thorough") { usize::MAX } else { 1 }) {
+    for ((_, old), (_, new)) in renames.take(if cfg!(thorough) { usize::MAX } else { 1 }) {
         assert_eq!(
             answers(&text.replace(&format!("\"{old}\""), &format!("\"{new}\""))),
             expected,
