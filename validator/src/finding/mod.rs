@@ -140,6 +140,12 @@ pub struct Finding {
     /// The user's decision to accept all its causes. It is set only for output, after every analysis.
     #[doc(hidden)]
     pub accepted: Option<Acceptance>,
+    /// The states of which it only reports a consequence. A short answer that names one of them leaves it out.
+    #[doc(hidden)]
+    pub follows_from: Vec<CauseId>,
+    /// The wording for a short answer, if `message` lists more objects than a reader needs.
+    #[doc(hidden)]
+    pub brief: Option<String>,
 }
 
 /// One object of a finding, which a user can accept without the others.
@@ -180,6 +186,9 @@ pub fn how_to_accept(code: &str, has_cause: bool) -> String {
     if has_cause { ACCEPT_IT.to_owned() } else { format!("acknowledge {code}") }
 }
 
+/// The label of a wrong value that Microsoft's procedure prescribes.
+const FROM_OUTDATED_PAGE: &str = "this comes from Microsoft's instructions, which are out of date";
+
 impl Finding {
     /// Creates a finding with the default severity, grade and sources of a rule.
     pub(crate) fn with_defaults(
@@ -208,6 +217,8 @@ impl Finding {
             stated_parts: Vec::new(),
             is_acknowledged_warning: false,
             accepted: None,
+            follows_from: Vec::new(),
+            brief: None,
         }
     }
 
@@ -229,6 +240,17 @@ impl Finding {
         }
         let to_part = |cause: &CauseId| FindingPart { cause: cause.clone(), message: self.message.clone() };
         self.causes().iter().map(to_part).collect()
+    }
+
+    /// Labels the wrong value at `place`, if there is one, as a value that Microsoft's procedure prescribes.
+    pub(crate) fn blame_outdated_page(&mut self, place: Option<Place>) -> &mut Self {
+        self.add_related(place, FROM_OUTDATED_PAGE)
+    }
+
+    /// Returns whether the user got the wrong value from Microsoft's procedure.
+    #[doc(hidden)]
+    pub fn is_from_outdated_page(&self) -> bool {
+        self.related.iter().any(|(_, label)| label == FROM_OUTDATED_PAGE)
     }
 
     /// Adds one of several objects that the message lists.

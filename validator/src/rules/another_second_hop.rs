@@ -40,9 +40,9 @@ fn check_remote_package_folders(survey: &Survey, findings: &mut Findings<'_>) {
 
         let users = survey.describe_client_computers();
         for (folder, when) in remote {
-            findings.report(name, folder.written.place, describe(folder, when, &users, &format!("`{name}`"))).help(
-                "use a folder on a shared disk of the role, or run Management Studio on the node that owns SSIS",
-            );
+            findings
+                .report(name, folder.written.place, describe(folder, when, &users, &format!("`{name}`")))
+                .help("keep the packages on a disk of the role, or manage them on its owner node");
         }
     }
 

@@ -31,6 +31,6 @@ fn check_ssis_is_clustered(survey: &Survey, findings: &mut Findings<'_>) {
         );
         findings
             .report(&name.value, name.place, message)
-            .help(format!("run SSIS on each node outside the cluster, or {ACCEPT_IT}"));
+            .help(format!("weigh the three layouts with `callboard compare`, or {ACCEPT_IT}"));
     }
 }

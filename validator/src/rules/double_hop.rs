@@ -52,7 +52,8 @@ impl<'a> SeparateServer<'a> {
     fn describe(&self, users: &str, ssis: &str) -> String {
         let doubt = if self.is_unlisted { "; callboard cannot tell whether that server exists" } else { "" };
         let reason = format!("{ssis} cannot pass credentials to `{}`{}", self.name, self.when.condition());
-        format!("users on {users} cannot manage packages in msdb: {reason} (double hop){doubt}")
+        let store = if self.is_clustered { "msdb".to_owned() } else { format!("msdb of `{}`", self.name) };
+        format!("users on {users} cannot manage packages in {store}: {reason} (double hop){doubt}")
     }
 }
 
@@ -110,11 +111,13 @@ fn check_clustered_ssis(survey: &Survey, resource: usize, findings: &mut Finding
     for server in servers {
         let message = server.describe(&users, &format!("`{}`", ssis.value)) + ". Packages still run.";
         let finding = findings.report(&ssis.value, ssis.place, message);
-        finding.add_related(server.place, "runs as a separate server").help(if may_move && server.is_clustered {
-            "put SSIS in the role of SQL Server, or run Management Studio on the node that owns SSIS"
-        } else {
-            "run Management Studio on the node that owns SSIS, or use an SSIS service on the client computer"
-        });
+        finding.add_related(server.place, "runs as a separate server").help(
+            if may_move && server.is_clustered {
+                "put SSIS in the role of SQL Server, or run Management Studio on the node that owns SSIS"
+            } else {
+                "use an SSIS service on the client computer, or Management Studio on the node that owns SSIS"
+            },
+        );
         if !server.is_clustered {
             finding.about(server.name);
         }

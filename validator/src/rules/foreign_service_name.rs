@@ -2,7 +2,7 @@
 
 use callboard_sim::model::version::ssis_versions_of_service;
 
-use super::version_skew::remark_if_from_page;
+use super::version_skew::is_from_page;
 use crate::finding::suggestion::Edit;
 use crate::finding::{Findings, Grade, Severity, SkipReason};
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
@@ -49,10 +49,8 @@ fn check_ssis_service_name(survey: &Survey, findings: &mut Findings<'_>) {
             continue;
         }
         let message = format!(
-            "the SSIS resource has the service name `{}`, but the service of this version is `{}`{}",
-            name.value,
-            profile.service_name,
-            remark_if_from_page(name.value)
+            "the SSIS resource has the service name `{}`, but the service of this version is `{}`",
+            name.value, profile.service_name
         );
         let of_other = ssis_versions_of_service(name.value).next();
         let whose = of_other.map_or(String::new(), |version| {
@@ -61,6 +59,7 @@ fn check_ssis_service_name(survey: &Survey, findings: &mut Findings<'_>) {
         findings
             .report(&facts.name.value, name.place, message)
             .help(format!("set `service-name` to `{}`{whose}", profile.service_name))
+            .blame_outdated_page(is_from_page(name.value).then_some(name.place))
             .suggest(Edit::set_resource_key(resource, "service-name", profile.service_name));
     }
 }

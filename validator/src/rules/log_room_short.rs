@@ -2,6 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use callboard_sim::impact::cause::{CauseId, CauseKind};
+use callboard_sim::impact::headroom::Limit;
 use callboard_sim::model::flaw::FlawKind;
 
 use crate::finding::{Findings, Grade, Severity};
@@ -48,6 +50,13 @@ fn check(survey: &Survey, findings: &mut Findings<'_>) {
         let group = &survey.resources[flaws[0].at.resource].name.value;
         let finding =
             findings.report(group, flaws[0].subject.place, message).help(deadline.limit.describe_fix(quote));
+        if let Limit::Step { database, .. }
+        | Limit::MaxSize { database, .. }
+        | Limit::NoGrowth { database, .. } = &deadline.limit
+        {
+            let states = [CauseKind::LogFull, CauseKind::LogNearlyFull];
+            finding.follows_from.extend(states.map(|kind| CauseId::new(kind).of(group).about(database)));
+        }
         for node in nodes {
             finding.add_flaw(FlawKind::LogRoomShort, node, &flaws[0].subject.value);
         }

@@ -44,7 +44,7 @@ fn check_jobs(survey: &Survey, findings: &mut Findings<'_>) {
             );
             findings
                 .report(&job.name.value, job.name.place, message)
-                .help("enable the job after each failover; or enable it everywhere, and have step 1 check for the primary role");
+                .help("enable the job after each failover; or enable it everywhere, and let its first step check for the primary role");
         }
     }
 }

@@ -23,6 +23,10 @@ pub(super) static RULE: Rule = rule! {
 };
 
 fn check_needed_objects(survey: &Survey, findings: &mut Findings<'_>) {
+    // An export has no keys to edit.
+    let dismissal =
+        if survey.is_collected() { "accept it (-v prints the entry)" } else { "set `needed = false`" };
+
     for group in survey.resources_of_type(ResourceType::AvailabilityGroup) {
         let name = &survey.resources[group].name.value;
         for object in survey.server_objects_of(group) {
@@ -49,7 +53,7 @@ fn check_needed_objects(survey: &Survey, findings: &mut Findings<'_>) {
 
             let finding = findings
                 .report(&object.name.value, object.name.place, message)
-                .help("make it the same on all replicas; if the group does not use it, set `needed = false`");
+                .help(format!("make it the same on all replicas; if `{name}` does not need it, {dismissal}"));
             for ((on, _), state) in object.differences_costing(Cost::NotWorking).zip(states) {
                 let cause = CauseId::new(CauseKind::Gap(object.kind))
                     .on(&survey.replica_at(group, on).name.value)

@@ -1,5 +1,6 @@
 //! CLU042: an availability group should have a replica that can take over automatically.
 
+use callboard_sim::impact::cause::{CauseId, CauseKind};
 use callboard_sim::model::availability_group::SynchronizationState;
 
 use crate::finding::{Findings, Grade, Severity, SkipReason, how_to_accept};
@@ -64,10 +65,30 @@ fn check_automatic_failover(survey: &Survey, findings: &mut Findings<'_>) {
             continue;
         };
         let place = survey.document.replica[primary.document_index].value.failover_mode.place();
-        findings
-            .report(name, place, format!("`{name}` cannot fail over automatically, because {reason}"))
-            .help(help);
+        let message = format!("`{name}` cannot fail over automatically, because {reason}");
+        let finding = findings.report(name, place, message).help(help);
+        if let [partner] = partners[..]
+            && help != set_modes
+        {
+            finding.follows_from.extend(find_state_of(survey, name, partner));
+        }
     }
+}
+
+/// Returns the present state that keeps a partner from taking its group over.
+fn find_state_of(survey: &Survey, group: &str, partner: &ReplicaFacts) -> Option<CauseId> {
+    let node = survey.initial_replica_node(partner)?;
+    let states = [("Down", CauseKind::NodeDown), ("Paused", CauseKind::NodePaused)];
+    if let Some((_, kind)) = states.into_iter().find(|(state, _)| survey.is_node_in_state(node, state)) {
+        return Some(CauseId::new(kind).on(&survey.nodes[node].name.value));
+    }
+
+    let kind = match partner.synchronization_state {
+        SynchronizationState::Synchronizing => CauseKind::Lag,
+        SynchronizationState::NotSynchronizing => CauseKind::NotSynchronizing,
+        SynchronizationState::Synchronized => return None,
+    };
+    Some(CauseId::new(kind).of(group).on(&partner.name.value))
 }
 
 /// Explains why a replica that is set up for automatic failover cannot take over now; `None` if it can.

@@ -27,6 +27,8 @@ pub(super) static RULE: Rule = rule! {
 
 /// The most objects that the message names for each kind of difference. The estate has all.
 const MAX_NAMED: usize = 7;
+/// The most objects that a short answer names.
+const MAX_NAMED_BRIEFLY: usize = 3;
 
 const DIFFERENCES: [(Difference, &str); 3] = [
     (Difference::Differs, "different"),
@@ -78,7 +80,37 @@ fn check_other_objects(survey: &Survey, findings: &mut Findings<'_>) {
             format!("{action} the ones that the group uses, and accept the others in {ACCEPTED_FILE_NAME}");
         let finding = findings.report(name, first.name.place, message).help(help);
         others.iter().for_each(|object| add_parts(survey, object, finding));
+        finding.brief =
+            (others.len() > MAX_NAMED_BRIEFLY).then(|| count_objects(survey, &others, is_undecided));
     }
+}
+
+/// Words the differences of one group without the names of the objects.
+fn count_objects(survey: &Survey, objects: &[&ServerObjectFacts], is_undecided: bool) -> String {
+    let group = objects[0].availability_group;
+    let name = &survey.resources[group].name.value;
+    let kinds = BTreeSet::from_iter(objects.iter().map(|object| object.kind.info().noun));
+    let kinds = match Vec::from_iter(kinds)[..] {
+        [only] => format!("{only}s"),
+        [first, second] => format!("{first}s and {second}s"),
+        [first, second, third] => format!("{first}s, {second}s and {third}s"),
+        _ => "server objects".to_owned(),
+    };
+
+    let holders = BTreeSet::from_iter(objects.iter().flat_map(|object| list_holders(survey, object)));
+    let state = match Vec::from_iter(holders)[..] {
+        [only] => format!("exist only on `{}`", survey.replica_at(group, only).name.value),
+        _ => "differ between the replicas".to_owned(),
+    };
+
+    let usage = if is_undecided { "may use" } else { "does not appear to use" };
+    format!("{} {kinds} {state}; `{name}` {usage} them, and -v lists them", objects.len())
+}
+
+/// Lists the positions of the replicas that have an object, in any state.
+fn list_holders(survey: &Survey, object: &ServerObjectFacts) -> impl Iterator<Item = usize> {
+    let positions = 0..survey.replicas_of(object.availability_group).count();
+    positions.filter(|position| !object.differences.contains(&(*position, Difference::Missing)))
 }
 
 /// States a cause for each replica on which an object differs.

@@ -3,7 +3,7 @@
 
 use callboard_sim::model::version::SSIS_RELEASE_NAMES;
 
-use super::version_skew::remark_if_from_page;
+use super::version_skew::is_from_page;
 use crate::artefact::registry_export::RegistryExport;
 use crate::finding::suggestion::Edit;
 use crate::finding::{Finding, Findings, Grade, Severity, SkipReason, Subject};
@@ -75,12 +75,11 @@ fn check_configuration_entry(survey: &Survey, findings: &mut Findings<'_>) {
         let key = version.ssis_names().configuration_key;
         let elsewhere: Vec<_> =
             owners.iter().flat_map(|node| survey.misplaced_path_values(*node, key)).collect();
-        let edited = elsewhere.iter().find(|(value, _)| {
-            !is_default_or_blank(&value.data) && !remark_if_from_page(&value.key).is_empty()
-        });
-        let remark = edited.map_or(String::new(), |(value, _)| {
-            format!("; the path was set in the key of SQL Server 2008{}", remark_if_from_page(&value.key))
-        });
+        let edited = elsewhere
+            .iter()
+            .find(|(value, _)| !is_default_or_blank(&value.data) && is_from_page(&value.key))
+            .map(|(value, _)| value.place);
+        let remark = if edited.is_some() { "; the path was set in the key of SQL Server 2008" } else { "" };
 
         match values.first() {
             None => {
@@ -89,7 +88,8 @@ fn check_configuration_entry(survey: &Survey, findings: &mut Findings<'_>) {
                      file{remark}"
                 );
                 let place = elsewhere.first().map_or(name.place, |(value, _)| value.place);
-                let finding = findings.report(&name.value, place, message).help(advice);
+                let finding =
+                    findings.report(&name.value, place, message).help(advice).blame_outdated_page(edited);
                 for (value, label) in elsewhere {
                     finding.add_related(value.place, label);
                 }
@@ -104,7 +104,8 @@ fn check_configuration_entry(survey: &Survey, findings: &mut Findings<'_>) {
                         found.value.data
                     ),
                 };
-                let finding = findings.report(&name.value, found.value.place, message + &remark).help(advice);
+                let finding = findings.report(&name.value, found.value.place, message + remark).help(advice);
+                finding.blame_outdated_page(edited);
                 suggest_correct_path(finding, &values, correct_path);
             }
             Some(_) => {

@@ -49,9 +49,14 @@ fn check_resources_online(survey: &Survey, findings: &mut Findings<'_>) {
             continue;
         }
         let message = format!("replica `{name}` of `{group}` is NOT SYNCHRONIZING, so it gets no changes");
-        findings.report(group, document.synchronization_state.place(), message).caused_by([cause]).help(
+        let finding = findings.report(group, document.synchronization_state.place(), message);
+        finding.caused_by([cause]).help(
             "check that its instance runs and is connected, then resume data movement for each database",
         );
+        let down = survey.initial_replica_node(replica).filter(|node| survey.is_node_in_state(*node, "Down"));
+        finding
+            .follows_from
+            .extend(down.map(|node| CauseId::new(CauseKind::NodeDown).on(&survey.nodes[node].name.value)));
     }
 }
 

@@ -42,14 +42,14 @@ fn check_release_consistency(survey: &Survey, findings: &mut Findings<'_>) {
                 keys::classify_checkpoint_key(&checkpoint.key.value, profile.configuration_key)
             {
                 let message = format!(
-                    "the checkpoint key `{}` belongs to SQL Server {other}, but {}{}",
+                    "the checkpoint key `{}` belongs to SQL Server {other}, but {}",
                     checkpoint.key.value,
-                    describe_expected_release(survey, profile, sql),
-                    remark_if_from_page(&checkpoint.key.value)
+                    describe_expected_release(survey, profile, sql)
                 );
                 let finding = findings
                     .report(name, checkpoint.key.place, message)
                     .help(help_for_other_release(profile.configuration_key, other))
+                    .blame_outdated_page(is_from_page(&checkpoint.key.value).then_some(checkpoint.key.place))
                     .suggest(checkpoint.edit_to_change_key(profile.configuration_key));
                 if is_replicated {
                     finding
@@ -100,12 +100,11 @@ fn describe_expected_release(survey: &Survey, profile: SsisNameProfile, sql: Sql
     }
 }
 
-/// Returns the end of a message about a wrong service name or key, if Microsoft's procedure prescribes that value.
-pub(super) fn remark_if_from_page(value: &str) -> &'static str {
+/// Returns whether Microsoft's procedure prescribes this service name or registry key.
+pub(super) fn is_from_page(value: &str) -> bool {
     let of_page =
         [SqlVersion::Sql2005.ssis_names().service_name, SqlVersion::Sql2008.ssis_names().configuration_key];
-    let is_from_page = of_page.iter().any(|own| same_name(own, &keys::collapse_backslashes(value)));
-    if is_from_page { "; Microsoft's page is out of date here" } else { "" }
+    of_page.iter().any(|own| same_name(own, &keys::collapse_backslashes(value)))
 }
 
 fn help_for_other_release(expected: &str, other: SqlVersion) -> String {
