@@ -51,12 +51,13 @@ struct Case {
 }
 
 impl Guide {
-    /// Reads the guide, and sorts the terms of the lesson among its own.
+    /// Reads the guide, and sorts the further terms of the lesson among its own.
     pub(super) fn with_terms(terms: &[(String, String)]) -> Result<Guide, String> {
         let mut guide: Guide =
             toml::from_str(include_str!("guide.toml")).map_err(|error| error.to_string())?;
         guide.terms.extend(terms.iter().cloned().map(|(name, says)| Term { name, says }));
         guide.terms.sort_by_key(|term| term.name.to_lowercase());
+        guide.terms.dedup_by_key(|term| term.name.to_lowercase());
         Ok(guide)
     }
 }
