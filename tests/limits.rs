@@ -179,7 +179,7 @@ impl Shape {
 }
 
 #[test]
-#[cfg_attr(not(feature = "thorough"), ignore = "in .ci/run")]
+#[cfg_attr(not(thorough), ignore = "in .ci/run")]
 fn every_shape_is_checked_in_proportion_to_its_size() {
     // Allocations are counted for each thread.
     std::thread::scope(|scope| {

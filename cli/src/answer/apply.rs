@@ -121,6 +121,15 @@ impl ApplyAnswer {
     }
 
     pub(crate) fn to_parts(&self, plan: &PlanV1) -> PartsV1 {
+        self.draw(plan, MAX_BLOCKERS)
+    }
+
+    /// Like [`Self::to_parts`], for a reader who has only this output, such as the log of a pipeline.
+    pub(crate) fn in_full(&self, plan: &PlanV1) -> PartsV1 {
+        self.draw(plan, usize::MAX)
+    }
+
+    fn draw(&self, plan: &PlanV1, max_blockers: usize) -> PartsV1 {
         let headline = match self.applied {
             Applied::Empty => Headline::new(ToneV1::Good, "NO STEPS"),
             Applied::Rehearsed => Headline::new(ToneV1::Good, "READY"),
@@ -138,8 +147,8 @@ impl ApplyAnswer {
         let mut answer = Answer::new(headline.saying(&self.clause));
         let (mut facts, advice): (Vec<_>, Vec<_>) =
             self.statements.iter().cloned().partition(|one| one.to_advice().is_none());
-        if matches!(self.applied, Applied::GateClosed) && facts.len() > MAX_BLOCKERS {
-            let more = facts.split_off(MAX_BLOCKERS).len();
+        if matches!(self.applied, Applied::GateClosed) && facts.len() > max_blockers {
+            let more = facts.split_off(max_blockers).len();
             facts.push(Statement::new(
                 LabelV1::Problem,
                 format!("{more} more; `callboard report` on the plan lists all"),

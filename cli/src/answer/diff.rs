@@ -22,7 +22,7 @@ use crate::analysis::difference::estates::{NO_FAULT, all_faults};
 use crate::analysis::difference::knowledge::ReplicaFact;
 use crate::analysis::difference::summary::{ChangeDirection, ChangeRow, ComparedValue, ComparisonSummary};
 use crate::analysis::difference::verdict::DiffVerdict;
-use crate::answer::Priority;
+use crate::answer::{Priority, Prominence};
 use crate::json::answer::{AnswerV1, TableV1};
 use crate::json::diff::{DiffV1, SettingDifferenceV1};
 use crate::json::parts::{LabelV1, ToneV1};
@@ -38,6 +38,7 @@ use crate::text::{count_with_noun, printable};
 const MAX_TABLE_ROWS: usize = 10;
 const MAX_LISTED_CHANGED_SETTINGS: usize = 5;
 const MAX_LISTED: usize = 3;
+const DIFFERS: &str = "differs";
 const SERVER_OBJECT: &str = "server-object ";
 const REDO_TOLERANCE: Millis = Millis::seconds(10);
 
@@ -53,6 +54,16 @@ pub(crate) fn diff_answer(
     let clauses = causes.map(|causes| FaultClauses::of(diff, causes)).unwrap_or_default();
     let redo = causes.map(|causes| describe_redo(&diff.b, causes)).unwrap_or_default();
     let mut results = list_results(diff, summary, &clauses, redo);
+    let count = describe_cases(diff, summary);
+    let estate = causes.map(|causes| causes.after.observation.estate());
+    if results[0] == count
+        && let Some(effect) = estate.and_then(|estate| describe_worst_case(estate, &summary.rows))
+    {
+        let cause = clauses.other_problems[0].first().filter(|_| clauses.other_problems[0].len() == 1);
+        results.retain(|result| Some(result) != cause);
+        results.insert(0, cause.map_or(effect.clone(), |cause| format!("{effect}; {cause}")));
+    }
+
     let gone = causes.iter().flat_map(|causes| &causes.gone);
     let mut removals = gone.map(|one| format!("in {}, {}", diff.b, describe_removal(one)));
     let is_worse_by_removal = matches!(verdict, DiffVerdict::Worse | DiffVerdict::PartlyWorse)
@@ -72,7 +83,12 @@ pub(crate) fn diff_answer(
     if answer.tone() == ToneV1::Unknown {
         results = clauses.despite_doubt;
     }
+    // The table shows the cases that are better or worse, so their count is a detail.
+    let counts = Vec::from_iter(results.extract_if(.., |result| result.ends_with(&count)));
     answer.state_first(MAX_LISTED_CHANGED_SETTINGS, LabelV1::Result, results);
+    answer.add_all(
+        counts.into_iter().map(|count| Statement::new(LabelV1::Result, count).weighing(Prominence::Verbose)),
+    );
     for (label, unread) in clauses.unread {
         answer.state_first(MAX_LISTED, label, unread);
     }
@@ -85,7 +101,7 @@ pub(crate) fn diff_answer(
         add_missing_facts(&mut answer, diff, summary, causes);
     }
     add_limits(&mut answer, diff, summary);
-    add_tables(&mut answer, &summary.rows, groups, causes.map(|causes| causes.after.observation.estate()));
+    add_tables(&mut answer, &summary.rows, groups, estate);
     if let Some(causes) = causes {
         add_notes(&mut answer, diff, summary, causes);
         answer.state_first(
@@ -114,6 +130,31 @@ pub(crate) fn diff_answer(
         );
     }
     answer.finish()
+}
+
+/// Says what the first worse row means for users.
+fn describe_worst_case(estate: &Estate, rows: &[ChangeRow]) -> Option<String> {
+    let row = rows.iter().find(|row| row.direction() == ChangeDirection::Worse)?;
+    let [_, object, _, after, _] = &change_table_row(row, "")[..] else { return None };
+    let effect = match &row.compared_values[1] {
+        ComparedValue::OutageTime(None) => format!("{object} would stay offline"),
+        ComparedValue::ResourceState(_) => format!("{object} would end up {after}"),
+        ComparedValue::WrongConfiguration => format!("{object} would load the wrong configuration"),
+        ComparedValue::OutageTime(Some(length)) => {
+            let earlier = match row.compared_values[0] {
+                ComparedValue::OutageTime(Some(earlier)) if earlier != Millis::ZERO => {
+                    format!(" instead of {}", display_duration(earlier))
+                }
+                _ => String::new(),
+            };
+            format!("{object} would be offline for {}{earlier}", display_duration(*length))
+        }
+        ComparedValue::DataLoss(_) => format!("{object} could lose more data"),
+        ComparedValue::ClientVerdict(_) => format!("{object} would be {after}"),
+    };
+
+    let fault = all_faults(estate).remove(&row.most_significant_case).flatten();
+    Some(fault.map_or(effect.clone(), |fault| format!("{effect} if {}", describe_action(estate, &fault))))
 }
 
 /// Returns whether a node can no longer take a group over, because its replica was removed.
@@ -457,7 +498,10 @@ fn add_tables(answer: &mut Answer, changes: &[ChangeRow], groups: &Groups, estat
         }
         row
     });
-    answer.tables = Some(vec![TableV1::of(&HEADINGS, shown.collect(), MAX_TABLE_ROWS)]);
+    // Beside a better or worse result, a row that only differs mostly repeats its failure.
+    let (judged, others): (Vec<_>, Vec<_>) = shown.partition(|row| row[0] != DIFFERS);
+    let limit = if judged.is_empty() { MAX_TABLE_ROWS } else { judged.len().min(MAX_TABLE_ROWS) };
+    answer.tables = Some(vec![TableV1::of(&HEADINGS, [judged, others].concat(), limit)]);
     let in_json = changes.iter().map(|row| change_table_row(row, &row.most_significant_case));
     answer.table = TableV1::of(&HEADINGS, in_json.collect(), MAX_TABLE_ROWS);
 }
@@ -466,7 +510,7 @@ fn change_table_row(row: &ChangeRow, case: &str) -> Vec<String> {
     let direction = match row.direction() {
         ChangeDirection::Worse => "worse",
         ChangeDirection::Better => "better",
-        ChangeDirection::Neither => "differs",
+        ChangeDirection::Neither => DIFFERS,
     };
     let [a, b] = row.compared_values.each_ref().map(|condition| match condition {
         ComparedValue::ResourceState(text) => spell_out_states(text),

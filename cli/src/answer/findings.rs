@@ -14,7 +14,7 @@ use callboard_validator::rules::by_code;
 use self::ssis_entries::Entry;
 use super::checkup::ExaminedFile;
 use super::model::fetch::Source;
-use super::{Answer, Headline, Priority, Prominence, Statement, Unknown, checkup};
+use super::{Answer, Citation, Headline, Mention, Priority, Prominence, Statement, Unknown, checkup};
 use crate::cluster_exports::export_behind;
 use crate::json::accepted::AcceptancesV1;
 use crate::json::answer::{AnswerV1, TableV1};
@@ -59,6 +59,7 @@ pub(crate) struct ListedFinding<'a> {
     report: &'a Report,
     /// A summary of the other findings of the same rule, which the text output omits.
     pub(crate) omitted_findings_summary: Option<String>,
+    omitted: Vec<&'a Finding>,
 }
 
 /// Selects the validation findings to print. If a rule has many, one object's findings are shown for each
@@ -69,7 +70,7 @@ pub(crate) fn listed_findings(reports: &[Report]) -> Vec<ListedFinding<'_>> {
     for (position, (_, finding, _)) in findings.iter().enumerate() {
         by_rule.entry((finding.severity, finding.code)).or_default().push(position);
     }
-    let mut listed: BTreeMap<usize, Option<String>> = BTreeMap::new();
+    let mut listed: BTreeMap<usize, Vec<usize>> = BTreeMap::new();
     for ((severity, code), positions) in by_rule {
         let limit = if severity == Severity::Error { MAX_LISTED_ERRORS } else { MAX_LISTED_PER_RULE };
         // Syntax errors are all listed, because each needs its own correction.
@@ -85,31 +86,33 @@ pub(crate) fn listed_findings(reports: &[Report]) -> Vec<ListedFinding<'_>> {
         if rest.is_sorted_by_key(|at| &findings[*at].1.object) {
             rest.sort_by_cached_key(|at| natural_key(&findings[*at].1.object));
         }
-        listed.extend(shown.iter().map(|at| (*at, None)));
-        if let (Some(last), false) = (shown.last(), rest.is_empty()) {
-            let examples = rest
-                .iter()
-                .take(MAX_LISTED_PER_RULE)
-                .map(|at| format!("`{}` ({})", findings[*at].1.object, findings[*at].0));
-            let others = (rest.len() > MAX_LISTED_PER_RULE)
-                .then(|| count_with_noun(rest.len() - MAX_LISTED_PER_RULE, "other"));
-            let more = format!(
-                "{} more of this rule: {}; -v lists all",
-                rest.len(),
-                join_list(examples.chain(others), "and")
-            );
-            listed.insert(*last, Some(more));
-        }
+        listed.extend(shown.iter().map(|at| (*at, Vec::new())));
+        listed.extend(shown.last().map(|last| (*last, rest)));
     }
-    listed
-        .into_iter()
-        .map(|(at, more)| ListedFinding {
-            file_location: findings[at].0.clone(),
-            finding: findings[at].1,
-            report: findings[at].2,
-            omitted_findings_summary: more,
-        })
-        .collect()
+
+    Vec::from_iter(listed.into_iter().map(|(at, rest)| {
+        let (place, finding, report) = &findings[at];
+        let omitted = Vec::from_iter(rest.iter().map(|at| (&findings[*at].0, findings[*at].1)));
+        ListedFinding {
+            file_location: place.clone(),
+            finding,
+            report,
+            omitted_findings_summary: summarize_omitted(place, &omitted),
+            omitted: omitted.into_iter().map(|(_, finding)| finding).collect(),
+        }
+    }))
+}
+
+/// Counts the findings that get no line, and names the first few. Only another place than `shown_place` is given.
+fn summarize_omitted(shown_place: &str, omitted: &[(&String, &Finding)]) -> Option<String> {
+    let examples =
+        omitted.iter().take(MAX_LISTED_PER_RULE).map(|(place, finding)| match *place == shown_place {
+            true => format!("`{}`", finding.object),
+            false => format!("`{}` ({place})", finding.object),
+        });
+    let others = omitted.len().saturating_sub(MAX_LISTED_PER_RULE);
+    let names = join_list(examples.chain((others > 0).then(|| count_with_noun(others, "other"))), "and");
+    (!omitted.is_empty()).then(|| format!("{} more (-v): {names}", omitted.len()))
 }
 
 /// Returns the label of a severity in text output, where `info` is called "note".
@@ -244,18 +247,21 @@ fn headline(reports: &[Report], problems: Option<&ProblemsV1>, files: &str) -> H
         && headline.tone == ToneV1::Bad
         && count(Severity::Error) == 0
     {
-        let count: usize = problems.counts().iter().sum();
-        let first = problems.shown().into_iter().flatten().next().filter(|_| count == 1);
-        let which = first.map(|only| format!(": {}", only.summary)).unwrap_or_default();
-        return headline.saying(format!("{} in {files}{which}", count_with_noun(count, "problem")));
+        let count = count_with_noun(problems.counts().iter().sum(), "problem");
+        return headline.saying(format!("{count} in {files}"));
     }
     let (tone, word) = match found.next_if(|worst| *worst > Severity::Info) {
         Some(Severity::Error) => (ToneV1::Bad, counted(Severity::Error)),
         Some(worst) => (ToneV1::Caution, counted(worst)),
         None => (ToneV1::Good, "no errors".to_owned()),
     };
-    let rest = join_list(found.map(counted), "and");
-    let clause = if rest.is_empty() { format!("in {files}") } else { format!("in {files}, and {rest}") };
+    let mut clause = format!("in {files}");
+    for severity in found {
+        clause += &match severity {
+            Severity::Info if tone != ToneV1::Good => format!("; -v adds {}", counted(severity)),
+            Severity::Info | Severity::Warning | Severity::Error => format!(", and {}", counted(severity)),
+        };
+    }
     Headline::new(tone, word.to_uppercase()).continued(clause)
 }
 
@@ -270,52 +276,61 @@ fn show_findings(answer: &mut Answer, reports: &[Report], examined: &[Option<Exa
         file_of(one.report).is_some_and(|file| file.has_ssis_remedy_for(one.finding))
     });
 
-    let mut lines = Vec::new();
-    let mut imports = Vec::new();
-    let mut previous = ((LabelV1::Note, ""), Vec::new());
-    for Entry { listed, other_codes, leaves_fix_to_next } in entries {
-        let ListedFinding { file_location, finding, report, omitted_findings_summary } = listed;
-        let label = match finding.severity {
-            Severity::Error => LabelV1::Error,
-            Severity::Warning => LabelV1::Warning,
+    let mut group = Vec::new();
+    let mut needs_import = true;
+    for entry in entries {
+        let ListedFinding { finding, report, .. } = entry.listed;
+        let is_shown = !has_worse || finding.severity > Severity::Info;
+        let weight = if is_shown { Prominence::Normal } else { Prominence::Verbose };
+        let advice = advise(&entry, file_of(report));
+        let import =
+            advise_import(finding, report).filter(|_| is_shown && !advice.is_empty() && needs_import);
+        needs_import &= import.is_none();
 
-            Severity::Info => LabelV1::Note,
-        };
-        let weight =
-            if has_worse && label == LabelV1::Note { Prominence::Verbose } else { Prominence::Normal };
-        // A fix means nothing without its finding, so it stays beside it in the sentences too.
-        let say = |label, text: &str| Statement::verbatim(label, text).weighing(weight).without_advice();
-        let fixes = file_of(report).map_or_else(Vec::new, |file| file.fixes_of(finding));
-        let advice = match &finding.acknowledged {
-            Some(reason) => vec![say(LabelV1::Accepted, reason)],
-            // The answer lists each accepted cause with its reason.
-            None if finding.accepted.is_some() || leaves_fix_to_next => Vec::new(),
-            None if fixes.is_empty() => {
-                Vec::from_iter(finding.help.as_ref().map(|help| say(LabelV1::Fix, help)))
-            }
-            None => fixes,
-        };
-
-        // Notes of one rule share a fix. Each error and warning keeps its own, and with it the label that scripts look for.
-        if label == LabelV1::Note && previous.0 == (label, finding.code) && previous.1 == advice {
-            lines.truncate(lines.len() - advice.len());
+        let statements = [state_finding(&entry)].into_iter().chain(advice).chain(import);
+        group.extend(statements.map(|statement| statement.weighing(weight)));
+        if !entry.leaves_fix_to_next {
+            answer.add_group(std::mem::take(&mut group));
         }
-        let also = if other_codes.is_empty() {
-            String::new()
-        } else {
-            format!(" (also {})", other_codes.join(", "))
-        };
-        lines.push(say(label, &format!("{} {file_location}: {}{also}", finding.code, finding.message)));
-        lines.extend(omitted_findings_summary.map(|more| say(label, &more)));
-        lines.extend(advice.iter().cloned());
-        if weight == Prominence::Normal && !advice.is_empty() {
-            imports.extend(advise_import(finding, report));
-        }
-        previous = ((label, finding.code), advice);
     }
-    answer.add_group(lines);
-    answer.add_all(imports.into_iter().take(1));
+    answer.add_all(checkup::ssis::note_outdated_page(reports.iter().flat_map(|report| &report.findings)));
     answer.tables = Some(Vec::new());
+}
+
+/// Line 1 counts the errors, so only a warning can give way to the problem that it shows.
+fn state_finding(Entry { listed, other_codes, .. }: &Entry<'_>) -> Statement {
+    let ListedFinding { file_location, finding, omitted_findings_summary, omitted, .. } = listed;
+    let label = match finding.severity {
+        Severity::Error => LabelV1::Error,
+        Severity::Warning => LabelV1::Warning,
+        Severity::Info => LabelV1::Note,
+    };
+    let also =
+        if other_codes.is_empty() { String::new() } else { format!(" (also {})", other_codes.join(", ")) };
+
+    let statement = Statement::verbatim(label, format!("{}{also}", finding.message))
+        .briefly(finding.brief.clone())
+        .citing(Citation::new(finding, Some(file_location.clone())))
+        .with_remarks(omitted_findings_summary.clone());
+    if label == LabelV1::Warning {
+        statement.mentioning(Mention::of_findings(&[&[*finding], &omitted[..]].concat()))
+    } else {
+        statement
+    }
+}
+
+/// A fix means nothing without its finding, so it is no advice, and stays beside the finding in the sentences too.
+fn advise(entry: &Entry<'_>, file: Option<&ExaminedFile>) -> Vec<Statement> {
+    let finding = entry.listed.finding;
+    let say = |label, text: &String| Statement::verbatim(label, text).without_advice();
+    let fixes = file.map_or_else(Vec::new, |file| file.fixes_of(finding));
+    match &finding.acknowledged {
+        Some(reason) => vec![say(LabelV1::Accepted, reason)],
+        // The answer lists each accepted cause with its reason.
+        None if finding.accepted.is_some() || entry.leaves_fix_to_next => Vec::new(),
+        None if fixes.is_empty() => Vec::from_iter(finding.help.as_ref().map(|help| say(LabelV1::Fix, help))),
+        None => fixes,
+    }
 }
 
 /// An export has no keys to edit, so a fix that names one needs an estate file first.
@@ -326,7 +341,8 @@ fn advise_import(finding: &Finding, report: &Report) -> Option<Statement> {
 
     let import = CommandV1::callboard(format!("import {} -o estate", quote_argument(export)));
     quoted.any(is_key).then(|| {
-        Statement::new(LabelV1::Note, "that setting goes into estate.toml, so create that file first")
+        Statement::new(LabelV1::Fix, "to set a key, first turn the export into an estate file")
+            .without_advice()
             .with_commands([import])
     })
 }

@@ -57,7 +57,10 @@ fn apply_facts(
     let causes = best.map(|best| causes_of_message(best.id, best.rules)).unwrap_or_default();
     let judged = facts.inquiry.judge_all(&causes, best.and_then(Entry::sql_error));
     let Some(best) = best.filter(|_| !judged.is_empty()) else {
-        answer.state(LabelV1::NotChecked, [format!("{}, because no rule can confirm this text", facts.path)]);
+        answer.state(
+            LabelV1::NotChecked,
+            [format!("whether {} has this problem, because the message points to no setting", facts.path)],
+        );
         facts.add_present_problems(answer, &[]);
         return Vec::new();
     };

@@ -38,5 +38,5 @@ pub(crate) mod sweep;
 pub(crate) mod what_if;
 
 pub(crate) use model::{
-    Answer, Halves, Headline, Priority, Prominence, Statement, Subject, Unknown, unquote,
+    Answer, Citation, Halves, Headline, Mention, Priority, Prominence, Statement, Subject, Unknown, unquote,
 };

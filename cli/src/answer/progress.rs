@@ -104,22 +104,26 @@ pub(crate) fn state_unmet_faults(plan: &PlanV1, recheck: &Recheck) -> Vec<Statem
     told.extend(blocking);
     problems
         .map(|clause| Statement::new(LabelV1::Problem, clause))
-        .chain(state_faults(faults, &told))
+        .chain(state_faults(faults, &told, LabelV1::Warning))
         .collect()
 }
 
-/// Warns of the new faults, and notes those that may be as old as the plan.
-pub(crate) fn state_faults(faults: &UnapprovedFaults, told: &BTreeSet<CauseId>) -> Vec<Statement> {
+/// States the new faults, and notes those that may be as old as the plan. `label` is for what `report` calls a problem.
+pub(crate) fn state_faults(
+    faults: &UnapprovedFaults,
+    told: &BTreeSet<CauseId>,
+    label: LabelV1,
+) -> Vec<Statement> {
     let kinds = [
-        (State::New, LabelV1::Warning, NEW),
-        (State::NotRead, LabelV1::Note, "not checked when the plan was made: "),
+        (State::New, [label, LabelV1::Warning], NEW),
+        (State::NotRead, [LabelV1::Note; 2], "not checked when the plan was made: "),
     ];
     let mut all = Vec::new();
-    for (state, label, lead) in kinds {
-        let clauses =
-            describe_selection(&faults.today, &faults.select(|one| one.state == state), told.clone())
-                .concat();
-        all.extend(clauses.iter().map(|clause| Statement::new(label, format!("{lead}{clause}"))));
+    for (state, labels, lead) in kinds {
+        let lists = describe_selection(&faults.today, &faults.select(|one| one.state == state), told.clone());
+        for (label, clauses) in labels.into_iter().zip(lists) {
+            all.extend(clauses.iter().map(|clause| Statement::new(label, format!("{lead}{clause}"))));
+        }
     }
     all
 }

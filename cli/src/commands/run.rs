@@ -172,16 +172,25 @@ pub(super) fn write_outcomes(
 ) -> Result<(), Error> {
     let result = || RunsV1::of(outcomes).with_unreadable(unreadable);
     match (outcomes, unreadable) {
-        ([one], []) => view.write_answer(
-            format,
-            &answer::runs::scenario_answer(one, one.impact(seed).as_ref().map(ScenarioImpact::with_ways_out))
-                .finish(),
-            result,
-            (render::run::SECTION_NAMES, &|name, out| {
-                render::run::print_section(one, name, view.detail(), out)
-            }),
-            io,
-        ),
+        ([one], []) => {
+            let answer = answer::runs::scenario_answer(
+                one,
+                one.impact(seed).as_ref().map(ScenarioImpact::with_ways_out),
+            );
+            // An answer with the problems of the cluster says what its export shows.
+            if let Some(pending) = &mut io.notices {
+                pending.is_condition_answered = answer.problems.is_some();
+            }
+            let print_section: &dyn Fn(&str, &mut dyn std::io::Write) -> std::io::Result<()> =
+                &|name, out| render::run::print_section(one, name, view.detail(), out);
+            view.write_answer(
+                format,
+                &answer.finish(),
+                result,
+                (render::run::SECTION_NAMES, print_section),
+                io,
+            )
+        }
         _ => view.write_answer(
             format,
             &answer::runs::scenario_suite_answer(outcomes, unreadable, seed).finish(),

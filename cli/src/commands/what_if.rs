@@ -250,9 +250,13 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
                 out,
             )
         };
+        let mut shown = answer.clone();
+        if format == AnswerFormat::Text {
+            shown.parts = render::fitting::with_fitting_table(&answer.parts, "roles", |_| false);
+        }
         args.view.write_answer(
             format,
-            &answer,
+            &shown,
             || WhatIfV1::of(&name, &verbs, &chain, &outcome, args.diff),
             (&render::what_if::section_names(&answer), &section),
             io,

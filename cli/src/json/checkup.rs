@@ -1,5 +1,8 @@
 //! The problems of a cluster, as `answer/1`, `report/1` and `plan/1` hold them.
 
+use std::collections::BTreeSet;
+
+use callboard_sim::impact::cause::CauseId;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -110,9 +113,13 @@ impl ProblemsV1 {
 }
 
 impl ProblemV1 {
+    pub(crate) fn has_own_finding(&self) -> bool {
+        !self.origin.reported.is_empty()
+    }
+
     /// Returns false for a problem that is just a finding, without a fault or another cause behind it.
     pub(crate) fn says_more_than_findings(&self) -> bool {
-        !self.has_own_finding || !self.faults.is_empty() || self.cause.is_some()
+        !self.has_own_finding() || !self.faults.is_empty() || self.cause.is_some()
     }
 
     /// Returns whether `plan --change fix` cures it.
@@ -181,10 +188,10 @@ pub struct ProblemV1 {
     #[doc(hidden)]
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub outlasts_plan: bool,
-    /// Whether `validate` has its fix beside a finding.
+    /// The causes and findings that its words are made from.
     #[doc(hidden)]
     #[serde(skip)]
-    pub has_own_finding: bool,
+    pub origin: ProblemOrigin,
     /// The replica that lacks the server objects which `cause` names.
     #[doc(hidden)]
     #[serde(skip)]
@@ -197,6 +204,33 @@ pub struct ProblemV1 {
     #[doc(hidden)]
     #[serde(skip)]
     pub ssis_plan_layout: Option<&'static str>,
+}
+
+/// The causes and findings behind the words of a problem.
+#[doc(hidden)]
+#[derive(Debug, Clone, Default)]
+pub struct ProblemOrigin {
+    /// The wrong facts that its fix is for.
+    pub(crate) causes: BTreeSet<CauseId>,
+    /// The facts that its findings report; empty if it has none.
+    pub(crate) reported: BTreeSet<CauseId>,
+    pub(crate) has_error: bool,
+    /// Whether the rule of a finding knows more about its cause and fix than the checkup does.
+    pub(crate) needs_findings: bool,
+    /// Whether its summary is the message of a finding.
+    pub(crate) is_finding: bool,
+    /// Whether the setting behind it may be a choice, such as manual failover.
+    pub(crate) may_be_intended: bool,
+}
+
+impl ProblemOrigin {
+    /// Adds the origin of a problem that shares the words of this one.
+    pub(crate) fn extend(&mut self, other: ProblemOrigin) {
+        self.causes.extend(other.causes);
+        self.reported.extend(other.reported);
+        self.has_error |= other.has_error;
+        self.needs_findings |= other.needs_findings;
+    }
 }
 
 /// The kind of a remedy.

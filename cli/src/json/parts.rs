@@ -169,7 +169,7 @@ impl LabelV1 {
     pub fn title(self) -> String {
         match self {
             LabelV1::Effect => "Impact".to_owned(),
-            LabelV1::Cures => "Solves".to_owned(),
+            LabelV1::Cures => "Fixes".to_owned(),
             LabelV1::ToDo => "To do".to_owned(),
             LabelV1::Undo => "Rollback".to_owned(),
             LabelV1::NotChecked => "Not checked".to_owned(),

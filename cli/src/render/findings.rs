@@ -8,8 +8,9 @@ use callboard_validator::finding::{Finding, Report, Severity};
 use callboard_validator::rules::by_code;
 use callboard_validator::source::{Place, Source};
 
+use super::fitting::with_fitting_fixes;
 use super::layout::LayoutWriter;
-use super::parts::Detail;
+use super::parts::{Detail, as_shown};
 use super::said::Said;
 use crate::answer::findings::{self as short, sorted_findings};
 use crate::io::Io;
@@ -30,7 +31,13 @@ pub fn render(names: &[String], reports: &[Report], io: &mut Io<'_>) -> io::Resu
 }
 
 pub(crate) fn print_findings(answer: &AnswerV1, detail: Detail, io: &mut Io<'_>) -> io::Result<()> {
-    super::parts::print_answer(detail.parts_of(answer), &|layout| print_sentences(answer, layout), detail, io)
+    let is_cut = detail == Detail::Short && !io.prefers_sentences;
+    let parts = if is_cut {
+        with_fitting_fixes(&as_shown(&answer.parts, io))
+    } else {
+        detail.parts_of(answer).clone()
+    };
+    super::parts::print_answer(&parts, &|layout| print_sentences(answer, layout), detail, io)
 }
 
 /// Prints the sentences without the table, which has the same findings.

@@ -8,6 +8,7 @@ pub mod comparison;
 pub mod diff;
 pub(crate) mod entries;
 pub mod findings;
+pub(crate) mod fitting;
 pub mod hops;
 pub(crate) mod import;
 pub(crate) mod incident;

@@ -11,6 +11,7 @@ use crate::io::Io;
 use crate::json::answer::AnswerV1;
 use crate::json::parts::{BlockV1, CommandV1, LabelV1, LineV1, PartsV1, ToneV1};
 use crate::library::with_listed_names;
+use crate::text::phrases::to_sentence;
 use crate::text::printable;
 
 /// The width of the column of labels, with the gap after it.
@@ -84,39 +85,6 @@ fn with_typed_names(mut parts: PartsV1) -> PartsV1 {
     parts
 }
 
-/// Whether an answer fits the default console of Windows, above the line that names the written file.
-pub(crate) fn fits_console(parts: &PartsV1) -> bool {
-    const COLUMNS: usize = 120;
-    const ROWS: usize = 30;
-    let mut text = Vec::new();
-    let printed = print_parts(parts, Detail::Short, &mut LayoutWriter::with_width(&mut text, COLUMNS));
-    // The console itself breaks a long command.
-    let rows: usize =
-        String::from_utf8_lossy(&text).lines().map(|line| line.width().div_ceil(COLUMNS).max(1)).sum();
-    printed.is_ok() && rows < ROWS
-}
-
-/// Cuts the closing table of a report that would push its verdict off the console, the harmless rows first. If that
-/// does not help, it stays whole.
-pub(crate) fn with_fitting_table(parts: &PartsV1, is_harmless: fn(&[String]) -> bool) -> PartsV1 {
-    let mut shorter = parts.clone();
-    while !fits_console(&shorter) {
-        match shorter.blocks.last_mut() {
-            Some(BlockV1::Table { table }) if table.rows.len() > 1 => {
-                let harmless = table.rows.iter().rposition(|row| is_harmless(row));
-                table.rows.remove(harmless.unwrap_or(table.rows.len() - 1));
-                table.more += 1;
-            }
-            Some(BlockV1::Table { .. }) => {
-                shorter.blocks.pop();
-                shorter.closing += " The table of failures is left out.";
-            }
-            Some(BlockV1::Lines { .. }) | None => return parts.clone(),
-        }
-    }
-    shorter
-}
-
 pub(crate) fn print_parts(parts: &PartsV1, detail: Detail, layout: &mut LayoutWriter<'_>) -> io::Result<()> {
     print_headline(parts, layout)?;
     let width = label_width(parts.lines());
@@ -134,6 +102,13 @@ pub(crate) fn print_parts(parts: &PartsV1, detail: Detail, layout: &mut LayoutWr
     let hint = if detail == Detail::Short { " More: -v" } else { "" };
     let dim = Style::new().dimmed();
     layout.print_hanging(("", dim), (&format!("{}{hint}", parts.closing), dim), 0)
+}
+
+/// Prints the refusal of `gate` to standard error. Pipelines look for its first words.
+pub(crate) fn print_refusal(parts: &PartsV1, io: &mut Io<'_>) -> io::Result<()> {
+    let parts = as_shown(parts, io);
+    writeln!(io.err, "No go. {}\n", printable(&to_sentence(&parts.clause)))?;
+    print_lines(parts.lines().chain([&parts.next]), &mut LayoutWriter::without_wrapping(io.err))
 }
 
 /// Says the verdict on standard error, if the result goes to a file.

@@ -112,7 +112,11 @@ impl DiagnosisV1 {
         let list = |names: &[String]| join_list(names.iter().cloned(), "or");
         let clause = match self.status {
             StatusV1::Mistakes if !fatal.is_empty() => {
-                format!("{name} does not survive the loss of {}", list(fatal))
+                let count = match self.problems.counts() {
+                    [_, count] if count > 1 => format!("; it has {count} problems"),
+                    _ => String::new(),
+                };
+                format!("{name} does not survive the loss of {}{count}", list(fatal))
             }
             StatusV1::NothingToFix => {
                 let but = match self.problems.other_warnings {

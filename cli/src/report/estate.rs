@@ -204,7 +204,7 @@ impl EstateReportV1 {
             unknown,
             answer,
             drawing: ClusterDrawingV1::from_cluster_state(estate, &world),
-            takeover: takeover::rows(&checkup.exam),
+            takeover: takeover::rows(&checkup),
             roles: roles
                 .iter()
                 .take(MAX_LISTED_ROLES)

@@ -13,6 +13,7 @@ use minijinja::{Environment, UndefinedBehavior, Value, escape_formatter};
 use serde::Serialize;
 use serde_json::Value as Json;
 
+use crate::cluster_exports::without_needless_suffix;
 use crate::json::parts::LabelV1;
 use crate::library::with_listed_names;
 use crate::text::phrases::{display_duration, join_list};
@@ -58,7 +59,7 @@ impl PageTemplate {
     /// Renders the HTML page. The fields of `data` are the variables of the template.
     pub(crate) fn render(&self, data: &impl Serialize) -> String {
         let mut data = serde_json::to_value(data).expect("the data of a page is JSON");
-        replace_hidden_characters(&mut data);
+        prepare_texts(&mut data);
         let style = join_with_lf(&[&[BASE_STYLE], self.styles].concat());
         let script = bundle_scripts(self.scripts);
         let policy = format!(
@@ -121,12 +122,13 @@ fn to_script_safe_json(value: &Value) -> Value {
     Value::from_safe_string(json.replace('<', r"\u003c").replace('>', r"\u003e").replace('&', r"\u0026"))
 }
 
-/// Replaces control, zero-width and direction characters in every string by their codes.
-fn replace_hidden_characters(value: &mut Json) {
+/// Replaces control, zero-width and direction characters in every string by their codes, and calls an export by the
+/// name that the user typed.
+fn prepare_texts(value: &mut Json) {
     match value {
-        Json::String(text) => *text = printable_lines(text),
-        Json::Array(items) => items.iter_mut().for_each(replace_hidden_characters),
-        Json::Object(fields) => fields.values_mut().for_each(replace_hidden_characters),
+        Json::String(text) => *text = printable_lines(&without_needless_suffix(text)),
+        Json::Array(items) => items.iter_mut().for_each(prepare_texts),
+        Json::Object(fields) => fields.values_mut().for_each(prepare_texts),
         Json::Null | Json::Bool(_) | Json::Number(_) => {}
     }
 }

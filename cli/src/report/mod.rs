@@ -65,7 +65,7 @@ use crate::json::accepted::OfferedEntryV1;
 use crate::json::answer::AnswerV1;
 use crate::json::fleet::ClusterRowV1;
 use crate::json::parts::PartsV1;
-use crate::render::parts::fits_console;
+use crate::render::fitting::fits_console;
 
 const REPORT_PAGE_TEMPLATE: PageTemplate = PageTemplate {
     template: include_str!("templates/report.html"),

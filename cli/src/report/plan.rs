@@ -13,10 +13,12 @@ use crate::answer;
 use crate::answer::plan::Remaining;
 use crate::json::answer::{AnswerV1, TableV1};
 use crate::json::availability::DataLossV1;
+use crate::json::checkup::ProblemsV1;
 use crate::json::parts::BlockV1;
 use crate::json::plan::{
     PlanV1, PlanWarningV1, SettingChangeV1, SimulatedPlanStepV1, SqlActionV1, WarningWeight,
 };
+use crate::plan::document::purpose::describe_cure;
 use crate::plan::planner::Plan;
 use crate::plan::script::script_checksum;
 use crate::plan::summary::{Action, ChangeSummary, StepSummary, changed_values, lasting_problems};
@@ -199,7 +201,9 @@ impl PlanReportV1 {
             purpose: summary.purpose.to_vec(),
             rights: summary.rights,
             closed_because: document.gate.reason_texts().filter(|_| !is_open).cloned().collect(),
-            cures: if plan.is_fix { summary.purpose.to_vec() } else { Vec::new() },
+            cures: (document.origin.problems.iter().flat_map(ProblemsV1::planned))
+                .map(describe_cure)
+                .collect(),
             outage: summary.downtime,
             harms: warnings(document, |one| one.weight == WarningWeight::Harm).collect(),
             time: summary.duration,

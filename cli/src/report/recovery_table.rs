@@ -14,6 +14,7 @@ use crate::analysis::fault_recoveries::KeyStep;
 use crate::analysis::headroom::Outlook;
 use crate::analysis::single_failures::{DataRisk, FailureRow, RecoveryMode};
 use crate::answer::checkup::name_loss;
+use crate::answer::phrases::actions::describe_action;
 use crate::answer::phrases::wording::format_node;
 use crate::json::answer::TableV1;
 use crate::text::count_with_noun;
@@ -60,9 +61,13 @@ fn describe_failures(exam: &Exam, estate: &Estate, row: &Row<'_>) -> String {
     if count == 1 || is_one_kind && row.recovery != RecoveryMode::Automatic {
         describe_condition(estate, &row.components)
     } else if count == 2 || row.recovery != RecoveryMode::Automatic {
-        let names = row.components.iter().flat_map(|part| &part.names).map(|name| quoted_name(name));
-        let names = name_few(names.collect(), "or");
-        if count > 3 { format!("one of these fails: {names}") } else { format!("{names} fails") }
+        let first = describe_action(estate, first.cases[0].fault);
+        match row.components[..] {
+            [_, second] if count == 2 => {
+                format!("{first}, or {}", describe_action(estate, second.cases[0].fault))
+            }
+            _ => format!("{first}, or {}", count_with_noun(count - 1, "similar failure")),
+        }
     } else {
         "any other component fails".to_owned()
     }

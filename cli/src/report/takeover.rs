@@ -1,8 +1,9 @@
 //! The grid that shows whether each node can take each role over.
 
 use std::cmp::Reverse;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
+use callboard_sim::impact::cause::CauseId;
 use callboard_sim::impact::readiness::{ConditionState, Readiness};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::flaw::TakeoverCondition;
@@ -10,7 +11,7 @@ use callboard_sim::model::ids::{GroupId, NodeId};
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::analysis::checkup::Exam;
+use crate::analysis::checkup::Checkup;
 use crate::text::takeover::describe_objection_to;
 
 /// The most reasons in one cell. The findings have the rest.
@@ -32,6 +33,9 @@ struct TakeoverCellV1 {
     state: ConditionState,
     /// The first few reasons why it has not passed, the worst first.
     reasons: Vec<String>,
+    /// Whether the report only warns of its failure, as for a job on a replica that takes over only by force.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    is_only_warning: bool,
 }
 
 /// One of the things that must hold for a node to take a role over.
@@ -63,8 +67,21 @@ enum ConditionStateV1 {
 }
 
 impl TakeoverCellV1 {
-    fn new(estate: &Estate, readiness: &Readiness, condition: TakeoverCondition) -> TakeoverCellV1 {
+    /// `warned` has the causes of the warnings that belong to no problem.
+    fn new(
+        estate: &Estate,
+        readiness: &Readiness,
+        condition: TakeoverCondition,
+        warned: &BTreeSet<CauseId>,
+    ) -> TakeoverCellV1 {
+        let state = readiness.state(condition);
         let mut objections: Vec<_> = readiness.objections_to(condition).collect();
+        let is_only_warning = state == ConditionState::Failed
+            && objections.iter().filter(|objection| objection.judge().1 == state).all(|objection| {
+                let causes = objection.causes(estate, readiness.role, readiness.node);
+                !causes.is_empty() && causes.iter().all(|cause| warned.contains(cause))
+            });
+
         objections.sort_by_key(|objection| Reverse(objection.judge().1));
         let mut reasons: Vec<String> = objections
             .into_iter()
@@ -73,16 +90,21 @@ impl TakeoverCellV1 {
             .collect();
         // SQL Server and its Agent often share an account.
         reasons.dedup();
-        TakeoverCellV1 { condition, state: readiness.state(condition), reasons }
+        TakeoverCellV1 { condition, state, reasons, is_only_warning }
     }
 }
 
 /// Folds the like nodes of a role, and then the roles with the same such nodes. The worst row comes first.
-pub(super) fn rows(exam: &Exam) -> Vec<TakeoverRowV1> {
+pub(super) fn rows(checkup: &Checkup) -> Vec<TakeoverRowV1> {
+    let Checkup { exam, .. } = checkup;
     let estate = &exam.estate;
+    let warned =
+        BTreeSet::from_iter(checkup.other_warnings().iter().flat_map(|one| one.causes().into_owned()));
+
     let mut by_role: BTreeMap<(GroupId, Vec<TakeoverCellV1>), Vec<NodeId>> = BTreeMap::new();
     for one in exam.readiness() {
-        let cells = TakeoverCondition::ALL.map(|condition| TakeoverCellV1::new(estate, &one, condition));
+        let cells =
+            TakeoverCondition::ALL.map(|condition| TakeoverCellV1::new(estate, &one, condition, &warned));
         by_role.entry((one.role, cells.into())).or_default().push(one.node);
     }
     let mut by_nodes: BTreeMap<_, Vec<String>> = BTreeMap::new();

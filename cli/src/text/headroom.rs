@@ -28,20 +28,9 @@ pub(crate) fn is_ample(headroom: &Headroom) -> bool {
         && headroom.left_out.is_empty()
 }
 
-/// Says how long the replicas `absent` can stay down. `server` is the primary, ready for display.
+/// Says what happens if the replicas `absent` stay down. `server` is the primary, ready for display.
 pub(crate) fn describe_allowance(absent: &str, headroom: &Headroom, server: &str) -> String {
-    let Some(time) = headroom.time().map(|time| headroom.describe_time(time)) else {
-        return format!("without {absent}, {}", describe(headroom, server));
-    };
-    if is_ample(headroom) {
-        return format!("{absent} can stay down for {time} before a transaction log is full (estimate)");
-    }
-
-    format!(
-        "{absent} can stay down for {time}{}; then {}, and writes on {server} stop (estimate)",
-        describe_peak(headroom),
-        headroom.limit().describe(quoted_name)
-    )
+    format!("with {absent} down, {}", describe(headroom, server))
 }
 
 fn describe_peak(headroom: &Headroom) -> String {

@@ -95,7 +95,7 @@ fn an_instance_gets_one_step_for_all_groups_and_the_plan_says_what_it_turns_on()
     let verbs = Vec::from_iter(step_titles(&plan).into_iter().map(|title| title.split(' ').next().unwrap()));
     assert_eq!(verbs, ["Enable", "Grant", "Resume", "Copy"], "{}", said.out);
     let notice = plan["preparations"][0].as_str().unwrap();
-    assert!(["turns back on", "web_app", "node N2"].iter().all(|words| notice.contains(words)), "{notice}");
+    assert!(["on purpose", "web_app", "node N2"].iter().all(|words| notice.contains(words)), "{notice}");
 }
 
 #[test]

@@ -226,7 +226,7 @@ fn what_a_server_lacks_in_every_group_is_one_problem_and_one_step() {
     let (plan, file) = change.plan("--change fix");
     let [report, loss] = ["report @current.toml -o @report.html", "what-if @current.toml lose N1"]
         .map(|command| change.run(command).out);
-    assert_eq!(plan.out.matches("\nSolves").count(), 1, "{}", plan.out);
+    assert_eq!(plan.out.matches("\nFixes").count(), 1, "{}", plan.out);
     assert!(plan.out.contains("the 5 groups") && !plan.out.contains("CLU043"), "{}", plan.out);
     for shown in [&report, &loss] {
         assert!(shown.contains("the 5 groups"), "{shown}");

@@ -143,7 +143,7 @@ fn a_wrong_service_name_is_one_entry_in_the_text() {
     let files = offline_cluster(&[("service-name = \"MsDtsServer130", "service-name = \"MsDtsServer")]);
     let said = files.run("validate @current.toml --only SSIS009,SSIS019,SSIS022").out;
     assert_eq!((said.matches("current.toml:").count(), said.matches("\nFix ").count()), (1, 1), "{said}");
-    assert!(said.contains("Microsoft's page is out of date"), "{said}");
+    assert!(said.contains("Microsoft's instructions, which are out of date"), "{said}");
 
     let json: Json = files.run("validate @current.toml --format json").out.parse().unwrap();
     assert_eq!(json["summary"]["error"], 3);

@@ -128,7 +128,7 @@ fn events_and_votes_that_differ_fail_a_scenario() {
         ("event = [{ id = 1135, node = 'N2', from = '10.601s' }]", 1, "logged at 10.6 s"),
         ("event = [{ id = 1135, node = 'N1' }]", 1, "never logged"),
         ("event = [{ id = 1135 }]", 2, "needs an `id` and a `node`"),
-        ("votes = ['N1', 'N2']", 1, "s.toml:5 expects"),
+        ("votes = ['N1', 'N2']", 1, "(s.toml:5)"),
         ("votes = ['N2', 'Witness']", 1, "3 votes"),
         ("votes = ['N9']", 2, "no node is named"),
     ] {

@@ -235,7 +235,7 @@ fn disks_that_stay_behind_keep_a_move_from_ending_green() {
         );
     estate.says("what-if|move|SQL Server", "may not work on DB2");
     assert_eq!([estate.verdict("move|SQL Server"), estate.verdict("move|DBFS")], ["unknown", "yes"]);
-    estate.says("diff|shipped:two-subnets", "this problem is fixed in");
+    estate.says("diff|shipped:two-subnets", "BETTER  fixed in");
     assert!(
         !estate
             .with("resource", "Cluster Disk 1", r"volumes = ['C:\ClusterStorage\Volume1']")

@@ -170,7 +170,7 @@ fn every_answer_gives_the_time_the_limit_and_the_basis() {
 fn the_page_of_a_plan_has_the_time_among_its_risks() {
     let change = usual().save();
     says(&change, "plan @all.json --change patch -o @plan.html", &[]);
-    assert!(change.read("plan.html").contains("In step 4, N2 can stay down for about 20 h"));
+    assert!(change.read("plan.html").contains("In step 4, with N2 down, writes on N1 stop after about 20 h"));
 }
 
 #[test]
@@ -187,8 +187,8 @@ fn maxsize_comes_before_the_disk() {
 fn the_spare_room_in_one_log_does_not_help_another() {
     let both = Export::of(&pair(false).replace(r#"["Orders"]"#, r#"["A", "B"]"#));
     let both = both.log("A", 110, 10).log("B", 12, 10).hourly("B", 10, 10).volume(&SERVERS, 200, 33);
-    both.says("what-if @all.json lose N2", &["for at most about 3 h", "A was not checked"]);
-    both.hourly("A", 1, 1).reports(&[r"the logs fill L:\"], &["for about 3 h"]);
+    both.says("what-if @all.json lose N2", &["after at most about 3 h", "A was not checked"]);
+    both.hourly("A", 1, 1).reports(&[r"the logs fill L:\"], &["after about 3 h"]);
 }
 
 #[test]
@@ -198,25 +198,26 @@ fn a_large_fixed_log_on_a_full_disk_is_sound() {
         "fact_state",
         &format!("2:1:{}:-1:0:0:", 495 * PAGES),
     );
-    fixed.reports(&[], &["for about 2 days (", "its fixed size of 495 GB"]);
+    fixed.reports(&[], &["after about 2 days (", "its fixed size of 495 GB"]);
 }
 
 #[test]
 fn after_a_failover_the_disk_of_the_new_primary_counts() {
-    let times = ["N1 can stay down for about 4 h", "N2 can stay down for about 20 h"];
+    let times = [
+        "with N1 down, writes on N2 stop after about 4 h",
+        "with N2 down, writes on N1 stop after about 20 h",
+    ];
     uneven(8).reports(&[r"L:\ has much less free space on N2"], &times);
-    uneven(8).says("what-if @all.json lose N1", &["N1 can stay down for about 4 h"]);
-    uneven(8).says("what-if @all.json lose N2", &["N2 can stay down for about 20 h"]);
+    uneven(8).says("what-if @all.json lose N1", &["with N1 down, writes on N2 stop after about 4 h"]);
+    uneven(8).says("what-if @all.json lose N2", &["with N2 down, writes on N1 stop after about 20 h"]);
 }
 
 #[test]
 fn without_backups_a_day_of_uptime_gives_an_upper_bound() {
     let refused = usual().failing("log-rate", 229);
-    assert!(
-        !refused.reports(&[], &["room for 205 GB", "the time was not checked"]).contains("can stay down")
-    );
+    assert!(!refused.reports(&[], &["room for 205 GB", "the time was not checked"]).contains("stop after"));
     let counted = refused.set("HAS_LOG_USE", "fact_detail", &format!("{}:2880:", 480 * BYTES));
-    counted.reports(&[], &["for at most about 20 h; then"]);
+    counted.reports(&[], &["after at most about 20 h, when"]);
     counted.says("what-if @all.json lose N2 -v", &["since SQL Server started"]);
 }
 
@@ -226,24 +227,27 @@ fn steps_second_files_and_shared_backups_count() {
     let second =
         usual().add(&SERVERS, ["HAS_FILE", &format!("3:1:{}:-1:{PAGES}:0:", 5 * PAGES), "8:", "Orders"]);
     for (export, text) in [
-        (file(orders(8).volume(&SERVERS, 60, 9), format!("2:1:{}:-1:20:1:", 50 * PAGES)), "for about 5 h"),
+        (file(orders(8).volume(&SERVERS, 60, 9), format!("2:1:{}:-1:20:1:", 50 * PAGES)), "after about 5 h"),
         (
             file(orders(20).volume(&SERVERS, 9000, 5000), format!("2:1:{}:-1:{PAGES}:0:", 50 * PAGES)),
             "the 2 TB limit",
         ),
-        (second.add(&SERVERS, ["HAS_VOLUME", "8:", "102400:92160:", r"L:\More\"]), "for at most about 30 h"),
+        (
+            second.add(&SERVERS, ["HAS_VOLUME", "8:", "102400:92160:", r"L:\More\"]),
+            "after at most about 30 h",
+        ),
         (
             usual().add(
                 &["N1"],
                 ["HAS_LOG_RATE", "100:50:", &format!("{}:{}:", 1680 * BYTES, 40 * BYTES), "Orders"],
             ),
-            "for about 10 h",
+            "after about 10 h",
         ),
-        (usual().set("HAS_LOG_RATE", "fact_state", "168:100:"), "for about 20 h; then"),
-        (orders(1).volume(&SERVERS, 250, 165), "for more than a week"),
+        (usual().set("HAS_LOG_RATE", "fact_state", "168:100:"), "after about 20 h, when"),
     ] {
         export.says("what-if @all.json lose N2", &[text]);
     }
+    orders(1).volume(&SERVERS, 250, 165).says("what-if @all.json lose N2 -v", &["more than a week"]);
 }
 
 #[test]
@@ -257,7 +261,7 @@ fn only_the_log_of_a_suspended_database_is_growing_already() {
     let texts = [
         "while N2 gets no data, writes on N1 stop after about 20 h",
         "counted from 2024-10-04",
-        "N2 can stay down for about 10 h",
+        "with N2 down, writes on N1 stop after about 10 h",
     ];
     export.volume(&SERVERS, 250, 165).says("report @all.json -o @page.html", &texts);
 }

@@ -50,7 +50,8 @@ fn each_sickness_of_an_export_is_a_warning() {
         for format in ["text", "sarif", "junit", "github", "csv"] {
             let said =
                 on_folder("validate", &[("c.txt", &text)], &["--windows-server", "2022", "--format", format]);
-            assert!(said.out.contains(sick.rsplit(',').next().unwrap()), "{sick} as {format}");
+            let state = sick.rsplit(',').next().unwrap().to_lowercase();
+            assert!(said.out.to_lowercase().contains(&state), "{sick} as {format}");
         }
     }
 }

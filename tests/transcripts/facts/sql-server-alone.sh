@@ -43,7 +43,7 @@ callboard plan results.txt --change fix | labelled Verdict Caution Problem
 ## A listener without an address that is online is a finding, and what a failover does to it is unknown
 for state in OFFLINE FAILED; do
     results "s/ ONLINE\$/ $state/"
-    callboard validate results.txt | grep -o 'CLU040.*'
+    callboard validate results.txt | grep 'CLU040'
     callboard report results.txt -o page.html | grep -e ^warning -e ^Problem
     verdict results.txt
 done

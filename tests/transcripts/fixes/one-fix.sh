@@ -12,7 +12,7 @@ callboard validate e.toml | labelled Fix
 ## A witness that is offline is not to be added
 trio
 sed -i 's/type = "Cloud Witness"/&, state = "Offline"/; /server-name = "N3"/d; s/, { name = "N3" }//' e.toml
-callboard validate e.toml | labelled Warning Fix
+callboard validate e.toml | labelled Problem Cause Warning Fix
 #> Warning  CLU007 e.toml:3: the cluster can stop if N1 or N2 fails
 #> Fix      bring Witness online:
 #>            Get-ClusterResource -Name 'Witness' | Start-ClusterResource
@@ -48,7 +48,7 @@ done
 ## A plan does not solve an outage that a suspended partner still causes afterwards
 trio '' "$suspended"
 sed -i '/"N2", failover/s/AUTOMATIC/MANUAL/; /server-name = "N3"/d' e.toml
-callboard plan e.toml --change fix | labelled Solves Problem
+callboard plan e.toml --change fix | labelled Fixes Problem
 #> Problem  broken now: replica N2 of Sales is not synchronizing
 #> Solves   only one cause: replica N2 is set to manual failover
 #>          a failover still needs a manual fix
@@ -81,7 +81,7 @@ callboard what-if e.toml lose N2 | labelled Recover
 cp -R "$PROJECT/scenarios/estates/k2" "$PROJECT/scenarios/estates/k2.toml" .
 sed -i 's/<ServerName>SQLV1</<ServerName>.</' k2/MsDtsSrvr.ini.xml
 callboard report k2.toml | labelled Verdict Problem Cause Fix
-callboard validate k2.toml | grep -c 'then bring SSIS online'
+callboard validate k2.toml | grep -c 'bring SSIS online'
 sed -i 's/<\/DtsServiceConfiguration>//' k2/MsDtsSrvr.ini.xml
 callboard report k2.toml | labelled Verdict Problem Cause Fix
 #> BROKEN NOW  K2 has 1 active problem

@@ -25,7 +25,7 @@ compare unjoined.toml suspended.toml
 ## A plan is refused if the replica that it makes an automatic partner has a new problem
 group_estate 2019 '' 'compared = ["login"]' > sound.toml
 without_login() { cat now.toml; echo "server-object = [{ name = 'app', availability-group = 'Sales', kind = 'login', missing-on = ['$1'] }]"; }
-gate() { cat > today.toml; callboard gate plan.json --approved "$hash" --current today.toml | grep -v '^Note\|^$' | without_next; }
+gate() { cat > today.toml; callboard gate plan.json --approved "$hash" --current today.toml | grep -v '^Note\|^$'; }
 for manual in N1 N2; do
     sed "/server-name = \"$manual\"/s/AUTOMATIC/MANUAL/" sound.toml > now.toml
     hash=$(callboard plan now.toml --change fix -o plan.json | sed -n 's/^Approve  *//p')

@@ -22,7 +22,7 @@ callboard run s.toml --estate replica-pair.toml -o s.html; grep -c 'class="timel
 callboard what-if shipped:replica-pair lose N1 --save-scenario s.toml > /dev/null
 take scenarios/estates/replica-pair.toml; cp replica-pair.toml unread.toml
 printf "[[server-object]]\nkind = 'login'\nname = 'app'\navailability-group = 'Sales AG'\nneeded = true\nmissing-on = ['N2']\n" >> replica-pair.toml
-callboard run s.toml --estate replica-pair.toml | grep 'at most'
+callboard run s.toml --estate replica-pair.toml | grep 'back within'
 #> Problem      s.toml:16 expects that Sales is down for at most 50 s; found: it is Online, but not working
 echo "unknown = ['synchronization-state']" >> unread.toml
 callboard run s.toml --estate unread.toml | grep -E '^[A-Z]{4}|^Unknown|exit'

@@ -51,7 +51,7 @@ take scenarios/estates/replica-pair.toml; sed 's/owner-node = "N1"/owner-node = 
 callboard run s.toml --estate moved.toml | grep -E '^PASS|written'
 #> PASS  The cluster survives if N1 loses power: 3 of 3 expectations met
 #>              this is the run with Sales on N1, as when the test was written; with today's owner nodes, its roles survive too
-sed -i 's/AUTOMATIC/MANUAL/' moved.toml; callboard run s.toml --estate moved.toml | grep -E 'at most|written'
+sed -i 's/AUTOMATIC/MANUAL/' moved.toml; callboard run s.toml --estate moved.toml | grep -E 'back within|written'
 #> Problem  s.toml:16 expects that Sales is down for at most 50 s; found, starting with Sales on N1: it stays down
 #> Note     this is the run with Sales on N1, as when the test was written
 sed -i 's/SYNCHRONOUS/ASYNCHRONOUS/' moved.toml; callboard run s.toml --estate moved.toml | labelled Problem

@@ -316,6 +316,20 @@ pub(super) fn sort(problems: &mut [Problem], estate: &Estate) {
             *role = Id::from_index(0);
         }
         let urgency = problem.lead().defect(estate).map(|defect| defect.urgency(estate));
-        (!problem.is_broken_now(), urgency, problem.lead().rank(), victim, name)
+        (
+            !problem.is_broken_now(),
+            urgency,
+            waits_for_secondary(estate, problem),
+            problem.lead().rank(),
+            victim,
+            name,
+        )
     });
+}
+
+/// Returns whether a log is nearly full only because of a secondary, whose repair must therefore come first.
+fn waits_for_secondary(estate: &Estate, problem: &Problem) -> bool {
+    let Symptom::Defect(Defect::LogNearlyFull(primary, held)) = problem.lead() else { return false };
+    let waits = held.lasting_waits(&estate.replicas[*primary].health);
+    waits.iter().all(|wait| wait.eq_ignore_ascii_case("AVAILABILITY_REPLICA"))
 }

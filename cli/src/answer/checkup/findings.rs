@@ -23,23 +23,9 @@ impl ExaminedFile {
         let mut causes = Vec::new();
         for problem in checkup.problems.iter().filter(|one| knows_more_than_rule(one)) {
             let words = describe_problem(&checkup.exam, problem);
-            let may_be_meant = problem.symptoms.iter().any(|one| {
-                matches!(
-                    one,
-                    Symptom::Setting(
-                        WrongSetting::ManualFailover(_)
-                            | WrongSetting::Asynchronous(_)
-                            | WrongSetting::NotPossibleOwner(..)
-                    )
-                )
-            });
             for finding in problem.own_findings(&checkup.exam) {
                 let mut words = words.clone();
-                if let Some(last) = words
-                    .fix
-                    .last_mut()
-                    .filter(|_| may_be_meant && finding.implies(Implication::NoFailoverTarget))
-                {
+                if let Some(last) = words.fix.last_mut().filter(|_| may_be_intended(problem, finding)) {
                     *last += &format!(" (or {ACCEPT_IT}, if this is intended)");
                 }
                 causes.push((finding.clone(), words));
@@ -77,7 +63,16 @@ impl ExaminedFile {
     }
 }
 
-fn knows_more_than_rule(problem: &Problem) -> bool {
+/// Returns whether a role lacks its failover target because of a setting that people also choose on purpose.
+pub(super) fn may_be_intended(problem: &Problem, finding: &Finding) -> bool {
+    use WrongSetting::{Asynchronous, ManualFailover, NotPossibleOwner};
+    let is_choice = |one: &Symptom| {
+        matches!(one, Symptom::Setting(ManualFailover(_) | Asynchronous(_) | NotPossibleOwner(..)))
+    };
+    finding.implies(Implication::NoFailoverTarget) && problem.symptoms.iter().any(is_choice)
+}
+
+pub(super) fn knows_more_than_rule(problem: &Problem) -> bool {
     matches!(problem.lead(), Symptom::Defect(_))
         || problem.ssis_remedy.is_some()
         || problem.is_ended_by_ssis_plan

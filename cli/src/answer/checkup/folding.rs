@@ -4,6 +4,7 @@ use callboard_sim::verdict::diagnosis::Defect;
 
 use super::{fold_problems, join_problem, ssis, statements};
 use crate::analysis::checkup::{Checkup, Problem, Symptom};
+use crate::answer::model::ALSO;
 use crate::json::checkup::{FoldedProblemsV1, ProblemV1};
 
 #[derive(Debug)]
@@ -36,7 +37,8 @@ pub(super) fn fold(checkup: &Checkup) -> Option<FoldedProblemsV1> {
         words,
     };
     let mut entries: Vec<Entry> = Vec::new();
-    for entry in fold_problems(exam, &news, to_entry) {
+    for (mut entry, origin) in fold_problems(exam, &news, to_entry) {
+        entry.words.origin = origin;
         match entries
             .iter_mut()
             .find(|known| entry.shared_fix.is_some() && known.shared_fix == entry.shared_fix)
@@ -60,13 +62,15 @@ pub(super) fn fold(checkup: &Checkup) -> Option<FoldedProblemsV1> {
 /// Gives a wrong configuration the cause and the fix of the mistake behind it.
 fn explain(broken: &mut ProblemV1, mistake: ProblemV1) {
     let cause = mistake.cause.clone().or_else(|| Some(mistake.summary.clone()));
-    *broken = ProblemV1 { summary: std::mem::take(&mut broken.summary), cause, ..mistake };
+    let mut origin = std::mem::take(&mut broken.origin);
+    origin.extend(mistake.origin.clone());
+    *broken = ProblemV1 { summary: std::mem::take(&mut broken.summary), cause, origin, ..mistake };
     broken.text = join_problem(broken);
     broken.advice = statements::fix(broken).to_sentence();
 }
 
 fn absorb(first: &mut ProblemV1, other: ProblemV1) {
-    let further = (other.summary != first.summary).then(|| format!("also: {}", other.summary));
+    let further = (other.summary != first.summary).then(|| format!("{ALSO}{}", other.summary));
     for (list, more) in [
         (&mut first.further_causes, Vec::from_iter(further)),
         (&mut first.price, other.price),
@@ -76,7 +80,7 @@ fn absorb(first: &mut ProblemV1, other: ProblemV1) {
         list.extend(new);
     }
     first.breaks_promise |= other.breaks_promise;
-    first.has_own_finding |= other.has_own_finding;
+    first.origin.extend(other.origin);
     first.outlasts_plan |= other.outlasts_plan;
     first.role = first.role.take().filter(|role| other.role.as_ref() == Some(role));
     first.text = join_problem(first);

@@ -150,7 +150,7 @@ impl Facts<'_> {
             fold_problems(exam, &problems, |_, words| format!("{}{}", statements::BROKEN_NOW, words.text));
         // Under the label Problem, the general cause and fix below would read as theirs.
         let weight = if is_found { Prominence::Normal } else { Prominence::Alarm };
-        let warn = |clause| vec![Statement::new(LabelV1::Warning, clause).weighing(weight)];
+        let warn = |(clause, _)| vec![Statement::new(LabelV1::Warning, clause).weighing(weight)];
         answer.add_first(MAX_LISTED, clauses.into_iter().map(warn).collect());
         if !is_found {
             let report = CommandV1::callboard(format!("report {}", quote_argument(self.path)));
@@ -284,9 +284,9 @@ fn describe_fact(exam: &Exam, estate: &Naming<'_>, cause: &UsualCause, fact: &Fa
             failure_causes::explain_failed_action(estate, failed).0
         ),
         Fact::StaysOffline(role, cause) => format!(
-            "if {} is lost, {} stays offline: {}",
+            "if {} is lost, {} offline: {}",
             format_node(estate, estate.groups[*role].owner_node),
-            estate.subject(*role),
+            estate.with_verb(*role, "stays", "stay"),
             failure_causes::describe_offline_cause(estate, *role, cause)
         ),
         Fact::Redo(id) => {

@@ -136,7 +136,7 @@ fn describe_setting(estate: &Naming<'_>, setting: WrongSetting) -> String {
             format!("each commit needs more synchronized secondaries ({count}) than a failure leaves")
         }
         WrongSetting::NoAutoStart(role) => {
-            format!("{} has the priority No Auto Start", estate.subject(role))
+            format!("{} the priority No Auto Start", estate.with_verb(role, "has", "have"))
         }
         WrongSetting::AntiAffinity(_) => "enforced anti-affinity rules out every remaining node".to_owned(),
         WrongSetting::DiskOnly => "only the witness disk votes".to_owned(),
@@ -187,8 +187,8 @@ fn describe_unfitness(estate: &Naming<'_>, target: &UnfitTarget) -> String {
         }
         Obstacle::ResourceFails(failure) => match target.objection.as_ref().and_then(|one| one.flaw()) {
             Some(flaw) => format!(
-                "{} does not start on {node}: {}",
-                estate.resource_as_subject(failure.resource),
+                "{} not start on {node}: {}",
+                estate.resource_with_verb(failure.resource, "does", "do"),
                 describe_flaw(estate, flaw)
             ),
             None => describe_resource_failure(estate, failure),
@@ -218,6 +218,7 @@ fn describe_breach(estate: &Estate, breach: &Breach) -> String {
 
 fn describe_harm(estate: &Naming<'_>, harm: &Consequence, lost: &str) -> String {
     let verb = |certain, by_chance| if harm.is_by_chance { by_chance } else { certain };
+    let is = |role| estate.with_verb(role, verb("is", "can be"), verb("are", "can be"));
     if let Some(store) = harm.unserved {
         return format!("if {lost} fails, {}", describe_unserved(estate, store));
     }
@@ -229,16 +230,11 @@ fn describe_harm(estate: &Naming<'_>, harm: &Consequence, lost: &str) -> String 
             format_node(estate, *node)
         ),
         (HarmedObject::Role(role), Damage::Outage(Some(OfflineCause::OutOfReach(_)))) => {
-            format!(
-                "if {lost} fails, {} {} Online, but not working",
-                estate.subject(role),
-                verb("is", "can be")
-            )
+            format!("if {lost} fails, {} Online, but not working", is(role))
         }
         (HarmedObject::Role(role), Damage::NotWorking(gaps)) => format!(
-            "if {lost} fails, {} {} Online on {}, but {}",
-            estate.subject(role),
-            verb("is", "can be"),
+            "if {lost} fails, {} Online on {}, but {}",
+            is(role),
             name_host(gaps),
             describe_state(gaps)
         ),
@@ -252,7 +248,8 @@ fn describe_harm(estate: &Naming<'_>, harm: &Consequence, lost: &str) -> String 
             verb(singular_or_plural(harm.offline_part.len(), "stays", "stay"), "can stay")
         ),
         (HarmedObject::Role(role), _) => {
-            format!("{} {} offline if {lost} fails", estate.subject(role), verb("stays", "can stay"))
+            let stays = estate.with_verb(role, verb("stays", "can stay"), verb("stay", "can stay"));
+            format!("{stays} offline if {lost} fails")
         }
         (HarmedObject::CommittedData(role), _) => {
             format!("{} can lose committed data if {lost} fails", estate.subject(role))
@@ -322,7 +319,7 @@ fn describe_offline_cause(estate: &Naming<'_>, role: GroupId, cause: &OfflineCau
             }
             GroupOutageCause::NoFailoverTarget(unfit) => unfit
                 .first()
-                .map_or("it has no second replica".to_owned(), |one| describe_obstacle(estate, one)),
+                .map_or("the group has no second replica".to_owned(), |one| describe_obstacle(estate, one)),
             _ => return None,
         },
         _ => return None,

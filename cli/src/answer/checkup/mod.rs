@@ -30,6 +30,7 @@ use callboard_sim::model::ids::NodeSet;
 use callboard_sim::model::verb::Action;
 use callboard_sim::placement::possible_owners;
 use callboard_sim::verdict::diagnosis::{Damage, Defect};
+use callboard_validator::finding::{Finding, Severity};
 
 pub(crate) use self::causes::{describe_causes, describe_removal, fold_causes};
 pub(crate) use self::doubts::{WordedDoubt, deciding_facts, list_doubts};
@@ -42,13 +43,13 @@ pub(crate) use self::selection::describe_selection;
 pub(crate) use self::statements::{Form, add_problems, add_remaining, add_to_plan, suggest_ssis_plan};
 use super::phrases::actions::describe_action;
 use super::phrases::wording::{format_node, format_site};
-use super::{Answer, Headline, Priority, Statement};
+use super::{Answer, Citation, Headline, Mention, Priority, Statement, Subject};
 use crate::analysis::checkup::{Checkup, Exam, Problem, Remedy, Symptom, unready_nodes};
 use crate::analysis::findings::role_of_finding;
 use crate::answer::phrases::links;
 use crate::answer::phrases::origin;
 use crate::answer::phrases::takeover;
-use crate::json::checkup::{ProblemV1, ProblemsV1, StatusV1};
+use crate::json::checkup::{ProblemOrigin, ProblemV1, ProblemsV1, StatusV1};
 use crate::json::parts::{CommandV1, LabelV1, ToneV1};
 use crate::text::count_with_noun;
 use crate::text::phrases::quote_argument;
@@ -82,16 +83,8 @@ pub(crate) fn add_reservations(answer: &mut Answer, checkup: &Checkup) {
     let estate = &checkup.exam.estate;
     let doubts = doubts::describe(&checkup.exam);
     answer.add_first(MAX_LISTED, doubts.into_iter().map(|doubt| vec![doubt]).collect());
-    answer.state_first(
-        MAX_LISTED,
-        LabelV1::Warning,
-        naming::fold(
-            estate,
-            &checkup.other_warnings(),
-            |one| role_of_finding(estate, one),
-            |naming, one| naming.finding(one),
-        ),
-    );
+    answer.add_first(MAX_LISTED, state_warnings(estate, &checkup.other_warnings()));
+    answer.add_all(ssis::note_outdated_page(&checkup.exam.findings));
     answer.add_all(other_side::describe_unread(&checkup.exam.estate));
     answer.state(LabelV1::NotChecked, origin::describe_unread_backups(&checkup.exam.estate));
     answer.state(LabelV1::NotChecked, origin::describe_unchecked(estate));
@@ -107,12 +100,30 @@ pub(crate) fn add_reservations(answer: &mut Answer, checkup: &Checkup) {
         LabelV1::Risk,
         full_logs::describe_filling(estate, &checkup.exam.diagnosis.defects),
     );
-    answer.state(LabelV1::Risk, defects::describe_held_log(estate, &checkup.exam.diagnosis.defects));
+    answer.add_all(
+        defects::describe_held_log(estate, &checkup.exam.diagnosis.defects)
+            .map(|clause| Statement::new(LabelV1::Risk, clause).about(Subject::HeldLog)),
+    );
     answer.state_first(
         MAX_LISTED,
         LabelV1::Risk,
         defects::describe_stalled_capture(estate, &checkup.exam.diagnosis.defects),
     );
+}
+
+fn state_warnings(estate: &Estate, warnings: &[&Finding]) -> Vec<Vec<Statement>> {
+    let folded = naming::fold_with_members(
+        estate,
+        warnings,
+        |one| role_of_finding(estate, one),
+        |naming, one| {
+            Statement::new(LabelV1::Warning, naming.finding(one)).briefly(naming.brief_finding(one))
+        },
+    );
+    Vec::from_iter(folded.into_iter().map(|(warning, members)| {
+        let members = Vec::from_iter(members.into_iter().copied());
+        vec![warning.mentioning(Mention::of_findings(&members)).citing(Citation::new(members[0], None))]
+    }))
 }
 
 /// Returns the verdict on a cluster, without its clause.
@@ -125,30 +136,49 @@ pub(crate) fn headline(status: StatusV1) -> Headline {
     }
 }
 
-/// Returns what `state` makes of the words for each problem, once for all groups for which that is the same.
+/// Returns what `state` makes of the words for each problem, once for all groups for which that is the same. The
+/// words come without their origin, which differs between groups, and so is returned beside them.
 fn fold_problems<W: Debug>(
     exam: &Exam,
     problems: &[&Problem],
     state: impl Fn(&Problem, ProblemV1) -> W,
-) -> Vec<W> {
-    naming::fold(
+) -> Vec<(W, ProblemOrigin)> {
+    let folded = naming::fold_with_members(
         &exam.estate,
         problems,
         |one| one.lead().role(&exam.estate),
         |naming, one| state(one, word_problem(exam, naming, one)),
-    )
+    );
+    Vec::from_iter(folded.into_iter().map(|(words, members)| {
+        let mut origin = find_origin(exam, members[0]);
+        members[1..].iter().for_each(|other| origin.extend(find_origin(exam, other)));
+        (words, origin)
+    }))
 }
 
 fn describe_problem(exam: &Exam, problem: &Problem) -> ProblemV1 {
-    word_problem(exam, &Naming::own(&exam.estate), problem)
+    ProblemV1 {
+        origin: find_origin(exam, problem),
+        ..word_problem(exam, &Naming::own(&exam.estate), problem)
+    }
+}
+
+fn find_origin(exam: &Exam, problem: &Problem) -> ProblemOrigin {
+    let findings = Vec::from_iter(problem.own_findings(exam));
+    let is_finding = problem.lead().finding().is_some();
+    let says_it_all = is_finding || findings::knows_more_than_rule(problem);
+    ProblemOrigin {
+        causes: problem.own_causes(&exam.estate),
+        reported: findings.iter().flat_map(|finding| finding.causes().into_owned()).collect(),
+        has_error: findings.iter().any(|finding| finding.severity == Severity::Error),
+        needs_findings: !findings.is_empty() && !says_it_all,
+        is_finding,
+        may_be_intended: findings.iter().any(|finding| findings::may_be_intended(problem, finding)),
+    }
 }
 
 fn word_problem(exam: &Exam, estate: &Naming<'_>, problem: &Problem) -> ProblemV1 {
-    let mut described = ProblemV1 {
-        outlasts_plan: problem.outlasts_plan,
-        has_own_finding: problem.own_findings(exam).next().is_some(),
-        ..ProblemV1::default()
-    };
+    let mut described = ProblemV1 { outlasts_plan: problem.outlasts_plan, ..ProblemV1::default() };
     match problem.lead() {
         Symptom::Defect(defect) => {
             defects::describe(estate, defect, &mut described);

@@ -65,6 +65,16 @@ pub(super) fn fold<T, W: Debug>(
     role_of: impl Fn(&T) -> Option<GroupId>,
     word: impl Fn(&Naming<'_>, &T) -> W,
 ) -> Vec<W> {
+    fold_with_members(estate, items, role_of, word).into_iter().map(|(words, _)| words).collect()
+}
+
+/// Like [`fold`], with the items that each wording stands for.
+pub(super) fn fold_with_members<'a, T, W: Debug>(
+    estate: &Estate,
+    items: &'a [T],
+    role_of: impl Fn(&T) -> Option<GroupId>,
+    word: impl Fn(&Naming<'_>, &T) -> W,
+) -> Vec<(W, Vec<&'a T>)> {
     let group_of = |item: &T| role_of(item).filter(|role| estate.availability_group_in_role(*role).is_some());
     let keys = items.iter().map(|item| {
         let role = group_of(item).filter(|_| estate.availability_groups.len() >= MIN_GROUPS)?;
@@ -76,7 +86,8 @@ pub(super) fn fold<T, W: Debug>(
     Vec::from_iter(classes.iter().map(|class| {
         let item = &items[class.members[0]];
         let several = group_of(item).zip(class.groups.as_ref());
-        word(&Naming::new(estate, several.map_or(Scope::Own, |(role, all)| Scope::Several(role, all))), item)
+        let naming = Naming::new(estate, several.map_or(Scope::Own, |(role, all)| Scope::Several(role, all)));
+        (word(&naming, item), class.members.iter().map(|at| &items[*at]).collect())
     }))
 }
 
@@ -107,10 +118,15 @@ impl<'a> Naming<'a> {
         }
     }
 
-    /// Names a role before a verb in the singular.
+    /// Names a role, with the form of the verb that fits one group or several.
+    pub(super) fn with_verb(&self, role: GroupId, singular: &str, plural: &str) -> String {
+        self.stand_in(role, |groups| format!("{} {plural}", groups.plural()))
+            .unwrap_or_else(|| format!("{} {singular}", format_role(self, role)))
+    }
+
+    /// Names a role before a verb that is the same in the plural, such as "can".
     pub(super) fn subject(&self, role: GroupId) -> String {
-        self.stand_in(role, |groups| format!("each of {}", groups.plural()))
-            .unwrap_or_else(|| format_role(self, role))
+        self.stand_in(role, |groups| groups.plural()).unwrap_or_else(|| format_role(self, role))
     }
 
     /// Names a role after a verb or a preposition. Several groups are listed only the first time.
@@ -130,18 +146,25 @@ impl<'a> Naming<'a> {
         group.and_then(|one| self.stand_in_for_object(one.group)).unwrap_or_else(|| format_resource(self, id))
     }
 
-    pub(super) fn resource_as_subject(&self, id: ResourceId) -> String {
+    /// Like [`Self::with_verb`], for a resource, which may be the group itself.
+    pub(super) fn resource_with_verb(&self, id: ResourceId, singular: &str, plural: &str) -> String {
         let resource = &self.resources[id];
         if resource.is_availability_group() && !self.is_own() {
-            self.subject(resource.group)
+            self.with_verb(resource.group, singular, plural)
         } else {
-            format_resource(self, id)
+            format!("{} {singular}", format_resource(self, id))
         }
     }
 
     /// Refers to a role that an earlier line has named.
     pub(super) fn again(&self, role: GroupId) -> String {
         self.stand_in(role, |_| "each".to_owned()).unwrap_or_else(|| format_role(self, role))
+    }
+
+    /// Like [`Self::finding`], in the words for a short answer; `None` if those are the same.
+    pub(super) fn brief_finding(&self, finding: &Finding) -> Option<String> {
+        let message = finding.brief.clone().filter(|_| !matches!(self.scope, Scope::Anonymous(_)))?;
+        Some(self.finding(&Finding { message, ..finding.clone() }))
     }
 
     /// A rule has worded its finding already, so that serves as an example.

@@ -26,8 +26,10 @@ pub(super) fn describe_unfit(
     IncompleteReplica { role, replica, gaps }: &IncompleteReplica,
 ) -> String {
     let is_online = estate.resources[estate.replicas[*replica].availability_group].starts_online;
-    let verb = if is_online && is_primary(estate, *replica) { "is" } else { "would be" };
-    format!("{} {verb} Online on {}, but {}", estate.subject(*role), name_host(gaps), describe_state(gaps))
+    let is_now = is_online && is_primary(estate, *replica);
+    let [one, several] = if is_now { ["is", "are"] } else { ["would be"; 2] };
+    let subject = estate.with_verb(*role, one, several);
+    format!("{subject} Online on {}, but {}", name_host(gaps), describe_state(gaps))
 }
 
 /// Returns a sentence for each of the first warnings on what a failover leaves behind.

@@ -20,6 +20,15 @@ const MAX_IN_HEADLINE: usize = 2;
 
 /// Returns the words that end line 1 of a YES, READY or GO; empty without an outage.
 pub(crate) fn for_headline(estate: &Estate, outages: &[&Defect]) -> String {
+    list_for_headline("however,", estate, outages)
+}
+
+/// Like [`for_headline`], for a fix plan that ends all of them.
+pub(crate) fn as_cured(estate: &Estate, outages: &[&Defect]) -> String {
+    list_for_headline("it ends an outage:", estate, outages)
+}
+
+fn list_for_headline(lead: &str, estate: &Estate, outages: &[&Defect]) -> String {
     if outages.is_empty() {
         return String::new();
     }
@@ -28,7 +37,7 @@ pub(crate) fn for_headline(estate: &Estate, outages: &[&Defect]) -> String {
         0 => String::new(),
         count => format!(" (and {})", count_with_noun(count, "more outage")),
     };
-    format!("; however, {}{rest}", named.join(", and "))
+    format!("; {lead} {}{rest}", named.join(", and "))
 }
 
 pub(crate) fn describe_briefly(estate: &Estate, outage: &Defect) -> String {

@@ -4,11 +4,13 @@ use callboard_sim::decisions::availability::fitness::Unfitness;
 use callboard_sim::impact::fix::{Fix, Need, Repair};
 use callboard_sim::impact::readiness::Objection;
 use callboard_sim::model::estate::Estate;
+use callboard_sim::model::flaw::FlawKind;
+use callboard_sim::model::ids::NodeSet;
 use callboard_sim::model::service::StartType;
 use callboard_sim::model::verb::Action;
 use callboard_sim::verdict::HarmedObject;
 use callboard_sim::verdict::diagnosis::{Damage, Obstacle, UnfitTarget};
-use callboard_validator::finding::how_to_accept;
+use callboard_validator::finding::{Finding, how_to_accept};
 use callboard_validator::rule::Implication;
 use callboard_validator::rules::RULES;
 
@@ -18,9 +20,10 @@ use super::ssis_steps;
 use crate::analysis::checkup::rerun::Rerun;
 use crate::analysis::checkup::ssis_remedy::SsisRemedy;
 use crate::analysis::checkup::{Cure, Problem, Reach, Remedy, Symptom, for_gaps};
+use crate::analysis::findings::flaws_of_finding;
 use crate::answer::phrases::packages::{describe_how_to_serve, ssis_layout};
 use crate::answer::phrases::validation::help_clause;
-use crate::answer::phrases::wording::format_node;
+use crate::answer::phrases::wording::{format_node, format_nodes};
 use crate::json::checkup::{ProblemV1, RemedyV1};
 use crate::plan::only_command;
 use crate::text::fixes;
@@ -153,15 +156,11 @@ fn describe_result(estate: &Naming<'_>, lead: &Symptom, cure: &Cure) -> String {
     let fixes = if cure.reach == Reach::Together { "together with the other fixes" } else { "with this fix" };
     let lead_in = if cure.reach == Reach::Together { format!("{fixes}, ") } else { String::new() };
     let result = match lead {
-        Symptom::Finding(finding) if cure.reach == Reach::Alone => {
-            format!("this clears the {}, and causes no new problem", finding.severity.name())
-        }
+        Symptom::Finding(finding) if cure.reach == Reach::Alone => describe_cleared(estate, finding),
         _ if cure.reach == Reach::Partial => {
-            "this removes the cause, but a failover also needs the other problems fixed".to_owned()
+            "this removes the cause; a failover needs the other fixes too".to_owned()
         }
-        Symptom::Finding(finding) => {
-            format!("this clears the {}; a failover needs the other fixes too", finding.severity.name())
-        }
+        Symptom::Finding(_) => "this resolves it; a failover needs the other fixes too".to_owned(),
         Symptom::BrokenPromise(_) => format!("{lead_in}the recovery objective is then met"),
         Symptom::UnfitTarget(target) => {
             format!(
@@ -201,6 +200,22 @@ fn describe_result(estate: &Naming<'_>, lead: &Symptom, cure: &Cure) -> String {
         }
     };
     if cure.is_in_doubt { format!("{result}, based on the facts collected so far") } else { result }
+}
+
+/// Says what works once a finding is gone.
+fn describe_cleared(estate: &Estate, finding: &Finding) -> String {
+    use FlawKind::{AgentDisabled, AgentNotStarted, AgentStopped};
+    let flaws = flaws_of_finding(estate, finding);
+    let without_agent = flaws
+        .values()
+        .filter(|(_, flaw)| matches!(flaw.kind, AgentDisabled | AgentNotStarted | AgentStopped));
+    let nodes: NodeSet = without_agent.map(|(_, flaw)| flaw.node).collect();
+
+    if nodes.is_empty() {
+        "this resolves it, and causes no new problem".to_owned()
+    } else {
+        format!("jobs then run on {}", format_nodes(estate, nodes))
+    }
 }
 
 /// Returns the advice on one fact that was not simulated.

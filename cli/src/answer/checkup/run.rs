@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use callboard_sim::verdict::diagnosis::Defect;
 
 use super::statements::{self, BROKEN_NOW};
-use super::{MAX_LISTED, describe_problem, describe_problems, fold_problems};
+use super::{MAX_LISTED, describe_problem, describe_problems, find_origin, fold_problems};
 use crate::analysis::checkup::attribution::{HarmKey, Involvement, RunHarms};
 use crate::analysis::checkup::{Checkup, Problem, Symptom};
 use crate::answer::{Answer, Priority, Statement, Subject};
@@ -37,7 +37,10 @@ impl WordedProblems {
 
     fn state(&self, checkup: &Checkup, how: Presentation, positions: Vec<usize>) -> Vec<Vec<Statement>> {
         let problems = Vec::from_iter(positions.iter().map(|at| &checkup.problems[*at]));
-        let word = || fold_problems(&checkup.exam, &problems, |problem, words| how.state(problem, &words));
+        let word = || {
+            let folded = fold_problems(&checkup.exam, &problems, |problem, words| how.state(problem, &words));
+            folded.into_iter().map(|(group, origin)| statements::made_from(&origin, group)).collect()
+        };
         self.selections.borrow_mut().entry((how, positions)).or_insert_with(word).clone()
     }
 }
@@ -132,14 +135,17 @@ pub(crate) fn add_to_run(
     if let Some(label) = ssis_label {
         super::ssis::add_remedy(answer, path, checkup, label);
     }
-    if let Some(first) = others.first() {
+    if let Some(first) = others.iter().min_by_key(|one| find_origin(&checkup.exam, one).has_error) {
         let which = if others.len() > 1 {
             format!("{} problems, such as", others.len())
         } else {
             "this problem".to_owned()
         };
-        let summary = describe_problem(&checkup.exam, first).summary;
-        answer.state(LabelV1::Note, [format!("the cluster also has {which}: {summary}")]);
+        let ProblemV1 { summary, origin, .. } = describe_problem(&checkup.exam, first);
+        let subject = if origin.has_error { Subject::UnrelatedError } else { Subject::Question };
+        answer.add(
+            Statement::new(LabelV1::Note, format!("the cluster also has {which}: {summary}")).about(subject),
+        );
     }
     if is_fix_next {
         statements::suggest_fix_plan(answer, Priority::Fix, path);
@@ -180,7 +186,7 @@ fn withdraw_shallower(answer: &mut Answer, problem: &Problem, words: &ProblemV1,
             answer.withdraw(LabelV1::Cause, &subject);
         }
         // For a wrong configuration, the run knows only where to look.
-        if words.result.is_some() || words.has_own_finding && matches!(subject, Subject::Configuration(_)) {
+        if words.result.is_some() || words.has_own_finding() && matches!(subject, Subject::Configuration(_)) {
             answer.withdraw(LabelV1::Fix, &subject);
         }
     }

@@ -7,6 +7,7 @@ use callboard_validator::rule::{Implication, RuleEffect};
 use super::naming::Naming;
 use super::{describe_problem, join_problem, mistakes, statements};
 use crate::analysis::checkup::{Checkup, Exam, Problem, Remedy, Symptom};
+use crate::answer::model::ALSO;
 use crate::answer::{Answer, Priority, Statement, Subject};
 use crate::json::checkup::ProblemV1;
 use crate::json::parts::LabelV1;
@@ -26,10 +27,10 @@ pub(super) fn describe_entry(checkup: &Checkup) -> Option<ProblemV1> {
     }
 
     mistakes.retain(|(_, clause)| entry.cause.as_ref() != Some(clause));
-    entry.further_causes.extend(mistakes.into_iter().map(|(_, clause)| format!("also: {clause}")));
+    entry.further_causes.extend(mistakes.into_iter().map(|(_, clause)| format!("{ALSO}{clause}")));
     for other in members(checkup).skip(1).map(|one| describe_problem(&checkup.exam, one)) {
         entry.breaks_promise |= other.breaks_promise;
-        entry.has_own_finding |= other.has_own_finding;
+        entry.origin.extend(other.origin);
         entry.outlasts_plan |= other.outlasts_plan;
         entry.findings.extend(other.findings);
     }
@@ -64,10 +65,26 @@ pub(crate) fn add_remedy(answer: &mut Answer, path: &str, checkup: &Checkup, lab
 
     let mut clauses = list_mistakes(&checkup.exam, members(checkup)).into_iter().map(|(_, clause)| clause);
     let mistakes = clauses.next().map(|first| Statement::new(label, first).with_remarks(clauses));
-    answer.add_group(mistakes.into_iter().chain([statements::fix(&entry)]).collect());
+    let group = mistakes.into_iter().chain([statements::fix(&entry)]).collect();
+    answer.add_group(statements::made_from(&entry.origin, group));
+    answer.add_all(note_outdated_page(&checkup.exam.findings));
     if entry.is_planned() {
         statements::suggest_fix_plan(answer, Priority::Fix, path);
     }
+}
+
+/// Says once how many mistakes the user has made by following Microsoft's procedure.
+pub(crate) fn note_outdated_page<'a>(findings: impl IntoIterator<Item = &'a Finding>) -> Option<Statement> {
+    let count = findings
+        .into_iter()
+        .filter(|one| one.severity > Severity::Info && one.is_from_outdated_page())
+        .count();
+    let mistakes = match count {
+        1 => "one mistake above comes".to_owned(),
+        _ => format!("{count} of these mistakes come"),
+    };
+    let clause = format!("{mistakes} from Microsoft's instructions, which are out of date");
+    (count > 0).then(|| Statement::new(LabelV1::Note, clause).about(Subject::SsisSetup))
 }
 
 /// Replaces the advice for an offline SSIS that no plan may start, because it may fail or load the wrong file.

@@ -10,56 +10,22 @@ use crate::plan::planner::preview::ordered_steps;
 use crate::plan::planner::step::{PlanStep, SettingChange};
 use crate::text::phrases::{display_host, join_list};
 
-/// Consecutive changes, with the nodes on which they are made. Those of the cluster have no node.
-struct Work {
-    nodes: Vec<String>,
-    clauses: Vec<String>,
-}
-
 /// Returns an imperative clause for each step; `None` if the planner finds no order that works.
 pub(super) fn describe<'a>(estate: &Estate, remedy: &'a SsisRemedy) -> Option<&'a Vec<String>> {
     let clauses = remedy.steps.get_or_init(|| {
         let preview = ordered_steps(&remedy.stated, &remedy.desired(estate)?)?;
-        Some([preview.rescues, describe_steps(&preview.steps)].concat())
+        let steps =
+            preview.steps.iter().map(|step| describe_step(step, &preview.steps[0].changes[0].cluster_before));
+        Some(preview.rescues.iter().cloned().chain(steps).collect())
     });
     clauses.as_ref()
 }
 
-/// The same work on one node after the other is said once.
-fn describe_steps(steps: &[PlanStep]) -> Vec<String> {
-    let mut all =
-        Vec::from_iter(steps.iter().map(|step| describe_step(step, &steps[0].changes[0].cluster_before)));
-    all.dedup_by(|next, work| {
-        let is_on_same_node = !work.nodes.is_empty() && work.nodes == next.nodes;
-        if is_on_same_node {
-            work.clauses.append(&mut next.clauses);
-        }
-        is_on_same_node
-    });
-    all.dedup_by(|next, work| {
-        let is_repeated = work.clauses == next.clauses;
-        if is_repeated {
-            work.nodes.append(&mut next.nodes);
-        }
-        is_repeated
-    });
-
-    let describe = |Work { nodes, clauses }| {
-        let place =
-            if nodes.is_empty() { String::new() } else { format!("on {}, ", join_list(nodes, "and")) };
-        place + &clauses.join(", then ")
-    };
-    all.into_iter().map(describe).collect()
-}
-
 /// A title leaves the values to the plan's checklist, and advice needs them.
-fn describe_step(step: &PlanStep, start: &LiveCluster) -> Work {
+fn describe_step(step: &PlanStep, start: &LiveCluster) -> String {
     let on_nodes = Vec::from_iter(step.changes.iter().filter_map(describe_change_on_node));
-    if let Some((node, _)) = on_nodes.first() {
-        return Work {
-            nodes: vec![display_host(node)],
-            clauses: on_nodes.into_iter().map(|(_, clause)| clause).collect(),
-        };
+    if !on_nodes.is_empty() {
+        return on_nodes.join(", then ");
     }
 
     let mut letters = step.title.chars();
@@ -68,7 +34,7 @@ fn describe_step(step: &PlanStep, start: &LiveCluster) -> Work {
     let first = &step.changes[0];
     let creates_resource = matches!(first.setting, Setting::Resource(_)) && first.from == Value::None;
     let change = step.last_change();
-    let clause = match &change.setting {
+    match &change.setting {
         _ if creates_resource => format!("{title}, as a Generic Service with its former settings"),
         Setting::Checkpoint { key, .. } if change.to == Value::PRESENT => format!("{title} for `{key}`"),
         Setting::Checkpoint { resource, key } if start.has_unread_checkpoint(resource, key) => {
@@ -79,22 +45,30 @@ fn describe_step(step: &PlanStep, start: &LiveCluster) -> Work {
             format!("copy any packages from {} to {}", describe_sources(moved), moved.to)
         }
         _ => title,
-    };
-    Work { nodes: Vec::new(), clauses: vec![clause] }
+    }
 }
 
-fn describe_change_on_node(change: &SettingChange) -> Option<(&String, String)> {
+fn describe_change_on_node(change: &SettingChange) -> Option<String> {
     let to = &change.to;
     Some(match &change.setting {
-        Setting::StartType { node, service } => (node, format!("set the startup type of {service} to {to}")),
+        Setting::StartType { node, service } => {
+            format!("set the startup type of {service} on {} to {to}", display_host(node))
+        }
         Setting::Service { node, .. } => {
-            (node, format!("{} the SSIS service", if *to == Value::RUNNING { "start" } else { "stop" }))
+            let verb = if *to == Value::RUNNING { "start" } else { "stop" };
+            format!("{verb} the SSIS service on {}", display_host(node))
         }
         Setting::RegistryValue { node, key, name } => {
             let entry = format!(r"{key}\{name}");
-            (node, format!("set the registry entry `{}` to {to}", entry.trim_end_matches('\\')))
+            format!(
+                "set the registry entry `{}` on {} to {to}",
+                entry.trim_end_matches('\\'),
+                display_host(node)
+            )
         }
-        Setting::File(Volume::Local(node), path) => (node, describe_file_edit(change, path)),
+        Setting::File(Volume::Local(node), path) => {
+            describe_file_edit(change, &format!("{path} on {}", display_host(node)))
+        }
         _ => return None,
     })
 }

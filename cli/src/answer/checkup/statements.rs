@@ -1,16 +1,18 @@
 //! The statements about a problem: what is wrong, why, and its fix.
 
+use callboard_validator::finding::ACCEPT_IT;
+
 use super::{MAX_LISTED, fix_command};
 use crate::answer::phrases::packages::ssis_plan_command;
-use crate::answer::{Answer, Priority, Prominence, Statement, Subject};
+use crate::answer::{Answer, Mention, Priority, Prominence, Statement, Subject};
 use crate::json::advice::AdviceV1;
-use crate::json::checkup::{ProblemV1, ProblemsV1, RemedyV1};
+use crate::json::checkup::{ProblemOrigin, ProblemV1, ProblemsV1, RemedyV1};
 use crate::json::parts::{CommandV1, LabelV1};
 
 pub(super) const BROKEN_NOW: &str = "broken now: ";
 
 const MAX_SSIS_MISTAKES: usize = 8;
-const MAX_STEPS_IN_ONE_LINE: usize = 3;
+const MAX_STEPS_IN_ONE_LINE: usize = 2;
 
 /// How much of a problem an answer needs, given what else it says.
 #[derive(Clone, Copy)]
@@ -33,19 +35,19 @@ pub(crate) fn add_problems(answer: &mut Answer, path: &str, problems: &ProblemsV
             Form::Full | Form::BesideFindings | Form::AsCause => "",
         };
         let statements = |one: &ProblemV1| match form {
-            Form::AsCause => as_cause(one),
-            Form::BesideFindings if one.has_own_finding => {
-                let says_more = is_state || one.says_more_than_findings();
-                Vec::from_iter(says_more.then(|| summary(LabelV1::Problem, lead, one)))
+            Form::AsCause => made_from(&one.origin, as_cause(one)),
+            Form::BesideFindings if one.origin.has_error || one.origin.needs_findings => {
+                Vec::from_iter((!one.origin.is_finding).then(|| summary(LabelV1::Problem, lead, one)))
             }
-            Form::Full | Form::BesideReadyPlan | Form::BesideFindings => in_full(lead, one),
+            Form::BesideFindings => with_way_to_accept(in_full(lead, one), one),
+            Form::Full | Form::BesideReadyPlan => in_full(lead, one),
         };
         answer.add_first(MAX_LISTED, list.iter().map(statements).collect());
     }
     if problems.has_cure() && problems.broken_now.iter().all(ProblemV1::is_planned) {
         suggest_fix_plan(answer, Priority::Fix, path);
     } else if problems.has_cure() {
-        answer.add(Statement::to_do("plan the fix for the configuration").with_commands([fix_command(path)]));
+        answer.add(Statement::to_do("plan what a script can fix").with_commands([fix_command(path)]));
     } else {
         suggest_ssis_plan(answer, path, problems);
     }
@@ -84,7 +86,7 @@ pub(crate) fn add_to_plan(answer: &mut Answer, problems: &ProblemsV1) {
         let solved = match one.solved_part() {
             Some(part) => Statement::new(LabelV1::Cures, part)
                 .with_remarks(["a failover still needs a manual fix".to_owned()]),
-            None => summary(LabelV1::Cures, "this problem: ", one),
+            None => summary(LabelV1::Cures, "", one),
         };
         let alone = ProblemV1 { price: Vec::new(), ..one.clone() };
         vec![
@@ -95,8 +97,13 @@ pub(crate) fn add_to_plan(answer: &mut Answer, problems: &ProblemsV1) {
     answer.add_first(MAX_LISTED, problems.planned().map(cure).collect());
     answer.add_first(MAX_LISTED, broken.map(|one| in_full(BROKEN_NOW, one)).collect());
     answer.add_first(MAX_LISTED, open.map(|one| in_full("needs a manual fix: ", one)).collect());
-    let doubts = problems.undecided.iter().map(|doubt| vec![Statement::verbatim(LabelV1::Caution, doubt)]);
-    answer.add_first(MAX_LISTED, doubts.collect());
+    let doubts = problems
+        .undecided
+        .iter()
+        .filter(|doubt| !answer.says(doubt))
+        .map(|doubt| vec![Statement::verbatim(LabelV1::Caution, doubt)]);
+    let doubts = doubts.collect();
+    answer.add_first(MAX_LISTED, doubts);
     if !problems.undecided.is_empty() {
         answer.add(Statement::to_do("collect the missing facts; `callboard report` lists the commands"));
     }
@@ -105,12 +112,33 @@ pub(crate) fn add_to_plan(answer: &mut Answer, problems: &ProblemsV1) {
 
 fn in_full(lead: &str, one: &ProblemV1) -> Vec<Statement> {
     let summary = summary(LabelV1::Problem, lead, one);
-    match &one.cause {
+    let group = match &one.cause {
         Some(cause) => {
             vec![summary, with_further_causes(Statement::new(LabelV1::Cause, cause), one), fix(one)]
         }
         None => vec![with_further_causes(summary, one), fix(one)],
-    }
+    };
+    made_from(&one.origin, group)
+}
+
+/// Gives the statements about a problem its causes. The first statement describes them.
+pub(super) fn made_from(origin: &ProblemOrigin, group: Vec<Statement>) -> Vec<Statement> {
+    let mark = |(at, statement): (usize, Statement)| {
+        let mention = match (at, statement.label()) {
+            (_, LabelV1::Fix) => Mention::Fix(origin.causes.clone()),
+            (0, _) => Mention::Description(&origin.causes | &origin.reported),
+            _ => Mention::Reason(origin.causes.clone()),
+        };
+        statement.mentioning(mention)
+    };
+    group.into_iter().enumerate().map(mark).collect()
+}
+
+fn with_way_to_accept(mut group: Vec<Statement>, one: &ProblemV1) -> Vec<Statement> {
+    let remark = one.origin.may_be_intended.then(|| format!("if this is intended, {ACCEPT_IT}"));
+    let fix = group.pop().map(|fix| fix.with_remarks(remark));
+    group.extend(fix);
+    group
 }
 
 fn with_further_causes(first: Statement, one: &ProblemV1) -> Statement {
@@ -120,25 +148,7 @@ fn with_further_causes(first: Statement, one: &ProblemV1) -> Statement {
     let limit = if one.is_ssis_remedy { MAX_SSIS_MISTAKES } else { MAX_LISTED - 1 };
     let (listed, rest) = further.split_at(further.len().min(limit));
     let count = (!rest.is_empty()).then(|| format!("and {} more like it", rest.len()));
-    let model = one.cause.as_ref().unwrap_or(&one.summary);
-    first
-        .with_remarks(listed.iter().map(|cause| shorten_repetition(model, cause)).chain(count))
-        .with_details(rest.iter().cloned())
-}
-
-/// Shortens a long clause that repeats the first one with one other name.
-fn shorten_repetition(first: &str, clause: &str) -> String {
-    const MIN_WORDS: usize = 15;
-    let [model, words] = [first, clause].map(|text| Vec::from_iter(text.split(' ')));
-    let differing = Vec::from_iter(words.iter().zip(&model).filter(|(own, other)| own != other));
-    let name = match differing[..] {
-        [(word, _)] if words.len() == model.len() && words.len() >= MIN_WORDS => {
-            word.trim_end_matches([',', ':', ';'])
-        }
-        _ => "",
-    };
-    let is_whole_name = name.len() > 2 && name.starts_with('"') && name.ends_with('"');
-    if is_whole_name { format!("the same applies to {name}") } else { clause.to_owned() }
+    first.with_remarks(listed.iter().cloned().chain(count)).with_details(rest.iter().cloned())
 }
 
 /// Returns the statements of a problem whose harm the answer has already named.
@@ -146,6 +156,9 @@ pub(super) fn as_cause(one: &ProblemV1) -> Vec<Statement> {
     let subject = one.incomplete_replica.clone().map(Subject::Gaps);
     let cause = match one.cause.as_ref().filter(|_| !one.faults.is_empty()) {
         Some(cause) => with_further_causes(Statement::new(LabelV1::Cause, cause).explaining(subject), one),
+        None if one.cause.is_none() && !one.further_causes.is_empty() => {
+            with_further_causes(summary(LabelV1::Cause, "", one), one)
+        }
         None => Statement::new(LabelV1::Cause, &one.text),
     };
     vec![cause, fix(one)]

@@ -52,7 +52,7 @@ impl Direction<'_> {
     fn lead(self) -> String {
         match self {
             Direction::New(file) => format!("new in {file}: "),
-            Direction::Fixed(file) => format!("this problem is fixed in {file}: "),
+            Direction::Fixed(file) => format!("fixed in {file}: "),
         }
     }
 }

@@ -101,7 +101,13 @@ pub(crate) fn package_store_access_answer(
 fn answer_without_ssis(path: &str, estate: &Estate) -> Answer {
     let headline = Headline::new(ToneV1::Neutral, "NO HOP");
     let mut answer = Answer::default();
-    if estate.call_graph.calls.is_empty() {
+    if estate.call_graph.calls.is_empty() && !estate.cluster.nodes.is_empty() {
+        answer.head(headline.saying("this cluster has no SSIS service to check"));
+        answer.add(
+            Statement::to_do("for a linked server or a web site, describe its servers")
+                .with_commands([CommandV1::callboard("new chain")]),
+        );
+    } else if estate.call_graph.calls.is_empty() {
         answer.head(headline.saying("the file describes no calls and no SSIS service"));
         let advice = "add a [[client]], a [[service]] for each server, and a [[call]] with `from` and `to` \
                       for each connection; for an example";

@@ -51,6 +51,10 @@ impl Headline {
         Headline { clause: text.into(), joint: Joint::Verbatim, ..self }
     }
 
+    pub(crate) fn clause(&self) -> &str {
+        &self.clause
+    }
+
     /// Returns the word and the clause as one clause.
     pub(super) fn to_clause(&self) -> String {
         let Headline { word, clause, .. } = self;

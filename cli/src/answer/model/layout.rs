@@ -4,7 +4,7 @@ use callboard_sim::verdict::SettingInfluence;
 
 use super::fetch::{self, Errand};
 use super::headline::{Headline, Joint};
-use super::{Priority, Prominence, Statement, Unknown};
+use super::{Priority, Prominence, Statement, Unknown, like_lines, repeated_causes};
 use crate::json::answer::TableV1;
 use crate::json::parts::{BlockV1, LabelV1, LineV1, PartsV1, StepV1, ToneV1};
 use crate::text::count_with_noun;
@@ -28,6 +28,10 @@ pub(super) struct Layout<'a> {
 impl Layout<'_> {
     pub(super) fn draw(mut self) -> PartsV1 {
         self.keep(|statement| statement.weight.has_line());
+        let omitted = repeated_causes::remove(&mut self.groups);
+        like_lines::join(&mut self.groups);
+        repeated_causes::cite(&mut self.groups, &omitted);
+
         let (deciding, minor) = self.unknown.split_at(self.count_deciding_facts());
         if !minor.is_empty() {
             self.closing += &format!(" Unknown: {}.", count_with_noun(minor.len(), "detail"));
@@ -41,6 +45,7 @@ impl Layout<'_> {
     /// Draws the answer for `-v`: every statement once, with its details, and every row.
     pub(super) fn draw_in_detail(mut self) -> PartsV1 {
         self.keep(|statement| !matches!(statement.weight, Prominence::Count | Prominence::SentenceOnly));
+        repeated_causes::move_reason_to_cause(&mut self.groups);
         self.add_errands(fetch::detailed_errands(self.unknown.to_vec()));
         let mut next = self.take_next_step();
 
@@ -71,8 +76,7 @@ impl Layout<'_> {
         self.unknown.partition_point(|fact| fact.influence == SettingInfluence::DecidesVerdict)
     }
 
-    fn into_parts(mut self, next: LineV1) -> PartsV1 {
-        state_causes_once(&mut self.groups);
+    fn into_parts(self, next: LineV1) -> PartsV1 {
         let shown = self.groups.iter().flatten().filter(|statement| statement.label != LabelV1::Next);
         let lines: Vec<LineV1> = shown.flat_map(Statement::to_lines).collect();
 
@@ -144,19 +148,6 @@ impl Layout<'_> {
     }
 }
 
-/// Moves the reason of the only problem to the line of the cause that would repeat it.
-fn state_causes_once(groups: &mut [Group]) {
-    let (mut problems, others): (Vec<_>, Vec<_>) =
-        groups.iter_mut().flatten().partition(|one| one.label == LabelV1::Problem);
-    let [problem] = &mut problems[..] else { return };
-    let Some(halves) = problem.halves.take() else { return };
-    if let Some(cause) = others.into_iter().find(|one| one.explains.as_ref() == Some(&halves.subject)) {
-        problem.clause = halves.effect;
-        cause.clause = halves.reason;
-        cause.is_verbatim = problem.is_verbatim;
-    }
-}
-
 /// Sorts groups by their first statements. Equal ones keep the order in which they came.
 pub(super) fn sort(groups: &mut [Group], tone: ToneV1) {
     groups.sort_by_key(|group| {
@@ -205,7 +196,7 @@ impl Statement {
         let step = |step: &StepV1| StepV1::new(self.shown(&step.text), step.commands.clone());
         LineV1 {
             label: self.label,
-            text: self.shown(&self.clause),
+            text: self.shown(&self.cited_clause()),
             is_remark: false,
             commands: self.commands.clone(),
             steps: self.steps.iter().map(step).collect(),

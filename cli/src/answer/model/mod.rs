@@ -1,11 +1,14 @@
 //! The answer model: one headline and one list of [`Statement`]s.
 //!
 //! [`Answer::finish`] draws the labelled lines (`layout`), the whole sentences (`sentence`) and the advice in
-//! JSON from that list, so they cannot disagree.
+//! JSON from that list, so they cannot disagree. Only the lines of the short answer leave out what repeats
+//! (`repeated_causes`, `like_lines`).
 
 pub(crate) mod fetch;
 mod headline;
 mod layout;
+mod like_lines;
+mod repeated_causes;
 mod repeated_fixes;
 mod sentence;
 mod statement;
@@ -21,7 +24,8 @@ use self::fetch::Source;
 pub(crate) use self::headline::Headline;
 pub(crate) use self::layout::unquote;
 use self::layout::{Group, Layout};
-pub(crate) use self::statement::{Halves, Priority, Prominence, Statement, Subject};
+pub(crate) use self::like_lines::ALSO;
+pub(crate) use self::statement::{Citation, Halves, Mention, Priority, Prominence, Statement, Subject};
 pub(crate) use self::unknown::{Topic, Unknown};
 use crate::json::advice::{AdviceKindV1, AdviceV1};
 use crate::json::answer::{AnswerV1, InterruptedRoleV1, RiskV1, TableV1, Verdict};
@@ -145,6 +149,12 @@ impl Answer {
         }
     }
 
+    /// Leaves what was said about a subject to `-v`, because another line says more.
+    pub(crate) fn demote(&mut self, subject: &Subject) {
+        let own = self.groups.iter_mut().flatten().filter(|statement| statement.subject == *subject);
+        own.for_each(|statement| statement.weight = Prominence::Verbose);
+    }
+
     /// Adds a missing fact that no command collects.
     pub(crate) fn lacks(&mut self, fact: impl Into<String>) {
         self.unknown.push(Unknown::new(fact, Source::None));
@@ -152,6 +162,10 @@ impl Answer {
 
     pub(crate) fn has_advice(&self) -> bool {
         self.statements().any(|statement| statement.advice.is_some())
+    }
+
+    pub(crate) fn says(&self, sentence: &str) -> bool {
+        self.statements().any(|statement| statement.to_sentence() == sentence)
     }
 
     pub(crate) fn has_label(&self, label: LabelV1) -> bool {

@@ -9,8 +9,8 @@ impl Statement {
     /// Returns the sentences of the statement, on one line. Its own command comes last, so that it can be copied.
     pub(crate) fn to_sentence(&self) -> String {
         let opening = match self.lead() {
-            Some(lead) => format!("{lead}: {}", self.clause),
-            None if self.is_verbatim => self.clause.clone(),
+            Some(lead) => format!("{lead}: {}", self.cited_clause()),
+            None if self.is_verbatim => self.cited_clause(),
             None => capitalize(&self.clause),
         };
         let further = self.remarks.iter().chain(&self.details);

@@ -1,7 +1,11 @@
 //! One thing that an answer says. Its line, its sentence and its entry in JSON are all drawn from it.
 
+use std::collections::BTreeSet;
+
 use callboard_sim::impact::Gap;
+use callboard_sim::impact::cause::CauseId;
 use callboard_sim::model::server_object::ServerObjectKind;
+use callboard_validator::finding::Finding;
 
 use crate::json::advice::{AdviceCommandV1, AdviceKindV1, AdviceV1};
 use crate::json::parts::{CommandV1, LabelV1, StepV1};
@@ -29,6 +33,10 @@ pub(crate) enum Subject {
     },
     /// All that a role needs and an instance lacks.
     Gaps(String),
+    /// An error that takes no part in a run.
+    UnrelatedError,
+    /// The log that a primary keeps for a replica which gets no data.
+    HeldLog,
     /// The service of a SQL Server instance.
     Instance(String),
 }
@@ -112,6 +120,60 @@ pub(crate) struct Statement {
     pub(super) fixes: Vec<String>,
     /// The clause that is left if another statement advises those fixes.
     pub(super) alternative: Option<String>,
+    pub(super) mention: Mention,
+    /// The finding that it states.
+    pub(super) citation: Option<Citation>,
+    /// The words for the short answer, if they are fewer than those of the clause.
+    pub(super) brief: Option<String>,
+}
+
+/// The causes that a statement is made from, and what it says of them.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub(crate) enum Mention {
+    #[default]
+    None,
+    Description(BTreeSet<CauseId>),
+    Reason(BTreeSet<CauseId>),
+    Fix(BTreeSet<CauseId>),
+    /// A description that gives way to another one of all its `causes`, or of any state that it `follows_from`.
+    Finding {
+        causes: Vec<CauseId>,
+        follows_from: Vec<CauseId>,
+    },
+}
+
+impl Mention {
+    /// Describes findings that share one line.
+    pub(crate) fn of_findings(findings: &[&Finding]) -> Mention {
+        let causes = findings.iter().flat_map(|finding| finding.causes().into_owned()).collect();
+        let states = &findings[0].follows_from;
+        let is_shared = findings.iter().all(|finding| finding.follows_from == *states);
+        Mention::Finding { causes, follows_from: if is_shared { states.clone() } else { Vec::new() } }
+    }
+}
+
+/// The rule of a finding, and where the reader finds it.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct Citation {
+    pub(crate) code: &'static str,
+    /// The file, with the line if the user can edit it. A statement with a place begins with its citation.
+    pub(crate) place: Option<String>,
+}
+
+impl Citation {
+    pub(crate) fn new(finding: &Finding, place: Option<String>) -> Citation {
+        Citation { code: finding.code, place }
+    }
+
+    /// Returns the code, and the place if that has a line.
+    pub(super) fn to_text(&self) -> String {
+        let has_line =
+            |place: &&String| place.rsplit_once(':').is_some_and(|(_, line)| line.parse::<u32>().is_ok());
+        self.place
+            .as_ref()
+            .filter(has_line)
+            .map_or(self.code.to_owned(), |place| format!("{} {place}", self.code))
+    }
 }
 
 /// An effect and its reason. The reason moves to the line of a cause that explains the same subject.
@@ -159,6 +221,47 @@ impl Statement {
 
     pub(crate) fn about(self, subject: Subject) -> Statement {
         Statement { subject, ..self }
+    }
+
+    pub(crate) fn label(&self) -> LabelV1 {
+        self.label
+    }
+
+    pub(crate) fn has_line(&self) -> bool {
+        self.weight.has_line()
+    }
+
+    pub(crate) fn mentioning(self, mention: Mention) -> Statement {
+        Statement { mention, ..self }
+    }
+
+    pub(crate) fn citing(self, citation: Citation) -> Statement {
+        Statement { citation: Some(citation), ..self }
+    }
+
+    /// Sets fewer words for the short answer. The sentences and `-v` keep the clause.
+    pub(crate) fn briefly(self, brief: impl Into<Option<String>>) -> Statement {
+        Statement { brief: brief.into(), ..self }
+    }
+
+    pub(super) fn shorten(&mut self) {
+        if let Some(brief) = self.brief.take() {
+            self.clause = brief;
+            self.is_verbatim = false;
+        }
+    }
+
+    /// Returns the clause, after the rule and the place of its finding.
+    pub(super) fn cited_clause(&self) -> String {
+        match &self.citation {
+            Some(Citation { code, place: Some(place), .. }) => format!("{code} {place}: {}", self.clause),
+            Some(_) | None => self.clause.clone(),
+        }
+    }
+
+    /// Iterates over the clause and the remarks.
+    pub(super) fn texts(&self) -> impl Iterator<Item = &String> {
+        [&self.clause].into_iter().chain(&self.remarks)
     }
 
     pub(crate) fn with_halves(self, halves: Option<Halves>) -> Statement {
@@ -235,7 +338,8 @@ impl Statement {
 
     /// Puts words in front that say where the statement comes from.
     pub(crate) fn introduced_by(self, lead: &str) -> Statement {
-        Statement { clause: format!("{lead}{}", self.clause), halves: None, ..self }
+        let brief = self.brief.as_ref().map(|brief| format!("{lead}{brief}"));
+        Statement { clause: format!("{lead}{}", self.clause), brief, halves: None, ..self }
     }
 
     /// Says that advice which reads like a fix was not tried.

@@ -16,7 +16,7 @@ use crate::analysis::single_failures::unjoined_databases;
 use crate::answer::model::fetch::Source;
 use crate::answer::model::{Topic, Unknown};
 use crate::text::count_with_noun;
-use crate::text::like_groups::{self, MIN_FOLDED_GROUPS};
+use crate::text::like_groups;
 use crate::text::phrases::{display_host, join_list, singular_or_plural, whole_duration};
 
 /// Returns a clause for each completed failover that may have lost data.
@@ -156,7 +156,7 @@ pub(crate) fn data_loss_label(loss: DataLoss) -> String {
     }
 }
 
-/// Words each failover, and many that differ only in their data as one. `clause` gets the name of that data.
+/// Words each failover, and those that differ only in their data as one. `clause` gets the name of that data.
 fn merge_like_clauses<'a>(
     estate: &Estate,
     failovers: impl IntoIterator<Item = &'a Failover>,
@@ -168,13 +168,17 @@ fn merge_like_clauses<'a>(
     let mut clauses = Vec::new();
     for (pattern, failover) in &patterns {
         let alike = patterns.iter().filter(|(other, _)| other == pattern);
-        let roles = BTreeSet::from_iter(alike.map(|(_, one)| role(one)));
-        if roles.len() < MIN_FOLDED_GROUPS {
-            clauses.push(clause(failover, &database_names(estate, failover)));
-        } else if merged.insert(pattern) {
-            let names = like_groups::name_all(&Vec::from_iter(roles), &like_groups::names(estate));
-            clauses.push(clause(failover, &names));
+        let alike = Vec::from_iter(alike.map(|(_, one)| *one));
+        let roles = BTreeSet::from_iter(alike.iter().map(|one| role(one)));
+        if !merged.insert(pattern) {
+            continue;
         }
+
+        let data = match alike[..] {
+            [only] => database_names(estate, only),
+            _ => like_groups::name_all(&Vec::from_iter(roles), &like_groups::names(estate)),
+        };
+        clauses.push(clause(failover, &data));
     }
     clauses
 }

@@ -9,12 +9,13 @@ use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::GroupId;
 use callboard_sim::model::replica_health::ReplicaCheck;
 use callboard_sim::model::scenario::Scenario;
+use callboard_sim::verdict::diagnosis::{Defect, find_defects};
 use callboard_sim::world::World;
 
 use super::wording::quoted_group_name;
 use crate::analysis::headroom::{Outlook, has_log_sizes};
-use crate::answer::{Answer, Prominence, Statement};
-use crate::json::parts::{LabelV1, ToneV1};
+use crate::answer::{Answer, Prominence, Statement, Subject};
+use crate::json::parts::LabelV1;
 use crate::text::headroom::{
     describe, describe_allowance, describe_basis, describe_unmeasured, is_ample, name_absent, while_absent,
 };
@@ -42,18 +43,12 @@ pub(crate) fn state_allowance(label: LabelV1, held: &HeldLog) -> Option<Statemen
     Some(with_basis(Statement::new(label, clause), headroom, Some(describe_basis(headroom))))
 }
 
-/// Beside a problem, ample room is a detail.
-fn weigh(answer: &Answer, headroom: Option<&Headroom>) -> Prominence {
-    if answer.tone() == ToneV1::Bad && headroom.is_some_and(is_ample) {
-        Prominence::Verbose
-    } else {
-        Prominence::Normal
-    }
-}
-
-/// Adds what an estimate rests on. Only `-v` shows that, unless something was not checked.
+/// Adds what an estimate rests on. Only `-v` shows that, unless something was not checked. Room for more than a week
+/// is a detail as a whole.
 fn with_basis(estimate: Statement, headroom: &Headroom, basis: Option<String>) -> Statement {
-    if headroom.time().is_some() && headroom.left_out.is_empty() {
+    if is_ample(headroom) {
+        estimate.with_details(basis).weighing(Prominence::Verbose)
+    } else if headroom.time().is_some() && headroom.left_out.is_empty() {
         estimate.with_details(basis)
     } else {
         estimate.with_remarks(basis)
@@ -83,16 +78,23 @@ pub(crate) fn add_unread(answer: &mut Answer, estate: &Estate) {
     }
 }
 
-/// These logs were growing already when they were measured.
-fn add_growing(answer: &mut Answer, estate: &Estate, all: &[HeldLog]) {
-    let statements = all.iter().filter_map(|held| {
-        let own = estate.replicas.iter().find(|one| one.server_name == held.primary);
-        let time = printable(own.and_then(|one| one.read_at.as_deref()).unwrap_or("the time of the export"));
-        Some(vec![
-            state(LabelV1::Risk, &while_absent(held), held)?.with_remarks([format!("counted from {time}")]),
-        ])
-    });
-    answer.add_first(MAX_LISTED, statements.collect());
+/// Words a log that was growing already when it was measured.
+fn state_growing(estate: &Estate, held: &HeldLog) -> Option<Statement> {
+    let headroom = held.headroom.as_ref()?;
+    let primary = estate.replicas.iter().find(|one| one.server_name == held.primary);
+    let time = printable(primary.and_then(|one| one.read_at.as_deref()).unwrap_or("the time of the export"));
+
+    let estimate = describe(headroom, &display_host(&held.primary));
+    let clause = format!("{}, {estimate}, counted from {time}", while_absent(held));
+    Some(with_basis(Statement::new(LabelV1::Risk, clause), headroom, Some(describe_basis(headroom))))
+}
+
+/// Whether a problem gives the time until this log is full.
+fn is_told_by_problem(estate: &Estate, held: &HeldLog, defects: &[Defect]) -> bool {
+    defects.iter().any(|defect| {
+        matches!(defect, Defect::LogFull(primary, _) | Defect::LogNearlyFull(primary, _)
+            if held.groups.contains(&estate.replicas[*primary].availability_group))
+    })
 }
 
 pub(crate) fn add_to_report(answer: &mut Answer, estate: &Estate, outlook: &Outlook) {
@@ -100,7 +102,25 @@ pub(crate) fn add_to_report(answer: &mut Answer, estate: &Estate, outlook: &Outl
     if first.headroom.is_none() {
         return answer.add(state_unmeasured());
     }
-    add_growing(answer, estate, &outlook.now);
+
+    // The short answer gives one time for each group: that of its problem, else that of a log which grows now.
+    let defects = find_defects(estate);
+    let is_told = |held: &HeldLog| is_told_by_problem(estate, held, &defects);
+    let is_growing = |held: &HeldLog| {
+        outlook
+            .now
+            .iter()
+            .any(|now| now.headroom.is_some() && held.groups.iter().all(|one| now.groups.contains(one)))
+    };
+    let growing =
+        outlook.now.iter().filter_map(|held| Some(detail_if(is_told(held), state_growing(estate, held)?)));
+    add_estimates(answer, growing.collect());
+    if outlook.now.iter().all(|held| held.headroom.as_ref().is_some_and(|room| !is_ample(room)))
+        && !outlook.now.is_empty()
+    {
+        answer.demote(&Subject::HeldLog);
+    }
+
     let known = outlook.after_loss.iter().filter_map(|held| {
         let headroom = held.headroom.as_ref()?;
         Some((held, headroom, [describe(headroom, ANY_PRIMARY), describe_basis(headroom)]))
@@ -117,25 +137,28 @@ pub(crate) fn add_to_report(answer: &mut Answer, estate: &Estate, outlook: &Outl
         };
         let is_one = alike.iter().all(|(held, ..)| held.primary == first.primary);
         let server = if is_one { display_host(&first.primary) } else { ANY_PRIMARY.to_owned() };
-        // With room for a week, it does not matter which replica is meant.
-        let who = if alike.len() == known.len()
-            && alike.len() > 1
-            && known.len() == outlook.after_loss.len()
-            && is_ample(headroom)
-        {
-            "a replica".to_owned()
-        } else {
-            absent
-        };
-        let clause = describe_allowance(&who, headroom, &server);
-        vec![with_basis(
-            Statement::new(LabelV1::Note, clause).weighing(weigh(answer, Some(headroom))),
+        let is_any = alike.len() > 1 && alike.len() == outlook.after_loss.len();
+        let clause = describe_allowance(if is_any { "a replica" } else { &absent }, headroom, &server);
+        let note = with_basis(
+            Statement::new(LabelV1::Note, clause),
             headroom,
             bases.insert(basis).then(|| basis.clone()),
-        )]
+        );
+        detail_if(alike.iter().all(|(held, ..)| is_told(held) || is_growing(held)), note)
     });
-    answer.add_first(MAX_LISTED, notes.collect());
+    add_estimates(answer, notes.collect());
     add_unread(answer, estate);
+}
+
+fn detail_if(is_detail: bool, estimate: Statement) -> Statement {
+    if is_detail { estimate.weighing(Prominence::Verbose) } else { estimate }
+}
+
+/// Adds the first estimates, and those that only `-v` shows without counting them.
+fn add_estimates(answer: &mut Answer, all: Vec<Statement>) {
+    let (shown, details): (Vec<_>, Vec<_>) = all.into_iter().partition(Statement::has_line);
+    answer.add_first(MAX_LISTED, shown.into_iter().map(|estimate| vec![estimate]).collect());
+    answer.add_all(details);
 }
 
 /// Adds the logs that are held at the end of a run. After several steps, some of their time may be used up.
@@ -156,9 +179,9 @@ pub(crate) fn add_to_run(
         let is_short = held.headroom.as_ref().is_some_and(|room| !is_ample(room));
         let origin = (has_later_steps && is_short)
             .then(|| "counted from when data movement stopped, not from the last step".to_owned());
-        Some(vec![risk?.with_remarks(origin).weighing(weigh(answer, held.headroom.as_ref()))])
+        Some(risk?.with_remarks(origin))
     });
-    answer.add_first(MAX_LISTED, risks.collect());
+    add_estimates(answer, risks.collect());
     add_unread(answer, estate);
     if headroom.time().is_none_or(|time| time <= Headroom::HORIZON) {
         answer.add(advise(estate, end, first, headroom));
@@ -208,6 +231,8 @@ pub(crate) fn add_to_inquiry(answer: &mut Answer, estate: &Estate, roles: &[Grou
         all = HeldLog::of_all(estate, &world);
     }
     all.retain(is_meant);
-    add_growing(answer, estate, &all);
+    // Somebody who asks about the log wants the time, however long it is.
+    let growing = all.iter().filter_map(|held| state_growing(estate, held));
+    add_estimates(answer, growing.map(|estimate| estimate.weighing(Prominence::Normal)).collect());
     add_unread(answer, estate);
 }

@@ -49,11 +49,20 @@ impl SafetyCheckProblemV1 {
             None => match &self.clauses[..] {
                 // The title, the expectation and its cause are too long for one line.
                 [problem, unmet, causes @ ..] if self.is_about_scenario() => Statement::new(label, problem)
-                    .with_remarks([format!("the test at {unmet}")])
+                    .with_remarks([unmet.clone()])
                     .with_remarks(causes.iter().cloned()),
-                _ => Statement::verbatim(label, &self.text),
+                _ => Statement::verbatim(label, &self.text).briefly(self.with_quoted_object()),
             },
         }
+    }
+
+    /// Returns the text with its first object in quotes, by which a short answer knows the name.
+    fn with_quoted_object(&self) -> Option<String> {
+        let name = self.objects.first().filter(|_| !self.is_about_lost_store())?;
+        let (before, after) = self.text.split_once(name.as_str())?;
+        let is_whole = (before.is_empty() || before.ends_with(' ')) && after.starts_with([' ', ',', '.']);
+        let is_quoted = before.matches(['"', '`']).count() % 2 == 1;
+        (is_whole && !is_quoted && !name.contains('"')).then(|| format!("{before}\"{name}\"{after}"))
     }
 }
 
@@ -78,21 +87,21 @@ pub(crate) fn summarize_scenarios(all: &[PlanScenarioV1]) -> Vec<Statement> {
     let Some(first) = all.first() else { return Vec::new() };
     let passed = Vec::from_iter(all.iter().filter(|one| one.result == ScenarioResultV1::Pass));
     let total = count_with_noun(all.len(), "scenario");
+    let cured = passed.iter().filter(|one| one.today != ScenarioResultV1::Pass).count();
     let mut clause = if first.result == ScenarioResultV1::NotRun {
         format!("{total} not run, because the plan cannot be carried out")
     } else if passed.is_empty() {
         "no scenario passes after the change".to_owned()
+    } else if all.len() == 1 && first.today == ScenarioResultV1::Fail {
+        "your scenario fails today, and passes after the change".to_owned()
     } else {
-        format!(
-            "{} of {total} {} after the change",
-            passed.len(),
-            singular_or_plural(passed.len(), "passes", "pass")
-        )
+        let pass = singular_or_plural(passed.len(), "passes", "pass");
+        let today = match cured {
+            0 => String::new(),
+            _ => format!("; {cured} of them {} not today", singular_or_plural(cured, "does", "do")),
+        };
+        format!("{} of {total} {pass} after the change{today}", passed.len())
     };
-    if let cured @ 1.. = passed.iter().filter(|one| one.today != ScenarioResultV1::Pass).count() {
-        clause +=
-            &format!(", including {cured} that {} not pass today", singular_or_plural(cured, "does", "do"));
-    }
     if let untested @ 1.. = all.iter().filter(|one| one.result == ScenarioResultV1::Untested).count() {
         clause += &format!("; {untested} {} nothing", singular_or_plural(untested, "expects", "expect"));
     }

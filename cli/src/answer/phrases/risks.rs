@@ -74,9 +74,17 @@ pub(crate) fn describe_risks(
                 }
             ),
         };
-        format!("{when}, {}", describe_each_consequence(estate, &risks, is_certain))
+        (when, describe_each_consequence(estate, &risks, is_certain))
     };
-    let mut clauses: Vec<String> = periods.iter().take(MAX_RISK_CLAUSES).map(clause).collect();
+
+    let mut risks_by_time = Vec::from_iter(periods.iter().take(MAX_RISK_CLAUSES).map(clause));
+    risks_by_time.dedup_by(|(later, risk), (when, same)| {
+        if risk == same {
+            *when += &format!(", and {later}");
+        }
+        risk == same
+    });
+    let mut clauses = Vec::from_iter(risks_by_time.into_iter().map(|(when, risk)| format!("{when}, {risk}")));
     if let more @ 1.. = periods.len().saturating_sub(MAX_RISK_CLAUSES) {
         clauses.push(format!("{more} more (--show risks)"));
     }

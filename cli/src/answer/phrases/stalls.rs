@@ -15,7 +15,7 @@ use crate::json::parts::CommandV1;
 use crate::plan::only_command;
 use crate::text::phrases::{display_duration, display_host, join_list};
 use crate::text::takeover::describe_fix;
-use crate::text::{fixes, printable};
+use crate::text::{fixes, printable, tsql};
 
 pub(crate) struct StallWording {
     pub(crate) clause: String,
@@ -211,12 +211,14 @@ fn suspension(replica: &Replica, names_databases: bool) -> StallWording {
     if names_databases && !databases.is_empty() {
         clause += &format!(" for {}", list_databases(databases));
     }
+    let statement = match &databases[..] {
+        [only] if names_databases => format!("`{}`", printable(&tsql::resume_data_movement_statement(only))),
+        _ => "ALTER DATABASE with SET HADR RESUME".to_owned(),
+    };
+
     StallWording {
         clause,
-        fix: format!(
-            "{first}, then run ALTER DATABASE with SET HADR RESUME on {}",
-            display_host(&replica.server_name)
-        ),
+        fix: format!("{first}, then run {statement} on {}", display_host(&replica.server_name)),
     }
 }
 

@@ -198,7 +198,7 @@ fn add_approval(
         let purpose = "put this hash into the change request; `callboard gate` checks it";
         answer.add(Statement::new(LabelV1::Approve, purpose).weighing(Prominence::LineOnly));
         if document.scenarios.is_empty() {
-            let hint = "no scenario guards this plan; --scenarios FOLDER adds your tests";
+            let hint = "to test it with your own scenarios, add --scenarios FOLDER";
             answer.add(Statement::new(LabelV1::Note, hint).weighing(Prominence::LineOnly));
         }
     }
@@ -225,6 +225,18 @@ fn add_approval(
 fn add_outages(answer: &mut Answer, plan: &Plan, document: &PlanV1) {
     let outages = &document.interruptions;
     answer.state_first(MAX_LISTED, LabelV1::Outage, describe_outages(document));
+    let estate = plan.initial_cluster.estate();
+    let is_outside =
+        estate.intended.iter().map(|ssis| &estate.resources[ssis.resource]).any(|resource| {
+            !resource.starts_online && outages.iter().any(|outage| outage.of == resource.name)
+        });
+    if is_outside {
+        answer.state(
+            LabelV1::Outage,
+            ["that is the SSIS service which now runs outside the cluster".to_owned()],
+        );
+    }
+
     let redo = plan.longest_redo().map(display_duration);
     answer.state(
         LabelV1::Outage,
@@ -359,7 +371,9 @@ fn add_present_outages(answer: &mut Answer, plan: &Plan, document: &PlanV1, has_
     let present = outages::of_plan(plan, estate, &defects);
     let end = outages::state_of(&plan.final_cluster);
     if document.gate.open {
-        answer.extend_headline(&checkup::outages::for_headline(estate, &present));
+        let is_cure = plan.is_fix && present.iter().all(|one| end.has_ended(estate, one));
+        let words = if is_cure { checkup::outages::as_cured } else { checkup::outages::for_headline };
+        answer.extend_headline(&words(estate, &present));
     }
     // A fix plan lists each problem, and removes the cause of those that it ends.
     if document.origin.problems.is_some() {

@@ -17,6 +17,7 @@ use crate::analysis::recovery::WaysOut;
 use crate::answer::phrases::wording::spell_out_states;
 use crate::answer::simulation::harms::describe_harm;
 use crate::json::parts::LabelV1;
+use crate::text::count_with_noun;
 
 /// One unmet expectation.
 pub(crate) struct Failure {
@@ -25,6 +26,16 @@ pub(crate) struct Failure {
     pub(crate) cause: Option<String>,
     /// Whether the cause is a missing fact.
     pub(super) is_undecided: bool,
+    /// The position of its finding in the report, if the cluster fails every test that does not tolerate it.
+    pub(super) finding: Option<usize>,
+}
+
+/// Returns whether a result is that of a finding which the scenario does not mention. Nobody wrote that expectation.
+pub(super) fn is_unexpected_finding(judgement: &Judgement) -> bool {
+    matches!(
+        judgement.key_and_expectation(),
+        Some(("validate", "no error that is not expected" | "no warning that is not expected"))
+    )
 }
 
 /// Describes each unmet expectation. Those about the run come before those about findings.
@@ -36,13 +47,24 @@ pub(crate) fn describe_failures(outcome: &Outcome) -> Vec<Failure> {
     };
     let describe = |(number, judgement): (usize, Judgement)| {
         let line = outcome.line_of_expectation(number).map_or(String::new(), |line| format!(":{line}"));
-        let expected = describe_expectation(&judgement);
-        let found = judgement.observed_state();
-        Failure {
-            text: spell_out_states(&format!(
-                "{}{line} expects {expected}; found{condition}: {found}",
+        let finding = find_unexpected(&outcome.report, &judgement);
+        let text = match finding.map(|at| &outcome.report.findings[at]) {
+            Some(finding) => format!(
+                "{} does not tolerate this {}: {} ({})",
+                outcome.path,
+                finding.severity.name(),
+                finding.message,
+                finding.code
+            ),
+            None => format!(
+                "{} ({}{line})",
+                spell_out_states(&describe_miss(&judgement, &condition)),
                 outcome.path
-            )),
+            ),
+        };
+        Failure {
+            text,
+            finding,
             cause: outcome.context.causes.get(&number).cloned(),
             is_undecided: outcome.context.undecided.contains(&number),
         }
@@ -52,6 +74,34 @@ pub(crate) fn describe_failures(outcome: &Outcome) -> Vec<Failure> {
     let mut failures = Vec::from_iter(numbered.into_iter().filter(|(_, one)| !one.held).map(describe));
     failures.sort_by_key(|failure| failure.is_undecided);
     failures
+}
+
+fn find_unexpected(report: &Report, judgement: &Judgement) -> Option<usize> {
+    let is_meant = |finding: &Finding| judgement.detail == format!("{}: {}", finding.code, finding.message);
+    is_unexpected_finding(judgement).then(|| report.findings.iter().position(is_meant))?
+}
+
+/// Says what should have happened, and what did. `condition` names the run, and begins with a comma.
+fn describe_miss(judgement: &Judgement, condition: &str) -> String {
+    let found = judgement.observed_state();
+    let wanted = match judgement.key_and_expectation() {
+        Some(("verdict", word)) => {
+            Some((format!("`what-if` should answer {word}"), format!("answers {found}")))
+        }
+        Some(("downtime", state)) => state.rsplit_once(" is down for at most ").map(|(name, limit)| {
+            let found = found.strip_prefix("it ").map_or_else(|| format!("is {found}"), str::to_owned);
+            (format!("{name} should be back within {limit}"), found)
+        }),
+        Some(("final", state)) => state
+            .rsplit_once(" is ")
+            .map(|(name, state)| (format!("{name} should be {state} at the end"), format!("is {found}"))),
+        Some(_) | None => None,
+    };
+
+    match wanted {
+        Some((wanted, found)) => format!("{wanted}, but {found}{condition}"),
+        None => format!("the test expects {}; found{condition}: {found}", describe_expectation(judgement)),
+    }
 }
 
 /// Returns the advice for a test that fails because of where its roles run.
@@ -84,11 +134,12 @@ pub(crate) fn first_failure(outcome: &Outcome) -> Failure {
         text: format!("{}: the cluster keeps changing state", outcome.path),
         cause: None,
         is_undecided: true,
+        finding: None,
     })
 }
 
-/// Says what happened in a scenario that fails, for line 1.
-pub(super) fn describe_event(outcome: &Outcome) -> Option<String> {
+/// Says what happened in a scenario that fails, for line 1. `harm` is line 1 of `what-if`, if that says no.
+pub(super) fn describe_event(outcome: &Outcome, harm: Option<String>) -> Option<String> {
     if let Some(Relocation::Impossible { placement, .. }) = &outcome.context.relocation {
         return Some(format!("the test can no longer start with {placement}"));
     }
@@ -97,12 +148,15 @@ pub(super) fn describe_event(outcome: &Outcome) -> Option<String> {
         let (of_findings, of_run) = judgements.split_at(outcome.on_findings.len());
         let Some(at) = of_run.iter().position(|one| !one.held) else {
             let unmet = of_findings.iter().find(|one| !one.held)?;
-            return Some(
-                match outcome.report.findings.iter().find(|one| unmet.detail.starts_with(one.code)) {
-                    Some(finding) => format!("validation finds {}", finding.code),
-                    None => "an expected finding is missing".to_owned(),
-                },
-            );
+            let unexpected = of_findings.iter().filter(|one| is_unexpected_finding(one)).count();
+            let event = match find_unexpected(&outcome.report, unmet).map(|at| &outcome.report.findings[at]) {
+                Some(finding) if finding.is_about_scenario() => "the test has a mistake".to_owned(),
+                Some(finding) => {
+                    format!("validation finds {}", count_with_noun(unexpected, finding.severity.name()))
+                }
+                None => "an expected finding is missing".to_owned(),
+            };
+            return Some(event);
         };
         let found = of_run[at].observed_state();
         let cause = outcome.context.causes.get(&(of_findings.len() + at));
@@ -114,7 +168,7 @@ pub(super) fn describe_event(outcome: &Outcome) -> Option<String> {
             return Some(spell_out_states(&format!("{} is {found} at the end", state.subject.name(estate))));
         }
         Some(match (of_run[at].key_and_expectation(), cause) {
-            (Some(("verdict", _)), Some(cause)) => cause.clone(),
+            (Some(("verdict", _)), Some(cause)) => harm.unwrap_or_else(|| cause.clone()),
             (Some(("verdict", _)), None) => format!("`what-if` answers {found}"),
             (Some(("never", state)), _) => spell_out_states(&format!("{state}, {found}")),
             (Some(("by", state)), _) => spell_out_states(&format!("it does not happen that {state}")),
@@ -149,12 +203,6 @@ fn describe_expectation(judgement: &Judgement) -> String {
         Some(("works", name)) => format!("that {name} works at the end"),
         Some(("verdict", word)) => format!("that `what-if` answers {word}"),
         Some(("hit-roles", placement)) => format!("to run with {placement}, as when it was written"),
-        Some(("validate", "no error that is not expected")) => {
-            "no errors beyond those under `tolerate`".to_owned()
-        }
-        Some(("validate", "no warning that is not expected")) => {
-            "no warnings beyond those under `tolerate`".to_owned()
-        }
         _ => format!("`{}`", judgement.text),
     }
 }

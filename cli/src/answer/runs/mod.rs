@@ -8,14 +8,18 @@ use std::collections::BTreeSet;
 use callboard_sim::judge::Judgement;
 use callboard_sim::verdict::Verdict;
 use callboard_sim::verdict::diagnosis::{Defect, find_defects};
-use callboard_validator::finding::{Report, Severity};
+use callboard_validator::finding::{Finding, Report, Severity};
 
 use self::causes::{
     Failure, describe_event, describe_failures, describe_finding, describe_load_error, first_failure,
+    is_unexpected_finding,
 };
+use super::model::unquote;
+use super::phrases::origin;
+use super::phrases::validation::finding_clause;
 use super::phrases::wording::simulation_disclaimer;
 use super::simulation::AssessedRun;
-use super::{Answer, Headline, Priority, Prominence, Statement, checkup};
+use super::{Answer, Citation, Headline, Mention, Priority, Prominence, Statement, Subject, checkup};
 use crate::analysis::checkup::Checkup;
 use crate::analysis::checkup::attribution::RunHarms;
 use crate::analysis::outcome::{Outcome, Relocation, ScenarioImpact};
@@ -26,6 +30,7 @@ use crate::text::count_with_noun;
 use crate::text::phrases::{quote_argument, singular_or_plural, truncate_chars};
 
 const MAX_FAILED_EXPECTATIONS: usize = 5;
+const MAX_LISTED_FINDINGS: usize = 10;
 const MAX_WARNINGS: usize = 3;
 const MAX_LISTED_SCENARIOS: usize = 18;
 
@@ -40,12 +45,8 @@ pub(crate) fn scenario_answer(outcome: &Outcome, impact: Option<(&ScenarioImpact
             answer
         }
     };
-    let (total, failures) = (outcome.judgements().len(), describe_failures(outcome));
-    let count = match failures.len() {
-        0 if total == 0 => "the file expects nothing".to_owned(),
-        0 => format!("{total} of {} met", count_with_noun(total, "expectation")),
-        failed => format!("{failed} of {} not met", count_with_noun(total, "expectation")),
-    };
+    let failures = describe_failures(outcome);
+    let count = count_expectations(outcome);
     let (verdict, title) = (outcome.result_word().to_uppercase(), truncate_chars(outcome.title(), 160));
     let tone = match outcome.verdict() {
         "pass" if outcome.has_warning() => ToneV1::Caution,
@@ -54,12 +55,19 @@ pub(crate) fn scenario_answer(outcome: &Outcome, impact: Option<(&ScenarioImpact
         _ => ToneV1::Bad,
     };
     // A title claims that all is well, so it must not be the first thing to read after FAIL.
-    let clause = match describe_event(outcome).filter(|_| tone == ToneV1::Bad) {
-        Some(event) => format!("{}; {count} in `{title}`", truncate_chars(&event, 160)),
-        None => format!("{title}: {count}"),
+    let harm = answer
+        .headline()
+        .filter(|what_if| what_if.tone == ToneV1::Bad)
+        .map(|what_if| unquote(what_if.clause()));
+    let clause = match describe_event(outcome, harm).filter(|_| tone == ToneV1::Bad) {
+        Some(event) => {
+            let count = count.map(|count| format!("; {count}")).unwrap_or_default();
+            format!("{}{count} in `{title}`", truncate_chars(&event, 160))
+        }
+        None => format!("{title}: {}", count.as_deref().unwrap_or("the file expects nothing")),
     };
     answer.head(Headline::new(tone, verdict).quoting(clause));
-    add_failures(&mut answer, &failures);
+    add_failures(&mut answer, outcome, failures);
     add_warnings(&mut answer, std::slice::from_ref(outcome));
     answer.state(LabelV1::Note, describe_relocation(outcome));
     let said = Vec::from_iter(answer.clauses(LabelV1::NotChecked).cloned());
@@ -82,6 +90,19 @@ pub(crate) fn scenario_answer(outcome: &Outcome, impact: Option<(&ScenarioImpact
         answer.add_all(advise(outcome, is_harmless));
     }
     answer
+}
+
+/// Counts the expectations that the file states, if it has any.
+fn count_expectations(outcome: &Outcome) -> Option<String> {
+    let mut stated = outcome.judgements();
+    stated.retain(|judgement| !is_unexpected_finding(judgement));
+
+    let total = count_with_noun(stated.len(), "expectation");
+    match stated.iter().filter(|judgement| !judgement.held).count() {
+        0 if stated.is_empty() => None,
+        0 => Some(format!("{} of {total} met", stated.len())),
+        failed => Some(format!("{failed} of {total} not met")),
+    }
 }
 
 impl Outcome {
@@ -114,7 +135,8 @@ fn advise(outcome: &Outcome, is_harmless: bool) -> Option<Statement> {
     let codes = Some(Vec::from_iter(codes)).filter(|codes| !codes.is_empty())?;
     let advice =
         format!("correct what `validate` finds, or accept it with `tolerate = {codes:?}` under `[expect]`");
-    Some(Statement::to_do(advice).claiming_next(Priority::Objection))
+    let brief = r#"correct the cluster, or list the codes above in `tolerate = ["CODE"]` under `[expect]`"#;
+    Some(Statement::to_do(advice).briefly(brief.to_owned()).claiming_next(Priority::Objection))
 }
 
 fn arguments_to_repeat(outcome: &Outcome) -> String {
@@ -123,17 +145,42 @@ fn arguments_to_repeat(outcome: &Outcome) -> String {
 }
 
 /// Adds the unmet expectations, with the causes that the account of the run does not have.
-fn add_failures(answer: &mut Answer, failures: &[Failure]) {
+fn add_failures(answer: &mut Answer, outcome: &Outcome, mut failures: Vec<Failure>) {
+    let unexpected = failures.extract_if(.., |failure| failure.finding.is_some());
+    let findings =
+        Vec::from_iter(unexpected.filter_map(|failure| outcome.report.findings.get(failure.finding?)));
+
     let labels = [LabelV1::Problem, LabelV1::Cause, LabelV1::Outage, LabelV1::Data];
     let is_explained = answer.has_label(LabelV1::Problem);
     let mut said = BTreeSet::from_iter(labels.iter().flat_map(|label| answer.clauses(*label)).cloned());
-    let state = |Failure { text, cause, is_undecided }: &Failure| {
+    let state = |Failure { text, cause, is_undecided, .. }: &Failure| {
         let cause =
             cause.iter().filter(|cause| !is_explained && !is_undecided && said.insert((*cause).clone()));
         let problem = Statement::verbatim(LabelV1::Problem, text).weighing(Prominence::First);
         [problem].into_iter().chain(cause.map(|cause| Statement::new(LabelV1::Cause, cause))).collect()
     };
     answer.add_first(MAX_FAILED_EXPECTATIONS, failures.iter().map(state).collect());
+    add_unexpected_findings(answer, &findings, !failures.is_empty());
+}
+
+/// Adds the findings that fail the test whatever it expects. Those about the test itself are among its warnings.
+fn add_unexpected_findings(answer: &mut Answer, findings: &[&Finding], has_other_failure: bool) {
+    let findings = Vec::from_iter(findings.iter().copied().filter(|finding| !finding.is_about_scenario()));
+    let Some(worst) = findings.iter().map(|finding| finding.severity).max() else { return };
+    let clause = match has_other_failure {
+        true => format!("the cluster also has configuration {}s, which fail every test", worst.name()),
+        false => format!("a configuration {} fails every test, whatever its steps are", worst.name()),
+    };
+    answer.add(Statement::new(LabelV1::Problem, clause));
+    answer.demote(&Subject::UnrelatedError);
+
+    let state = |finding: &&Finding| {
+        let label = if finding.severity == Severity::Error { LabelV1::Error } else { LabelV1::Warning };
+        let statement = Statement::new(label, finding_clause(finding)).citing(Citation::new(finding, None));
+        vec![statement.mentioning(Mention::of_findings(&[finding]))]
+    };
+    answer.add_first(MAX_LISTED_FINDINGS, findings.iter().map(state).collect());
+    answer.add_all(checkup::ssis::note_outdated_page(findings));
 }
 
 /// Lists the reasons why a test may prove less than it seems to.
@@ -220,8 +267,10 @@ fn describe_steps(
     defects: &[Defect],
 ) -> Answer {
     let script = impact.what_if.script(&impact.outcome.starts);
+    let source = outcome.context.estate.as_ref().unwrap_or(&outcome.path);
     let mut answer = AssessedRun {
-        path: outcome.context.estate.as_ref().unwrap_or(&outcome.path),
+        // The commands that correct a cluster take its estate, and not a scenario.
+        path: outcome.context.faulty.as_ref().map_or(source, |faulty| &faulty.path),
         scenario: &impact.what_if.scenario,
         injected_actions: script.iter().map(|step| (step.at, &step.action)).collect(),
         initial_state: &impact.outcome.before,
@@ -232,6 +281,8 @@ fn describe_steps(
         defects,
     }
     .build_answer();
+    answer.basis = origin::describe_basis(&impact.what_if.scenario.estate, source);
+
     // A scenario is judged by its expectations, and has its timeline in a section.
     (answer.verdict, answer.reasons) = (None, Vec::new());
     if answer.table.columns.is_empty() {

@@ -99,7 +99,7 @@ impl AssessedRun<'_> {
         let held_logs = self.held_logs();
         side_effects::add_side_effects(&mut answer, estate, effects, &held_logs);
         self.add_headroom(&mut answer, &held_logs);
-        self.add_filled_log(&mut answer);
+        self.add_filled_log(&mut answer, &held_logs);
         self.add_reservations(&mut answer);
         self.add_failing_connections(&mut answer);
         takeover::add_objections(&mut answer, estate, effects);
@@ -151,11 +151,8 @@ impl AssessedRun<'_> {
     /// Names a role. If only some of its resources are interrupted, names those too.
     pub(crate) fn role_label(&self, hit: &RoleImpact) -> String {
         let role = format_role(self.estate(), hit.role);
-        if hit.is_whole {
-            role
-        } else {
-            format!("{} in {role}", format_resources(self.estate(), &hit.resources))
-        }
+        let resources = format_resources(self.estate(), &hit.resources);
+        if hit.is_whole || resources == role { role } else { format!("{resources} in {role}") }
     }
 
     /// Returns the length of an outage that lasts to the end of the run, if the cluster's own retry ends it.

@@ -10,7 +10,9 @@ use callboard_sim::verdict::{ClusterStop, HarmedObject, Verdict};
 
 use super::AssessedRun;
 use crate::answer::phrases::actions;
-use crate::answer::phrases::wording::{format_node, format_resource, format_role, quoted_group_name};
+use crate::answer::phrases::wording::{
+    format_node, format_resource, format_resources, format_role, quoted_group_name,
+};
 use crate::answer::{Answer, Headline, Statement};
 use crate::json::answer::TableV1;
 use crate::json::parts::LabelV1;
@@ -27,6 +29,9 @@ impl AssessedRun<'_> {
         let is_only_harm = verdict == Verdict::No && self.effects().harms(self.estate()).is_empty();
         let mut split = self.describe_split();
         let is_split = verdict == Verdict::No && self.effects().lasting_split().is_some();
+        let has_stopped = matches!(self.effects().cluster_stop, Some(ClusterStop::DownUntil(_)));
+        let survives = if has_stopped { "stops and comes back" } else { "survives" };
+
         let mut clause = match (verdict, order, event) {
             (_, _, Some(event)) if is_split => {
                 let loss = if self.loses_data() { ", and can lose committed data," } else { "" };
@@ -42,12 +47,12 @@ impl AssessedRun<'_> {
                 format!("you can lose committed data if you {order}")
             }
             (Verdict::No, Some(order), _) if self.effects().failed_commands.is_empty() => {
-                format!("do not {order} yet")
+                self.describe_taken_offline(causes).unwrap_or_else(|| format!("do not {order} yet"))
             }
             (Verdict::No, Some(order), _) => format!("you can't {order}"),
-            (Verdict::Yes, None, Some(event)) => format!("the cluster survives if {event}"),
+            (Verdict::Yes, None, Some(event)) => format!("the cluster {survives} if {event}"),
             (Verdict::YesUnlessAnotherFailure, None, Some(event)) => {
-                format!("nothing else fails, the cluster survives when {event}")
+                format!("nothing else fails, the cluster {survives} when {event}")
             }
             (Verdict::Unknown, None, Some(event)) => format!("whether the cluster survives if {event}"),
             (Verdict::No, None, Some(event)) => match wait.take_if(|_| is_only_harm) {
@@ -73,6 +78,17 @@ impl AssessedRun<'_> {
             Verdict::Yes | Verdict::No => headline.saying(clause),
             Verdict::YesUnlessAnotherFailure | Verdict::Unknown => headline.continued(clause),
         }
+    }
+
+    /// Names the services that stop, if that is all that was ordered. Waiting would not change the answer.
+    fn describe_taken_offline(&self, causes: &[&Action]) -> Option<String> {
+        let ([order], [lost]) = (causes, &self.effects().roles_left_offline[..]) else { return None };
+        let resources = &lost.impact.resources;
+        let is_news = match order {
+            Action::OfflineResource(own) => resources.iter().any(|other| other != own),
+            _ => matches!(order, Action::OfflineGroup(_)),
+        };
+        is_news.then(|| format!("this takes {} offline", format_resources(self.estate(), resources)))
     }
 
     /// A yes alone suggests the usual half minute.
@@ -102,7 +118,8 @@ impl AssessedRun<'_> {
         } else if effects.cluster_stop == Some(ClusterStop::StillDownAtEnd) {
             format!("the cluster does not survive if {event}")
         } else if !lost.is_empty() {
-            format!("if {event}, you must recover {} manually", name_few(lost, "and"))
+            let stay = singular_or_plural(lost.len(), "stays", "stay");
+            format!("if {event}, {} {stay} offline", name_few(lost, "and"))
         } else {
             format!("if {event}, {}", self.describe_malfunction(estate))
         }

@@ -58,7 +58,8 @@ impl AssessedRun<'_> {
         );
     }
 
-    pub(super) fn add_filled_log(&self, answer: &mut Answer) {
+    /// Warns of a log that fills during the run. Those that are still held `at_end` have their lines already.
+    pub(super) fn add_filled_log(&self, answer: &mut Answer, at_end: &[HeldLog]) {
         if !has_log_sizes(self.estate()) || self.injected_actions.len() < 2 {
             return;
         }
@@ -78,6 +79,9 @@ impl AssessedRun<'_> {
             name_absent(&held),
             singular_or_plural(held.absent.len(), "is", "are")
         ));
+        if at_end.iter().any(|lasting| lasting.absent == held.absent) {
+            return;
+        }
         answer.add_all(headroom::state(LabelV1::Warning, &while_absent(&held), &held));
         answer.add(headroom::advise(self.estate(), &self.run.last, &held, room));
     }

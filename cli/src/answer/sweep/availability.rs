@@ -73,8 +73,13 @@ pub(in crate::answer) fn add_downtime_summary(answer: &mut Answer, sweep: &Sweep
     }
     let has_several = estate.availability_groups.len() > 1;
     let cases = merge_like_downtimes(sweep);
-    // A count adds nothing to a complete list.
-    let weight = if cases.len() > MAX_LISTED_DOWNTIMES { Prominence::Normal } else { Prominence::Verbose };
+    // A count adds nothing to a complete list, unless it speaks for the data of several cases.
+    let is_data_safe = cases.len() > 1 && cases.iter().all(|case| case.downtime.data_loss == DataLoss::None);
+    let weight = if cases.len() > MAX_LISTED_DOWNTIMES || is_data_safe {
+        Prominence::Normal
+    } else {
+        Prominence::Verbose
+    };
     answer.add(
         Statement::new(
             LabelV1::Data,
@@ -87,7 +92,7 @@ pub(in crate::answer) fn add_downtime_summary(answer: &mut Answer, sweep: &Sweep
                 },
                 join_list(counts, "and"),
                 match count(&|one, _| one.data_loss != DataLoss::None) {
-                    0 => "no data is at risk".to_owned(),
+                    0 => "no data is at risk in any of these".to_owned(),
                     risky if risky == count(&|_, _| true) =>
                         "a forced failover can then lose data".to_owned(),
                     risky =>
@@ -106,15 +111,14 @@ pub(in crate::answer) fn add_downtime_summary(answer: &mut Answer, sweep: &Sweep
             }
             _ => format!("{} are ", join_list(groups.iter().cloned(), "and")),
         };
-        let case = format!(
-            "if {}, {subject}{}; {}",
-            describe_faults(estate, downtime),
-            describe_duration(downtime),
-            describe_data_loss(estate, downtime),
-        );
+        let outage =
+            format!("if {}, {subject}{}", describe_faults(estate, downtime), describe_duration(downtime));
+        let case = format!("{outage}; {}", describe_data_loss(estate, downtime));
         let recovery = recovery.map_or(NO_SEARCH.to_owned(), |recovery| recovery::summary(estate, recovery));
         let recovery = if groups.len() > 1 { format!("for {}: {recovery}", groups[0]) } else { recovery };
-        answer.add(Statement::new(LabelV1::Data, case).with_detail(recovery));
+        answer.add(
+            Statement::new(LabelV1::Data, case).briefly(is_data_safe.then_some(outage)).with_detail(recovery),
+        );
     }
     if let more @ 1.. = cases.len().saturating_sub(MAX_LISTED_DOWNTIMES) {
         answer.state(LabelV1::Data, [format!("{} (--show groups)", count_with_noun(more, "more case"))]);

@@ -4,9 +4,12 @@ pub(crate) mod availability;
 
 use callboard_sim::impact;
 use callboard_sim::model::estate::Estate;
+use callboard_sim::model::flaw::Flaw;
+use callboard_sim::model::ids::NodeSet;
 use callboard_sim::model::time::Millis;
 use callboard_sim::model::time::SimTime;
 use callboard_sim::model::verb::Action;
+use callboard_sim::placement::possible_owners;
 use callboard_sim::promise;
 use callboard_sim::verdict::diagnosis::find_defects;
 use callboard_sim::verdict::{lacks_quorum, roles_without_resources};
@@ -26,6 +29,7 @@ use crate::json::reasons::{VerdictReasonKind, VerdictReasonV1};
 use crate::json::sweep::SweepV1;
 use crate::text::count_with_noun;
 use crate::text::phrases::{display_duration, join_list, quote_argument, rough_duration, singular_or_plural};
+use crate::text::takeover::describe_flaw;
 
 const MAX_TABLE_ROWS: usize = 12;
 const MAX_LISTED_PROMISES: usize = 5;
@@ -275,6 +279,8 @@ fn fault_table_row(estate: &Estate, row: &FaultTableRow<'_>, all_roles: usize) -
     };
     let roles = match (row.max_roles_per_fault, row.interrupted_roles.len()) {
         (Some(1), _) => "the affected role".to_owned(),
+        (Some(2), 2) => "one or both".to_owned(),
+        (Some(most), count) if most == count => format!("one or more of {count} roles"),
         (Some(most), count) => format!("up to {most} of {count} roles"),
         (None, count @ 3..) if count == all_roles => format!("all {count} roles"),
         (None, _) => format_roles(estate, &row.interrupted_roles),
@@ -292,11 +298,30 @@ fn fault_table_row(estate: &Estate, row: &FaultTableRow<'_>, all_roles: usize) -
             "database online; helper down until repaired".to_owned()
         }
         _ if row.affects_only_auxiliary_services => format!("database online; helper down for {length}"),
-        FaultEffect::OfflineUntilRepaired => "offline until repaired".to_owned(),
+        FaultEffect::OfflineUntilRepaired => match find_start_obstacle(estate, row) {
+            Some(flaw) => format!("offline until repaired: {}", describe_flaw(estate, flaw)),
+            None => "offline until repaired".to_owned(),
+        },
         FaultEffect::OfflineUntilRetry => format!("offline for {length}, until a retry"),
         FaultEffect::Outage => format!("offline for {length}"),
     };
     vec![describe_action(estate, row.representative_fault) + &others, roles, result]
+}
+
+/// Returns the flaw that keeps the only role of a lost node from starting, if every other possible owner has one.
+fn find_start_obstacle<'a>(estate: &'a Estate, row: &FaultTableRow<'_>) -> Option<&'a Flaw> {
+    let (Action::NodePowerOff(lost), [role]) =
+        (row.representative_fault, &Vec::from_iter(&row.interrupted_roles)[..])
+    else {
+        return None;
+    };
+    let flaws =
+        estate.groups[**role].resources.iter().flat_map(|resource| &estate.resources[*resource].flaws);
+    let targets = possible_owners(estate, **role).difference(NodeSet::of(*lost));
+
+    let obstacles =
+        targets.iter().map(|node| flaws.clone().find(|flaw| flaw.node == node && flaw.kind.stops_start()));
+    obstacles.collect::<Option<Vec<_>>>()?.first().copied()
 }
 
 fn add_promise_results(answer: &mut Answer, sweep: &SweepResult, result: &SweepV1) {

@@ -4,9 +4,9 @@ use std::path::PathBuf;
 
 use super::script_folder::CHANGE_SCRIPT_FILE;
 use super::stored::{LoadedPlan, Progress};
-use crate::answer::Statement;
 use crate::answer::apply::{Applied, ApplyAnswer, describe_script_mismatch};
 use crate::answer::progress::describe_position;
+use crate::answer::{Priority, Statement};
 use crate::disk::portable_file_name;
 use crate::error::Error;
 use crate::exit::Exit;
@@ -15,7 +15,6 @@ use crate::json::parts::LabelV1;
 use crate::plan::script::{render_script, verify};
 use crate::render::layout::LayoutWriter;
 use crate::render::parts::Detail;
-use crate::text::phrases::to_sentence;
 use crate::text::{printable, printable_lines, sha256};
 use crate::{inputs, render};
 
@@ -42,7 +41,7 @@ pub(crate) struct Args {
 }
 
 /// Checks the script of `--script`, or else the one beside the plan. Returns a remark, or the reason to refuse.
-fn check_script(args: &Args, stored: &LoadedPlan, io: &Io<'_>) -> Result<Option<Statement>, String> {
+fn check_script(args: &Args, stored: &LoadedPlan, io: &Io<'_>) -> Result<Option<Statement>, ApplyAnswer> {
     let is_required = args.script.is_some();
     let beside = args.plan.with_file_name(CHANGE_SCRIPT_FILE);
     if !is_required && !beside.is_file() {
@@ -62,7 +61,12 @@ fn check_script(args: &Args, stored: &LoadedPlan, io: &Io<'_>) -> Result<Option<
                 format!("the script {name} matches the plan; unsigned, its SHA-256 is {checksum}"),
             )
         })),
-        Err(why) if is_required => Err(to_sentence(&why)),
+        Err(why) if is_required => {
+            Err(ApplyAnswer::new(Applied::GateClosed, "the script is not the approved one").with([
+                Statement::new(LabelV1::Problem, why),
+                Statement::next(Priority::Proceed, "write the script again, and repeat this test"),
+            ]))
+        }
         Err(why) => Ok(Some(Statement::new(LabelV1::Warning, why))),
     }
 }
@@ -71,10 +75,15 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let stored = LoadedPlan::load(&args.plan, io)?;
     // The error does not reveal the right hash, which must come from the approver.
     let verdict = match args.approved.trim().eq_ignore_ascii_case(&stored.regenerated_json.hash) {
-        true => stored
-            .check_runnable(Some(&args.current), io)?
-            .map_err(|refusal| refusal.to_json(&stored.regenerated_json).message),
-        false => Err("The approved hash does not match this plan. Have the plan reviewed.".to_owned()),
+        true => stored.check_runnable(Some(&args.current), io)?.map_err(|refusal| refusal.answer),
+        false => Err(ApplyAnswer::new(Applied::GateClosed, "the approved hash does not match this plan")
+            .with([
+                Statement::new(
+                    LabelV1::Problem,
+                    format!("{} is another plan than the one that was approved", stored.file_name),
+                ),
+                Statement::next(Priority::Proceed, "use the approved plan, or have this one reviewed"),
+            ])),
     };
     match verdict.and_then(|progress| Ok((progress, check_script(args, &stored, io)?))) {
         Ok((Progress { done, unseen, remarks, reservation }, script_remark)) => {
@@ -96,8 +105,12 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
             render::parts::print_answer(&parts, &sentences, Detail::Only, io)?;
             Ok(Exit::Ok)
         }
-        Err(why) => {
-            writeln!(io.err, "No go. {}", printable_lines(&why))?;
+        Err(refusal) if io.prefers_sentences => {
+            writeln!(io.err, "No go. {}", printable_lines(&refusal.sentences().join("\n")))?;
+            Ok(Exit::CouldNot)
+        }
+        Err(refusal) => {
+            render::parts::print_refusal(&refusal.in_full(&stored.regenerated_json), io)?;
             Ok(Exit::CouldNot)
         }
     }

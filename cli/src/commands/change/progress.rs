@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use callboard_sim::impact::cause::{CauseId, CauseKind};
 use callboard_validator::change::{LiveCluster, Setting, Value};
 
 use super::stored::{LoadedPlan, PASSWORD_PLACEHOLDER, Progress, Refusal};
@@ -42,7 +43,8 @@ impl LoadedPlan {
             return self.rehearse_rest(&position, export);
         };
         // Whoever mends that should not learn of the next problem only from the next export.
-        let faults = state_faults(&Recheck::find_faults(plan, &position, export), &BTreeSet::new());
+        let told = BTreeSet::from_iter(position.mismatches.iter().flat_map(causes_of_mismatch));
+        let faults = state_faults(&Recheck::find_faults(plan, &position, export), &told, LabelV1::Problem);
         Ok(Err(Refusal { answer: refusal.answer.with(faults), ..refusal }))
     }
 
@@ -135,6 +137,18 @@ impl LoadedPlan {
             .any(|one| one.expects_fault && one.actual != Value::Unknown)
             .then(|| Statement::next(Priority::Proceed, "make a new plan from this export"));
         Refusal { answer: answer.with(problems).with(replan), differences }
+    }
+}
+
+/// Lists the faults that a difference from the plan states already.
+fn causes_of_mismatch(mismatch: &SettingMismatch) -> Vec<CauseId> {
+    use CauseKind::{Asynchronous, ManualFailover, NodeDown, NodePaused};
+    if let (Some([group, server]), Some(_)) = (&mismatch.replica, mismatch.modes) {
+        [ManualFailover, Asynchronous].map(|kind| CauseId::new(kind).of(group).on(server)).into()
+    } else if let Setting::Node(node) = &mismatch.setting {
+        [NodePaused, NodeDown].map(|kind| CauseId::new(kind).on(node)).into()
+    } else {
+        Vec::new()
     }
 }
 

@@ -192,7 +192,7 @@ fn fit_to_console(
     loop {
         let answer = describe(logs, tables, focus, reply, limits);
         match limits.shortened() {
-            Some(shorter) if !render::parts::fits_console(&answer.parts) => limits = shorter,
+            Some(shorter) if !render::fitting::fits_console(&answer.parts) => limits = shorter,
             _ => return answer,
         }
     }

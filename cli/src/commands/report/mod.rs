@@ -275,8 +275,9 @@ fn write_report(
     let detail = Detail::of(args.verbose);
     let is_cut = !args.verbose && fleet.is_none() && report.plan.is_none() && !io.prefers_sentences;
     let parts = if is_cut {
-        render::parts::with_fitting_table(
+        render::fitting::with_fitting_table(
             &render::parts::as_shown(&answer.parts, io),
+            "failures",
             recovery_table::is_harmless,
         )
     } else {

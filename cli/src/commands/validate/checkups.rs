@@ -205,7 +205,7 @@ fn report_rejected_entries(file: &AcceptedFile, words: &AcceptancesV1, report: &
 fn drop_deselected(file: &mut ExaminedFile, report: &Report) {
     let is_selected = |code: &String| report.findings.iter().any(|finding| finding.code == code);
     for list in file.problems.lists_mut() {
-        list.retain(|problem| !problem.has_own_finding || problem.findings.iter().any(is_selected));
+        list.retain(|problem| !problem.has_own_finding() || problem.findings.iter().any(is_selected));
     }
 }
 
@@ -213,7 +213,10 @@ fn drop_deselected(file: &mut ExaminedFile, report: &Report) {
 fn attach_to_scenario(mut file: ExaminedFile, estate: &str, scenario: &Report) -> ExaminedFile {
     let is_shown = |code: &String| scenario.findings.iter().any(|finding| finding.code == code);
     for problem in file.problems.lists_mut().flatten() {
-        problem.has_own_finding &= problem.findings.iter().any(is_shown);
+        if !problem.findings.iter().any(is_shown) {
+            problem.origin.reported.clear();
+            (problem.origin.has_error, problem.origin.needs_findings) = (false, false);
+        }
     }
     file.estate = Some(estate.to_owned());
     file

@@ -303,6 +303,8 @@ pub(crate) struct ScriptConditionV1 {
 pub(crate) struct ConditionLines {
     pub(crate) what: Line,
     pub(crate) ask: Option<Line>,
+    /// The words for a box to tick, where the condition's name and value would not read as a task.
+    pub(crate) task: Option<Line>,
     /// The resource that must be online, if that is the condition.
     pub(crate) online_resource: Option<String>,
 }
@@ -314,7 +316,7 @@ impl ScriptConditionV1 {
         read: PowerShellCall,
         ask: Option<Line>,
     ) -> ScriptConditionV1 {
-        let lines = ConditionLines { what: what.into(), ask, online_resource: None };
+        let lines = ConditionLines { task: None, what: what.into(), ask, online_resource: None };
         ScriptConditionV1 {
             what: lines.what.to_string(),
             is,

@@ -173,6 +173,7 @@ fn fact_lines(plan: &PlanV1, facts: &[ScriptConditionV1], verb: &str) -> Vec<Str
     for fact in facts {
         match fact.lines.online_resource.as_deref() {
             Some(name) if !plan.folds.is_empty() => online.push(name),
+            _ if fact.lines.task.is_some() => lines.extend(fact.lines.task.clone()),
             _ if fact.is == "none" => lines.push(fact.lines.what.between("", ": none.")),
             _ => lines.push(fact.lines.what.between("", &format!("{verb} {}.", fact.is))),
         }

@@ -12,7 +12,7 @@ mod origin;
 mod package_checks;
 pub(crate) mod packages;
 mod procedure;
-mod purpose;
+pub(crate) mod purpose;
 mod reasons;
 mod recheck;
 mod releases;
@@ -292,6 +292,9 @@ fn plan_title(plan: &Plan, origin: &PlanInputsV1) -> String {
             "Make {ssis} a cluster resource in the role {}",
             plan.final_cluster.description().role_of(ssis)
         );
+    }
+    if let Some(title) = ssis::repair_title(plan, origin) {
+        return title;
     }
     let is_old_name = |role: &str| {
         setting_changes(plan).any(

@@ -17,7 +17,9 @@ pub(super) fn at_start(plan: &Plan) -> Vec<ScriptConditionV1> {
         let read = call_with_folders("Read-CopyObstacle", moved, plan)?
             .with_argument("CopyStep", step_number(at))
             .with_argument("StopStep", step_number(first_stop.map_or(at, |stop| stop.min(at))));
-        Some(condition(format!("Obstacles to the copy to {}", moved.to), "none", read))
+        let mut check = condition(format!("Obstacles to the copy to {}", moved.to), "none", read);
+        check.lines.task = Some(format!("Check that nothing blocks the copy to {}.", moved.to).into());
+        Some(check)
     });
 
     let omitted = plan.omitted_store_moves.iter().filter_map(|moved| {

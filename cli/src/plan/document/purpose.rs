@@ -3,15 +3,13 @@
 use callboard_validator::change::Setting;
 
 use super::{join_in_order, procedure, releases, setting_changes};
+use crate::json::checkup::ProblemV1;
 use crate::json::plan::PlanInputsV1;
 use crate::plan::planner::{Plan, PlanKind};
 
 pub(super) fn describe(plan: &Plan, origin: &PlanInputsV1) -> Vec<String> {
     if let Some(problems) = &origin.problems {
-        let solved = problems
-            .planned()
-            .map(|one| one.solved_part().unwrap_or_else(|| format!("a problem: {}", one.text)));
-        return solved.map(|what| format!("It fixes {what}.")).collect();
+        return problems.planned().flat_map(list_causes).collect();
     }
     let sentence = match plan.kind {
         PlanKind::Patch => return vec![describe_patch(plan, origin)],
@@ -32,6 +30,29 @@ pub(super) fn describe(plan: &Plan, origin: &PlanInputsV1) -> Vec<String> {
         PlanKind::Change => "It gives the cluster the settings in the desired estate file.",
     };
     vec![sentence.to_owned()]
+}
+
+/// Says in one sentence what a fix plan ends of a problem.
+pub(crate) fn describe_cure(problem: &ProblemV1) -> String {
+    format!("It fixes {}.", problem.solved_part().unwrap_or_else(|| format!("a problem: {}", problem.text)))
+}
+
+/// Gives each cause of a problem a sentence of its own, if it has several.
+fn list_causes(problem: &ProblemV1) -> Vec<String> {
+    const MAX_CAUSES: usize = 8;
+    if problem.further_causes.is_empty() || problem.outlasts_plan {
+        return vec![describe_cure(problem)];
+    }
+
+    let causes = problem.cause.iter().chain(&problem.further_causes);
+    let mut sentences =
+        Vec::from_iter(causes.map(|cause| format!("Cause: {}.", cause.trim_start_matches("also: "))));
+    if sentences.len() > MAX_CAUSES {
+        let more = sentences.split_off(MAX_CAUSES - 1).len();
+        sentences.push(format!("It has {more} more causes."));
+    }
+    sentences.insert(0, format!("It fixes a problem: {}.", problem.summary));
+    sentences
 }
 
 fn describe_patch(plan: &Plan, origin: &PlanInputsV1) -> String {

@@ -1,10 +1,11 @@
 //! What a fix plan turns back on, and which repairs the script of any plan accepts.
 
-use callboard_validator::change::{Key, Setting, Value};
+use callboard_validator::change::{Key, Repair, Setting, Value};
 
 use super::{join_with_and, setting_changes};
 use crate::plan::planner::Plan;
 use crate::plan::planner::step::SettingChange;
+use crate::text::phrases::singular_or_plural;
 use crate::text::repairs::RepairWords;
 
 pub(super) fn preparations(plan: &Plan) -> Vec<String> {
@@ -12,7 +13,16 @@ pub(super) fn preparations(plan: &Plan) -> Vec<String> {
         setting_changes(plan).filter(|_| plan.is_fix).filter_map(|change| turned_on(change, plan)),
     );
     Vec::from_iter((!things.is_empty()).then(|| {
-        format!("The plan turns back on what may be off on purpose, so ask first: {}.", join_with_and(things))
+        let are = singular_or_plural(things.len(), "is", "are");
+        let has_node = setting_changes(plan).any(|change| {
+            matches!(&change.setting, Setting::Repair(repair) if matches!(**repair, Repair::ResumeNode { .. }))
+        });
+        let state = match (has_node, things.len()) {
+            (true, 1) => "paused",
+            (true, _) => "paused or off",
+            (false, _) => "off",
+        };
+        format!("First check that {} {are} not {state} on purpose.", join_with_and(things))
     }))
 }
 

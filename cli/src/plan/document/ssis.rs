@@ -1,10 +1,35 @@
-//! What a plan of `--change ssis` says beside its steps.
+//! What a plan that sets up or repairs SSIS says beside its steps.
 
 use callboard_validator::change::ssis::Layout;
 
-use crate::json::plan::{PlanWarningV1, SsisChangeV1};
+use crate::json::checkup::ProblemV1;
+use crate::json::plan::{PlanInputsV1, PlanWarningV1, SsisChangeV1};
+use crate::plan::planner::Plan;
+use crate::text::count_with_noun;
 
 const SHARED_NAME_RULE: &str = "SSIS027";
+
+/// Returns the title of a fix plan that corrects SSIS in several steps. A single step has a title of its own.
+pub(super) fn repair_title(plan: &Plan, origin: &PlanInputsV1) -> Option<String> {
+    let is_about_ssis = |problem: &&ProblemV1| problem.findings.iter().any(|code| code.starts_with("SSIS"));
+    let (of_ssis, others): (Vec<_>, Vec<_>) = origin.problems.as_ref()?.planned().partition(is_about_ssis);
+    if of_ssis.is_empty() || plan.steps.len() < 2 {
+        return None;
+    }
+
+    let estate = plan.initial_cluster.estate();
+    let subject = match &estate.intended[..] {
+        [] => "SSIS on the nodes".to_owned(),
+        [ssis] => {
+            format!("clustered SSIS in role {}", estate.groups[estate.resources[ssis.resource].group].name)
+        }
+        [_, _, ..] => "clustered SSIS".to_owned(),
+    };
+    Some(match others.len() {
+        0 => format!("Repair {subject}"),
+        count => format!("Repair {subject}, and fix {}", count_with_noun(count, "other problem")),
+    })
+}
 
 impl SsisChangeV1 {
     pub(super) fn title(&self) -> String {

@@ -261,7 +261,10 @@ fn find_by_id(query: &str) -> Vec<&'static Entry> {
     };
     let is_one_word = !query.contains(' ');
     let is_source = |entry: &&Entry| is_one_word && entry.sources.iter().any(|source| is_query(source));
-    entries().filter(|entry| is_query(entry.id)).chain(entries().filter(is_source)).collect()
+    let is_named = |entry: &&Entry| {
+        is_query(entry.id) || super::heading::name_by_product(entry).is_some_and(|name| is_query(&name))
+    };
+    entries().filter(is_named).chain(entries().filter(is_source)).collect()
 }
 
 /// Adds SQL Server's meaning to a query such as "error 9002", which is the id of a Windows error but names no source.

@@ -44,14 +44,26 @@ pub(crate) fn choose_heading(entry: &Entry, query: &str) -> String {
 }
 
 /// Returns the name of a known message in a list, by which `explain` finds it again. An id that only cites a source
-/// gives way to the number of the error.
+/// gives way to the general message with its product, or to the number of the error.
 pub(crate) fn list_name(entry: &Entry, query: &str) -> String {
+    if let Some(name) = name_by_product(entry) {
+        return name;
+    }
+
     let number = entry.codes.iter().find_map(|code| format_code_as_message_id(*code));
     match number {
         Some(number) if entry.sources.contains(&entry.id) => number,
         _ if entry.traits.outer.is_empty() => choose_heading(entry, query),
         _ => entry.id.to_owned(),
     }
+}
+
+/// Returns a name such as `anonymous logon: SSIS`, for a special case whose id only cites a source.
+pub(super) fn name_by_product(entry: &Entry) -> Option<String> {
+    let ([general], [product, ..]) = (entry.refines, entry.context) else { return None };
+    let cites_source =
+        entry.sources.iter().any(|source| source.split_once(':').is_some_and(|(_, id)| id == entry.id));
+    cites_source.then(|| format!("{general}: {product}"))
 }
 
 /// Formats an event id or error number in the style of a known message's id, such as `event 1069`.

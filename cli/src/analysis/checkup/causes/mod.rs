@@ -43,7 +43,7 @@ pub(crate) use self::states::{
     failed_beside, failed_providers, is_disconnected_without_reason, repeats_failed_provider,
 };
 use super::effects::{self, Fit, Suspect};
-use super::{Checkup, Exam, Symptom};
+use super::{Checkup, Exam, Problem, Symptom};
 use crate::analysis::findings::flaws_of_finding;
 
 /// One wrong fact, or an effect that none explains. A problem can have several, such as six missing logins.
@@ -140,6 +140,20 @@ impl Checkup {
                 cause.is_broken_now.then(|| of_problem.iter().position(|ids| ids.contains(&cause.id)));
             (!cause.is_broken_now, first, cause.problem)
         });
+        causes
+    }
+}
+
+impl Problem {
+    /// Returns its wrong facts and its present states, without tracing one to another.
+    pub(crate) fn own_causes(&self, estate: &Estate) -> BTreeSet<CauseId> {
+        let mut causes = BTreeSet::new();
+        for symptom in &self.symptoms {
+            causes.extend(symptom.causes(estate));
+            if let Symptom::Defect(defect) = symptom {
+                causes.extend(states::trace(estate, &[], defect).into_iter().map(|state| state.id));
+            }
+        }
         causes
     }
 }

@@ -1,0 +1,144 @@
+//! Keeps a short answer from stating one cause twice, however many problems and findings show it.
+
+use std::collections::BTreeSet;
+
+use callboard_sim::impact::cause::CauseId;
+
+use super::layout::Group;
+use super::statement::{Citation, Mention, Statement};
+use crate::json::parts::LabelV1;
+
+/// A finding that has lost its line to the statement that describes its cause.
+pub(super) struct OmittedFinding {
+    cause: CauseId,
+    citation: Citation,
+}
+
+/// Leaves at most one description, one reason and one fix for each cause.
+///
+/// A problem says more than the finding that shows it, so that finding goes, and with it the help of its rule.
+pub(super) fn remove(groups: &mut Vec<Group>) -> Vec<OmittedFinding> {
+    let described = BTreeSet::from_iter(groups.iter().flatten().flat_map(described_causes).cloned());
+    let mut omitted = Vec::new();
+    for group in groups.iter_mut() {
+        let count = omitted.len();
+        group.retain(|statement| {
+            let omission = find_omission(statement, &described);
+            let is_kept = omission.is_none();
+            omitted.extend(omission);
+            is_kept
+        });
+        // Findings can share a fix, which stays as long as one of them does.
+        if omitted.len() > count && group.iter().all(|statement| statement.citation.is_none()) {
+            group.clear();
+        }
+    }
+
+    let mut explained = BTreeSet::new();
+    let mut fixed = BTreeSet::new();
+    for group in groups.iter_mut() {
+        group.retain(|statement| match &statement.mention {
+            Mention::Reason(causes) => adds_to(&mut explained, causes),
+            Mention::Fix(causes) => adds_to(&mut fixed, causes),
+            Mention::None | Mention::Description(_) | Mention::Finding { .. } => true,
+        });
+    }
+    move_reason_to_cause(groups);
+
+    // A run finds some causes by itself, in the words that the problem has too.
+    let of_problems = groups.iter().flatten().filter(|statement| statement.mention != Mention::None);
+    let of_problems = BTreeSet::from_iter(of_problems.map(|statement| statement.clause.clone()));
+    groups.retain(|group| match &group[..] {
+        [only] if only.mention == Mention::None => !of_problems.contains(&only.clause),
+        _ => !group.is_empty(),
+    });
+
+    groups.iter_mut().flatten().for_each(Statement::shorten);
+    refer_to_fixes(groups);
+    omitted
+}
+
+/// Returns what is left of a finding if a problem describes all its causes, or a state that it follows from.
+fn find_omission(statement: &Statement, described: &BTreeSet<CauseId>) -> Option<OmittedFinding> {
+    let Mention::Finding { causes, follows_from } = &statement.mention else { return None };
+    let is_described = causes.iter().all(|cause| described.contains(cause));
+    let mut covering = causes.iter().filter(|_| is_described).chain(follows_from);
+    let cause = covering.find(|cause| described.contains(cause))?;
+
+    Some(OmittedFinding { cause: cause.clone(), citation: statement.citation.clone()? })
+}
+
+fn described_causes(statement: &Statement) -> impl Iterator<Item = &CauseId> {
+    let causes = if let Mention::Description(causes) = &statement.mention { Some(causes) } else { None };
+    causes.into_iter().flatten()
+}
+
+/// Records some causes, and returns whether any is new. An effect without a known cause is always new.
+fn adds_to(known: &mut BTreeSet<CauseId>, causes: &BTreeSet<CauseId>) -> bool {
+    let is_new = causes.is_empty() || !causes.is_subset(known);
+    known.extend(causes.iter().cloned());
+    is_new
+}
+
+/// Moves the reason of the only problem to the line of the cause that would repeat it.
+pub(super) fn move_reason_to_cause(groups: &mut [Group]) {
+    let (mut problems, others): (Vec<_>, Vec<_>) =
+        groups.iter_mut().flatten().partition(|one| one.label == LabelV1::Problem);
+    let [problem] = &mut problems[..] else { return };
+    let Some(halves) = problem.halves.take() else { return };
+    if let Some(cause) = others.into_iter().find(|one| one.explains.as_ref() == Some(&halves.subject)) {
+        (problem.brief, cause.brief) = (None, None);
+        problem.clause = halves.effect;
+        cause.clause = halves.reason;
+        cause.is_verbatim = problem.is_verbatim;
+    }
+}
+
+/// Shortens the step of a recovery that makes the only fix above it. The step keeps its place and its command.
+fn refer_to_fixes(groups: &mut [Group]) {
+    let fixes = groups.iter().flatten().filter(|one| one.label == LabelV1::Fix);
+    let [Statement { fixes, .. }] = Vec::from_iter(fixes)[..] else { return };
+    let [fix] = &fixes.clone()[..] else { return };
+
+    let below = groups.iter_mut().flatten().skip_while(|one| one.label != LabelV1::Fix);
+    for step in below.flat_map(|statement| &mut statement.steps) {
+        if let Some(rest) = step.text.strip_prefix(fix.as_str()) {
+            step.text = format!("make the fix above{rest}");
+        }
+    }
+}
+
+/// Names the rule and the place of each omitted finding beside its cause, so that the reader can still look it up.
+pub(super) fn cite(groups: &mut [Group], omitted: &[OmittedFinding]) {
+    let mut waiting = Vec::from_iter(omitted);
+    for group in groups {
+        let Some(first) = group.iter().position(|one| described_causes(one).next().is_some()) else {
+            continue;
+        };
+        let causes = BTreeSet::from_iter(group.iter().flat_map(described_causes).cloned());
+        let own = Vec::from_iter(waiting.extract_if(.., |one| causes.contains(&one.cause)));
+
+        let mut codes = BTreeSet::new();
+        let mut unnamed = Vec::new();
+        for OmittedFinding { citation, .. } in own.into_iter().filter(|one| codes.insert(one.citation.code)) {
+            if !complete_code(group, citation) {
+                unnamed.push(citation.to_text());
+            }
+        }
+
+        let last_fact = group.iter().rposition(|one| one.label == LabelV1::Cause).unwrap_or(first);
+        if !unnamed.is_empty() {
+            group[last_fact].clause += &format!(" ({})", unnamed.join(", "));
+        }
+    }
+}
+
+/// Adds the place to the rule code that a line has already. Returns false if no line has that code.
+fn complete_code(group: &mut Group, citation: &Citation) -> bool {
+    let code = format!("({})", citation.code);
+    let mut texts = group.iter_mut().flat_map(|one| [&mut one.clause].into_iter().chain(&mut one.remarks));
+    let Some(text) = texts.find(|text| text.contains(&code)) else { return false };
+
+    *text = text.replacen(&code, &format!("({})", citation.to_text()), 1);
+    true
+}
