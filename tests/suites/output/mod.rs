@@ -1,5 +1,6 @@
 //! Output formats, schemas and wording.
 
+mod any_answer;
 mod closed_pipe;
 mod dangers;
 mod formats;

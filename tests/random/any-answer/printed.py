@@ -1,0 +1,129 @@
+"""Reads a printed answer as a person does, and has the laws about it."""
+
+import math
+import re
+from collections import Counter
+from collections.abc import Iterator
+from dataclasses import dataclass
+from functools import cached_property
+
+from seeds import Json
+
+COLUMNS, ROWS = 120, 30
+CLAUSE_WORDS = 8
+LABEL = re.compile(r"([A-Z][a-z]+(?: [a-z]+)?) +(.*)")
+RULE_CODE = re.compile(r"(?<!acknowledge )\b(?:SSIS|CLU|DEL|SYN|EXP)\d{3}\b")
+NUMBERED_STEP = re.compile(r"\d+\.? ")
+
+Miss = tuple[str, str]
+"""A law, and how it is broken."""
+
+
+@dataclass(frozen=True)
+class Line:
+    label: str
+    text: str
+    """Without the label. A command keeps its indent."""
+
+    @property
+    def is_command(self) -> bool:
+        return self.text.startswith(" ")
+
+
+@dataclass(frozen=True)
+class Printed:
+    command: str
+    text: str
+
+    @property
+    def headline(self) -> str:
+        return self.text.partition("\n")[0]
+
+    @cached_property
+    def lines(self) -> list[Line]:
+        """The labeled lines, without line 1, the tables and the closing line."""
+        lines = []
+        for block in self.text.split("\n\n")[1:]:
+            label, width = "", 0
+            for row in block.splitlines():
+                if row.startswith(" ") and label:
+                    lines.append(Line(label, row[width:]))
+                elif (start := LABEL.fullmatch(row)) and start.start(2) >= len("Unknown  ") and not is_closing(row):
+                    label, width = start[1], start.start(2)
+                    lines.append(Line(label, start[2]))
+                else:
+                    label = ""
+        return lines
+
+    @property
+    def prose(self) -> list[str]:
+        return [self.headline.partition("  ")[2], *(line.text for line in self.lines if not line.is_command)]
+
+    def under(self, label: str) -> list[str]:
+        return [line.text for line in self.lines if line.label == label and not line.is_command]
+
+
+def is_closing(row: str) -> bool:
+    return row.endswith("More: -v")
+
+
+def list_clauses(text: str) -> Iterator[str]:
+    """Splits a line at its punctuation. A name, a path or a command in quotes is one word."""
+    text = re.sub(r'`[^`]*`|"[^"]*"', lambda name: re.sub(r"\W", "", name[0]), text)
+    for clause in re.split(r"[;:,.](?: |$)|[()]", text):
+        words = re.sub(r"^(and|or|so|but|then|because) ", "", clause.strip().lower()).split()
+        if len(words) >= CLAUSE_WORDS:
+            yield " ".join(words)
+
+
+def judge_repetition(printed: Printed, findings: list[Json]) -> Iterator[Miss]:
+    for code, count in Counter(RULE_CODE.findall("\n".join(printed.prose))).items():
+        # A finding's `object` can be a file, in which each wrong folder is an object of its own.
+        objects = {(one["object"], one["message"]) for one in findings if one["rule"] == code}
+        if count > max(len(objects), 1):
+            yield "a-code", f"prints {code} {count} times, for {len(objects)} findings"
+
+    # A reader follows only one of two recoveries, so each has all its steps.
+    other_way = [text for text in printed.under("Or") if NUMBERED_STEP.match(text)]
+    prose = Counter(printed.prose) - Counter(other_way)
+    for clause, count in Counter(clause for text in prose.elements() for clause in list_clauses(text)).items():
+        if count > 1:
+            yield "b-clause", f"prints {count} times: {clause}"
+
+
+def count_hidden(lines: list[str]) -> int:
+    return sum(int(more[1]) for line in lines if (more := re.search(r"\b(\d+) more\b.*-v", line)))
+
+
+def judge_counts(printed: Printed, problems: list[Json], findings: list[Json]) -> Iterator[Miss]:
+    errors = [one for one in findings if one["severity"] == "error"]
+    if printed.command == "validate" and errors:
+        if not printed.headline.startswith(f"{len(errors)} ERROR"):
+            yield "c-count", f"has {len(errors)} errors: {printed.headline}"
+        unnamed = [one["rule"] for one in errors if one["rule"] not in "\n".join(printed.under("Error"))]
+        if len(unnamed) > count_hidden(printed.under("Error")):
+            yield "c-shown", f"counts {unnamed}, but does not show them as errors"
+        return
+
+    stated = sum(map(int, re.findall(r"\b(\d+) (?:active problem|problem|more in its)", printed.headline)))
+    if stated != len(problems) and (stated or len(problems) > 1):
+        yield "c-count", f"has {len(problems)} problems: {printed.headline}"
+
+    # One line can stand for several groups, and then names them.
+    lines = printed.under("Problem")
+    shown = len(lines) + count_hidden(lines) + sum(line.startswith("also: ") for line in printed.under("Cause"))
+    named = sum(bool(one["role"]) and any(one["role"] in line for line in lines) for one in problems)
+    if shown < len(problems) and shown + max(named - 1, 0) < len(problems):
+        yield "c-shown", f"counts {len(problems)} problems, but shows {shown}"
+
+
+def judge_size(printed: Printed) -> Iterator[Miss]:
+    """Numbered steps, also in the table of a plan, and the scripts to paste do not count."""
+    free = [line.text for line in printed.lines if NUMBERED_STEP.match(line.text)]
+    free += [line.text for line in printed.lines if line.is_command and not line.text.lstrip().startswith("callboard ")]
+
+    rows = [row for row in printed.text.splitlines() if not any(row.endswith(text) for text in free)]
+    rows = [row for row in rows if not (printed.command == "plan" and re.match(r"\d+(-\d+)? | +wait until ", row))]
+    height = sum(math.ceil(len(row) / COLUMNS) or 1 for row in rows)
+    if height > ROWS:
+        yield "d-size", f"takes {height} rows"
