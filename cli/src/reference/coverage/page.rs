@@ -1,7 +1,7 @@
 //! Renders the Markdown page that lists how callboard covers each statement of Microsoft's page on clustering
 //! SSIS.
 
-use super::{Evidence, EvidenceIndex, Statement, advice, page_conflicts, statements};
+use super::{Evidence, EvidenceIndex, Statement, StatementKind, advice, page_conflicts, statements};
 use crate::reference::citations::{self, Citation};
 use crate::reference::evidence_links;
 
@@ -9,6 +9,9 @@ const TABLE_LEGEND: &str = "\
 The page has four procedures, here A to D, so B7 is step 7 of the second. Rows are those of its table of advantages and
 disadvantages. It says *group* for a role, and *virtual server* for a network name. For an id from JSON or `-v`, `#seed-059`
 after the address of this page leads to the row. `callboard rules --coverage` prints this page.
+
+Only statements about SSIS and clusters are counted. The title, the technology tag, the asset id and the pointers to
+other pages are only listed.
 ";
 
 /// The section headings of the coverage page, each with the id of the first statement below it.
@@ -26,6 +29,7 @@ const SECTION_HEADINGS: [(&str, &str); 8] = [
 /// Returns the Markdown page that `rules --coverage` prints.
 pub fn page() -> String {
     let index = EvidenceIndex::new();
+    let counted = statements().iter().filter(|statement| is_about_ssis_or_clusters(statement));
     let is_covered = |statement: &&Statement| {
         statement.kinds.iter().all(|kind| !index.of_kind(statement, *kind).is_empty())
     };
@@ -34,8 +38,8 @@ pub fn page() -> String {
          callboard covers **{} of {} statements** of {}\nwith a rule, a scenario, a lesson or a test. In {} places the page \
          conflicts with itself or with Windows.\n\n{TABLE_LEGEND}\n\
          ## Conflicts\n\n| Conflict | What callboard does | Source | Covered by |\n|---|---|---|---|\n",
-        statements().iter().filter(is_covered).count(),
-        statements().len(),
+        counted.clone().filter(is_covered).count(),
+        counted.count(),
         format_source_links("seed:001"),
         page_conflicts().len(),
     );
@@ -59,6 +63,12 @@ pub fn page() -> String {
         page += &format_table_row(&index, advice.id, &[advice.says, &format_source_links(advice.id)]);
     }
     page
+}
+
+/// Returns whether a statement counts toward the coverage figure. The page's title, tags, asset id and
+/// pointers to other pages do not, but keep their rows because their ids can be cited.
+fn is_about_ssis_or_clusters(statement: &Statement) -> bool {
+    !statement.kinds.contains(&StatementKind::Meta)
 }
 
 fn format_source_links(id: &str) -> String {

@@ -46,7 +46,7 @@ pub(super) const SSIS_PAGE_CONTRADICTIONS: &[PageConflict] = &[
     PageConflict {
         id: "tension:T9",
         says: "List Folders and Write do not include reading a package",
-        decided: "SSIS014 reports a missing Read as information",
+        decided: "SSIS014 reports a missing Read as a warning",
     },
     PageConflict {
         id: "tension:T10",
