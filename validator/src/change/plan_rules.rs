@@ -19,6 +19,7 @@
 //! | `checks_each_step` | 0.2.7 | The order of steps follows from the state that the earlier steps leave |
 //! | | | A new server has the version of its build, and an observation that the steps outdate is dropped |
 //! | | | A stated value is written if the new functional level has another default |
+//! | | | The rollback of a removed replica restores the routing lists, and a retired account loses the SPNs that would fail |
 //! | `fails_stopped_primaries` | 0.2.7 | A group whose primary instance is stopped is not online |
 
 use callboard_sim::model::estate::Estate;

@@ -169,7 +169,7 @@ impl LiveCluster {
 
     /// Performs a task on a replica, or undoes it.
     pub(super) fn perform_replica_task(&mut self, work: &ReplicaTask, is_undo: bool) -> Result<(), Refusal> {
-        let operation = if is_undo { work.operation.inverse() } else { Some(work.operation.clone()) };
+        let operation = if is_undo { self.inverse_of(work) } else { Some(work.operation.clone()) };
         let next = match operation {
             None => return Ok(()),
             Some(ReplicaOperation::SetMode { to, .. }) => return self.set_replica_mode(work, to),

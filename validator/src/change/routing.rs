@@ -7,6 +7,7 @@ use serde_json::{Value as Json, json};
 
 use super::cluster::LiveCluster;
 use super::object::{list_as_strings, list_items, text_or_empty};
+use super::replicas::{ReplicaOperation, ReplicaTask};
 use crate::document::keys::Key;
 use crate::tsql::ServerError;
 use crate::words::names::same_name;
@@ -92,6 +93,30 @@ impl LiveCluster {
     /// Returns whether a statement can take the routing address of a replica of this group away.
     pub fn can_clear_routing_url(&self, group: &str) -> bool {
         self.group_release(group).is_none_or(|release| release >= CLEARS_ADDRESS_SINCE)
+    }
+
+    /// Returns the operation that undoes a task. Its routing list lacks the replicas that an earlier task has removed:
+    /// SQL Server would refuse those, and the undo of that task puts them back.
+    #[doc(hidden)]
+    pub fn inverse_of(&self, task: &ReplicaTask) -> Option<ReplicaOperation> {
+        let mut inverse = task.operation.inverse()?;
+        let stated = if let ReplicaOperation::Add(table) = &mut inverse {
+            table.get_mut(Key::RoutingList.name())
+        } else if let ReplicaOperation::SetEstateKey { key: Key::RoutingList, to, .. } = &mut inverse {
+            Some(to)
+        } else {
+            None
+        };
+
+        if let Some(stated) =
+            stated.filter(|list| self.description.rules().checks_each_step && !list.is_null())
+        {
+            let is_present = |name: &str| {
+                same_name(name, &task.replica) || self.find_replica(&task.availability_group, name).is_ok()
+            };
+            *stated = RoutingList::read(stated).filtered(is_present).to_json();
+        }
+        Some(inverse)
     }
 
     /// Refuses a new routing address or list as SQL Server would. Any other key passes.

@@ -1,10 +1,12 @@
 //! The work in SQL Server for a failover, and for a change of one replica.
 
 use callboard_sim::model::availability_group::{SynchronizationState, SystemPermission};
-use callboard_validator::change::{Key, LiveCluster, ReplicaOperation, ReplicaTask, SqlOption};
+use callboard_validator::change::{Key, LiveCluster, ReplicaOperation, ReplicaTask, RoutingList, SqlOption};
 use callboard_validator::words::keywords::same_word;
+use callboard_validator::words::names::same_name;
 use serde_json::{Value as Json, json};
 
+use super::sql::replica_servers;
 use super::work::{GroupWork, SqlWork};
 use super::{SettingTransition, statements};
 use crate::text::tsql;
@@ -29,7 +31,9 @@ pub(super) fn failover_work(role: &str, transition: &SettingTransition<'_>) -> O
 pub(super) fn replica_work(task: &ReplicaTask, transition: &SettingTransition<'_>) -> SqlWork {
     let ReplicaTask { availability_group: group, replica, operation } = task;
     let mut change = GroupWork::new(group, transition);
-    match if transition.is_undo { operation.inverse() } else { Some(operation.clone()) } {
+    let directed =
+        if transition.is_undo { transition.cluster_after.inverse_of(task) } else { Some(operation.clone()) };
+    match directed {
         Some(ReplicaOperation::Supply(gap)) => super::server_objects::supply(&mut change.work, &gap),
         None => match operation {
             ReplicaOperation::Supply(gap) => super::server_objects::take_back(&mut change.work, gap),
@@ -50,6 +54,7 @@ pub(super) fn replica_work(task: &ReplicaTask, transition: &SettingTransition<'_
             let statement = statements::add_replica(group, &change.completed(&table));
             change.on_primary(statement, change.reads.has_replica(replica, true));
             change.join(replica);
+            change.restore_routing_lists(replica);
         }
         Some(ReplicaOperation::Remove(_)) => {
             change.on_primary(
@@ -90,6 +95,22 @@ impl GroupWork<'_> {
                  restart. Do not use services.msc. Move its SPNs to that account, unless the next step does.",
                 to.as_str().unwrap_or("its old account")
             )),
+        }
+    }
+
+    /// SQL Server has dropped a removed replica from every routing list, so its return needs those again.
+    fn restore_routing_lists(&mut self, replica: &str) {
+        let described = self.after.description();
+        if !self.is_undo || !described.rules().checks_each_step {
+            return;
+        }
+
+        for other in replica_servers(self.after, self.group).iter().filter(|other| !same_name(other, replica))
+        {
+            let list = &described.replica_table(self.group, other)[Key::RoutingList];
+            if RoutingList::read(list).names().any(|name| same_name(name, replica)) {
+                self.set_key(other, Key::RoutingList, list);
+            }
         }
     }
 
