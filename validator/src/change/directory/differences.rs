@@ -80,6 +80,16 @@ impl DirectoryDifferences {
             }
         }
 
+        let is_complete = !keeps_omitted
+            && !desired.is_marked_unknown("", Key::Directory)
+            && !is_unread(new, Key::Accounts);
+        let retired = Vec::from_iter(
+            current.account_names().filter(|name| is_complete && !desired.lists_account(name)),
+        );
+        if current.rules().checks_each_step {
+            retired.iter().for_each(|account| comparison.retire_account(account));
+        }
+
         // An account exists before another one names it.
         let mut tasks = comparison.tasks;
         tasks.sort_by_key(|task| {
@@ -88,11 +98,7 @@ impl DirectoryDifferences {
             (task.account.is_empty() == task.is_late, !is_new)
         });
 
-        let is_complete = !keeps_omitted
-            && !desired.is_marked_unknown("", Key::Directory)
-            && !is_unread(new, Key::Accounts);
-        let retired = current.account_names().filter(|name| is_complete && !desired.lists_account(name));
-        DirectoryDifferences { tasks, retired: retired.map(str::to_owned).collect() }
+        DirectoryDifferences { tasks, retired: retired.into_iter().map(str::to_owned).collect() }
     }
 }
 
@@ -151,6 +157,23 @@ impl Comparison<'_> {
             }
             None if exists => self.push(name, DirectoryOperation::Check(table), false),
             None => self.push(name, DirectoryOperation::Create(table), false),
+        }
+    }
+
+    /// The account stays, but must not keep an SPN of a name under which SQL Server goes on answering.
+    fn retire_account(&mut self, account: &str) {
+        let own = self.current.sql_spns().filter(|(_, holder)| same_name(holder, account));
+        let mut spns = Vec::from_iter(own.map(|(spn, _)| spn.to_owned()));
+        spns.retain(|spn| !self.moved_spns.contains_key(&folded(spn)));
+        spns.retain(|spn| {
+            let host = SpnParts::parse(spn).map_or("", SpnParts::short_host);
+            self.desired.has(Kind::Node, host)
+                || self.desired.dns_names().any(|(_, name)| same_name(name, host))
+        });
+
+        // An account that is still in use blocks the plan, and keeps its SPNs if that is overridden.
+        if !spns.is_empty() && self.desired.users_of_account(account).is_empty() {
+            self.push(account, DirectoryOperation::Remove(vec![(Key::ServicePrincipalName, spns)]), true);
         }
     }
 

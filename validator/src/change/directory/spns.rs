@@ -12,7 +12,7 @@ use crate::document::keys::Key;
 use crate::words::accounts::Account;
 use crate::words::names::{DEFAULT_INSTANCE, same_name};
 
-/// The SQL Server to which an SPN leads.
+/// The SQL Server, or the other services, to which an SPN leads.
 #[derive(Debug, Clone, PartialEq)]
 pub struct SpnServer {
     /// Its account. No export has the port of a named instance, so for a port this lists each instance of the node.
@@ -43,6 +43,10 @@ fn port_of(spn: SpnParts<'_>) -> Option<u16> {
     spn.port_or_instance?.parse().ok()
 }
 
+fn runs_service(kind: &ResourceKind, service: &str) -> bool {
+    matches!(kind, ResourceKind::GenericService { service_name, .. } if same_name(service_name, service))
+}
+
 #[doc(hidden)]
 impl ClusterDescription {
     /// Iterates over the SPNs of SQL Server, each with the account that has it.
@@ -66,6 +70,33 @@ impl LiveCluster {
         self.stand_alone_server(spn)
             .or_else(|| self.clustered_server(spn))
             .or_else(|| self.listener_server(spn))
+    }
+
+    /// Returns all services of the node, or of the role, that has the name in an SPN of any class.
+    pub fn services_of_spn(&self, spn: &str) -> Option<SpnServer> {
+        let spn = SpnParts::parse(spn)?;
+        let host = spn.short_host();
+        let described = self.description();
+        let role = described.dns_names().find(|(_, name)| same_name(name, host)).map(|(role, _)| role);
+
+        let estate = self.estate();
+        let node = role.map_or(Some(host), |role| self.owner(role))?;
+        let mut services =
+            Vec::from_iter(estate.services_on(self.node(node).ok()?).map(|id| &estate.services[id].name));
+        if let Some(role) = role {
+            let resources = &estate.groups[self.role(role).ok()?].resources;
+            services.retain(|service| {
+                resources.iter().any(|id| runs_service(&estate.resources[*id].kind, service))
+            });
+        }
+
+        let stated = services
+            .iter()
+            .filter_map(|service| self.installed_service_table(node, service)[Key::ServiceAccount].as_str());
+        let mut accounts = Vec::from_iter(stated.map(|account| NetworkIdentity::of(account).on(host)));
+        let sql = self.clustered_server(spn).or_else(|| self.listener_server(spn));
+        accounts.extend(sql.into_iter().flat_map(|server| server.accounts));
+        Some(SpnServer { accounts, replica_accounts: Vec::new(), is_in_use: true })
     }
 
     fn stand_alone_server(&self, spn: SpnParts<'_>) -> Option<SpnServer> {

@@ -1,16 +1,12 @@
-//! Places the work in Active Directory among the other tasks: before them, after them, or with a restart.
-//! For the SPNs of SQL Server, only stored plans keep this place. `spns` finds it for new ones.
+//! Places the work in Active Directory before or after the other tasks. `spns` then takes out the SPNs that must follow
+//! a certain step.
 
-use callboard_sim::model::call::short_host_name;
-use callboard_validator::change::directory::{DirectoryOperation, DirectoryTask};
-use callboard_validator::change::{Key, ReplicaOperation, Setting, Value};
-use callboard_validator::words::accounts::Account;
-use callboard_validator::words::names::same_name;
+use callboard_validator::change::directory::DirectoryTask;
+use callboard_validator::change::{Setting, Value};
 
 use super::Milestone::{AccountSwitched, PhaseDone};
-use super::{Task, order_sequentially};
+use super::{Task, order_sequentially, stored_spns};
 use crate::plan::planner::differences::Differences;
-use crate::plan::planner::services::resources_of_service;
 
 pub(super) fn directory_task(work: &DirectoryTask) -> Task {
     Task::new(work.title()).with_write(Setting::DirectoryTaskDone(Box::new(work.clone())), Value::DONE)
@@ -24,7 +20,12 @@ pub(super) fn with_directory_tasks(mut others: Vec<Task>, differences: &Differen
     let (mut early, mut moves, mut late) = (Vec::new(), Vec::new(), Vec::new());
     for work in &differences.directory.tasks {
         let task = directory_task(work);
-        match find_switch(work, &others, differences) {
+        let stored_place = if differences.checks_each_step() {
+            None
+        } else {
+            stored_spns::find_switch(work, &others, differences)
+        };
+        match stored_place {
             // Whatever waits for the new account waits for its SPNs too.
             Some(at) => moves.push((at, Task { provided: others[at].provided.clone(), ..task })),
             None if work.is_late => {
@@ -46,48 +47,4 @@ pub(super) fn with_directory_tasks(mut others: Vec<Task>, differences: &Differen
         order_sequentially("late accounts", late),
     ]
     .concat()
-}
-
-/// Returns the position of the task after which the host of some SPNs answers under their new account.
-fn find_switch(work: &DirectoryTask, tasks: &[Task], differences: &Differences) -> Option<usize> {
-    let DirectoryOperation::MoveSpns { host, .. } = &work.operation else { return None };
-    let desired = differences.desired.description();
-    let role = desired.dns_names().find(|(_, name)| same_name(name, host)).map(|(role, _)| role);
-    let is_in_role = |resource: &str| role.is_some_and(|role| same_name(desired.role_of(resource), role));
-    let is_account = |name: &str| same_name(Account::of(name).name, Account::of(&work.account).name);
-    let group = role.and_then(|role| differences.desired.availability_group_in_role(role));
-    let is_replica = |server: &str| {
-        group.is_some_and(|one| {
-            one.group.replicas.iter().any(|id| same_name(&one.estate.replicas[*id].server_name, server))
-        })
-    };
-
-    let switches = |task: &Task| {
-        task.writes.iter().any(|(setting, to, _)| match setting {
-            Setting::Other { name, .. } => setting.key() == Some(Key::SqlServiceAccount) && is_account(&to.to_string()) && is_in_role(name),
-            Setting::ServiceAccount { node, service } => {
-                is_account(&to.to_string())
-                    && (same_name(node, host) || resources_of_service(&differences.desired, service).iter().any(|one| is_in_role(one)))
-            }
-            Setting::ReplicaTaskDone(change) => {
-                let server = short_host_name(change.replica.split('\\').next().unwrap_or_default());
-                matches!(&change.operation, ReplicaOperation::SetEstateKey { key: Key::ReplicaAccount, to, .. } if to.as_str().is_some_and(is_account))
-                    && (same_name(server, host) || is_replica(&change.replica))
-            }
-            _ => false,
-        })
-    };
-    // The engine comes before its Agent, and each node of another service has a task of its own.
-    let is_engine = |task: &Task| {
-        task.writes.iter().all(|(setting, ..)| !matches!(setting, Setting::ServiceAccount { .. }))
-    };
-    let last = tasks
-        .iter()
-        .rposition(|task| switches(task) && is_engine(task))
-        .or_else(|| tasks.iter().rposition(switches))?;
-
-    // A listener changes its account when its group first fails over to a restarted replica.
-    let fails_over = |task: &Task| matches!(&task.writes[..], [(Setting::Owner(moved), ..)] if role.is_some_and(|role| same_name(role, moved)));
-    let first = tasks.iter().position(switches)?;
-    Some((first..last).find(|at| group.is_some() && fails_over(&tasks[*at])).unwrap_or(last))
 }

@@ -21,6 +21,7 @@ mod resources;
 mod routing;
 mod server_objects;
 mod spns;
+mod stored_spns;
 mod subnets;
 
 use std::collections::BTreeMap;

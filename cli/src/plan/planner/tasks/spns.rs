@@ -1,4 +1,4 @@
-//! Gives the SPNs of SQL Server their place among the ordered steps: right after the restart, failover or other step
+//! Gives SPNs their place among the ordered steps: right after the restart, failover or other step
 //! from which their name answers under another account.
 
 use std::collections::BTreeMap;
@@ -25,6 +25,8 @@ pub(super) fn with_timed_spns(tasks: Vec<Task>, differences: &Differences, order
     let states =
         Vec::from_iter([&differences.current].into_iter().chain(steps.iter().map(PlanStep::cluster_after)));
 
+    let accounts_ready = steps.iter().rposition(prepares_account).map_or(0, |at| at + 1);
+
     let mut timed: BTreeMap<usize, Vec<DirectoryTask>> = BTreeMap::new();
     let mut remaining = Vec::new();
     for step in steps {
@@ -34,7 +36,7 @@ pub(super) fn with_timed_spns(tasks: Vec<Task>, differences: &Differences, order
         };
         let mut work = (**work).clone();
         for (place, part) in split_by_place(&mut work, &states) {
-            timed.entry(place).or_default().push(part);
+            timed.entry(place.max(accounts_ready)).or_default().push(part);
         }
         remaining.push((!work.is_empty()).then(|| directory_task(&work)));
     }
@@ -42,10 +44,15 @@ pub(super) fn with_timed_spns(tasks: Vec<Task>, differences: &Differences, order
         return tasks;
     }
 
-    let all = (1..)
-        .zip(remaining)
+    let all = (0..)
+        .zip([None].into_iter().chain(remaining))
         .flat_map(|(number, task)| [task, timed.get(&number).map(|parts| joint_task(parts))]);
     order_sequentially("spns", all.flatten().collect())
+}
+
+fn prepares_account(step: &PlanStep) -> bool {
+    let Setting::DirectoryTaskDone(work) = &step.last_change().setting else { return false };
+    !work.is_late && matches!(work.operation, DirectoryOperation::Create(_) | DirectoryOperation::Check(_))
 }
 
 /// Takes the SPNs that must follow a certain step out of a task. Returns their tasks, each with that step's number.
@@ -55,7 +62,7 @@ fn split_by_place(work: &mut DirectoryTask, states: &[&LiveCluster]) -> Vec<(usi
         let Some(host) = SpnParts::parse(&spn).map(|parts| parts.short_host().to_uppercase()) else {
             continue;
         };
-        let servers = Vec::from_iter(states.iter().map(|state| state.server_of_spn(&spn)));
+        let servers = find_servers(work, &spn, states);
         by_host.entry(host).or_default().entry(find_place(work, &servers)).or_default().push(spn);
     }
 
@@ -70,6 +77,16 @@ fn split_by_place(work: &mut DirectoryTask, states: &[&LiveCluster]) -> Vec<(usi
     parts
 }
 
+/// Returns the server of an SPN in each state. One that is not SQL Server's and changes its account follows whichever
+/// service of its host gets that account.
+fn find_servers(work: &DirectoryTask, spn: &str, states: &[&LiveCluster]) -> Vec<Option<SpnServer>> {
+    let servers = Vec::from_iter(states.iter().map(|state| state.server_of_spn(spn)));
+    if servers.iter().any(Option::is_some) || !matches!(work.operation, DirectoryOperation::MoveSpns { .. }) {
+        return servers;
+    }
+    states.iter().map(|state| state.services_of_spn(spn)).collect()
+}
+
 /// Returns the number of the step that an SPN must follow, if there is one. `servers` has the server of the SPN at the
 /// start, and after each step.
 fn find_place(work: &DirectoryTask, servers: &[Option<SpnServer>]) -> Option<usize> {
@@ -78,16 +95,24 @@ fn find_place(work: &DirectoryTask, servers: &[Option<SpnServer>]) -> Option<usi
     };
 
     if matches!(work.operation, DirectoryOperation::Remove(_)) {
-        return servers
-            .iter()
-            .position(is_refused)
-            .filter(|first| *first > 0 && servers.last().is_some_and(is_refused));
+        // A port that the listener loses later is no reason to wait, but a return to the account is.
+        let is_left_for_good =
+            servers.last()?.as_ref().is_some_and(|end| end.count_running_as(&work.account) == 0);
+        return servers.iter().position(is_refused).filter(|first| *first > 0 && is_left_for_good);
     }
     if !matches!(work.operation, DirectoryOperation::MoveSpns { .. }) && !servers.iter().any(is_refused) {
         return None;
     }
 
-    let mut place = None;
+    // Logons that fail already, such as after a run that has stopped behind its failover, wait for no other step.
+    let is_overdue = match (&work.operation, &servers[0]) {
+        (DirectoryOperation::MoveSpns { from, .. }, Some(server)) => {
+            server.refuses_tickets_of(from) && server.count_running_as(&work.account) > 0
+        }
+        _ => false,
+    };
+
+    let mut place = is_overdue.then_some(0);
     let mut running = 0;
     for (number, server) in servers.iter().enumerate() {
         let Some(count) = server.as_ref().map(|server| server.count_running_as(&work.account)) else {
