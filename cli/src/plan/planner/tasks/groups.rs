@@ -131,9 +131,9 @@ pub(super) fn availability_group_tasks(differences: &Differences) -> Vec<Task> {
         list.extend(operation_tasks(group, requires_more));
 
         // Every group is seeded before the first one passes the point of no return.
-        let failover = own.iter().position(|task| matches!(task.writes[..], [(Setting::Owner(_), ..)]));
-        if let Some(at) =
-            failover.filter(|_| differences.checks_each_step() && is_upgraded(differences, &group.name))
+        if differences.checks_each_step()
+            && is_upgraded(differences, &group.name)
+            && let Some(at) = find_cutover(&own)
         {
             irreversible.extend(own.drain(at..));
         }
@@ -144,9 +144,30 @@ pub(super) fn availability_group_tasks(differences: &Differences) -> Vec<Task> {
     tasks.extend(database_tasks_in(Turn::AfterFailover, differences));
     tasks
         .extend(all.iter().filter(|group| group.is_new).flat_map(|group| creation_tasks(differences, group)));
-    tasks.extend(restarts.into_iter().chain(last));
+    // The restarts and their failovers still have the votes of the nodes that leave.
+    for restart in restarts {
+        tasks.push(if differences.checks_each_step() {
+            restart.provides(NodesReadyForDrainOrEviction, "")
+        } else {
+            restart
+        });
+    }
+    tasks.extend(last);
     let ports = all.iter().flat_map(|group| listeners::port_tasks(differences, group));
     order_sequentially("replicas", tasks).into_iter().chain(ports).collect()
+}
+
+fn find_failover(tasks: &[Task]) -> Option<usize> {
+    tasks.iter().position(|task| matches!(task.writes[..], [(Setting::Owner(_), ..)]))
+}
+
+/// Returns the position of the failover, or of the removal of a listener before it.
+fn find_cutover(tasks: &[Task]) -> Option<usize> {
+    let failover = find_failover(tasks)?;
+    let removal = tasks[..failover].iter().position(|task| {
+        matches!(task.writes.last(), Some((Setting::GroupTaskDone(work), ..)) if matches!(work.operation, GroupOperation::RemoveListener(_)))
+    });
+    removal.or(Some(failover))
 }
 
 fn is_upgraded(differences: &Differences, group: &str) -> bool {
@@ -218,15 +239,17 @@ fn operation_tasks(group: &GroupChange, is_due: impl Fn(&GroupOperation) -> bool
 /// Orders the tasks of a group that stays.
 fn change_tasks(differences: &Differences, group: &GroupChange) -> Vec<Task> {
     let Some(replicas) = replicas::ReplicaTasks::of(differences, &group.name) else { return Vec::new() };
-    let [new_subnets, old_subnets] =
-        listeners::change_tasks(differences, group, replicas.may_reach_new_subnet);
+    let listener = listeners::change_tasks(differences, group, replicas.may_reach_new_subnet);
+    let (seeding, rest) = replicas.changes.split_at(find_failover(&replicas.changes).unwrap_or_default());
     [
         operation_tasks(group, |one| matches!(one, GroupOperation::SetOption { .. }) && !requires_more(one)),
         replicas.preparations,
         database_tasks(differences, group, Turn::BeforeFailover, Way::Joins),
-        new_subnets,
-        replicas.changes,
-        old_subnets,
+        listener.early,
+        seeding.to_vec(),
+        listener.before_failover,
+        rest.to_vec(),
+        listener.late,
     ]
     .concat()
 }
@@ -247,7 +270,7 @@ fn creation_tasks(differences: &Differences, group: &GroupChange) -> Vec<Task> {
             .provides(ResourceCreated, name)
             .provides(ResourceStarted, name)
     });
-    let [_, listener] = listeners::change_tasks(differences, group, false);
+    let listener = listeners::change_tasks(differences, group, false).late;
     create.into_iter().chain(listener).chain(listeners::dependency_task(differences, group)).collect()
 }
 

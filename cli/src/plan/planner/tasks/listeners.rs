@@ -43,13 +43,21 @@ pub(super) fn final_removal_task(differences: &Differences, group: &GroupChange)
     Some(removal_task(differences, &group.name, old))
 }
 
-/// Builds the listener's tasks before the replicas change, and those after it. A replica needs an address in
-/// its subnet for as long as it is in the group (`ag:AG-80`).
+/// The tasks of a listener, by their place among the changes of the replicas. A replica needs an address in its subnet
+/// for as long as it is in the group (`ag:AG-80`).
+#[derive(Default)]
+pub(super) struct ListenerTasks {
+    pub(super) early: Vec<Task>,
+    /// They follow the seeding, so that their outage and that of the failover fall into one window.
+    pub(super) before_failover: Vec<Task>,
+    pub(super) late: Vec<Task>,
+}
+
 pub(super) fn change_tasks(
     differences: &Differences,
     group: &GroupChange,
     may_reach_new_subnet: bool,
-) -> [Vec<Task>; 2] {
+) -> ListenerTasks {
     let (name, Differences { current, desired, .. }) = (&group.name, differences);
     match &group.listener {
         ListenerChange::Ports | ListenerChange::Replaced { new: None, .. } => Default::default(),
@@ -62,7 +70,7 @@ pub(super) fn change_tasks(
                 group_task(name, GroupOperation::RemoveAddress { listener, address })
                     .removing(&[made_resource(name, &one.address, resource)], current)
             });
-            [added.collect(), removed.collect()]
+            ListenerTasks { early: added.collect(), before_failover: Vec::new(), late: removed.collect() }
         }
         ListenerChange::Replaced { old, new: Some(new) } => {
             let (mut early, mut late) = (Vec::new(), Vec::new());
@@ -86,9 +94,9 @@ pub(super) fn change_tasks(
                     .requires(NetworksConnected, ""),
             );
             if old.as_ref().is_some_and(|old| must_precede_failover(differences, name, [old, new])) {
-                early.append(&mut late);
+                return ListenerTasks { early, before_failover: late, late: Vec::new() };
             }
-            [early, late]
+            ListenerTasks { early, before_failover: Vec::new(), late }
         }
     }
 }
