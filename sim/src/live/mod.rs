@@ -24,7 +24,7 @@ use crate::history::record_text::sentence;
 use crate::model::dependency::DependencyExpression;
 use crate::model::effect::SettingSideEffects;
 use crate::model::estate::Estate;
-use crate::model::ids::{NodeId, NodeSet, ReplicaId, ResourceId, ServiceId};
+use crate::model::ids::{GroupId, NodeId, NodeSet, ReplicaId, ResourceId, ServiceId};
 use crate::model::scenario::{Action, Scenario, SettingTarget};
 use crate::model::time::{Millis, SimTime};
 use crate::run::step_limit;
@@ -189,6 +189,12 @@ impl Simulation {
     /// Sets whether a secondary cannot become ready for a failover, as while a database is copied to it.
     pub fn hold_replica_back(&mut self, replica: ReplicaId, is_held: bool) {
         self.run_engine_command(&|cx| cx.world.replica_mut(replica).never_synchronizes = is_held);
+    }
+
+    /// Lets clients reach a role on a node, to which a person has given its address in the cloud network.
+    #[doc(hidden)]
+    pub fn route_role_to(&mut self, role: GroupId, node: NodeId) {
+        Arc::make_mut(&mut self.scenario).estate.route_role_to(role, node);
     }
 
     /// Checks whether a resource may get these dependencies and possible owners now, and returns the reason

@@ -128,6 +128,15 @@ pub fn virtual_machines(groups: &IdVec<GroupId, Group>) -> Vec<GroupId> {
 }
 
 impl Estate {
+    /// Lets clients reach a role on a node, although the cloud network does not follow its address by itself.
+    #[doc(hidden)]
+    pub fn route_role_to(&mut self, role: GroupId, node: NodeId) {
+        for id in self.groups[role].resources.clone() {
+            let unreachable = &mut self.resources[id].unreachable_on;
+            *unreachable = unreachable.difference(NodeSet::of(node));
+        }
+    }
+
     /// Returns the import warnings that `earlier` lacks. Only texts are compared, because each export has its
     /// own file names.
     #[doc(hidden)]

@@ -3,7 +3,11 @@
 
 use std::fmt;
 
+use callboard_sim::model::ids::{GroupId, NodeId};
 use callboard_sim::model::platform::Platform;
+
+use super::cluster::LiveCluster;
+use crate::document::keys::Key;
 
 /// Something outside the cluster without which clients or nodes do not reach it.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
@@ -34,6 +38,36 @@ pub struct CloudTask {
     pub removed: Vec<CloudNeed>,
     /// What the task adds, and its undo takes away.
     pub added: Vec<CloudNeed>,
+}
+
+impl LiveCluster {
+    pub(super) fn perform_cloud_task(&mut self, task: &CloudTask, is_undo: bool) {
+        let [removed, added] =
+            if is_undo { [&task.added, &task.removed] } else { [&task.removed, &task.added] };
+        self.cloud_additions.retain(|need| !removed.contains(need));
+        self.cloud_additions.extend(added.iter().cloned());
+        self.route_addresses();
+    }
+
+    pub(super) fn route_addresses(&mut self) {
+        for (role, node) in self.routed_roles() {
+            self.simulate(|simulation| simulation.route_role_to(role, node));
+        }
+    }
+
+    /// Lists each role of which a task has given an address to a node, with that node.
+    #[doc(hidden)]
+    pub fn routed_roles(&self) -> Vec<(GroupId, NodeId)> {
+        self.cloud_additions.iter().filter_map(|need| self.route_of(need)).collect()
+    }
+
+    fn route_of(&self, need: &CloudNeed) -> Option<(GroupId, NodeId)> {
+        let CloudNeed::Address { address, node: Some(node) } = need else { return None };
+        let holder = self.estate().resources.iter().find(|resource| {
+            self.description().text_value(&resource.name, Key::Address).unwrap_or(&resource.name) == address
+        })?;
+        Some((holder.group, self.node(node).ok()?))
+    }
 }
 
 impl CloudNeed {

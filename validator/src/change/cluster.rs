@@ -12,6 +12,7 @@ use callboard_sim::model::time::SimTime;
 use callboard_sim::world::reason::Reason;
 use serde_json::{Value as Json, json};
 
+use super::cloud::CloudNeed;
 use super::deferred_modes::DeferredModes;
 use super::description::{ClusterDescription, Kind};
 use super::manual::ManualTaskStatuses;
@@ -63,6 +64,8 @@ pub struct LiveCluster {
     /// The databases that secondaries keep in the state RESTORING since they left a group, as folded names of
     /// instance and database.
     pub(super) old_copies: BTreeSet<(String, String)>,
+    /// What a person has added in the cloud network, and no estate states.
+    pub(super) cloud_additions: Vec<CloudNeed>,
     pub(super) deferred_logins: DeferredLogins,
     pub(super) deferred_modes: DeferredModes,
     pub(super) index_by_name: Arc<BTreeMap<(Kind, String), usize>>,
@@ -118,6 +121,7 @@ impl LiveCluster {
             deferred_logins: DeferredLogins::default(),
             deferred_modes: DeferredModes::default(),
             old_copies: BTreeSet::new(),
+            cloud_additions: Vec::new(),
         };
         cluster.copy_registries_from_simulation();
         Ok(cluster)
@@ -322,6 +326,7 @@ impl LiveCluster {
         self.deferred_modes.clear();
         (self.description, self.index_by_name) = (Arc::new(next), build_name_index(&estate));
         self.simulate(|simulation| simulation.reconfigure(estate));
+        self.route_addresses();
         Ok(())
     }
 

@@ -48,8 +48,12 @@ impl LiveCluster {
             Setting::DiskFilesMoved { .. }
             | Setting::PackagesCopied(_)
             | Setting::SqlFilePathsUpdated(_)
-            | Setting::CloudTaskDone(_)
             | Setting::ApplicationTest => {
+                self.manual_work.set_task_status(setting, to);
+                Ok(())
+            }
+            Setting::CloudTaskDone(task) => {
+                self.perform_cloud_task(task, *to == Value::None);
                 self.manual_work.set_task_status(setting, to);
                 Ok(())
             }

@@ -89,7 +89,13 @@ pub(super) fn assess(
     let actions: Vec<Action> =
         steps.iter().map(|step| step_to_move_action(before, step)).collect::<Option<_>>()?;
     let validated = checker.before(&steps[0]);
-    let mut trial = Trial::new(*validated.estate.clone()?);
+    let mut estate = *validated.estate.clone()?;
+    // No file states to which node an earlier step has given an address in the cloud network.
+    for (role, node) in before.routed_roles() {
+        estate.route_role_to(role, node);
+    }
+
+    let mut trial = Trial::new(estate);
     trial.set_up(&actions, Pace::WhenSettled);
     // A move can only worsen the loss of a node, which `end_state` already tests.
     let skips_risks = matches!(actions[0], Action::Move { .. } | Action::Failover { .. });
