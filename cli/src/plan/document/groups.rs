@@ -1,5 +1,6 @@
 //! Words what a plan means for availability groups: its warnings, and the work before and after its steps.
 
+use callboard_sim::decisions::availability::catalog;
 use callboard_sim::model::availability_group::SSISDB;
 use callboard_sim::model::version::SqlVersion;
 use callboard_validator::change::{GroupOperation, Key, LiveCluster, ReplicaOperation, Setting, Value};
@@ -390,6 +391,13 @@ fn follow_up(plan: &Plan, change: &SettingChange) -> Option<String> {
         Setting::ReplicaTaskDone(task) if matches!(task.operation, ReplicaOperation::Remove(_)) => {
             copies(&format!("the databases of {}", task.availability_group), vec![task.replica.clone()])
         }
+        Setting::ReplicaTaskDone(task) if matches!(task.operation, ReplicaOperation::Add(_)) => {
+            catalog::task_before_sql_update(after.availability_group(&task.availability_group)?.group).map(|_| {
+                "Before a failover to a new replica, install Integration Services there, and run Enable Always On \
+                 Support for SSISDB. That needs the password of its master key."
+                    .to_owned()
+            })
+        }
         Setting::Node(node) if change.from == Value::None => {
             let site = after.description().text_value(node, Key::NodeSite)?;
             Some(format!(
@@ -403,7 +411,9 @@ fn follow_up(plan: &Plan, change: &SettingChange) -> Option<String> {
                     "Run Enable Always On Support for SSISDB, or no package runs after a failover."
                         .to_owned(),
                 ),
-                GroupOperation::AddListener(spec) => {
+                GroupOperation::AddListener(spec)
+                    if !plan.final_cluster.description().has_sql_spn(&spec.name) =>
+                {
                     Some(format!("For Kerberos, the account of SQL Server needs the SPNs of {}.", spec.name))
                 }
                 // The other group joins these copies, so they must not be dropped.

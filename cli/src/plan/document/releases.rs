@@ -66,7 +66,9 @@ pub(super) fn describe_unknown_release(windows: WindowsVersion) -> SafetyCheckPr
 
 pub(super) fn weight(warning: &ReleaseWarning) -> WarningWeight {
     match warning {
-        ReleaseWarning::DatabasesUpgraded { .. } | ReleaseWarning::UnclearVersion(_) => WarningWeight::Harm,
+        ReleaseWarning::DatabasesUpgraded { .. }
+        | ReleaseWarning::CatalogLeftBehind { .. }
+        | ReleaseWarning::UnclearVersion(_) => WarningWeight::Harm,
         ReleaseWarning::OlderReplicas { period, .. } | ReleaseWarning::SingleOwner { period, .. }
             if period.until.is_none() =>
         {
@@ -93,6 +95,14 @@ pub(super) fn describe_warning(warning: &ReleaseWarning) -> SafetyCheckProblemV1
                  their number, and rolling back to {from} requires an earlier backup."
             );
             safety_problem_at_step(*step, "databases-upgraded", &[resource], text)
+        }
+        ReleaseWarning::CatalogLeftBehind { step, group } => {
+            let text = format!(
+                "Step {step} does not upgrade the SSIS catalog in {group}, so its packages may not run afterwards. Then \
+                 take SSISDB out of the group, drop its copies, run the SSISDB Upgrade Wizard on the primary, and add it \
+                 again."
+            );
+            safety_problem_at_step(*step, "ssisdb-in-group", &[group], text)
         }
         ReleaseWarning::UnclearVersion(NewServer { name, release, is_stated, contradicting_build }) => {
             let source = if *is_stated { "`sql-server`" } else { "build" };

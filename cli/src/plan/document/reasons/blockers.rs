@@ -1,5 +1,7 @@
 //! Describes why a plan may not run.
 
+use std::collections::BTreeSet;
+
 use callboard_validator::change::{Key, Setting};
 use callboard_validator::finding::Severity;
 
@@ -14,7 +16,7 @@ use crate::plan::document::{Objectives, Wording, join_with_and, releases, takeov
 use crate::plan::planner::gate::reasons::{HardPlanBlocker, OverridableBlocker};
 use crate::plan::planner::rehearsal::end_state::{BadOwner, ProblemAfterMove};
 use crate::text::line::{GROUP, LIKEWISE, Line};
-use crate::text::phrases::quote_argument;
+use crate::text::phrases::{quote_argument, singular_or_plural};
 
 pub(super) fn describe_unread_setting(setting: &Setting) -> SafetyCheckProblemV1 {
     let subject =
@@ -122,7 +124,7 @@ pub(super) fn describe_hard_blocker(obstacle: &HardPlanBlocker, wording: Wording
     }
 }
 
-pub(super) fn describe_overridable_blocker(
+fn describe_overridable_blocker(
     objection: &OverridableBlocker,
     objectives: &Objectives,
     wording: Wording,
@@ -287,7 +289,10 @@ pub(super) fn describe_overridable_blocker(
             &[],
             format!("In step {step} the cluster loses quorum."),
         ),
-        OverridableBlocker::UnrecoverableStepFailure { step, event, offline } => safety_problem_at_step(
+        OverridableBlocker::UnrecoverableStepFailure {
+            step, offline, is_basic_replacement: true, ..
+        } => describe_basic_replacement(*step, offline.iter().collect()),
+        OverridableBlocker::UnrecoverableStepFailure { step, event, offline, .. } => safety_problem_at_step(
             *step,
             "no-recovery",
             &Vec::from_iter(offline),
@@ -298,4 +303,43 @@ pub(super) fn describe_overridable_blocker(
             ),
         ),
     }
+}
+
+/// Describes the blockers, with a single reason for all basic groups that get another replica.
+pub(super) fn describe_overridable_blockers(
+    blockers: &[OverridableBlocker],
+    objectives: &Objectives,
+    wording: Wording,
+) -> Vec<SafetyCheckProblemV1> {
+    let mut all = Vec::new();
+    let mut first_step = None;
+    let mut groups = BTreeSet::new();
+    for blocker in blockers {
+        if let OverridableBlocker::UnrecoverableStepFailure {
+            step,
+            offline,
+            is_basic_replacement: true,
+            ..
+        } = blocker
+        {
+            first_step.get_or_insert(*step);
+            groups.extend(offline);
+        } else {
+            all.push(describe_overridable_blocker(blocker, objectives, wording));
+        }
+    }
+
+    all.extend(first_step.map(|step| describe_basic_replacement(step, groups)));
+    all
+}
+
+fn describe_basic_replacement(step: usize, groups: BTreeSet<&String>) -> SafetyCheckProblemV1 {
+    let text = format!(
+        "{} {} no secondary while a new one is seeded, in any order of steps, because a basic AG has at most two replicas. \
+         If the primary is lost meanwhile, only backups remain. Take backups before each removal, and accept this with \
+         `--override`. To keep a standby throughout, use log shipping to the new servers instead.",
+        join_with_and(&groups),
+        singular_or_plural(groups.len(), "has", "have")
+    );
+    safety_problem_at_step(step, "no-recovery", &Vec::from_iter(groups), text)
 }

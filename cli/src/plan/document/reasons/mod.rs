@@ -8,7 +8,7 @@ mod uncertainties;
 mod violations;
 mod warnings;
 
-use self::blockers::{describe_hard_blocker, describe_overridable_blocker, describe_unread_setting};
+use self::blockers::{describe_hard_blocker, describe_overridable_blockers, describe_unread_setting};
 use self::uncertainties::describe_uncertainty;
 use self::warnings::{describe_plan_warning, lasts, warning_weight};
 use crate::text::like_groups::Groups;
@@ -37,11 +37,8 @@ pub(super) fn safety_gate_to_json(
         gate.settings_with_unknown_value.iter().map(describe_unread_setting).collect();
     let mut obstacles: Vec<SafetyCheckProblemV1> =
         gate.hard_blockers.iter().map(|one| describe_hard_blocker(one, wording)).collect();
-    let mut objections: Vec<SafetyCheckProblemV1> = gate
-        .overridable_blockers
-        .iter()
-        .map(|one| describe_overridable_blocker(one, objectives, wording))
-        .collect();
+    let mut objections: Vec<SafetyCheckProblemV1> =
+        describe_overridable_blockers(&gate.overridable_blockers, objectives, wording);
     // The user's own tests come first, because an answer has room for only a few reasons.
     for scenario in gate.scenarios.iter().rev() {
         match scenario.result {

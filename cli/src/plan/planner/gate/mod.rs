@@ -35,7 +35,7 @@ use super::order::Order;
 use super::rehearsal::Rehearsal;
 use super::rehearsal::checks::Checks;
 use super::rehearsal::end_state::{BadOwner, ProblemAfterMove};
-use super::rehearsal::failures::StepFailures;
+use super::rehearsal::failures::{FailureEvent, StepFailures};
 use super::step::PlanStep;
 use super::workloads::WorkloadIndex;
 use crate::analysis::readers::LostReaders;
@@ -98,7 +98,10 @@ impl SafetyGate {
         if let Some(blocker) = core_resources::refused_change(differences) {
             gate.hard_blockers.push(blocker);
         } else if let Some(blocked) = &order.blocked {
-            gate.hard_blockers.push(harms::refusal(blocked, rehearsal.refused_move.as_ref()));
+            // With an impossible version, the refused step is only a consequence. `check_releases` names the cause.
+            if differences.release_obstacles.is_empty() {
+                gate.hard_blockers.push(harms::refusal(blocked, rehearsal.refused_move.as_ref()));
+            }
             // The cause is often an error in the desired estate, so report those too.
             let flaws = rehearsal.after.clone().without_preexisting_problems(&rehearsal.before).findings;
             gate.overridable_blockers.extend(
@@ -373,6 +376,11 @@ impl SafetyGate {
                     step: number,
                     event: failure.failure.clone(),
                     offline: failure.offline_due_to_plan.clone(),
+                    is_basic_replacement: matches!(failure.failure, FailureEvent::NodeLost(_))
+                        && failure
+                            .offline_due_to_plan
+                            .iter()
+                            .all(|name| replicas::awaits_basic_secondary(name, &steps[number - 1..])),
                 });
             }
         }

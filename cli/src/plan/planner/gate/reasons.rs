@@ -173,6 +173,8 @@ pub(crate) enum OverridableBlocker {
         step: usize,
         event: FailureEvent,
         offline: BTreeSet<String>,
+        /// Whether all of those are basic groups that have given up their secondary to get another.
+        is_basic_replacement: bool,
     },
     /// The node that keeps the last vote is drawn at random, and a step stops one of the two.
     QuorumLeftToChance {

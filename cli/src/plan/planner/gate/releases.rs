@@ -1,5 +1,6 @@
 //! Checks the releases that a plan leads to, and the time in which releases or subnets are mixed.
 
+use callboard_sim::decisions::availability::catalog;
 use callboard_sim::model::version::{SqlVersion, WindowsVersion};
 use callboard_validator::change::{Key, LiveCluster, NewServer, Setting, Software};
 
@@ -18,6 +19,11 @@ pub(crate) enum ReleaseWarning {
     DatabasesUpgraded {
         step: usize,
         upgrade: DatabaseUpgrade,
+    },
+    /// A failover upgrades the databases of a group that has SSISDB, which needs an upgrade of its own.
+    CatalogLeftBehind {
+        step: usize,
+        group: String,
     },
     /// The estate gives a new server two versions.
     UnclearVersion(NewServer),
@@ -81,6 +87,9 @@ impl SafetyGate {
             .extend(differences.release_obstacles.iter().copied().map(HardPlanBlocker::ReleaseCannotFollow));
         self.check_support(differences, steps);
         self.check_releases_are_known(differences);
+        if !differences.release_obstacles.is_empty() {
+            return;
+        }
 
         // A build that was copied from an old server would quietly take an upgrade out of the plan.
         let unclear = differences.new_servers.iter().filter(|server| {
@@ -91,11 +100,18 @@ impl SafetyGate {
         self.warnings.extend(unclear.map(ReleaseWarning::UnclearVersion).map(PlanWarning::Release));
 
         for (step, one) in (1..).zip(steps) {
-            let upgrades = one.database_upgrades().into_iter();
-            self.warnings
-                .extend(upgrades.map(|upgrade| {
-                    PlanWarning::Release(ReleaseWarning::DatabasesUpgraded { step, upgrade })
-                }));
+            for upgrade in one.database_upgrades() {
+                let group = upgrade.resource.clone();
+                self.warnings.push(PlanWarning::Release(ReleaseWarning::DatabasesUpgraded { step, upgrade }));
+                if one
+                    .cluster_after()
+                    .availability_group(&group)
+                    .is_some_and(|view| catalog::task_before_sql_update(view.group).is_some())
+                {
+                    self.warnings
+                        .push(PlanWarning::Release(ReleaseWarning::CatalogLeftBehind { step, group }));
+                }
+            }
         }
         self.warnings.extend(find_newer_partners(&differences.desired, steps).map(PlanWarning::Release));
         self.warnings.extend(mixed_states(&differences.current, steps).into_iter().map(PlanWarning::Release));

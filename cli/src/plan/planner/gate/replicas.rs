@@ -26,6 +26,16 @@ fn primary_name(group: AvailabilityGroupView<'_>) -> String {
     group.estate.replicas[group.primary()].server_name.clone()
 }
 
+/// Returns whether a group is basic, and one of the steps gives it a replica.
+pub(super) fn awaits_basic_secondary(group: &str, steps: &[PlanStep]) -> bool {
+    steps.iter().flat_map(|step| &step.changes).any(|change| {
+        let Setting::ReplicaTaskDone(task) = &change.setting else { return false };
+        matches!(task.operation, ReplicaOperation::Add(_))
+            && same_name(&task.availability_group, group)
+            && change.cluster_after.is_basic_group(group)
+    })
+}
+
 impl SafetyGate {
     /// Checks the groups. `end` is the cluster after the plan, if all its steps can be done.
     pub(super) fn check_replicas(
