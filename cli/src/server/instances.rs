@@ -104,7 +104,12 @@ pub(super) fn simulate_sql_setup(
         .find(|(_, instance)| same_name(instance, name))
         .ok_or_else(|| format!("the cluster has no instance {name}"))?;
     let setting = instance_installed_setting(estate, engine, node);
-    if (cluster.read(&setting) == Value::PRESENT) == adds {
+    // A node that has joined shows the services that its spare estate lists, so Setup can remove those too.
+    let service = engine_service_name(name);
+    let is_listed = estate.services_on(node).any(|id| same_name(&estate.services[id].name, &service));
+    let state = cluster.read(&setting);
+    let is_installed = state == Value::PRESENT || !adds && is_listed && state != REMOVED;
+    if is_installed == adds {
         return Err(Refusal(format!(
             "{name} is {} installed on {host}",
             if adds { "already" } else { "not" }
