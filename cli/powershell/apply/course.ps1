@@ -7,6 +7,8 @@ function Test-Restoring([hashtable]$s) { if ($Undo) { $s.UndoRestores } else { $
 
 function Get-Condition([hashtable]$s) { $(if ($Undo) { $s.UndoRequires } else { $s.Requires }) | Where-Object { $_ } }
 
+function Set-Condition([hashtable]$s, [hashtable[]]$Facts) { if ($Undo) { $s.UndoRequires = $Facts } else { $s.Requires = $Facts } }
+
 function Test-LeftOut([hashtable]$s) { $Undo -and $s.Kind -in 'Drain', 'Update', 'Resume' -and (Test-NodeDown $s.Node) }
 
 function Get-DueStep([int]$Made) {
@@ -20,6 +22,7 @@ function Assert-Course([int]$Made) {
     $due = @(Get-DueStep $Made)
     if (-not $due) { return }
     $Run.Current = $due[0]
+    if ($Plan.ChangesNodes -and -not $Undo) { Assert-Consent $Made }
     $Run.IsDeferred = Test-Restoring $due[0]
     $isBinding = -not $Run.IsDeferred
     if ($isBinding) {
@@ -68,6 +71,9 @@ function Find-BlockedStep([hashtable[]]$Due) {
     # The first step that needs a node or witness that is lost, and those voters.
     $lost = @(Find-LostVoter)
     foreach ($s in $Due | Where-Object { $lost }) {
+        # These steps decide for themselves which nodes they can do without.
+        if ($Plan.ChangesNodes -and ((Test-Eviction $s) -or $s.OnNode)) { continue }
+        if ($Plan.NewNodes -and $Undo -and $s.Role -eq 'Cluster Group') { continue }
         $needed = @((Get-Condition $s).What)
         if ($s.Kind -eq 'Move') { $needed += "Node $(if ($Undo) { $s.Changes[0].From } else { $s.Changes[0].To })" }
         elseif ($s.Kind -ne 'Mode') { $needed += "Node $($s.Node)" }
@@ -112,13 +118,13 @@ function Enter-Step([hashtable]$s) {
         $Run.Current = $s
         if (-not $Undo) { Assert-Need $Run.Position }
     }
-    if ($Plan.AddsReplicas -and $Undo -and $s.OnPrimary.Server) { Enter-ReplicaRemoval $s }
+    if ($Plan.AddsReplicas -and $Undo -and $s.OnPrimary.IsNew) { Enter-ReplicaRemoval $s }
+    if ($Plan.ChangesNodes -and $isCurrent) { Enter-NodeStep $s }
     if (-not $s.Kind) { return }
     if ($isCurrent) { Assert-Voter $s }
 
     $moved = @($Deviations.MovedRoles | ForEach-Object { "Owner node of $_" })
-    $conditions = @(Get-Condition $s | Where-Object { $moved -notcontains $_.What })
-    if ($Undo) { $s.UndoRequires = $conditions } else { $s.Requires = $conditions }
+    Set-Condition $s @(Get-Condition $s | Where-Object { $moved -notcontains $_.What })
 
     if ($s.Kind -eq 'Mode') { Enter-ModeStep $s $isCurrent }
     # The conditions wait for SYNCHRONIZED, which needs synchronous commit.

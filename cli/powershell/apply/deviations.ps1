@@ -7,7 +7,10 @@
 $Deviations = @{
     MovedRoles  = @()       # roles that stay on another node than planned
     MovedGroups = @()       # their availability groups
-    IsAway      = $false    # true if one of them is not on its original node
+    AwayOwners  = @()       # the owners of moved roles, until it is decided whether a step moves them again
+    LostNodes   = @()       # nodes that are down, and that this run evicts
+    IsFinal     = $false    # true if a plan that changes nodes has passed its point of no return
+    IsAway      = $false    # true if a moved role is not on its original node
     ResetModes  = @()       # steps whose mode somebody has set back, although later steps may need it
     HasLeftOut  = $false    # true once a rollback has left out a step, because its node is down
     IsFirstRun  = $false    # true if the progress file records no change
@@ -49,6 +52,14 @@ function Get-MainPart([hashtable]$s) { if ($s.Kind -eq 'Mode') { @($s.Changes[0]
 
 function Test-NodeDown([string]$Node) { $Plan.Nodes -contains $Node -and [string](Find-Node $Node).State -eq 'Down' }
 
+function Register-Reading {
+    # Allows for what has happened between two runs, before the position is looked for.
+    Register-Version $Plan.Installations.Role
+    Assert-Primary
+    Skip-UpdatedNode
+    if ($Plan.ChangesNodes) { Skip-LostNode }
+}
+
 function Select-RecordedPoint([int[]]$Points, [hashtable[]]$Unknown) {
     if ($Plan.HasWork) { $Points = @(Select-Position $Changes $Points) }
     # Where only the updates of some nodes cannot be read, the progress file tells the points apart.
@@ -66,14 +77,12 @@ function Get-Deviation([hashtable]$Setting, [int]$Point, [int]$Recorded, [bool]$
 
     if ($Setting.What -like 'Owner node of *') {
         if ($wasReached -and $isRestored -and ($IsWindingUp -or (Test-MayStayHome $Setting $Point))) { return 'moved' }
-        if ($Undo -and (Test-MayStayAway $Setting ([Math]::Max($Point, $Recorded)))) { return 'moved' }
+        if (Test-MayStayAway $Setting $Point $Recorded) { return 'away' }
         # A patch moves a role only to free a node, so the role may end anywhere.
         $openMoves = @($Setting.Course | Where-Object { ($_.Number -le $Point) -eq [bool]$Undo })
         if ($Recorded -and $IsWindingUp -and -not $openMoves -and $Changes.Restarts -contains $true) { 'moved' }
     }
     elseif ($s.Kind -in 'Drain', 'Resume') { if ($Setting.Now -eq 'Down' -and $Plan.Nodes -contains $s.Node) { 'down' } }
-    # A rollback has nothing to do on a node that the plan has not yet evicted.
-    elseif ($Setting.Now -eq 'Down') { if ($Undo -and $first.To -eq 'none' -and $first.Number -gt [Math]::Max($Point, $Recorded)) { 'down' } }
     elseif ($s.Kind -eq 'Mode') { if ($wasReached -and $isRestored) { 'reset' } }
     # An update that is the very next change is ordinary progress: its node is drained, and must be resumed.
     elseif ($first.Restarts -and -not $wasReached -and $first.Number -gt [Math]::Max($Point, $Recorded) + 1) { 'updated' }
@@ -97,17 +106,6 @@ function Test-MayStayHome([hashtable]$Owner, [int]$Point) {
         if ($s.Changes[0].What -cne $Owner.What) { continue }
         if (Test-Restoring $s) { return $true }
         if (-not $Undo) { return $false }
-    }
-    $true
-}
-
-function Test-MayStayAway([hashtable]$Owner, [int]$Point) {
-    # True if the progress file shows that no move of the plan is in effect, and no step to roll back needs the role on its planned node.
-    if (-not $Progress.Marks.made -or $Owner.Course[0].Number -le $Point) { return $false }
-    foreach ($s in Get-DueStep $Point) {
-        $isFree = $s.UndoRestores -or (-not $s.Kind -and $s.UndoRequires.What -notcontains $Owner.What)
-        if ($Plan.AddsReplicas -and $s.OnPrimary) { $isFree = Get-OldPrimary $s.OnPrimary }
-        if (-not $isFree) { return $false }
     }
     $true
 }
@@ -152,11 +150,13 @@ function Resolve-Position([hashtable[]]$Settings) {
         $d.expected = $byName[$d.setting].Course[0].From
     }
     if ($Progress.Marks.finished) { $Run.Nearest = 0 } elseif ($recorded) { $Run.Nearest = $recorded }
+    if ($Undo) { $Run.Details = @(Format-DependentStep $Settings $Run.Nearest) }
 }
 
 function Register-Deviation([hashtable]$Setting, [string]$Kind) {
     $Setting.IsExcused = $true
     $s = Get-StepOfSetting $Setting
+    if ($Kind -eq 'away' -and $Deviations.AwayOwners -notcontains $Setting) { $Deviations.AwayOwners += $Setting }
     if ($Kind -eq 'reset') { $Deviations.ResetModes += $s }
     # A restart alone shows no update, so a step with a Signoff still runs, and asks.
     if ($Kind -eq 'updated' -and -not $s.Signoff) { Skip-Node $s }
@@ -210,8 +210,9 @@ function Enter-Plan([int]$Made) {
     # Records the position that was found. Ends the run, and returns false, if every node already has the update.
     Save-Position
     if ($Undo) { Skip-NeedlessMove $Made }
-    if ($Plan.AddsReplicas -and $Undo) { Use-OldPrimary $Made }
-    if ($Plan.NewNodes -and $Undo) { Use-OtherOldNode; Skip-LostNode }
+    if ($Plan.NewNodes -and $Undo) { Use-OtherOldNode }
+    Use-PresentOwner $Made
+    if ($Plan.HasPrimaryWork) { Use-PresentPrimary $Made }
     if ($Plan.IsDrTest) { Register-Test $Made }
     if ($Plan.HasWork) { $Run.IsWithin = Test-Partly $Changes[$Made] }
     $updates = @($Changes | Where-Object { $_.Restarts })

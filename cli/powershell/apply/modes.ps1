@@ -75,7 +75,10 @@ function Use-Primary([hashtable]$Work, [string]$Group) {
 
 function Enter-ModeStep([hashtable]$s, [bool]$IsCurrent) {
     $work = if ($Undo) { $s.Changes[0].UndoWork } else { $s.Changes[0].Work }
-    if ($Deviations.MovedGroups -contains $s.Group) { Use-Primary $work $s.Group }
+    if ($Deviations.MovedGroups -contains $s.Group) {
+        Use-Primary $work $s.Group
+        if ($Undo) { Skip-LostReplica $s.UndoRequires }
+    }
     if (-not $IsCurrent) { return }
 
     $action = @($work.Sql)[0]

@@ -137,6 +137,16 @@ function Format-LostListener {
     }
 }
 
+function Format-MisplacedSpn {
+    # A role that is not where the plan has it may run under the old account again.
+    $next = $Changes[$Run.Position].Step
+    $owners = $Run.Settings | Where-Object { $_.What -like 'Owner node of *' -and $_.What -ne 'Owner node of Cluster Group' }
+    $moved = $owners | Where-Object { $_.IsExcused -or $Result.differences.setting -contains $_.What }
+    if (-not $next.SpnHosts -or ($moved | Where-Object { $Plan.NewNodes -notcontains (Read-Setting $_) })) { return }
+    "Outage:           Windows logons to $($next.SpnHosts -join ' and ') fail until step $($next.Id) is done: $($next.Title)"
+    'To end it:        do that step now, as checklist.md describes, whatever else has to wait.'
+}
+
 function Format-Outage([bool]$IsStop) {
     if ($Plan.Listeners) { Format-LostListener }
     # An instance comes before the groups that it hosts.
@@ -151,6 +161,7 @@ function Format-Outage([bool]$IsStop) {
         elseif ($isWhole) { Format-Recovery $main }
         else { 'To end it:        fix the cause, and run: ' + (@($role.Group.Resource | ForEach-Object { "Start-ClusterResource -Name $(Format-Literal $_)" }) -join '; ') }
     }
+    if ($Plan.MovesSpns -and $IsStop) { Format-MisplacedSpn }
 }
 
 function Read-Outage([bool]$IsStop) {

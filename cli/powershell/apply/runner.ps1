@@ -293,7 +293,8 @@ function Find-Position($Settings) {
     # Returns how many changes are made. Ends the run if the cluster fits no point of the plan.
     Read-All $Settings
     $Run.IsRead = $true
-    if ($Plan.HasWayOut) { Register-Version $Plan.Installations.Role; Assert-Primary; Skip-UpdatedNode }
+    if ($Plan.HasWayOut) { Register-Reading }
+    if ($Plan.IsOneMove -and $Undo) { Use-PresentNode }
     $fitting = @()
     $least = $null
     foreach ($point in $Run.Earliest..$Changes.Count) {

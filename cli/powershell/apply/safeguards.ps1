@@ -144,6 +144,12 @@ function Assert-Placement([hashtable[]]$Due, [switch]$IsEarly) {
     Stop-Run 3 'A role has moved, and this is not safe where it runs now.'
 }
 
+function Use-PresentNode {
+    # The only step is a move. If it has run, its rollback starts wherever the role is now.
+    $move = $Changes[0]
+    if ($Run.HasHistory -and $move.Setting.Now -notin $move.From, 'none', $null) { $move.To = $move.Setting.Now }
+}
+
 function Find-Obstacle([hashtable]$Target) {
     # Why a person must not move the role to the target now.
     $node = $Target.Node
@@ -175,6 +181,7 @@ function Get-WayBack {
         $Run.IsStranded = $true
         "$($target.Role) cannot move back to $($target.Node) now:"
         $faults | ForEach-Object { Format-Fault $_ }
+        if ($Plan.AddsReplicas -and $Undo -and $target.Group) { Format-OtherHome $target }
         if ($faults.Count -eq 1 -and $faults[0].Bypass) { $faults[0].Bypass }
     }
 }

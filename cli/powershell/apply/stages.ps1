@@ -47,14 +47,15 @@ function Format-Changed([hashtable[]]$Changed, [int]$Most = $Changed.Count) {
 function Get-OtherWay([bool]$IsLocated, [bool]$IsTurn) {
     # The command for the opposite direction, with what it needs first.
     $cause = 'fix the cause above'
+    if ($Plan.ChangesNodes -and (Test-OtherWayOpen)) { $cause = '' }
     if (-not $Undo) { return Get-StagedRollback $(if (-not $IsLocated -and -not $IsTurn) { $cause } elseif ($Plan.HasWayOut) { Get-RollbackLimit }) }
-    $isFree = $IsTurn -or ($IsLocated -and $Run.Current.NoWayBack -and -not ($Plan.HasWayOut -and (Find-LostVoter)))
+    $isFree = $IsTurn -or -not $cause -or ($IsLocated -and $Run.Current.NoWayBack -and -not ($Plan.HasWayOut -and (Find-LostVoter)))
     if ($Run.Position -lt $Changes.Count) { "To go forward:    $(if (-not $isFree) { "$cause, then run: " })$(Format-Call)" }
 }
 
 function Get-StagedRollback([string]$First) {
     $begun = @($Steps | Where-Object { $_.Changes[0].Number -le $Run.Position })
-    $passed = $begun | Where-Object { $_.NoReturn } | Select-Object -Last 1
+    $passed = $Steps | Where-Object { $_.IsPassed -or ($_.NoReturn -and $begun -contains $_) } | Select-Object -Last 1
     if ($passed) { return "No rollback:      step $($passed.Id) was the point of no return." }
     $last = $begun | Where-Object { $_.NoWayBack } | Select-Object -Last 1
     if ($last -and $last -eq $begun[-1] -and -not $Run.IsWithin) { return "No rollback:      step $($last.Id) cannot be rolled back." }

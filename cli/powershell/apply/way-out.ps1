@@ -104,7 +104,7 @@ function Get-FailbackAdvice([hashtable]$s, [bool]$IsTemporary) {
     }
 
     if ($reasons) {
-        $offer = if ($Plan.IsDrTest -and $s.Group -and (Test-NodeDown $target.Node)) { Format-OtherHome $s }
+        $offer = if (($Plan.IsDrTest -or $Plan.AddsReplicas -and $Undo) -and $s.Group -and (Test-NodeDown $target.Node)) { Format-OtherHome $s }
         @{ Remark = @("Later:            $($s.Role) cannot move back to $($target.Node) now: $($reasons[0])."; $offer) }
     }
     elseif ($IsTemporary -and (-not $Undo -or (Test-MayStayHome $s.Changes[0].Setting $Run.Position))) { @{ Command = $target.Command } }
@@ -113,7 +113,8 @@ function Get-FailbackAdvice([hashtable]$s, [bool]$IsTemporary) {
 
 function Format-OtherHome([hashtable]$s) {
     $workload = @{ Role = $s.Role; Resource = $s.Group; IsGroup = $true }
-    $other = Get-Offer $workload | Where-Object { -not ($_.Upgrade -or $_.Restart -or $_.Repairs -or $_.IsBusy) } | Select-Object -First 1
+    $offers = Get-Offer $workload | Where-Object { $Plan.NewNodes -notcontains $_.Node }
+    $other = $offers | Where-Object { -not ($_.Upgrade -or $_.Restart -or $_.Repairs -or $_.IsBusy) } | Select-Object -First 1
     if ($other) { "Optional:         if $($other.Server) has the logins and jobs, it can take $($s.Role) until then. $(Get-OfferCommand $other)" }
 }
 
@@ -152,7 +153,7 @@ function Format-SilentCluster {
 
 function Format-LostVoter([string[]]$Said) {
     if (-not $Run.IsRead) { return }
-    try { Find-LostVoter | Where-Object { -not ($Said -like "*$($_.Problem).") } | ForEach-Object { Format-Fault $_ } }
+    try { Find-LostVoter | Where-Object { $Deviations.LostNodes -notcontains $_.Name -and -not ($Said -like "*$($_.Problem).") } | ForEach-Object { Format-Fault $_ } }
     catch { "Cannot read the nodes and the witness: $_" }
 }
 

@@ -124,6 +124,10 @@ function Add-Copy {
 
 function Start-WorkStep([hashtable]$s) {
     # Called once the step has passed all of its checks.
+    if ($s.FinalCheck -and -not $Undo -and -not $Preview -and -not $Progress.Marks["check ready $($s.Id)"]) {
+        Request-Confirmation "ready $($s.Id)" $s.FinalCheck
+        $Progress.Marks["check ready $($s.Id)"] = Get-Stamp
+    }
     if (-not $s.IsPause -and -not (Test-Restoring $s)) { Set-ModeAgain $s }
     if ($s.IsMove) { Start-Timer $s }
 }

@@ -49,11 +49,17 @@ pub(crate) struct Handover {
     pub(crate) step: usize,
 }
 
-/// A step whose rollback can run on another primary than the planned one.
+/// A step that can run, and be rolled back, on another primary than the planned one.
 pub(crate) struct PrimaryWork {
     pub(crate) role: String,
     pub(crate) group: String,
     pub(crate) primary: String,
-    /// The replica that the step adds.
-    pub(crate) new_replica: Option<String>,
+    /// The replica that must be a secondary for the step.
+    pub(crate) secondary: Option<String>,
+    /// Whether the step adds that replica.
+    pub(crate) is_new: bool,
+    /// Whether the step only sets an option of a replica, which no commit depends on.
+    pub(crate) is_option: bool,
+    /// The database that the step adds. Only the rollback of such a step can run elsewhere.
+    pub(crate) database: Option<String>,
 }

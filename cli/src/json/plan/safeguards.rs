@@ -22,6 +22,8 @@ pub(crate) struct PlanSafeguards {
     pub(crate) handover: Option<Handover>,
     /// The nodes that the plan adds.
     pub(crate) new_nodes: Vec<String>,
+    /// The nodes that it evicts.
+    pub(crate) old_nodes: Vec<String>,
     /// The roles whose listener one step removes, and a later one adds.
     pub(crate) roles_losing_listener: Vec<String>,
     pub(crate) workloads: Vec<WatchedWorkload>,
@@ -35,6 +37,10 @@ pub(crate) struct PlanSafeguards {
 impl PlanSafeguards {
     pub(crate) fn of(&self, step: &SimulatedPlanStepV1) -> &StepSafeguards {
         &self.steps[step.id - 1]
+    }
+
+    pub(crate) fn changes_nodes(&self) -> bool {
+        !self.new_nodes.is_empty() || !self.old_nodes.is_empty()
     }
 }
 
@@ -103,6 +109,12 @@ pub(crate) struct StepSafeguards {
     pub(crate) undo: Safeguards,
     pub(crate) routine: Option<Routine>,
     pub(crate) primary_work: Option<PrimaryWork>,
+    /// What the operator confirms right before the step.
+    pub(crate) final_check: Option<String>,
+    /// The names that refuse Windows logons until the step is done.
+    pub(crate) hosts_awaiting_spns: Vec<String>,
+    /// The new or evicted node that is all that the step changes.
+    pub(crate) passing_node: Option<String>,
     pub(crate) partners: Vec<RepairedPartner>,
     /// The workloads that are offline after the step, until a later one starts them.
     pub(crate) offline: Vec<String>,

@@ -1,14 +1,18 @@
-//! What the script of a plan with new servers must know: where it runs, and which steps it can roll back on any primary.
+//! What the script of a plan with new servers must know: where it runs, and which steps depend on no primary or on only one node.
 
 use callboard_validator::change::directory::DirectoryOperation;
-use callboard_validator::change::{GroupOperation, Kind, ReplicaOperation, Setting, SqlOption, Value};
+use callboard_validator::change::{
+    GroupOperation, Key, Kind, LiveCluster, ReplicaOperation, Setting, SqlOption, Value,
+};
+use callboard_validator::words::names::same_name;
 
 use super::setting_changes;
 use crate::json::routine::{Handover, PrimaryWork};
 use crate::plan::planner::Plan;
 use crate::plan::planner::databases::DatabaseUpgrade;
 use crate::plan::planner::rehearsal::conditions::roles_owned_by;
-use crate::plan::planner::step::{Lifecycle, PlanStep, SettingChange};
+use crate::plan::planner::services::{availability_group_name, primary_of};
+use crate::plan::planner::step::{Lifecycle, PlanStep, SettingChange, owning_object};
 
 /// Returns the node that a change evicts or stops.
 pub(super) fn leaving_node(change: &SettingChange) -> Option<&String> {
@@ -27,14 +31,26 @@ pub(super) fn find_handover(plan: &Plan) -> Option<Handover> {
         return None;
     }
 
+    let second = new.into_iter().next()?;
+    let windows_of = |cluster: &LiveCluster, node: &str| {
+        Some(cluster.estate().cluster.nodes[cluster.node(node).ok()?].windows)
+    };
+    let is_newer = old
+        .iter()
+        .all(|node| windows_of(&plan.initial_cluster, node) < windows_of(&plan.final_cluster, &second));
+    let mut steps = plan.steps.iter().map(|rehearsed| &rehearsed.step);
+    let done = if is_newer {
+        // A cluster in mixed mode is managed from a node with the newer Windows.
+        steps.position(|step| step.cluster_before().node(&second).is_ok())
+    } else {
+        steps.position(|step| step.changes.iter().any(|change| leaving_node(change).is_some()))
+    };
+
     Some(Handover {
         // The progress file should survive the loss of the primary.
         first: old.into_iter().min_by_key(|node| roles_owned_by(&plan.initial_cluster, node).len())?,
-        second: new.into_iter().next()?,
-        step: 1 + plan
-            .steps
-            .iter()
-            .position(|step| step.step.changes.iter().any(|change| leaving_node(change).is_some()))?,
+        second,
+        step: done? + 1,
     })
 }
 
@@ -47,25 +63,53 @@ pub(super) fn describe_handover(Handover { first, second, step }: Handover) -> S
 
 /// Names what must be ready at the failover to a new server: a last backup, and somebody to move the SPNs.
 pub(super) fn preparations(plan: &Plan) -> Vec<String> {
-    if new_replicas(plan).is_empty() {
+    if !setting_changes(plan).any(adds_replica) {
         return Vec::new();
     }
 
     let mut all = Vec::new();
-    for (number, step) in (1..).zip(plan.steps.iter().map(|rehearsed| &rehearsed.step)) {
-        for DatabaseUpgrade { resource, from, .. } in step.database_upgrades() {
-            all.push(format!(
-                "Right before step {number}, back up the databases of {resource}. Afterwards only these backups lead \
-                 back to SQL Server {from}, without the later commits."
-            ));
-        }
-        for host in step.changes.iter().filter_map(host_awaiting_spns) {
-            all.push(format!(
-                "Have somebody ready to do step {number} at once: Windows logons to {host} fail until its SPNs have moved."
-            ));
-        }
+    for (number, rehearsed) in (1..).zip(&plan.steps) {
+        all.extend(ask_for_backups(&rehearsed.step, &format!("Right before step {number}")));
+        all.extend(ask_for_helper(&rehearsed.step, number));
     }
     all
+}
+
+/// Returns what the script has confirmed before a failover to a new replica, which would otherwise begin whenever the
+/// seeding happens to end.
+pub(super) fn final_check(plan: &Plan, number: usize) -> Option<String> {
+    let step = &plan.steps[number - 1].step;
+    let Setting::Owner(role) = &step.last_change().setting else { return None };
+    let group = availability_group_name(step.cluster_after().availability_group_in_role(role)?);
+    let primary = primary_of(step.cluster_after(), group)?;
+    if !plan.changes_settings() || plan.initial_cluster.find_replica(group, primary).is_ok() {
+        return None;
+    }
+
+    let mut all = ask_for_backups(step, "Right before this failover");
+    all.extend(plan.steps.get(number).into_iter().flat_map(|next| ask_for_helper(&next.step, number + 1)));
+    (!all.is_empty()).then(|| all.join(" "))
+}
+
+fn ask_for_backups(step: &PlanStep, time: &str) -> Vec<String> {
+    let describe = |DatabaseUpgrade { resource, from, .. }| {
+        format!(
+            "{time}, back up the databases of {resource}. Afterwards only these backups lead back to SQL Server {from}, \
+             without the later commits."
+        )
+    };
+    step.database_upgrades().into_iter().map(describe).collect()
+}
+
+fn ask_for_helper(step: &PlanStep, number: usize) -> impl Iterator<Item = String> {
+    hosts_awaiting_spns(step).into_iter().map(move |host| {
+        format!("Have somebody ready to do step {number} at once: Windows logons to {host} fail until its SPNs have moved.")
+    })
+}
+
+/// Lists the names that refuse Windows logons until a step has moved their SPNs.
+pub(super) fn hosts_awaiting_spns(step: &PlanStep) -> Vec<String> {
+    step.changes.iter().filter_map(host_awaiting_spns).cloned().collect()
 }
 
 fn host_awaiting_spns(change: &SettingChange) -> Option<&String> {
@@ -75,53 +119,65 @@ fn host_awaiting_spns(change: &SettingChange) -> Option<&String> {
     servers.any(|server| server.refuses_tickets_of(from)).then_some(host)
 }
 
-/// Lists the replicas that a plan adds, each as its group and its server.
-pub(super) fn new_replicas(plan: &Plan) -> Vec<[&String; 2]> {
-    setting_changes(plan).filter_map(added_replica).collect()
+fn adds_replica(change: &SettingChange) -> bool {
+    matches!(&change.setting, Setting::ReplicaTaskDone(task) if matches!(task.operation, ReplicaOperation::Add(_)))
 }
 
-fn added_replica(change: &SettingChange) -> Option<[&String; 2]> {
-    let Setting::ReplicaTaskDone(task) = &change.setting else { return None };
-    matches!(task.operation, ReplicaOperation::Add(_)).then_some([&task.availability_group, &task.replica])
+/// Returns the node that is all that a step works on, if the plan adds or evicts that node.
+pub(super) fn passing_node(step: &PlanStep, plan: &Plan) -> Option<String> {
+    let (Kind::Node, node) = owning_object(&step.last_change().setting) else { return None };
+    let is_own_work = |change: &SettingChange| {
+        owning_object(&change.setting) == (Kind::Node, node) && !matches!(change.setting, Setting::Node(_))
+    };
+    let is_passing =
+        [&plan.initial_cluster, &plan.final_cluster].iter().any(|cluster| cluster.node(node).is_err());
+
+    let is_upgrade = step.changes.iter().any(|change| change.setting.serviced_node().is_some());
+    (is_passing && !is_upgrade && step.changes.iter().all(is_own_work)).then(|| node.to_owned())
 }
 
-/// Describes a step whose rollback is right on any old replica that has become the primary. It does so only for a group
-/// that gets a replica, because seeding and testing leave days for a failover.
-pub(super) fn primary_work(step: &PlanStep, new_replicas: &[[&String; 2]]) -> Option<PrimaryWork> {
+/// Describes a step that is right on another primary too. It leaves out a step that needs the writable copy of a
+/// database, restarts an instance, or works on the instance of the primary itself.
+pub(super) fn primary_work(step: &PlanStep) -> Option<PrimaryWork> {
     let change = step.changes.iter().find(|change| change.lifecycle == Lifecycle::Kept)?;
-    let group = group_of_portable_work(&change.setting)
-        .filter(|group| new_replicas.iter().any(|[own, _]| own == group))?;
-    let view =
-        change.cluster_after.availability_group(group).filter(|view| view.clustered_primary().is_none())?;
+    let (Kind::Resource, group) = owning_object(&change.setting) else { return None };
+    let primary = primary_of(&change.cluster_after, group)?;
+    if change.cluster_after.availability_group(group)?.clustered_primary().is_some() {
+        return None;
+    }
 
-    Some(PrimaryWork {
+    let work = PrimaryWork {
         role: change.role()?.to_owned(),
-        group: group.clone(),
-        primary: view.estate.replicas[view.primary()].server_name.clone(),
-        new_replica: added_replica(change).map(|[_, server]| server.clone()),
-    })
-}
-
-/// Leaves out the work on one instance, and a rollback that needs the writable copy or the backups of one.
-fn group_of_portable_work(setting: &Setting) -> Option<&String> {
-    if let Setting::GroupTaskDone(task) = setting {
+        group: group.to_owned(),
+        primary: primary.to_owned(),
+        secondary: None,
+        is_new: adds_replica(change),
+        is_option: false,
+        database: None,
+    };
+    if let Setting::GroupTaskDone(task) = &change.setting {
         use GroupOperation::*;
-        return match task.operation {
+        return match &task.operation {
             Create(_) | Drop(_) | RemoveDatabase(_) => None,
-            AddDatabase(_)
-            | SetOption { .. }
+            AddDatabase(name) => Some(PrimaryWork { database: Some(name.clone()), ..work }),
+            SetOption { .. }
             | AddListener(_)
             | RemoveListener(_)
             | AddAddress { .. }
             | RemoveAddress { .. }
-            | SetPort { .. } => Some(&task.availability_group),
+            | SetPort { .. } => Some(work),
         };
     }
 
-    let Setting::ReplicaTaskDone(task) = setting else { return None };
+    use ReplicaOperation::*;
+    let Setting::ReplicaTaskDone(task) = &change.setting else { return None };
     match task.operation {
-        ReplicaOperation::Add(_) | ReplicaOperation::SetMode { .. } => Some(&task.availability_group),
-        ReplicaOperation::SetEstateKey { key, .. } => SqlOption::of(key).map(|_| &task.availability_group),
-        ReplicaOperation::Remove(_) | ReplicaOperation::Synchronize(_) | ReplicaOperation::Supply(_) => None,
+        SetMode { .. } => Some(work),
+        SetEstateKey { key, .. } if SqlOption::of(key).is_some() => {
+            Some(PrimaryWork { is_option: true, ..work })
+        }
+        SetEstateKey { key: Key::ReplicaAccount, .. } | Synchronize(_) => None,
+        Add(_) | Remove(_) | SetEstateKey { .. } | Supply(_) => (!same_name(&task.replica, primary))
+            .then(|| PrimaryWork { secondary: Some(task.replica.clone()), ..work }),
     }
 }

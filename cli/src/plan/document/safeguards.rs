@@ -44,30 +44,36 @@ fn find(plan: &Plan, reads_sql: bool) -> PlanSafeguards {
 
     let initial = &plan.initial_cluster;
     let retired = plan.workloads.offline(&plan.final_cluster);
-    let new_replicas = migration::new_replicas(plan);
     let both = forward.into_iter().zip(undo.into_iter().rev());
-    let steps = Vec::from_iter(plan.steps.iter().zip(both).map(|(rehearsed, (forward, undo))| {
-        let routine = routine_of(&rehearsed.step, initial);
-        StepSafeguards {
-            forward,
-            undo,
-            warning_results: routine
-                .iter()
-                .flat_map(|one| warning_results(rehearsed, one, initial))
-                .collect(),
-            routine,
-            primary_work: migration::primary_work(&rehearsed.step, &new_replicas),
-            partners: installations::repaired_partners(&rehearsed.step),
-            offline: plan
-                .workloads
-                .offline(rehearsed.step.cluster_after())
-                .difference(&retired)
-                .cloned()
-                .collect(),
-            stands_alone: stands_alone(&rehearsed.step),
-            keeps_targets: keeps_targets(&rehearsed.step),
-        }
-    }));
+    let steps =
+        Vec::from_iter((1..).zip(&plan.steps).zip(both).map(|((number, rehearsed), (forward, undo))| {
+            let routine = routine_of(&rehearsed.step, initial);
+            StepSafeguards {
+                forward,
+                undo,
+                warning_results: routine
+                    .iter()
+                    .flat_map(|one| warning_results(rehearsed, one, initial))
+                    .collect(),
+                routine,
+                primary_work: plan
+                    .changes_settings()
+                    .then(|| migration::primary_work(&rehearsed.step))
+                    .flatten(),
+                final_check: migration::final_check(plan, number),
+                hosts_awaiting_spns: migration::hosts_awaiting_spns(&rehearsed.step),
+                passing_node: migration::passing_node(&rehearsed.step, plan),
+                partners: installations::repaired_partners(&rehearsed.step),
+                offline: plan
+                    .workloads
+                    .offline(rehearsed.step.cluster_after())
+                    .difference(&retired)
+                    .cloned()
+                    .collect(),
+                stands_alone: stands_alone(&rehearsed.step),
+                keeps_targets: keeps_targets(&rehearsed.step),
+            }
+        }));
 
     // A healthy secondary may be the very goal of a plan that changes settings.
     let is_maintenance = !plan.changes_settings();
@@ -82,7 +88,8 @@ fn find(plan: &Plan, reads_sql: bool) -> PlanSafeguards {
         restarted,
         voters: steady_voters(plan),
         handover: migration::find_handover(plan),
-        new_nodes: new_nodes(plan),
+        new_nodes: nodes_only_in(&plan.final_cluster, initial),
+        old_nodes: nodes_only_in(initial, &plan.final_cluster),
         roles_losing_listener: setting_changes(plan)
             .filter_map(|change| role_losing_listener(change, plan))
             .collect(),
@@ -93,9 +100,9 @@ fn find(plan: &Plan, reads_sql: bool) -> PlanSafeguards {
     }
 }
 
-fn new_nodes(plan: &Plan) -> Vec<String> {
-    let mut nodes = plan.final_cluster.description().names(Kind::Node);
-    nodes.retain(|node| plan.initial_cluster.node(node).is_err());
+fn nodes_only_in(cluster: &LiveCluster, other: &LiveCluster) -> Vec<String> {
+    let mut nodes = cluster.description().names(Kind::Node);
+    nodes.retain(|node| other.node(node).is_err());
     nodes
 }
 
@@ -116,7 +123,8 @@ fn steady_voters(plan: &Plan) -> Voters {
     let stays =
         |setting: Setting, values: &[Value]| stages().all(|stage| values.contains(&stage.read(&setting)));
 
-    let mut nodes = [initial.description().names(Kind::Node), new_nodes(plan)].concat();
+    let mut nodes =
+        [initial.description().names(Kind::Node), nodes_only_in(&plan.final_cluster, initial)].concat();
     nodes.retain(|node| stays(Setting::Node(node.clone()), &[Value::UP, Value::PAUSED, Value::None]));
 
     let quorum = initial.read(&Setting::Witness);

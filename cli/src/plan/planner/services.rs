@@ -92,7 +92,7 @@ pub(crate) fn sql_instance_name(cluster: &LiveCluster, resource: &str) -> Option
 }
 
 /// Returns the server name of a group's primary.
-pub(super) fn primary_of<'a>(cluster: &'a LiveCluster, group: &str) -> Option<&'a str> {
+pub(crate) fn primary_of<'a>(cluster: &'a LiveCluster, group: &str) -> Option<&'a str> {
     cluster.availability_group(group).map(|view| view.estate.replicas[view.primary()].server_name.as_str())
 }
 

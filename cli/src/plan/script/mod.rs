@@ -9,7 +9,7 @@ pub(crate) mod verify;
 use std::collections::BTreeSet;
 
 use self::header::Detail;
-use self::unused::UsedFunctions;
+use self::unused::{UsedFunctions, without_dead_lines};
 use super::commands::SET_SHARE_WITNESS_COMMAND;
 use super::commands::sql::read_call;
 use super::summary::ChangeSummary;
@@ -51,7 +51,8 @@ const DR_TEST_FUNCTIONS: &str = include_str!("../../../powershell/apply/dr-test.
 const OPTIONAL_FUNCTIONS: &[&str] = &[
     include_str!("../../../powershell/apply/outages.ps1"),
     include_str!("../../../powershell/apply/handover.ps1"),
-    include_str!("../../../powershell/apply/new-servers.ps1"),
+    include_str!("../../../powershell/apply/lost-nodes.ps1"),
+    include_str!("../../../powershell/apply/moved-roles.ps1"),
     include_str!("../../../powershell/apply/versions.ps1"),
     include_str!("../../../powershell/apply/builds.ps1"),
     include_str!("../../../powershell/apply/package-checks.ps1"),
@@ -97,10 +98,17 @@ pub(crate) fn render_script(plan: &PlanV1) -> String {
     };
 
     let full = with_header(Detail::Commands, &body);
-    // Neither the header, which repeats the plan, nor a heading may be the reason why a script is too long.
+    // Neither the header, which repeats the plan, nor a heading, nor a line for other kinds of plan may be the
+    // reason why a script is too long.
     if (SIZE_LIMIT..2 * SIZE_LIMIT).contains(&full.len()) {
         let bare = without_headings(&body);
-        let forms = [(Detail::Values, &body), (Detail::Titles, &body), (Detail::Titles, &bare)];
+        let live = without_dead_lines(&bare, &plan_to_powershell(plan, &summary).join("\n"));
+        let forms = [
+            (Detail::Values, &body),
+            (Detail::Titles, &body),
+            (Detail::Titles, &bare),
+            (Detail::Titles, &live),
+        ];
         let mut shorter = forms.into_iter().map(|(detail, body)| with_header(detail, body));
         return shorter.find(|script| script.len() < SIZE_LIMIT).unwrap_or(full);
     }
@@ -194,7 +202,9 @@ fn has_progress_file(plan: &PlanV1) -> bool {
 fn has_way_out(plan: &PlanV1) -> bool {
     let safeguards = &plan.safeguards;
     let restarts = plan.steps.iter().flat_map(|step| &step.changes).any(|change| change.read.reads_update());
-    has_work(plan) || restarts || plan.steps.len() > 1 && !safeguards.targets.is_empty()
+    let replaces_node = !safeguards.new_nodes.is_empty() && !safeguards.old_nodes.is_empty();
+    let can_be_disturbed = !safeguards.targets.is_empty() || replaces_node;
+    has_work(plan) || restarts || plan.steps.len() > 1 && can_be_disturbed
 }
 
 /// Returns whether a step moves or restarts a role with databases.
@@ -278,6 +288,9 @@ fn plan_to_powershell(plan: &PlanV1, summary: &ChangeSummary<'_>) -> Vec<String>
     lines.extend(has_stages(plan).then(|| "    HasStages = $true".to_owned()));
     if has_way_out(plan) {
         lines.extend(safeguards::way_out_entries(&plan.safeguards));
+    } else if matches!(&plan.safeguards.steps[..], [only] if matches!(only.routine, Some(Routine::Move { .. })))
+    {
+        lines.push("    IsOneMove = $true".to_owned());
     }
 
     if has_way_out(plan) || moves_databases(plan) {

@@ -41,10 +41,12 @@ pub(super) fn check_flags(plan: &PlanV1) -> impl Iterator<Item = String> {
         |step: &StepSafeguards| matches!(step.routine, Some(Routine::Drain { .. } | Routine::Resume { .. }));
 
     let flags = [
-        ("AddsReplicas", steps.iter().any(|step| step.primary_work.is_some())),
+        ("AddsReplicas", steps.iter().flat_map(|step| &step.primary_work).any(|work| work.is_new)),
+        ("HasPrimaryWork", steps.iter().any(|step| step.primary_work.is_some())),
         ("ChecksBuilds", names_update && !installations.is_empty()),
         ("HasDowntime", steps.iter().any(|step| !step.offline.is_empty())),
         ("HasPartners", steps.iter().any(|step| !step.partners.is_empty())),
+        ("MovesSpns", steps.iter().any(|step| !step.hosts_awaiting_spns.is_empty())),
         ("PausesNodes", steps.iter().any(is_pause)),
     ];
     flags.into_iter().filter(|(_, is_set)| *is_set).map(|(key, _)| format!("    {key} = $true"))
@@ -52,13 +54,16 @@ pub(super) fn check_flags(plan: &PlanV1) -> impl Iterator<Item = String> {
 
 /// Renders the entries of `$Plan` with which a script finds its way out of a disturbed run.
 pub(super) fn way_out_entries(safeguards: &PlanSafeguards) -> Vec<String> {
-    let PlanSafeguards { voters, restarted, new_nodes, roles_losing_listener, .. } = safeguards;
+    let PlanSafeguards { voters, restarted, new_nodes, old_nodes, roles_losing_listener, .. } = safeguards;
     let mut lines =
         vec!["    HasWayOut = $true".to_owned(), format!("    Nodes     = {}", list_literal(&voters.nodes))];
     if voters.witness.is_some() {
         lines.push(format!("    {}", text_entries([("Witness  ", voters.witness.as_ref())])));
     }
-    for (key, names) in [("NewNodes ", new_nodes), ("Listeners", roles_losing_listener)] {
+    lines.extend(safeguards.changes_nodes().then(|| "    ChangesNodes = $true".to_owned()));
+    for (key, names) in
+        [("NewNodes ", new_nodes), ("OldNodes ", old_nodes), ("Listeners", roles_losing_listener)]
+    {
         lines.extend((!names.is_empty()).then(|| format!("    {key} = {}", list_literal(names))));
     }
     if !restarted.is_empty() {
@@ -82,8 +87,10 @@ fn primary_work_entries(work: &PrimaryWork) -> String {
         ("Role", Some(&work.role)),
         ("Group", Some(&work.group)),
         ("Primary", Some(&work.primary)),
-        ("Server", work.new_replica.as_ref()),
-    ])
+        ("Server", work.secondary.as_ref()),
+        ("Database", work.database.as_ref()),
+    ]) + &flag(work.is_new, "IsNew")
+        + &flag(work.is_option, "IsOption")
 }
 
 /// Renders the kind of a routine step, its objects, and the directions in which it restores something.
@@ -117,8 +124,21 @@ fn join_positions(targets: &[usize]) -> String {
 }
 
 pub(super) fn step_entries(safeguards: &StepSafeguards) -> impl Iterator<Item = String> {
-    let StepSafeguards { forward, undo, offline, primary_work, .. } = safeguards;
+    let StepSafeguards {
+        forward,
+        undo,
+        offline,
+        primary_work,
+        passing_node,
+        final_check,
+        hosts_awaiting_spns,
+        ..
+    } = safeguards;
     let lists = [
+        final_check.as_ref().map(|task| text_entries([("FinalCheck", Some(task))])),
+        (!hosts_awaiting_spns.is_empty())
+            .then(|| format!("SpnHosts = {}", list_literal(hosts_awaiting_spns))),
+        passing_node.as_ref().map(|node| text_entries([("OnNode", Some(node))])),
         (!offline.is_empty()).then(|| format!("Offline = {}", list_literal(offline))),
         table_list("OnPrimary", primary_work.iter().map(primary_work_entries)),
         table_list("Moves", forward.moves.iter().map(move_entries)),

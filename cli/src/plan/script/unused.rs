@@ -1,4 +1,5 @@
-//! Leaves out of a script the functions that its plan never calls. A function that stays is never altered.
+//! Leaves out of a script the functions that its plan never calls. A function that stays is altered only if the
+//! script would otherwise be too long.
 //!
 //! A function stays if the plan, or code that stays, names it. A name does not count in a comment, or on a line such as
 //! `if ($Plan.IsFix) { Clear-Own }` if the plan has no entry `IsFix`. So the templates must spell out the name of each
@@ -52,6 +53,24 @@ impl<'a> UsedFunctions<'a> {
         let kept: String = split_items(template).into_iter().filter(is_kept).map(|item| item.text).collect();
         kept.trim_end().to_owned() + "\n"
     }
+}
+
+/// Drops each statement of one line that runs only with an entry that `plan` lacks, unless an `else` follows it.
+pub(super) fn without_dead_lines(code: &str, plan: &str) -> String {
+    let plan_words = BTreeSet::from_iter(words(plan));
+    let lines = Vec::from_iter(code.split_inclusive('\n'));
+
+    let mut kept = String::new();
+    for (at, line) in lines.iter().enumerate() {
+        let is_dead = required_entry(line.trim_start()).is_some_and(|entry| !plan_words.contains(entry));
+        let is_whole =
+            line.trim_end().ends_with('}') && line.matches('{').count() == line.matches('}').count();
+        let has_else = lines.get(at + 1).is_some_and(|next| next.trim_start().starts_with("else"));
+        if !is_dead || !is_whole || has_else {
+            kept += line;
+        }
+    }
+    kept
 }
 
 /// Splits a template into items. Each begins in the first column, and includes the empty lines after it.
@@ -135,6 +154,14 @@ Invoke-Plan
         assert_eq!(used_by("Read-NodeWeight"), ["Invoke-Plan", "Say"]);
         assert_eq!(used_by("IsFix = $true"), ["Clear-Own", "Invoke-Plan", "Say"]);
         assert_eq!(used_by("{ Read-Node }"), ["Find-Node", "Invoke-Plan", "Read-Node", "Say"]);
+    }
+
+    #[test]
+    fn only_a_whole_statement_behind_a_missing_entry_is_dropped() {
+        let live =
+            "if ($Plan.IsFix) {\n    1\n}\nif ($Plan.IsFix) { 2 }\nelse { 3 }\nif ($Plan.HasWork) { 4 }\n";
+        let code = format!("    if ($Plan.IsFix -and $Undo) {{ Clear-Own }}\n{live}");
+        assert_eq!(without_dead_lines(&code, "HasWork = $true"), live);
     }
 
     #[test]
