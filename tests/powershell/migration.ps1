@@ -158,3 +158,15 @@ function Test-WaitingNode {
     function Get-ClusterResource { Get-ClusterGroup }
     Assert-Said '^STOPPED.*\nOutage: .*quorum'
 }
+
+# This script fits Configuration Manager only without the lines for other kinds of plan.
+function Test-ShortenedScript {
+    Set-Content estate/desired.toml ((Import-LivedIn fci) -replace '(?m)^name = "SQL Server \(FIN\)"\r?\ntype = .*', "`$0`npossible-owners = ['NODE1']")
+    Invoke-Callboard plan estate/estate.toml estate/desired.toml -o plan.json
+    Invoke-Callboard apply plan.json --backend script
+
+    $script = Get-Content -Raw apply.ps1
+    Assert-Same "$($script.Length -lt 50000) $($script -match 'Assert-Work')" 'True False'
+    Assert-Said '^DONE\.'
+    Assert-Said '^UNDONE\.' @{ Undo = $true }
+}

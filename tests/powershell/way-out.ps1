@@ -325,10 +325,11 @@ function Test-OtherHomeNode {
 
     # Commits need not wait for the DR site while N1 is down.
     Move-Role N2
-    Assert-Same (Invoke-Advice (Invoke-Once -Undo).message) 1
+    Assert-End (Invoke-Once -Undo) 0 '^UNDONE, but N1'
     Assert-Same (@(Get-Mode) -like 'N3 AVAIL*') 'N3 AVAILABILITY_MODE ASYNCHRONOUS_COMMIT'
 
     Start-Node N1
+    Assert-End (Invoke-Once -Undo) 0 '(?s)^UNDONE\.(?!.*\] FAILOVER)'
     $result = Invoke-Once
     Assert-End $result 3 'To move Orders back to N1'
     $null = Invoke-Advice $result.message

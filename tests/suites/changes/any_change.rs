@@ -44,3 +44,45 @@ fn slow_the_script_names_outages_and_restarts_and_ends_its_rollback() {
 fn slow_clustered_instances_move_to_new_nodes() {
     assert_passes("Test-ClusteredMigration");
 }
+
+fn assert_disturbed_runs(calls: &str) {
+    run_script_or_skip(&TestFolder::between("", ""), &format!(". $env:TESTS/disturbed.ps1; {calls}"));
+}
+
+#[test]
+#[ignore = "slow: in .ci/run"]
+fn slow_a_migration_ends_without_its_lost_old_servers() {
+    assert_disturbed_runs("Test-LossAfterFailover");
+}
+
+#[test]
+#[ignore = "slow: in .ci/run"]
+fn slow_a_rollback_sends_no_role_back_to_where_the_plan_had_it() {
+    assert_disturbed_runs("Test-ThirdNode; Test-SingleMove");
+}
+
+#[test]
+#[ignore = "long: in .ci/full"]
+fn a_migration_that_is_disturbed_around_its_failover_ends_or_rolls_back() {
+    assert_disturbed_runs(
+        "Test-LossBeforeFailover; Test-EarlyFailover; Test-LostNewPrimary; Test-SameVersion",
+    );
+}
+
+#[test]
+#[ignore = "long: in .ci/full"]
+fn clustered_instances_move_or_return_although_a_node_is_lost() {
+    assert_disturbed_runs("Test-LostInstanceNode");
+}
+
+#[test]
+#[ignore = "long: in .ci/full"]
+fn routing_lists_basic_groups_and_a_newer_windows_migrate() {
+    assert_disturbed_runs("Test-RoutingLists; Test-BasicGroup; Test-MixedMode");
+}
+
+#[test]
+#[ignore = "slow: in .ci/run"]
+fn slow_a_script_without_its_unreachable_lines_fits_and_runs() {
+    assert_passes("Test-ShortenedScript");
+}

@@ -48,8 +48,7 @@ done
 
 #> READY  14 steps, with an outage, no full rollback
 #> NOT READY  blocked by a safety check; do not run this plan
-#> Problem  The step "Add the replica N4 to Ord" cannot be done: this release of SQL Server allows 3 synchronous replicas in a group.
-#>          SQL Server 2017 cannot follow 2019: an older version cannot open the databases (error 948).
+#> Problem  SQL Server 2017 cannot follow 2019: an older version cannot open the databases (error 948).
 ## Nobody is told to register an SPN that the next step registers
 pair > now.toml
 pair -e 's/N1/N3/g; s/N2/N4/g; s/svc-old/svc-new/; s/ORDLSN/APPDB/g' > desired.toml
@@ -65,9 +64,9 @@ plan_titles
 #>   Create the account svc-new in Active Directory
 #>   Add the node N3
 #>   Move the role Cluster Group to N3
+#>   Add the replica N3 to Ord
 #>   Remove the listener ORDLSN from Ord
 #>   Add the listener APPDB to Ord
-#>   Add the replica N3 to Ord
 #>   Fail Ord over to N3
 #>   Register the SPNs of APPDB on svc-new
 #>   Remove the replica N1 from Ord
@@ -279,3 +278,133 @@ callboard plan now.toml desired.toml | grep -c persistent-state
 #>   "not_included": [
 #>     "Left out, and not rehearsed: change persistent-state of resource Ord IP to 0; to stop or start a resource, change its `state`."
 #> 1
+
+## A new system drive names the log of Agent and the default folders, also in the rollback
+cp "$PROJECT/tests/fixtures/migration/instance.toml" now.toml
+paths() {
+    callboard plan now.toml desired.toml --format checklist | grep -oE '^## Rollback steps|log path of Agent|(Once|While) SQL Server is online.* each node'
+}
+sed 's/E:/K:/g' now.toml > desired.toml && paths
+#> log path of Agent
+#> Once SQL Server is online again, give these their new path if they still have the old one: the error log of Agent (sp_set_sqlagent_properties @errorlog_file), without which Agent does not start; the default folders (DefaultData, DefaultLog and BackupDirectory); and SQLDataRoot in the registry of each node
+#> ## Rollback steps
+#> Once SQL Server is online again, give these their old path if they still have the new one: the error log of Agent (sp_set_sqlagent_properties @errorlog_file), without which Agent does not start; the default folders (DefaultData, DefaultLog and BackupDirectory); and SQLDataRoot in the registry of each node
+echo 'A new disk:' && sed 's/E:/K:/g; s/"Root"/"New root"/' now.toml > desired.toml && paths
+#> A new disk:
+#> While SQL Server is online, give these their new path if they still have the old one: the error log of Agent (sp_set_sqlagent_properties @errorlog_file), without which Agent does not start; the default folders (DefaultData, DefaultLog and BackupDirectory); and SQLDataRoot in the registry of each node
+#> ## Rollback steps
+#> While SQL Server is online, give these their old path if they still have the new one: the error log of Agent (sp_set_sqlagent_properties @errorlog_file), without which Agent does not start; the default folders (DefaultData, DefaultLog and BackupDirectory); and SQLDataRoot in the registry of each node
+echo 'Only the user databases:' && sed 's/F:/K:/g' now.toml > desired.toml && paths
+#> Only the user databases:
+#> ## Rollback steps
+
+## A basic group cannot keep a secondary while its servers are replaced, and the refusal says so once
+pair -e 's/databases = .*"Archive"\]/basic = true, databases = ["Sales"]/' > now.toml
+sed 's/N1/N3/g; s/N2/N4/g' now.toml > desired.toml
+callboard plan now.toml desired.toml | labelled Verdict Problem
+#> NOT READY  blocked by a safety check; do not run this plan
+#> Problem  Ord has no secondary while a new one is seeded, in any order of steps, because a basic AG has at most two replicas. If the primary is lost meanwhile, only backups remain. Take backups before each removal, and accept this with `--override`. To keep a standby throughout, use log shipping to the new servers instead.
+
+## Replicas that name each other in their routing lists can all be added again
+gzip -dc "$PROJECT/tests/tables/lived-in/shop.json.gz" > shop.json
+callboard import shop.json -o . > /dev/null && mv estate.toml now.toml
+sed -E 's/SHOP([12]|RPT)/NEW\1/g; /^node-id/d' now.toml > desired.toml
+callboard plan now.toml desired.toml | labelled Rollback
+callboard plan now.toml desired.toml --format checklist | sed -n '/^## Rollback steps/,$p' | grep -oE "(ADD|MODIFY) REPLICA ON N'SHOP[^;]*LIST = \([^)]*\)" | sed 's/ WITH.*LIST//'
+#> Rollback steps 15 to 17 can be rolled back only in part
+#> ADD REPLICA ON N'SHOP2' = (N'SHOPRPT')
+#> ADD REPLICA ON N'SHOP1' = (N'SHOPRPT', N'SHOP2')
+#> MODIFY REPLICA ON N'SHOP2' = (N'SHOPRPT', N'SHOP1')
+
+## An account that leaves the file loses the SPNs of a name that stays, or of its old port
+pair > now.toml
+migration='s/N1/N3/g; s/N2/N4/g; s/svc-old/svc-new/'
+pair -e "$migration" -e 's/, "MSSQLSvc.ORDLSN[^"]*"//' > desired.toml
+plan_titles | grep -E 'READY|Fail|SPN'
+pair -e "$migration" -e 's/dns-name = "ORDLSN"/&, port = 1500/; s/ORDLSN.corp.example:1433/ORDLSN.corp.example:1500/' > desired.toml
+plan_titles DEL005 | grep -E 'READY|Fail|SPN'
+#> READY  12 steps, with an outage, no full rollback
+#>   Fail Ord over to N3
+#>   Remove the SPNs of ORDLSN from svc-old
+#> READY  14 steps, with an outage, no full rollback
+#>   Fail Ord over to N3
+#>   Register the SPNs of ORDLSN on svc-new
+#>   Remove old SPNs from the account svc-old
+
+## The SPNs of another service move when that service gets its account
+with_web() {
+    pair -e "/name = \"N[12]\", subnet/s/service = \[/&{ name = 'Web', start-type = 'Automatic', account = 'CORP\\\\$1' }, /" \
+        -e "/^account = /a { name = '$1', service-principal-name = ['HTTP/N1.corp.example', 'HTTP/N2.corp.example'] },"
+}
+with_web web-old > now.toml
+with_web web-new > desired.toml
+plan_titles
+#> UNKNOWN  whether the plan is safe: 5 steps, outage unknown, can be rolled back
+#>   Create the account web-new in Active Directory
+#>   Run Web on N1 as CORP\\web-new
+#>   Move the SPNs of N1 from web-old to web-new
+#>   Run Web on N2 as CORP\\web-new
+#>   Move the SPNs of N2 from web-old to web-new
+
+## In mixed mode, the script goes on from the first node with the newer Windows
+pair > now.toml
+pair -e 's/N1/N3/g; s/N2/N4/g; /^windows-server/s/2019/2022/' > desired.toml
+plan_titles 'Start the script' | head -n 5
+#> READY  13 steps, with an outage, no full rollback
+#> To do    Start the script on N2. That node leaves the cluster, so the script stops before step 3: copy its whole folder to N3, and continue there. You may switch as soon as N3 has joined.
+#>   Add SPNs to the account svc-old
+#>   Add the node N3
+#>   Add the node N4
+
+## A listener restarts for its new TTL after the failover, which needs a primary
+pair > now.toml
+pair -e 's/N1/N3/g; s/N2/N4/g; s/svc-old/svc-new/; s/dns-name = "ORDLSN"/&, host-record-ttl = 300/' > desired.toml
+plan_titles | grep -E 'READY|Fail|SPN|line$'
+sed -i 's/host-record-ttl = 300/&, port = 1500/; s/ORDLSN.corp.example:1433/ORDLSN.corp.example:1500/' desired.toml
+plan_titles | grep -E 'READY|Fail|SPN|port'
+#> READY  17 steps, with an outage, no full rollback
+#>   Fail Ord over to N3
+#>   Move the SPNs of ORDLSN from svc-old to svc-new
+#>   Take Ord offline
+#>   Take Ord name offline
+#>   Bring Ord name online
+#>   Bring Ord online
+#> READY  18 steps, with an outage, no full rollback
+#>   Fail Ord over to N3
+#>   Remove the SPNs of ORDLSN from svc-old
+#>   Set the port of the listener ORDLSN to 1500
+
+## SPNs that fail today move first
+pair -e '/subnet/s/svc-old/svc-new/' > now.toml
+pair -e 's/N2/N4/g; s/svc-old/svc-new/' > desired.toml
+plan_titles | head -n 4
+#> READY  6 steps, no outage, no full rollback
+#>   Check the account svc-new in Active Directory
+#>   Move the SPNs of N1 and ORDLSN
+#>   Add the node N4
+
+## The SSIS catalog needs work of its own on servers with a newer version
+pair -e 's/"Archive"/"SSISDB"/' > now.toml
+sed 's/N1/N3/g; s/N2/N4/g; /^sql-server/s/2019/2022/' now.toml > desired.toml
+callboard plan now.toml desired.toml -v | grep SSISDB | sed 's/^[A-Za-z ]\{9\}//' | sort -u
+#> Before a failover to a new replica, install Integration Services there, and run Enable Always On Support for SSISDB. That needs the password of its master key.
+#> Step 7 does not upgrade the SSIS catalog in Ord, so its packages may not run afterwards. Then take SSISDB out of the group, drop its copies, run the SSISDB Upgrade Wizard on the primary, and add it again.
+
+## In Azure, the new primary is reached once a step has given it the address
+gzip -dc "$PROJECT/tests/tables/lived-in/az.json.gz" > az.json
+callboard import az.json -o . > /dev/null && mv estate.toml now.toml
+sed -E 's/AZ([12])/NEW\1/g; /^node-id/d' now.toml > desired.toml
+plan_titles | grep -E '^[A-Z]|Switch|Fail'
+#> UNKNOWN  whether the plan is safe: 18 steps, with an outage, no full rollback
+#>   Switch the network in Azure to the address 192.0.2.50 on NEW1
+#>   Fail Crm over to NEW1
+#>   Switch the network in Azure to the address 198.51.100.50 on NEW2
+
+## A node leaves only after the failovers for a new account, which need its vote
+pair > now.toml
+pair -e 's/N2/N4/g; s/svc-old/svc-new/; s/{ name = "N4",/& node-weight = 0,/' > desired.toml
+plan_titles | grep -E 'READY|Problem|Fail|Evict'
+#> READY  10 steps, with an outage, no full rollback
+#>   Fail Ord over to N4
+#>   Fail Ord over to N1
+#>   Evict the node N2
