@@ -214,6 +214,12 @@ impl Group {
         may_be && !(own.nodes.is_disjoint(&others.nodes) && own.replicas.is_disjoint(&others.replicas))
     }
 
+    /// Returns whether a part is from an instance on one of its nodes, which need not have a replica.
+    fn hosts_server_of(&self, part: &ExportPart) -> bool {
+        let mut hosts = part.results.iter().filter_map(|(server, _)| server.split('\\').next());
+        self.names.as_ref().is_some_and(|names| hosts.any(|host| names.nodes.contains(&folded(host))))
+    }
+
     /// Returns whether a part that is no cluster by itself is about this one, by its rows or else by its name.
     fn claims(&self, part: &ExportPart) -> bool {
         let Some(ClusterNames { cluster, nodes, replicas, instances }) = &self.names else { return false };
@@ -267,7 +273,7 @@ impl Sorter<'_> {
         let (mut groups, mut rest) = self.group_entries(folder, &members);
         let is_one_cluster = match &groups[..] {
             [] => true,
-            [only] => !rest.iter().any(|at| self.is_failure_elsewhere(*at, only, folder)),
+            [only] => !rest.iter().any(|at| self.is_of_other_cluster(*at, only, folder)),
             _ => false,
         };
         if is_one_cluster && !self.has_estate(folder) {
@@ -281,7 +287,7 @@ impl Sorter<'_> {
             false
         });
         if let [only] = &groups[..] {
-            rest.retain(|at| !self.is_failure_elsewhere(*at, only, folder));
+            rest.retain(|at| !self.is_of_other_cluster(*at, only, folder));
         }
         if self.count_exports(&rest) > 0 {
             match &mut groups[..] {
@@ -301,15 +307,23 @@ impl Sorter<'_> {
         groups
     }
 
-    /// Returns whether a part is the unreadable result of another cluster: it is of none of this one's servers,
-    /// and either those have all answered, or it is an export in another subfolder.
-    fn is_failure_elsewhere(&self, at: usize, cluster: &Group, folder: &Path) -> bool {
+    /// Returns whether a part is the unreadable or partial result of another cluster. It is of none of this one's
+    /// servers. Also, those have all answered, or it has other replicas, or it is unreadable and in another subfolder.
+    fn is_of_other_cluster(&self, at: usize, cluster: &Group, folder: &Path) -> bool {
         let part = &self.parts[at];
-        if !matches!(part.condition, PartCondition::Unreadable(_)) || cluster.claims(part) {
+        let is_unreadable = matches!(part.condition, PartCondition::Unreadable(_));
+        if !is_unreadable && part.results.is_empty() || cluster.claims(part) {
             return false;
         }
+
         let own = Vec::from_iter(cluster.members.iter().map(|at| &self.parts[*at]));
-        let is_complete = own.iter().any(|part| !part.results.is_empty()) && silent_replicas(&own).is_empty();
+        let has_results = own.iter().any(|part| !part.results.is_empty());
+        let is_complete = has_results && silent_replicas(&own).is_empty();
+        if !is_unreadable {
+            return !cluster.hosts_server_of(part)
+                && (is_complete || has_results && !part.names.replicas.is_empty());
+        }
+
         let is_apart = part.is_export
             && cluster.path.is_dir()
             && path_from_portable_name(&part.file).parent() != Some(folder);

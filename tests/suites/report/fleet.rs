@@ -333,6 +333,23 @@ fn an_unreadable_result_or_archive_is_unknown_for_one_cluster_too() {
 }
 
 #[test]
+fn results_without_their_cluster_are_not_added_to_the_only_other_one() {
+    let Some(folder) = Folder::new() else { return };
+    folder.generate("2 week --layout folders");
+    for lost in [&["cluster_name", "member_name"][..], &["replica_server", "group_name", "instance_name"]] {
+        for file in ["week/CLU02/SQL02A.txt", "week/CLU02/SQL02B.txt"] {
+            folder.edit(file, 0, |text| {
+                let is_kept =
+                    |table: &&str| !lost.iter().any(|column| table.trim_start().starts_with(column));
+                text.split_inclusive("rows affected)").filter(is_kept).collect()
+            });
+        }
+        let report = folder.report("week", "week.json");
+        assert_eq!(["CLU01", "CLU02"].map(|name| &row(&report, name)["word"]), ["NOTHING TO FIX", "UNKNOWN"]);
+    }
+}
+
+#[test]
 fn one_cluster_can_be_compared_and_its_estate_hides_no_other_result() {
     let Some(folder) = Folder::new() else { return };
     folder.generate("1 prod --layout flat");
