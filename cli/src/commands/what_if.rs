@@ -366,7 +366,7 @@ pub(super) fn assess_outcome(
         None => Assessment::from_step_chain(chain, outcome, &mut Nominal, options),
         Some(seed) => Assessment::from_step_chain(chain, outcome, &mut Seeded::new(seed), options),
     };
-    assessment.judge_waits(chain, outcome);
+    assessment.judge_as_answer(chain, outcome);
     assessment
 }
 

@@ -311,6 +311,10 @@ fn describe_missing_information(estate: &Estate, missing: &MissingEvidence) -> (
         MissingEvidence::NewValidationError => ("new-error", vec![]),
         MissingEvidence::UnknownCallChainResult(one) => ("chain", vec![role_id_to_object(one)]),
         MissingEvidence::UnknownReplicaNodes(group) => ("replicas", vec![resource_id_to_object(group)]),
+        MissingEvidence::UncomparedSubstitute(one, on) => {
+            ("compared", vec![role_id_to_object(one), node_id_to_object(on)])
+        }
+        MissingEvidence::OwnerLostWhileOffline(one) => ("already-offline", vec![role_id_to_object(one)]),
         MissingEvidence::RoleMayFailOnNode(..)
         | MissingEvidence::DoubtfulFlaw(..)
         | MissingEvidence::ReplicasShareNode(..)

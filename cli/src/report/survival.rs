@@ -57,7 +57,7 @@ pub(super) fn describe_replays<'a>(
     let mut describe = |(what_if, outcome): (WhatIfSequence, WhatIfSequenceOutcome),
                         assessment: &Assessment| {
         let mut assessment = assessment.clone();
-        assessment.judge_waits(&what_if, &outcome);
+        assessment.judge_as_answer(&what_if, &outcome);
         let assessment = &assessment;
 
         let checkup = (is_evident || assessment.verdict >= Verdict::Unknown || assessment.wait.is_some())

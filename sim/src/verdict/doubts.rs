@@ -1,14 +1,17 @@
 //! States of availability groups in which a validation rule expects a failure that the engine does not
 //! simulate. Unlike a role that is suspect on every other node, these depend on the node that a run reaches.
 
+use super::availability::RollingUpgrade;
 use super::missing_evidence::MissingEvidence;
 use crate::decisions::availability::AvailabilityGroupView;
+use crate::impact;
 use crate::impact::readiness::changes_listener_account;
 use crate::model::availability_group::{AvailabilityGroup, ReplicaInstance};
 use crate::model::estate::Estate;
 use crate::model::flaw::FlawEffect;
 use crate::model::ids::{GroupId, ReplicaId, ResourceId};
 use crate::model::object::Object;
+use crate::model::server_object::ServerObjectKind;
 use crate::world::World;
 
 /// Lists the doubts that `after` raises and `before` did not.
@@ -25,6 +28,55 @@ pub(super) fn between(estate: &Estate, before: &World, after: &World) -> Vec<Mis
         }
     }
     doubts
+}
+
+/// Lists the asynchronous replicas that a patch uses although the group has a synchronous partner, if their logins or
+/// jobs were not compared. Nobody has chosen such a target, and a DR or reporting replica often lacks some. An estate
+/// that compares no replica keeps its verdict.
+pub(super) fn of_substitutes(
+    estate: &Estate,
+    before: &World,
+    upgrade: &RollingUpgrade,
+) -> Vec<MissingEvidence> {
+    let mut doubts = Vec::new();
+    for view in AvailabilityGroupView::all(estate, before) {
+        let group = view.group;
+        if !view.secondaries().any(|id| view.is_synchronous(id))
+            || group.replicas.iter().all(|id| estate.replicas[*id].compared.is_empty())
+        {
+            continue;
+        }
+
+        for id in view.secondaries() {
+            let node = view.replica_node(id);
+            let is_compared =
+                |kind| [view.primary(), id].iter().all(|one| estate.replicas[*one].compared.contains(&kind));
+            let mut kinds = group
+                .kinds_left_behind()
+                .filter(|kind| matches!(kind, ServerObjectKind::Login | ServerObjectKind::Job));
+            if upgrade.replicas_made_synchronous.contains(&(group.resource, node)) && !kinds.all(is_compared)
+            {
+                doubts.push(MissingEvidence::UncomparedSubstitute(
+                    estate.resources[group.resource].group,
+                    node,
+                ));
+            }
+        }
+    }
+    doubts
+}
+
+/// Lists the roles that a fault has left offline before a run, and that the run leaves offline without their owner node.
+pub(super) fn of_stranded_roles(estate: &Estate, before: &World, after: &World) -> Vec<MissingEvidence> {
+    let lost = before.working_members().difference(after.working_members());
+    let is_stranded = |role: &GroupId| {
+        let services = impact::services(estate, *role);
+        lost.contains(before.groups[*role].owner)
+            && estate.groups[*role].resources.iter().any(|one| estate.resources[*one].starts_failed)
+            && !services.is_empty()
+            && services.iter().all(|one| !before.serving(estate, *one) && !after.serving(estate, *one))
+    };
+    estate.groups.ids().filter(is_stranded).map(MissingEvidence::OwnerLostWhileOffline).collect()
 }
 
 /// Lists the availability groups whose primary has come to share its node with another replica.

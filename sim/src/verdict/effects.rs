@@ -229,9 +229,10 @@ impl RunEffects {
             .wrong_starts
             .extend(self.lasting_consequences.wrong_starts.iter().filter(|(one, _)| is_own(**one)));
         own.missing_evidence.extend(self.missing_evidence.iter().filter(|one| match **one {
-            MissingEvidence::RoleResourcesNotImported(of) | MissingEvidence::UnknownCallChainResult(of) => {
-                of == role
-            }
+            MissingEvidence::RoleResourcesNotImported(of)
+            | MissingEvidence::UnknownCallChainResult(of)
+            | MissingEvidence::UncomparedSubstitute(of, _)
+            | MissingEvidence::OwnerLostWhileOffline(of) => of == role,
             MissingEvidence::UnknownSsisConfiguration(of, _)
             | MissingEvidence::AddressNotRegisteredInDns(of)
             | MissingEvidence::UnknownReplicaNodes(of) => is_own(of),
@@ -361,6 +362,9 @@ impl RunEffects {
         }));
         let reached = states.iter().chain([run.final_world()]);
         all.extend(reached.flat_map(|state| doubts::between(estate, run.initial_world(), state)));
+        if let Some(upgrade) = &self.availability_group_effects.rolling_upgrade {
+            all.extend(doubts::of_substitutes(estate, run.initial_world(), upgrade));
+        }
         let empty = roles_without_resources(estate);
         all.extend(
             empty.filter(|role| leaves_owner_node(run, *role)).map(MissingEvidence::RoleResourcesNotImported),

@@ -60,6 +60,13 @@ pub enum MissingEvidence {
     /// This instance gets new database folders, of which only the restart is simulated.
     #[doc(hidden)]
     FileMoveNotSimulated(Object),
+    /// A patch takes the role to the replica on this node in place of its partner, and the logins or jobs of that
+    /// replica were not compared.
+    #[doc(hidden)]
+    UncomparedSubstitute(GroupId, NodeId),
+    /// The role is offline already and loses its owner node, so no failover of it was simulated.
+    #[doc(hidden)]
+    OwnerLostWhileOffline(GroupId),
 }
 
 impl MissingEvidence {

@@ -88,7 +88,7 @@ impl Checkup {
         let mut fixed = WhatIfSequence { scenario, turns: what_if.turns.clone(), ends: what_if.ends };
         let options = AssessmentOptions { skips_further_failures: true, ..AssessmentOptions::default() };
         let (outcome, mut assessment) = Assessment::simulate(&mut fixed, options).ok()?;
-        assessment.judge_waits(&fixed, &outcome);
+        assessment.judge_as_answer(&fixed, &outcome);
         Some(assessment)
     }
 }

@@ -178,6 +178,17 @@ pub(crate) fn add_undetermined_results(assessed: &AssessedRun<'_>, answer: &mut 
                 "whether authentication through {} works on another node; `callboard hop` says why",
                 format_role(estate, one)
             )),
+            MissingEvidence::UncomparedSubstitute(one, on) => clauses.push(format!(
+                "the patch takes {} to {} in place of its partner, and logins and jobs were not compared there; \
+                 repair the partner first, or run the replica query on every replica",
+                format_role(estate, one),
+                format_node(estate, on)
+            )),
+            MissingEvidence::OwnerLostWhileOffline(one) => clauses.push(format!(
+                "role {} is already offline and would lose its owner node too, so it may not come back without that \
+                 node; bring the role online first",
+                format_role(estate, one)
+            )),
             MissingEvidence::UnknownReplicaNodes(one) => {
                 unplaced.push(format_role(estate, estate.resources[one].group));
             }

@@ -7,6 +7,7 @@ use std::borrow::BorrowMut;
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::completed_run::CompletedRun;
+use super::doubts;
 use super::effects::{HarmedObject, RunEffects};
 use super::evaluated::{EvaluatedOutcome, with_temporary_script};
 use super::missing_evidence::MissingEvidence;
@@ -212,6 +213,19 @@ impl Assessment {
         Ok((simulated, assessment))
     }
 
+    /// Adds what matters to the answer on one run, but not to the search for the mistakes of a cluster: long waits, and
+    /// the failovers that a present outage hides.
+    #[doc(hidden)]
+    pub fn judge_as_answer(&mut self, what_if: &WhatIfSequence, simulated: &WhatIfSequenceOutcome) {
+        self.judge_waits(what_if, simulated);
+        if self.verdict < Verdict::No {
+            let estate = what_if.scenario.estate_version(simulated.run.last.estate);
+            for doubt in doubts::of_stranded_roles(estate, &simulated.before, &simulated.run.last) {
+                self.add_missing_evidence(doubt);
+            }
+        }
+    }
+
     /// Records that evidence is missing for a reason that the simulation itself can't see. The verdict can
     /// then no longer be `yes`.
     pub fn add_missing_evidence(&mut self, missing: MissingEvidence) {
@@ -251,6 +265,7 @@ impl Assessment {
                             | MissingEvidence::ListenerAccountChanges { .. }
                             | MissingEvidence::NewValidationError
                             | MissingEvidence::UnknownReplicaNodes(_)
+                            | MissingEvidence::UncomparedSubstitute(..)
                     )
                 }),
             is_result_uncertain: self.verdict == Verdict::Unknown || !missing.is_empty(),

@@ -56,6 +56,14 @@ pub(super) fn describe_uncertainty(uncertainty: &PlanUncertainty) -> SafetyCheck
             &[name],
             format!("The new address of {name} is not registered in DNS, so clients may not find it."),
         ),
+        PlanUncertainty::UncomparedSubstitute { role, node } => plan_wide_safety_problem(
+            "missing-fact",
+            &[role, node],
+            format!(
+                "The role {role} may not work on {node}, because logins and jobs were not compared there. Repair \
+                 its partner first, or run the replica query on every replica."
+            ),
+        ),
         PlanUncertainty::Unready(target) => takeover::describe_target(target),
         PlanUncertainty::RoleMayFailOnNode { role, node } => plan_wide_safety_problem(
             "suspect",

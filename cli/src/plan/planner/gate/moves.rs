@@ -199,7 +199,12 @@ impl RoleMoveAssessment {
             RoleMayFailOnNode(..) | ReplicasShareNode(..) => {
                 target.map(|(role, node)| PlanUncertainty::RoleMayFailOnNode { role, node })
             }
+            UncomparedSubstitute(role, node) => Some(PlanUncertainty::UncomparedSubstitute {
+                role: self.role_name(role),
+                node: self.node_name(node),
+            }),
             RunUnfinished
+            | OwnerLostWhileOffline(_)
             | TooManyRandomOutcomes
             | UnknownWitnessShareSite
             | UnknownRequestResult(_)

@@ -443,6 +443,11 @@ pub(crate) enum PlanUncertainty {
         role: String,
         node: String,
     },
+    /// A patch takes the role to this node in place of its partner, and logins or jobs were not compared there.
+    UncomparedSubstitute {
+        role: String,
+        node: String,
+    },
     /// The listener of the role goes to an instance with another account, which may lack its SPNs.
     ListenerAccountChanges {
         role: String,

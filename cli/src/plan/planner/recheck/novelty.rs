@@ -82,7 +82,7 @@ fn of_doubt(doubt: &mut PlanUncertainty) -> Novelty<'_> {
         | AddressNotInDns(_)
         | RoleMayFailOnNode { .. }
         | ListenerAccountChanges { .. } => Novelty::News(Vec::new()),
-        UnknownResources(_) | UnknownReplicas(_) => Novelty::NotChecked,
+        UnknownResources(_) | UnknownReplicas(_) | UncomparedSubstitute { .. } => Novelty::NotChecked,
         UnknownSqlRelease(_) | CloudStep { .. } => Novelty::OfThePlan,
     }
 }
