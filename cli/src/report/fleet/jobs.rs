@@ -16,8 +16,11 @@ use crate::json::parts::LabelV1;
 pub(super) fn add_lost(row: &mut Row, before: &ClusterRowV1) {
     for job in std::mem::take(&mut row.idle_jobs) {
         let id = job.id();
-        let is_open = find(&before.causes, &id)
-            .is_some_and(|old| old.state < CauseStateV1::Fixed && (job.is_on_primary || old.runs_nowhere));
+        let is_open = find(&before.causes, &id).is_some_and(|old| {
+            // Versions before 0.2.7 called the job fixed in the week of the failover.
+            let was_never_fixed = old.state < CauseStateV1::Fixed || before.unlisted_doubts.is_some();
+            was_never_fixed && (job.is_on_primary || old.runs_nowhere)
+        });
         let is_acknowledged =
             before.acknowledged.as_ref().is_some_and(|all| find(&all.problems, &id).is_some());
         if (is_open || job.is_lost(&before.needed_jobs))
