@@ -34,6 +34,7 @@ impl DownState {
             | WarningKind::Disconnected
             | WarningKind::Suspended
             | WarningKind::Stalled
+            | WarningKind::Stopped
             | WarningKind::NoConnectGrant => None,
         });
         let is_service_stopped = estate.services.iter().any(|service| {

@@ -42,6 +42,8 @@ pub enum WarningKind {
     NoConnectGrant,
     /// A database has no state on the replica, or is NOT SYNCHRONIZING on the primary.
     Stalled,
+    /// The instance is stopped, and the replicas of its group were not read.
+    Stopped,
 }
 
 impl WarningKind {
@@ -53,6 +55,7 @@ impl WarningKind {
         ("isolated", Self::Isolated),
         ("no-connect-grant", Self::NoConnectGrant),
         ("stalled", Self::Stalled),
+        ("stopped", Self::Stopped),
     ];
 
     pub fn name(self) -> &'static str {

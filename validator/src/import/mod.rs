@@ -321,6 +321,7 @@ fn import_cluster(
     replica_states::report_unexplained_disconnections(&inventory, &mut notes);
     last.roster.update(&exports, &inventory);
     last.roster.report(&inventory, &last.listings, &mut notes);
+    instances::report_stopped_partners(&inventory, &last.listings, &mut notes);
     let cluster = inventory.cluster_name().map(str::to_owned);
     check_counts(&inventory)?;
     failovers::add_measured_times(history, &mut inventory, &mut notes);

@@ -61,7 +61,13 @@ fn report_troubles(replica: &InventoryObject, inventory: &Inventory, notes: &mut
     for key in WARNING_PROPERTIES {
         let Some(text) = replica.text_fact(key) else { continue };
         let is_recorded = key == not_joined || key == suspended || key == disconnected;
-        if is_recorded && (is_secondary(replica, inventory) || is_resolving(replica)) {
+        // A suspension on the primary shows as a fault of each secondary.
+        let stops_secondaries = key == suspended
+            && inventory
+                .children_of(ObjectKind::Replica, &[replica.parent_name()])
+                .iter()
+                .any(|other| is_secondary(other, inventory));
+        if is_recorded && (is_secondary(replica, inventory) || is_resolving(replica)) || stops_secondaries {
             notes.push_stated_fault(&replica.facts[key].at, text.to_owned());
         } else {
             notes.push_finding(&replica.facts[key].at, text.to_owned());

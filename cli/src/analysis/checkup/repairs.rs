@@ -38,6 +38,7 @@ pub(super) fn candidate(estate: &Estate, defect: &Defect) -> Vec<Fix> {
         | Defect::WrongConfiguration(..)
         | Defect::BrokenChains(_)
         | Defect::BrokenLink(..)
+        | Defect::PartnerStopped(..)
         | Defect::LogFull(..)
         | Defect::LogNearlyFull(..)
         | Defect::LockedOut(..)

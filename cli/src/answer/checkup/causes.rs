@@ -1,17 +1,15 @@
 //! Words each cause of a problem by itself, for a list of many clusters and for `diff`.
 
 use callboard_sim::model::ids::ReplicaId;
-use callboard_sim::model::stall::Stall;
 use callboard_sim::verdict::diagnosis::Defect;
 
 use super::defects::summarize;
 use super::naming::{self, Naming};
 use super::{describe_problem, word_problem};
-use crate::analysis::checkup::causes::{Cause, ClusterObject, Part};
+use crate::analysis::checkup::causes::{Cause, ClusterObject, Part, suspender_of};
 use crate::analysis::checkup::{Checkup, Exam, Problem, Remedy, Symptom, WrongSetting};
 use crate::answer::broken_chains::describe_call;
 use crate::answer::model::unquote;
-use crate::answer::phrases::stalls;
 use crate::answer::phrases::wording::format_resource;
 use crate::json::checkup::ProblemV1;
 use crate::json::fleet::ClusterCauseV1;
@@ -86,11 +84,6 @@ pub(super) fn describe_cause(exam: &Exam, estate: &Naming<'_>, cause: &Cause<'_>
         (Part::Database(name), Symptom::Defect(Defect::ReplicaWithoutData(replica))) => {
             describe_database(estate, *replica, name)
         }
-        (Part::Whole, Symptom::Defect(Defect::ReplicaWithoutData(replica)))
-            if estate.stalls(*replica).contains(&Stall::Unexplained) =>
-        {
-            stalls::describe(estate, *replica, Stall::Unexplained, true).clause
-        }
         (Part::Call(call), _) => describe_call(estate, call),
         (Part::Resource(resource), _) if cause.harm.is_some() => {
             format!("{} has failed", format_resource(estate, resource))
@@ -126,7 +119,11 @@ fn describe_database(estate: &Naming<'_>, id: ReplicaId, name: &str) -> String {
     let state = match replica.health.unusable_databases.iter().find(|(own, _)| own == name) {
         Some((_, state)) => state.name(),
         None if replica.missing_databases.iter().any(|own| own == name) => "not joined",
-        None => "suspended",
+        None => match suspender_of(estate, id, name) {
+            Some(host) if host == id => "suspended",
+            Some(_) => "suspended on the primary, and so not synchronizing",
+            None => "not synchronizing",
+        },
     };
     format!("database {} is {state} on {}", display_host(name), name_replica(estate, id))
 }

@@ -248,6 +248,11 @@ pub(super) fn summarize(estate: &Naming<'_>, defect: &Defect) -> String {
                 display_host(&replica.server_name)
             )
         }
+        Defect::PartnerStopped(group, server) => format!(
+            "SQL Server is stopped on {}, the failover partner of {}",
+            display_host(server),
+            format_role(estate, estate.resources[*group].group)
+        ),
         Defect::BrokenLink(group, link) => links::describe_state(estate, *group, link),
         Defect::NodeDown(node) => {
             format!("server {} {}", format_node(estate, *node), DownState::of(estate, *node).predicate())
@@ -323,6 +328,7 @@ fn advise(estate: &Estate, defect: &Defect) -> String {
         Defect::DatabaseUnusable(primary, name) => {
             (FlawKind::DatabaseSuspect.info().fix)(&display_host(name), &server(primary))
         }
+        Defect::PartnerStopped(_, server) => stalls::advise_start(&display_host(server)),
         Defect::BrokenLink(_, link) => links::advise(link),
         Defect::PackagesUnserved(unserved) => {
             packages::describe_how_to_serve(estate, unserved.cause).to_owned()

@@ -61,6 +61,8 @@ fn is_defect(Exam { estate, diagnosis, .. }: &Exam, state: &WarnedState) -> bool
         if let Defect::ReplicaWithoutData(id) | Defect::DatabaseUnusable(id, _) = defect {
             let group = &estate.resources[estate.replicas[*id].availability_group].name;
             state.availability_group.as_ref().is_some_and(|name| same_name(name, group))
+        } else if let Defect::PartnerStopped(_, server) = defect {
+            same_name(server, &state.object)
         } else {
             matches!(defect, Defect::NodeDown(node) if same_name(&estate.cluster.nodes[*node].name, &state.object))
         }

@@ -44,10 +44,9 @@ pub(crate) fn describe(
             clause: format!("the group has two primaries: {server} also runs as one, so their data diverges"),
             fix: "keep clients away from one of them, and save its changes before it rejoins".to_owned(),
         },
-        Stall::InstanceStopped => StallWording {
-            clause: format!("SQL Server is stopped on {server}"),
-            fix: format!("look in the error log of {server} for why it stopped, and start it and its Agent"),
-        },
+        Stall::InstanceStopped => {
+            StallWording { clause: format!("SQL Server is stopped on {server}"), fix: advise_start(&server) }
+        }
         Stall::UnfitEndpoint(host, fault) => unfit_endpoint(&estate.replicas[host], fault),
         Stall::NoPrimary => StallWording {
             clause: "it is RESOLVING, because the group has no primary".to_owned(),
@@ -93,6 +92,10 @@ pub(crate) fn describe(
         Some(fix) => StallWording { fix: fixes::describe(estate, &fix), ..cause },
         None => cause,
     }
+}
+
+pub(crate) fn advise_start(server: &str) -> String {
+    format!("look in the error log of {server} for why it stopped, and start it and its Agent")
 }
 
 /// Returns the state of the node of a replica that the cluster lists as Down.

@@ -121,6 +121,30 @@ pub(super) fn compare(row: &mut Row, before: &ClusterRowV1) {
     row.json.causes.sort_by_key(|cause| cause.state);
 }
 
+/// Replaces each earlier cause "the replica is not synchronizing" by the databases that explain it today. They are the
+/// same fault, so nothing is new or fixed.
+pub(super) fn split_stalled_replicas(before: &mut ClusterRowV1, today: &ClusterRowV1) {
+    let showed = before.causes.iter().filter(|cause| cause.state <= CauseStateV1::Same);
+    let showed = BTreeSet::from_iter(showed.filter_map(ClusterCauseV1::id));
+    let shows = BTreeSet::from_iter(today.causes.iter().filter_map(ClusterCauseV1::id));
+
+    for whole in showed.difference(&shows).filter(|id| id.kind == CauseKind::NotSynchronizing) {
+        let is_whole = |cause: &&ClusterCauseV1| cause.id().as_ref() == Some(whole);
+        let Some(old) = before.causes.iter().find(is_whole).cloned() else { continue };
+        let parts =
+            Vec::from_iter(shows.difference(&showed).filter(|id| {
+                (*id).clone().about("") == *whole && older_reports::may_be_about(&old, &id.item)
+            }));
+        if parts.is_empty() || to_fault(&old).stage >= Some(Stage::Disconnected) {
+            continue;
+        }
+
+        before.causes.retain(|cause| cause.id().is_none_or(|id| id != *whole && !parts.contains(&&id)));
+        let of_part = |id: &CauseId| ClusterCauseV1 { fact: Some(id.into()), ..old.clone() };
+        before.causes.extend(parts.into_iter().map(of_part));
+    }
+}
+
 /// Returns whether an older version has missed an export that it had, and so has called nothing fixed.
 fn has_withheld_fixes(before: &ClusterRowV1) -> bool {
     before.unlisted_doubts.is_some()

@@ -69,6 +69,7 @@ impl Row {
 pub(super) fn compare(row: &mut Row, before: &ClusterRowV1) {
     let known = before.acknowledged.clone().unwrap_or_default();
     let mut earlier = before.clone();
+    causes::split_stalled_replicas(&mut earlier, &row.json);
     earlier
         .causes
         .extend(known.problems.into_iter().map(|cause| ClusterCauseV1 { is_acknowledged: true, ..cause }));

@@ -320,6 +320,15 @@ impl<'a> OlderReport<'a> {
     }
 }
 
+/// Returns whether the cause of a whole replica can stand for a database. Before 0.2.7, only its sentence named those
+/// that were suspended on the primary.
+pub(super) fn may_be_about(cause: &ClusterCauseV1, database: &str) -> bool {
+    let says = |name| {
+        Phrase::new(&format!("suspended{ANY}for{ANY}{name}{ANY}on the primary")).is_in(&words(&cause.text))
+    };
+    says(database) || !says("")
+}
+
 /// Returns the stage of a database in a report of 0.2.3, which stored only its sentence.
 pub(super) fn stage_of(cause: &ClusterCauseV1) -> Option<Stage> {
     let id = cause.id().filter(|id| id.kind == CauseKind::NotSynchronizing)?;

@@ -15,8 +15,9 @@ use crate::model::object::Object;
 use crate::model::resource::ResourceKind;
 use crate::model::scenario::Scenario;
 use crate::model::server_object::{Cost, ServerObjectKind};
+use crate::model::spelling::same_name;
 use crate::model::stall::{Excess, Stall};
-use crate::model::unknown::UnknownFact;
+use crate::model::unknown::{UnknownFact, WarningKind};
 use crate::second_hop::listed::unserved_now;
 use crate::verdict::availability::SYNCHRONIZATION_STATE_KEY;
 use crate::verdict::lacks_quorum;
@@ -66,6 +67,9 @@ pub enum Defect {
     /// SSIS does not serve this store on the node to which its clients connect.
     #[doc(hidden)]
     PackagesUnserved(UnservedStore),
+    /// This instance is stopped. It is the failover partner of a group whose replicas were not read.
+    #[doc(hidden)]
+    PartnerStopped(ResourceId, String),
 }
 
 /// The order in which answers list defects.
@@ -97,6 +101,7 @@ impl Defect {
             | Defect::WitnessOffline(_)
             | Defect::ForcedQuorum
             | Defect::ReplicaWithoutData(_)
+            | Defect::PartnerStopped(..)
             | Defect::ReplicaBehind(_)
             | Defect::ReplicaFarBehind(_)
             | Defect::LongRedo(_)
@@ -140,7 +145,9 @@ impl Defect {
     pub fn role(&self, estate: &Estate) -> Option<GroupId> {
         let resource = match *self {
             Defect::Offline(role, _) => return Some(role),
-            Defect::WrongConfiguration(resource, _) | Defect::BrokenLink(resource, _) => resource,
+            Defect::WrongConfiguration(resource, _)
+            | Defect::BrokenLink(resource, _)
+            | Defect::PartnerStopped(resource, _) => resource,
             Defect::ReplicaWithoutData(replica)
             | Defect::ReplicaBehind(replica)
             | Defect::ReplicaFarBehind(replica)
@@ -222,6 +229,7 @@ pub fn find_defects(estate: &Estate) -> Vec<Defect> {
     for view in AvailabilityGroupView::all(estate, &world) {
         all.extend(view.secondaries().flat_map(|replica| replica_defects(view, replica)));
     }
+    all.extend(stopped_partners(estate));
     let broken = estate.links().filter(|(_, link)| link.is_at_fault());
     all.extend(broken.map(|(group, link)| Defect::BrokenLink(group, link.clone())));
     all.extend(
@@ -247,6 +255,19 @@ fn primary_defects(view: AvailabilityGroupView<'_>) -> Vec<Defect> {
     all.extend(Defect::of_gaps(estate, primary, &Gap::find(estate, primary, Cost::NotWorking)));
     all.extend(NearlyFullLog::find_held(view).into_iter().map(|log| Defect::LogNearlyFull(primary, log)));
     all
+}
+
+/// Without replicas, an estate has only an import warning for a stopped instance.
+fn stopped_partners(estate: &Estate) -> impl Iterator<Item = Defect> {
+    let states = estate.import_warnings.iter().filter_map(|warning| warning.state.as_ref());
+    states.filter(|state| state.kind == WarningKind::Stopped).filter_map(|state| {
+        let name = state.availability_group.as_ref()?;
+        let group = estate.resources.find(|one| one.is_availability_group() && same_name(&one.name, name))?;
+        estate
+            .availability_group(group)
+            .is_none()
+            .then(|| Defect::PartnerStopped(group, state.object.clone()))
+    })
 }
 
 /// Returns whether an availability group is Online in the stated state, but lacks the secondaries to commit.
@@ -367,6 +388,7 @@ pub(super) fn repair(estate: &Estate, defects: &[Defect]) -> Option<Estate> {
             | Defect::ReplicaFarBehind(_)
             | Defect::LongRedo(_)
             | Defect::BrokenLink(..)
+            | Defect::PartnerStopped(..)
             | Defect::LogFull(..)
             | Defect::LogNearlyFull(..)
             | Defect::LockedOut(..)

@@ -3,7 +3,7 @@
 //!
 //! Every format gives rows (`fact`). They form a `listing` for each server and `part`, `merge` keeps those that
 //! count, and `compare` and `settings` turn them into estate keys. `gaps` reports what could not be used,
-//! `access` why, and `roster` the instances without a result.
+//! `access` why, `roster` the instances without a result, and `stopped` those that are known not to run.
 
 mod access;
 mod compare;
@@ -23,6 +23,7 @@ mod roster;
 mod settings;
 mod side;
 mod space;
+mod stopped;
 mod stored;
 mod truncation;
 mod visit;
@@ -47,6 +48,7 @@ pub(super) use self::links::Links;
 pub(super) use self::listing::{Listing, read_listings};
 pub use self::roster::ClusterInstances;
 pub(super) use self::roster::Roster;
+pub(super) use self::stopped::report_stopped_partners;
 pub(super) use self::stored::{
     COMPARED_REPLICAS_PROPERTY, DIFFERENCE_KEYS, NEED_UNKNOWN_PROPERTY, NEEDED_PROPERTY,
 };

@@ -7,14 +7,15 @@ use callboard_sim::impact::cause::{CauseId, CauseKind};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::flaw::FlawKind;
 use callboard_sim::model::server_object::Cost;
-use callboard_validator::finding::{Finding, Severity, Subject};
+use callboard_validator::finding::{Finding, Severity};
 use callboard_validator::rule::{Check, Implication};
 use callboard_validator::rules::by_code;
 
 use super::{Level, Rejection};
 use crate::analysis::checkup::causes::keys::GAP_RULE;
-use crate::analysis::checkup::causes::{Causes, IdleJob, Stage};
-use crate::analysis::checkup::{Checkup, Symptom, is_primary};
+use crate::analysis::checkup::causes::{Causes, IdleJob, Stage, waiting_databases};
+use crate::analysis::checkup::settings::of_replica;
+use crate::analysis::checkup::{Checkup, Symptom};
 
 /// One cause of a problem or a warning.
 pub(crate) struct ListedCause {
@@ -48,6 +49,9 @@ pub(super) struct Listing {
     /// For a warning that only shows problems, the causes of those problems. For example, CLU042 says that Sales
     /// cannot fail over, and stands for the manual failover mode of its replica N2.
     pub(super) stands_for: BTreeMap<CauseId, BTreeSet<CauseId>>,
+    /// For a secondary that waits for exactly one database, the cause of that database. An entry for the whole replica
+    /// accepts it. With two, the entry does not say which one its author had seen.
+    pub(super) only_database: BTreeMap<CauseId, CauseId>,
     /// The cause of the warning that the cluster has one node, if it has.
     only_node: Option<CauseId>,
 }
@@ -66,6 +70,7 @@ impl Listing {
             causes: list_problems(checkup, &causes),
             stands_for: trace_warnings(checkup, &causes),
             of_problem: causes.of_problem,
+            only_database: find_only_databases(&checkup.exam.estate),
         };
 
         if let Some(only_node) = &listing.only_node {
@@ -98,7 +103,7 @@ impl Listing {
                         .get(&part.cause)
                         .copied()
                         .or(finding.flaw.and_then(Stage::of_flaw))
-                        .or_else(|| stage_of_disabled_job(estate, finding, &part.cause)),
+                        .or_else(|| Stage::of_disabled_job(estate, finding)),
                     warning: Some((finding.code, part.message)),
                     obstacle: obstacle_of(part.cause.kind),
                     id: part.cause,
@@ -108,16 +113,15 @@ impl Listing {
     }
 }
 
-/// A job that is switched after each failover is one cause on whichever replica, but must run on the primary.
-fn stage_of_disabled_job(estate: &Estate, finding: &Finding, cause: &CauseId) -> Option<Stage> {
-    let name = finding.name_of(Subject::ServerObject).filter(|_| matches!(cause.kind, CauseKind::Rule(_)))?;
-    let disabled_on = estate
-        .replicas
-        .ids()
-        .filter(|id| Gap::find(estate, *id, Cost::ManualStep).iter().any(|gap| gap.name == *name));
-    disabled_on
-        .map(|id| if is_primary(estate, id) { Stage::DisabledOnPrimary } else { Stage::Disabled })
-        .max()
+fn find_only_databases(estate: &Estate) -> BTreeMap<CauseId, CauseId> {
+    let mut all = BTreeMap::new();
+    for id in estate.replicas.ids() {
+        if let [database] = waiting_databases(estate, id)[..] {
+            let whole = of_replica(estate, CauseKind::NotSynchronizing, id);
+            all.insert(whole.clone(), whole.about(database));
+        }
+    }
+    all
 }
 
 fn list_problems(checkup: &Checkup, causes: &Causes<'_>) -> Vec<ListedCause> {

@@ -62,15 +62,20 @@ impl Review {
         let mut accepted = BTreeMap::new();
         let mut rejected = Vec::new();
         for entry in acceptances.entries() {
-            let rejection = match causes.get(&entry.fact) {
+            let fact = if causes.contains_key(&entry.fact) {
+                &entry.fact
+            } else {
+                listing.only_database.get(&entry.fact).unwrap_or(&entry.fact)
+            };
+            let rejection = match causes.get(fact) {
                 Some(cause) => find_rejection(entry, cause, &acceptances),
-                None if listing.stands_for.contains_key(&entry.fact) => Some(Rejection::NotTheCause),
-                None => obstacle_of(entry.fact.kind).or(Some(Rejection::Unused)),
+                None if listing.stands_for.contains_key(fact) => Some(Rejection::NotTheCause),
+                None => obstacle_of(fact.kind).or(Some(Rejection::Unused)),
             };
             match rejection {
                 Some(rejection) => rejected.push((entry.clone(), rejection)),
                 None => {
-                    let earlier = accepted.insert(entry.fact.clone(), entry.clone());
+                    let earlier = accepted.insert(fact.clone(), entry.clone());
                     rejected.extend(earlier.map(|earlier| (earlier, Rejection::Superseded)));
                 }
             }
@@ -167,7 +172,7 @@ impl Review {
 /// Says why an entry does not cover the cause that it names; `None` if it does.
 fn find_rejection(entry: &Entry, cause: &ListedCause, acceptances: &Acceptances) -> Option<Rejection> {
     let Acceptances { cluster, today, .. } = acceptances;
-    let covers = |stage| entry.stage.map_or(!Stage::is_required_for(&cause.id), |own| own.covers(stage));
+    let covers = |stage| entry.stage.map_or(!Stage::is_required_for(&entry.fact), |own| own.covers(stage));
     if cluster.is_ambiguous && !cluster.has_name_and_node(&entry.cluster) {
         Some(Rejection::AmbiguousCluster)
     } else if cause.obstacle.is_some() {

@@ -17,10 +17,11 @@ use callboard_sim::model::replica_health::ReplicaCheck;
 use callboard_sim::model::server_object::ServerObjectKind;
 use callboard_sim::model::unknown::UnknownFact;
 use callboard_sim::verdict::diagnosis::Defect;
+use callboard_validator::words::names::folded;
 
 use super::check::{Check, PlacedCheck, checks_of, place_of};
 use super::states::of_link;
-use super::{CauseStatus, Weight, lingering};
+use super::{CauseStatus, Stage, Weight, lingering};
 use crate::analysis::checkup::settings::of_replica;
 use crate::analysis::checkup::{Exam, is_primary};
 
@@ -32,6 +33,8 @@ pub(crate) struct Evidence {
     lingering: BTreeSet<CauseId>,
     /// The causes that the replica modes disprove, even if the result of a failover is in doubt.
     right_modes: BTreeSet<CauseId>,
+    /// The folded names of the availability groups whose replicas were not read.
+    unlisted_groups: BTreeSet<String>,
     /// The checks that were not made.
     pub(super) unread: BTreeSet<PlacedCheck>,
     /// The import warnings that could hide a cause. `None` if more may be hidden than these and `unread` say,
@@ -85,6 +88,7 @@ impl Evidence {
         let mut evidence = Evidence {
             lingering: lingering::find(exam),
             right_modes: right_modes(estate),
+            unlisted_groups: unlisted_groups(estate),
             has_read_servers: estate.cluster.nodes.iter().any(|node| node.read_at.is_some())
                 || estate.replicas.iter().any(|replica| replica.read_at.is_some()),
             import_warnings: runs.then_some(warnings),
@@ -99,7 +103,7 @@ impl Evidence {
             has_objects: true,
             ..Evidence::of_checks(estate)
         };
-        if has_unlisted_replicas(estate) {
+        if !evidence.unlisted_groups.is_empty() {
             evidence.has_settings &= evidence.has_failovers && !estate.replicas.is_empty();
         }
         evidence
@@ -129,6 +133,15 @@ impl Evidence {
 
     /// Returns whether a cause that a `later` export shows could have been there without showing in this one.
     pub(super) fn may_overlook(&self, id: &CauseId, status: &CauseStatus, later: &Evidence) -> bool {
+        // The service of an instance shows that it is stopped, also if no instance has answered.
+        let host = id.server.split('\\').next().unwrap_or_default();
+        if (id.kind, status.stage) == (CauseKind::NotSynchronizing, Some(Stage::Down))
+            && self.has_read_servers
+            && self.has_made(&Check::Flaw(FlawCheck::Services).at(host))
+        {
+            return false;
+        }
+
         // People type the problems that they know of, but not each detail that only earns a warning.
         let is_detail = matches!(id.kind, CauseKind::Flaw(_)) && status.weight < Weight::Problem;
         is_detail && !self.has_read_servers && later.has_read_servers
@@ -191,9 +204,8 @@ impl Evidence {
             BrokenLink => self.has_states && self.has_settings && self.has_made(&Check::Link.at_both(id)),
             Gap(_) => self.has_objects,
             Objection(condition) => self.has_made(&Check::Cell(condition).at_both(id)),
-            NodeDown | NodePaused | WitnessOffline | ForcedQuorum | Offline | NotSynchronizing => {
-                self.has_states
-            }
+            NodeDown | NodePaused | WitnessOffline | ForcedQuorum | Offline => self.has_states,
+            NotSynchronizing => self.has_states && !self.unlisted_groups.contains(&id.object),
             Lag => self.has_states && self.has_made(&Check::Lag.at_both(id)),
             LogFull => self.has_states && self.has_checked_instance(&id.object, ReplicaCheck::Space),
             LogNearlyFull => {
@@ -241,7 +253,7 @@ impl Evidence {
         if estate.has_only_availability_groups {
             self.unread.extend([Check::CLUSTER, Check::Flaw(FlawCheck::Directory)].map(Check::anywhere));
         }
-        if has_unlisted_replicas(estate)
+        if !unlisted_groups(estate).is_empty()
             || estate.replicas.is_empty() && !self.has_made(&Check::Key("resource").anywhere())
         {
             self.unread.insert(Check::Replicas.anywhere());
@@ -322,12 +334,13 @@ fn right_modes(estate: &Estate) -> BTreeSet<CauseId> {
     all
 }
 
-/// Returns whether the estate has an availability group without any of its replicas.
-fn has_unlisted_replicas(estate: &Estate) -> bool {
-    estate
-        .resources
-        .pairs()
-        .any(|(id, one)| one.is_availability_group() && estate.availability_group(id).is_none())
+/// Returns the folded names of the availability groups that the estate has without any of their replicas.
+fn unlisted_groups(estate: &Estate) -> BTreeSet<String> {
+    let groups = estate.resources.pairs().filter(|(_, resource)| resource.is_availability_group());
+    groups
+        .filter(|(id, _)| estate.availability_group(*id).is_none())
+        .map(|(_, group)| folded(&group.name))
+        .collect()
 }
 
 /// Returns whether a configuration file of SSIS names a folder into which the collector did not look.

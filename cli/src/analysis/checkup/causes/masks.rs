@@ -105,6 +105,7 @@ fn behind_defect(exam: &Exam, defect: &Defect) -> Vec<CauseId> {
         Defect::NoQuorum
         | Defect::ForcedQuorum
         | Defect::BrokenLink(..)
+        | Defect::PartnerStopped(..)
         | Defect::LogNearlyFull(..)
         | Defect::LockedOut(..)
         | Defect::DatabaseUnusable(..)

@@ -40,7 +40,8 @@ pub(crate) use self::observation::{Observation, Selection};
 pub(crate) use self::removals::{ClusterObject, Inventory, Presence};
 pub(crate) use self::stage::{Stage, excess_redo};
 pub(crate) use self::states::{
-    failed_beside, failed_providers, is_disconnected_without_reason, repeats_failed_provider,
+    failed_beside, failed_providers, is_disconnected_without_reason, repeats_failed_provider, suspender_of,
+    waiting_databases,
 };
 use super::effects::{self, Fit, Suspect};
 use super::{Checkup, Exam, Problem, Symptom};

@@ -5,6 +5,7 @@ use std::sync::atomic::AtomicBool;
 
 use callboard_sim::impact::Gap;
 use callboard_sim::impact::cause::CauseId;
+use callboard_sim::impact::readiness::Objection;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::ReplicaId;
 use callboard_sim::model::server_object::Cost;
@@ -104,7 +105,13 @@ impl Observation {
                 continue;
             }
             match &sign.source {
-                Source::Objection(objection) => selection.objections.push(objection.clone()),
+                Source::Objection(placed) => {
+                    let mut placed = placed.clone();
+                    if let Objection::JobsDisabled(jobs) = &mut placed.objection {
+                        jobs.retain(|job| shows(&CauseId::from_gap(job)));
+                    }
+                    selection.objections.push(placed);
+                }
                 Source::Gap(replica, gap) => selection.gaps.entry(*replica).or_default().push(gap.clone()),
                 Source::Finding(at) => selection.findings.push(self.checkup.exam.findings[*at].clone()),
             }

@@ -9,13 +9,14 @@ use callboard_sim::model::estate::Estate;
 use callboard_sim::model::flaw::FlawKind;
 use callboard_sim::model::ids::{ReplicaId, ResourceId};
 use callboard_sim::model::replica_health::UnusableState;
-use callboard_sim::model::server_object::Difference;
+use callboard_sim::model::server_object::{Cost, Difference};
 use callboard_sim::model::stall::{Backlog, Excess, Stall};
 use callboard_sim::verdict::diagnosis::Defect;
+use callboard_validator::finding::{Finding, Subject};
 
-use super::states::is_disconnected_without_reason;
+use super::states::{is_disconnected_without_reason, suspender_of};
 use super::{Cause, Part};
-use crate::analysis::checkup::Symptom;
+use crate::analysis::checkup::{Symptom, is_primary};
 
 /// The state of an object. Among those that one cause can have, a later one takes more to repair.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -81,6 +82,18 @@ impl Stage {
         OF_FLAWS.iter().find(|(kind, _)| *kind == flaw).map(|(_, stage)| *stage)
     }
 
+    /// A job that is switched after each failover is one cause on whichever replica, but must run on the primary.
+    pub(crate) fn of_disabled_job(estate: &Estate, finding: &Finding) -> Option<Stage> {
+        let name = finding.name_of(Subject::ServerObject).filter(|_| finding.stated_causes.is_empty())?;
+        let disabled_on = estate
+            .replicas
+            .ids()
+            .filter(|id| Gap::find(estate, *id, Cost::ManualStep).iter().any(|gap| gap.name == *name));
+        disabled_on
+            .map(|id| if is_primary(estate, id) { Stage::DisabledOnPrimary } else { Stage::Disabled })
+            .max()
+    }
+
     pub(crate) fn of_gap(gap: &Gap) -> Stage {
         match gap.difference {
             Difference::Disabled => Stage::Disabled,
@@ -102,16 +115,10 @@ impl Cause<'_> {
                     None if replica.missing_databases.iter().any(|own| own == name) => Stage::Missing,
                     // A database that was resumed passes through these two.
                     Some((_, UnusableState::Reverting | UnusableState::Initializing)) => Stage::Stopped,
-                    // The reason is read for the whole replica, and an unusable database accounts for it.
-                    None if replica
-                        .health
-                        .unusable_databases
-                        .iter()
-                        .any(|(other, _)| replica.suspended_databases.contains(other)) =>
-                    {
-                        Stage::Stopped
-                    }
-                    None => of_suspension(replica),
+                    None => suspender_of(estate, *id, name)
+                        .map(|host| &estate.replicas[host])
+                        .filter(|host| !has_suspended_unusable_database(host))
+                        .map_or(Stage::Stopped, of_suspension),
                 })
             }
             Part::Resource(resource) => Some(of_resource(estate, resource)),
@@ -124,6 +131,7 @@ impl Cause<'_> {
 fn of_defect(estate: &Estate, defect: &Defect) -> Option<Stage> {
     Some(match *defect {
         Defect::ReplicaWithoutData(id) => of_replica_without_data(estate, id),
+        Defect::PartnerStopped(..) => Stage::Down,
         Defect::ReplicaBehind(_) => Stage::Unsent,
         Defect::ReplicaFarBehind(id) => of_lag(estate.excess_backlog(id), excess_redo(estate, id)),
         Defect::BrokenLink(_, ref link) => match link.state {
@@ -155,6 +163,11 @@ fn of_defect(estate: &Estate, defect: &Defect) -> Option<Stage> {
 
 fn of_resource(estate: &Estate, resource: ResourceId) -> Stage {
     if estate.resources[resource].starts_failed { Stage::Failed } else { Stage::Stopped }
+}
+
+/// The reason for a suspension is read for the whole replica, and an unusable database accounts for it.
+fn has_suspended_unusable_database(replica: &Replica) -> bool {
+    replica.health.unusable_databases.iter().any(|(name, _)| replica.suspended_databases.contains(name))
 }
 
 fn of_suspension(replica: &Replica) -> Stage {

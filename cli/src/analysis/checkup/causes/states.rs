@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use callboard_sim::impact::cause::{CauseId, CauseKind};
 use callboard_sim::impact::headroom::FullLog;
+use callboard_sim::model::availability_group::Replica;
 use callboard_sim::model::distributed::Link;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::flaw::FlawKind;
@@ -49,6 +50,10 @@ pub(super) fn trace<'a>(estate: &'a Estate, suspects: &[Suspect<'_>], defect: &D
         Defect::ReplicaBehind(replica) | Defect::ReplicaFarBehind(replica) => {
             (of_replica(estate, CauseKind::Lag, replica), Vec::new())
         }
+        Defect::PartnerStopped(group, ref server) => (
+            CauseId::new(CauseKind::NotSynchronizing).of(&estate.resources[group].name).on(server),
+            Vec::new(),
+        ),
         Defect::BrokenLink(group, ref link) => (of_link(estate, group, link), Vec::new()),
         Defect::LogFull(primary, ref log) => (of_log(estate, CauseKind::LogFull, primary, log), Vec::new()),
         // It has no origin, so that nobody accepts it together with the suspension or lag that holds it.
@@ -240,10 +245,9 @@ fn of_replica_without_data<'a>(
     let replica = &estate.replicas[id];
     let group = &estate.resources[replica.availability_group];
     let whole = of_replica(estate, CauseKind::NotSynchronizing, id);
-    let mut all = Vec::from_iter(replica.stopped_databases().map(|name| Trace {
-        id: whole.clone().about(name),
-        part: Part::Database(name),
-        origins: Vec::new(),
+    let waiting = waiting_databases(estate, id);
+    let mut all = Vec::from_iter(replica.stopped_databases().chain(waiting.iter().copied()).map(|name| {
+        Trace { id: whole.clone().about(name), part: Part::Database(name), origins: Vec::new() }
     }));
     let stalls = estate.stalls(id);
     let is_down = stalls.contains(&Stall::ServerDown);
@@ -266,14 +270,12 @@ fn of_replica_without_data<'a>(
 
     // Neither another database nor a stopped endpoint explains these, so accepting one must not cover them.
     let has_own_fault = stalls.iter().any(|stall| {
-        matches!(
-            stall,
-            Stall::SecondPrimary
-                | Stall::InstanceStopped
-                | Stall::UnfitEndpoint(..)
-                | Stall::SuspendedOnPrimary(_)
-                | Stall::Unexplained
-        )
+        if let Stall::SuspendedOnPrimary(primary) = *stall {
+            let suspended = suspended_on_primary(estate, primary);
+            suspended.is_empty() || !suspended.iter().all(|name| waiting.contains(name))
+        } else {
+            matches!(stall, Stall::SecondPrimary | Stall::InstanceStopped | Stall::UnfitEndpoint(..))
+        }
     });
     let is_explained_by_databases = !all.is_empty() && !is_disconnected;
     if has_own_fault && !is_down {
@@ -283,6 +285,43 @@ fn of_replica_without_data<'a>(
         all.push(Trace { id: whole, part: Part::Whole, origins });
     }
     all
+}
+
+/// Lists the databases for which a secondary gets no data, although it shows no fault of its own copies. They are
+/// suspended on the primary, or stalled for no known reason. If all are stalled like that, the replica is the cause.
+pub(crate) fn waiting_databases(estate: &Estate, id: ReplicaId) -> Vec<&String> {
+    let replica = &estate.replicas[id];
+    let stalls = estate.stalls(id);
+    if stalls.contains(&Stall::ServerDown) {
+        return Vec::new();
+    }
+
+    let mut all = Vec::new();
+    for stall in &stalls {
+        if let Stall::SuspendedOnPrimary(primary) = *stall {
+            all.extend(suspended_on_primary(estate, primary));
+        }
+    }
+    all.retain(|name| replica.stopped_databases().all(|own| own != *name));
+    if stalls.contains(&Stall::Unexplained) || stalls.is_empty() && estate.moving_state(id).is_some() {
+        all.extend(estate.unexplained_databases(id));
+    }
+    all
+}
+
+/// Lists the suspended databases of a primary, other than those that it cannot use.
+fn suspended_on_primary(estate: &Estate, primary: ReplicaId) -> Vec<&String> {
+    let Replica { suspended_databases, health, .. } = &estate.replicas[primary];
+    let is_usable = |name: &&String| health.unusable_databases.iter().all(|(own, _)| own != *name);
+    suspended_databases.iter().filter(is_usable).collect()
+}
+
+/// Returns the replica on which a database is suspended, if that is why a secondary gets no data for it.
+pub(crate) fn suspender_of(estate: &Estate, id: ReplicaId, database: &str) -> Option<ReplicaId> {
+    let primary = estate.availability_group(estate.replicas[id].availability_group)?.initial_primary;
+    [id, primary]
+        .into_iter()
+        .find(|host| estate.replicas[*host].suspended_databases.iter().any(|own| own == database))
 }
 
 /// Returns whether a secondary was DISCONNECTED, and none of its stalls says why.
