@@ -98,6 +98,8 @@ pub(crate) fn diff_answer(
             vec![Statement::new(LabelV1::Problem, problem), lost_jobs::advise(&job.gap)]
         });
         answer.add_first(MAX_LISTED, lost.collect());
+        let disabled = faults::describe_new_warnings(&diff.b, causes.jobs_left_disabled(), &[]);
+        answer.state_first(MAX_LISTED, LabelV1::Warning, disabled);
         add_missing_facts(&mut answer, diff, summary, causes);
     }
     add_limits(&mut answer, diff, summary);

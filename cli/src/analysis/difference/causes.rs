@@ -3,17 +3,20 @@
 use std::collections::BTreeSet;
 
 use callboard_sim::impact::cause::CauseId;
+use callboard_sim::impact::readiness::Objection;
 use callboard_sim::impact::{LostCoordinator, lost_coordinators};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::scenario::Scenario;
 use callboard_sim::verdict::HarmedObject;
 use callboard_sim::world::World;
+use callboard_validator::finding::{Finding, Severity};
 use callboard_validator::rule::Implication;
 use callboard_validator::words::names::folded;
 
 use super::knowledge::Knowledge;
 use crate::analysis::checkup::causes::{
-    Change, ClusterObject, IdleJob, Inventory, Observation, Presence, Selection, State, Weight, compare,
+    Change, ClusterObject, IdleJob, Inventory, Observation, PlacedObjection, Presence, Selection, Stage,
+    State, Weight, compare, find_twin,
 };
 use crate::analysis::findings::role_of_finding;
 
@@ -77,8 +80,10 @@ impl CauseChanges {
         let uncovered = find_uncovered(&earlier, &later, &changes);
         let lost_coordinators = find_lost_coordinators(earlier.estate(), later.estate());
         let known_later = Knowledge::beyond(&later, &earlier);
+        let mut fixed = ended(|one| one.state == State::Fixed);
+        fixed.objections.retain(|placed| !is_job_on_new_primary(placed, earlier.estate(), later.estate()));
         let before = Side {
-            own: ended(|one| one.state == State::Fixed),
+            own: fixed,
             unread_in_other: ended(|one| one.state == State::NotRead && !one.is_first_read()),
             knowledge: Knowledge::beyond(&earlier, &later),
             observation: earlier,
@@ -92,6 +97,16 @@ impl CauseChanges {
         let new =
             changes.into_iter().filter(|change| change.state == State::New).map(|change| change.id).collect();
         CauseChanges { new, before, after, uncovered, lost_coordinators, gone, has_unread_objects, lost_jobs }
+    }
+
+    /// Lists the warnings about jobs that only a secondary had disabled, and that are now disabled on the primary.
+    pub(crate) fn jobs_left_disabled(&self) -> impl Iterator<Item = &Finding> {
+        let [earlier, later] = [&self.before, &self.after].map(|side| &side.observation.checkup.exam);
+        later.findings.iter().filter(move |finding| {
+            finding.severity == Severity::Warning
+                && Stage::of_disabled_job(&later.estate, finding) == Some(Stage::DisabledOnPrimary)
+                && Stage::of_disabled_job(&earlier.estate, finding) == Some(Stage::Disabled)
+        })
     }
 
     /// Lists the resources of each SQL Server role that lacks a dependency on its disks in one estate. It would wrongly
@@ -110,6 +125,15 @@ impl CauseChanges {
         }
         names
     }
+}
+
+/// Returns whether jobs were disabled on a node to which their group has moved since. The end of that warning proves no
+/// repair, because a job that is now disabled everywhere has none either.
+fn is_job_on_new_primary(placed: &PlacedObjection, earlier: &Estate, later: &Estate) -> bool {
+    matches!(placed.objection, Objection::JobsDisabled(_))
+        && earlier.groups[placed.role].owner_node != placed.node
+        && find_twin(earlier, later, placed.role, placed.node)
+            .is_some_and(|(role, node)| later.groups[role].owner_node == node)
 }
 
 fn find_uncovered(earlier: &Observation, later: &Observation, changes: &[Change]) -> BTreeSet<String> {
