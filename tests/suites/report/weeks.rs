@@ -12,6 +12,8 @@ use super::string;
 const SUSPENDED: &str = "suspended:Shop:SHOPRPT:Catalog";
 const LAG: &str = "lag:Shop:SHOPRPT";
 const NO_JOB: &str = r"no-job:Oltp:DW1\OLTP:Policy - Renewals";
+const SUSPEND: &[(&str, &str)] = &[("is_suspended", "True")];
+const STALL: &[(&str, &str)] = &[("synchronization_state_desc", "NOT SYNCHRONIZING")];
 
 struct History(tempfile::TempDir);
 
@@ -56,6 +58,46 @@ impl History {
         assert_eq!(Vec::from_iter((0..expected.len()).map(|week| summarize(&self.report(week)))), expected);
     }
 
+    /// Changes some columns in the rows about one database of a replica. A secondary has no state for the others.
+    fn set_database(&self, week: usize, replica: &str, database: &str, columns: &[(&str, &str)]) {
+        self.edit("week", week, |export| {
+            let rows = export["sql_server"].as_array_mut().unwrap().iter_mut();
+            for row in rows.filter(|row| row["replica_server_name"] == replica && row["role_desc"] != "") {
+                if row["database_name"] == database {
+                    columns.iter().for_each(|(column, value)| row[column] = (*value).into());
+                }
+            }
+        });
+    }
+
+    /// Sets the state of the job "Policy - Renewals" on one instance.
+    fn set_job(&self, week: usize, instance: &str, state: &str) {
+        self.edit("week", week, |export| {
+            for row in export["sql_server"].as_array_mut().unwrap() {
+                if row["fact_name"] == "Policy - Renewals" && row["read_on"] == instance {
+                    row["fact_state"] = state.into();
+                }
+            }
+        });
+    }
+
+    /// Accepts that ERP2 is not synchronizing. `item` is a database, or empty for the whole replica.
+    fn accept_stall(&self, item: &str) {
+        let entry = format!(
+            "[[accept]]\ncluster = 'ERPCLU'\nstage = 'stopped'\nreason = 'change 4711'\nuntil = '2027-01-01'\n\
+             fact = {{ kind = 'not-synchronizing', object = 'erp', server = 'erp2', item = '{item}' }}\n"
+        );
+        fs::write(self.0.path().join("callboard-accepted.toml"), entry).unwrap();
+    }
+
+    /// Runs a command on the export of a week, which is its first argument.
+    fn ask(&self, week: usize, line: &str) -> String {
+        let export = self.path("week", week);
+        let mut words = Vec::from_iter(line.split(' '));
+        words.insert(1, &export);
+        callboard(&words).out
+    }
+
     fn diff(&self, week: usize) -> String {
         callboard(&["diff", &self.path("week", week - 1), &self.path("week", week)]).out
     }
@@ -92,16 +134,7 @@ fn a_suspended_database_does_not_hide_the_state_of_another() {
     for (state, kind) in [("NOT SYNCHRONIZING", "not-synchronizing"), ("SYNCHRONIZING", "lag")] {
         let suspended: &[&str] = &["suspended:Shop:SHOP2:Catalog"];
         let Some(history) = History::new("shop", &[suspended; 2]) else { return };
-        history.edit("week", 1, |export| {
-            for row in export["sql_server"].as_array_mut().unwrap() {
-                if row["replica_server_name"] == "SHOP2"
-                    && row["database_name"] == "Orders"
-                    && row["role_desc"] != ""
-                {
-                    row["synchronization_state_desc"] = state.into();
-                }
-            }
-        });
+        history.set_database(1, "SHOP2", "Orders", &[("synchronization_state_desc", state)]);
         history.assert_weeks(&["new not-synchronizing", &format!("new {kind}, same not-synchronizing")]);
     }
 }
@@ -196,4 +229,122 @@ fn a_repair_and_a_failover_to_prove_it_are_better() {
     let Some(history) = History::new("az", &[&["no-login:Crm:AZ2:crm_app"], &["moved:Crm"]]) else { return };
     let answer = history.diff(1);
     assert!(answer.starts_with("BETTER"), "{answer}");
+}
+
+#[test]
+fn an_accepted_database_hides_no_other_that_stops_in_the_same_way() {
+    for (replica, columns) in [("ERP1", SUSPEND), ("ERP2", STALL)] {
+        let Some(history) = History::new("erp", &[&[], &[]]) else { return };
+        for (week, database) in [(0, "ErpDocs"), (1, "ErpDocs"), (1, "ErpMain")] {
+            history.set_database(week, replica, database, columns);
+        }
+
+        for item in ["erpdocs", ""] {
+            history.accept_stall(item);
+            assert_eq!(history.report(0)["word"], "NOTHING TO FIX", "{replica} {item}");
+            let row = history.report(1);
+            assert_eq!(row["word"], "BROKEN NOW", "{replica} {item}");
+            let is_new = |cause: &&Value| cause["state"] == "new" && cause["accepted"].is_null();
+            assert!(
+                items(&row["causes"]).iter().filter(is_new).any(|cause| cause["fact"]["item"] == "erpmain")
+            );
+        }
+    }
+}
+
+#[test]
+fn an_older_cause_of_a_whole_replica_stands_for_the_databases_that_it_names() {
+    let Some(history) = History::new("erp", &[&[], &[]]) else { return };
+    for (week, database) in [(0, "ErpDocs"), (1, "ErpDocs"), (1, "ErpMain")] {
+        history.set_database(week, "ERP1", database, SUSPEND);
+    }
+
+    for (names, first) in [("ErpDocs", "new"), ("ErpDocs and ErpMain", "same")] {
+        history.report(0);
+        history.edit("report", 0, |report| {
+            let cause = &mut report["clusters"][0]["causes"][0];
+            cause["fact"]["item"] = "".into();
+            cause["text"] = format!("data movement is suspended for {names} on the primary").into();
+        });
+        assert_eq!(
+            summarize(&history.report(1)),
+            format!("{first} not-synchronizing, same not-synchronizing")
+        );
+    }
+}
+
+#[test]
+fn a_stopped_partner_shows_although_no_instance_answers() {
+    let unread: &[&str] = &["unread::ERP1", "unread::ERP2"];
+    let stopped: &[&str] = &["unread::ERP1", "stopped::ERP2"];
+    let Some(history) = History::new("erp", &[unread, stopped, &stopped[1..], stopped, unread, &[]]) else {
+        return;
+    };
+    let causes =
+        (0..6).map(|week| summarize(&json!({ "causes": history.report(week)["causes"], "unknown": [] })));
+    let expected =
+        ["new", "same", "same", "not-checked", "fixed"].map(|state| format!("{state} not-synchronizing"));
+    assert_eq!(Vec::from_iter(causes)[1..], expected);
+    assert!(history.diff(1).starts_with("WORSE"));
+}
+
+#[test]
+fn a_stopped_instance_that_is_not_known_to_have_a_replica_is_only_unread() {
+    let Some(history) = History::new("shop", &[&["unread::SHOP1", "unread::SHOP2", "stopped::SHOPRPT"]])
+    else {
+        return;
+    };
+    assert_eq!(history.report(0)["word"], "UNKNOWN");
+}
+
+#[test]
+fn a_patch_is_unknown_if_it_replaces_the_partner_by_an_uncompared_replica() {
+    let weeks: [&[&str]; 3] = [
+        &["stopped::SHOP2", "unread::SHOPRPT"],
+        &["disconnected::SHOP2", "no-job-list::SHOPRPT"],
+        &["no-job-list::SHOPRPT"],
+    ];
+    let Some(history) = History::new("shop", &weeks) else { return };
+    for line in ["what-if patch SHOP1", "plan --change patch"] {
+        for week in [0, 1] {
+            let answer = history.ask(week, line);
+            assert!(answer.starts_with("UNKNOWN") && answer.contains("were not compared there"), "{answer}");
+        }
+    }
+    assert!(history.ask(2, "what-if patch SHOP1").starts_with("YES"));
+}
+
+#[test]
+fn a_group_that_is_offline_is_not_said_to_survive_the_loss_of_its_owner() {
+    let Some(history) = History::new("shop", &[&["address:Shop::Shop_192.0.2.50", "paused::SHOP2"]]) else {
+        return;
+    };
+    let answer = history.ask(0, "what-if lose SHOP1");
+    assert!(answer.starts_with("UNKNOWN") && answer.contains("already offline"), "{answer}");
+    assert!(history.ask(0, "what-if lose SHOPRPT").starts_with("YES"));
+}
+
+#[test]
+fn a_job_that_an_older_version_has_called_fixed_is_open_again() {
+    let lost: &[&str] = &[NO_JOB, "moved:Oltp"];
+    let Some(history) = History::new("dwh", &[&lost[..1], lost, lost]) else { return };
+    history.report(0);
+    history.edit("report", 0, |report| {
+        report["version"] = "0.2.6".into();
+        report["clusters"][0]["causes"][0]["state"] = "fixed".into();
+        report["clusters"][0]["needed_jobs"] = json!({});
+    });
+    assert_eq!([1, 2].map(|week| summarize(&history.report(week))), ["new job", "same job"]);
+}
+
+#[test]
+fn diff_does_not_call_a_job_fixed_that_is_still_disabled_on_the_new_primary() {
+    let Some(history) = History::new("dwh", &[&[], &["moved:Oltp"]]) else { return };
+    history.set_job(1, r"DW1\OLTP", "disabled");
+    for (state, is_named) in [("enabled", true), ("disabled", false)] {
+        history.set_job(1, r"DW2\OLTP", state);
+        let answer = history.diff(1);
+        assert!(!answer.contains("fixed"), "{answer}");
+        assert_eq!(answer.contains("does not run now"), is_named, "{answer}");
+    }
 }
