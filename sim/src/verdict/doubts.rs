@@ -1,7 +1,6 @@
 //! States of availability groups in which a validation rule expects a failure that the engine does not
 //! simulate. Unlike a role that is suspect on every other node, these depend on the node that a run reaches.
 
-use super::availability::RollingUpgrade;
 use super::missing_evidence::MissingEvidence;
 use crate::decisions::availability::AvailabilityGroupView;
 use crate::impact;
@@ -9,7 +8,7 @@ use crate::impact::readiness::changes_listener_account;
 use crate::model::availability_group::{AvailabilityGroup, ReplicaInstance};
 use crate::model::estate::Estate;
 use crate::model::flaw::FlawEffect;
-use crate::model::ids::{GroupId, ReplicaId, ResourceId};
+use crate::model::ids::{GroupId, NodeId, ReplicaId, ResourceId};
 use crate::model::object::Object;
 use crate::model::server_object::ServerObjectKind;
 use crate::world::World;
@@ -36,7 +35,7 @@ pub(super) fn between(estate: &Estate, before: &World, after: &World) -> Vec<Mis
 pub(super) fn of_substitutes(
     estate: &Estate,
     before: &World,
-    upgrade: &RollingUpgrade,
+    made_synchronous: &[(ResourceId, NodeId)],
 ) -> Vec<MissingEvidence> {
     let mut doubts = Vec::new();
     for view in AvailabilityGroupView::all(estate, before) {
@@ -54,8 +53,7 @@ pub(super) fn of_substitutes(
             let mut kinds = group
                 .kinds_left_behind()
                 .filter(|kind| matches!(kind, ServerObjectKind::Login | ServerObjectKind::Job));
-            if upgrade.replicas_made_synchronous.contains(&(group.resource, node)) && !kinds.all(is_compared)
-            {
+            if made_synchronous.contains(&(group.resource, node)) && !kinds.all(is_compared) {
                 doubts.push(MissingEvidence::UncomparedSubstitute(
                     estate.resources[group.resource].group,
                     node,

@@ -363,7 +363,11 @@ impl RunEffects {
         let reached = states.iter().chain([run.final_world()]);
         all.extend(reached.flat_map(|state| doubts::between(estate, run.initial_world(), state)));
         if let Some(upgrade) = &self.availability_group_effects.rolling_upgrade {
-            all.extend(doubts::of_substitutes(estate, run.initial_world(), upgrade));
+            all.extend(doubts::of_substitutes(
+                estate,
+                run.initial_world(),
+                &upgrade.replicas_made_synchronous,
+            ));
         }
         let empty = roles_without_resources(estate);
         all.extend(
