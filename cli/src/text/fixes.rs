@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use callboard_sim::impact::Gap;
-use callboard_sim::impact::fix::{Concern, Fix, Need, Repair, Safety, UpgradingFailover};
+use callboard_sim::impact::fix::{Concern, Fix, Need, Repair, Safety, UpgradingFailover, is_primary};
 use callboard_sim::impact::shared_objects::{Gaps, other_users};
 use callboard_sim::model::availability_group::ReplicaInstance;
 use callboard_sim::model::estate::Estate;
@@ -260,7 +260,12 @@ pub(crate) fn describe_suggestion(finding: &Finding) -> String {
 pub(crate) fn side_effects(estate: &Estate, fixes: &[Fix]) -> Vec<String> {
     let copies =
         fixes.iter().filter_map(|fix| if let Fix::Supply(replica) = fix { Some(*replica) } else { None });
-    let gaps = copies.flat_map(|replica| Gaps::of(estate, replica).harmless);
+    let gaps = copies.flat_map(|replica| {
+        let mut gaps = Gaps::of(estate, replica).harmless;
+        // On the primary, the fix enables the job too.
+        gaps.retain(|gap| gap.kind != ServerObjectKind::Job || !is_primary(estate, replica));
+        gaps
+    });
     let of_copies = gaps.filter_map(|gap| describe_copy_side_effect(&gap).map(str::to_owned));
     distinct(fixes.iter().filter_map(|fix| side_effect(estate, fix)).chain(of_copies))
 }
@@ -331,10 +336,11 @@ fn describe_replacement(estate: &Estate, replica: ReplicaId) -> String {
 
 fn describe_supply(gaps: &[Gap]) -> String {
     if gaps.len() > MAX_STEPS {
+        let objects = BTreeSet::from_iter(gaps.iter().map(|gap| (gap.kind, &gap.name)));
         return format!(
             "on {}, create or correct these {}",
             name_host(gaps),
-            count_with_noun(gaps.len(), "object")
+            count_with_noun(objects.len(), "object")
         );
     }
     gaps.iter().map(|gap| Cure::of(gap).step).collect::<Vec<_>>().join("; ")

@@ -3,10 +3,11 @@
 
 use super::Gap;
 use super::cause::same_name;
+use super::fix::is_primary;
 use crate::model::availability_group::AvailabilityGroup;
 use crate::model::estate::Estate;
 use crate::model::ids::{ReplicaId, ResourceId};
-use crate::model::server_object::{Cost, Difference};
+use crate::model::server_object::{Cost, Difference, ServerObjectKind};
 
 /// A group for which an object is right as it is.
 pub struct OtherUser {
@@ -41,7 +42,7 @@ pub fn other_users(estate: &Estate, gap: &Gap) -> Vec<OtherUser> {
 
 /// The gaps that keep a group from working on a replica.
 pub struct Gaps {
-    /// Those that can be closed without harm.
+    /// Those that can be closed without harm, followed by those that this leaves on a primary.
     pub harmless: Vec<Gap>,
     /// Those whose object another group may use as it is.
     pub shared: Vec<Gap>,
@@ -50,7 +51,15 @@ pub struct Gaps {
 impl Gaps {
     pub fn of(estate: &Estate, replica: ReplicaId) -> Gaps {
         let all = Gap::find(estate, replica, Cost::NotWorking).into_iter();
-        let (harmless, shared) = all.partition(|gap| other_users(estate, gap).is_empty());
+        let (mut harmless, shared): (Vec<_>, _) = all.partition(|gap| other_users(estate, gap).is_empty());
+
+        // A job is copied disabled. On the primary, it must run at once.
+        if is_primary(estate, replica) {
+            let copied =
+                harmless.iter().filter(|gap| gap.kind == ServerObjectKind::Job && gap.cdc_job().is_none());
+            let disabled = copied.map(|job| Gap { difference: Difference::Disabled, ..job.clone() });
+            harmless.extend(Vec::from_iter(disabled));
+        }
         Gaps { harmless, shared }
     }
 }

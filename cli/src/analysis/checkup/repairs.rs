@@ -5,11 +5,13 @@ use std::sync::atomic::AtomicBool;
 
 use callboard_sim::decisions::served::{UnservedCause, UnservedStore};
 use callboard_sim::decisions::ssis::effective_config;
+use callboard_sim::impact::Gap;
 use callboard_sim::impact::shared_objects::Gaps;
 use callboard_sim::live::SETTLE_TIMEOUT;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{GroupId, ReplicaId, ResourceId};
 use callboard_sim::model::resource::ResourceKind;
+use callboard_sim::model::server_object::Cost;
 use callboard_sim::model::service::StartType;
 use callboard_sim::verdict::diagnosis::{Damage, Defect, IncompleteReplica, Known, find_defects};
 use callboard_validator::change::{ClusterDescription, LiveCluster, Repair, Setting, Value};
@@ -268,7 +270,8 @@ impl Checkup {
             let [Fix::Supply(replica), Fix::Replace(_)] = cure.edits[..] else { continue };
             let supply = cure.edits.remove(0);
             cure.reach = cure.reach.max(Reach::Together);
-            let Gaps { harmless, shared } = Gaps::of(estate, replica);
+            let shared = Gaps::of(estate, replica).shared;
+            let harmless = Gap::not_among(&Gap::find(estate, replica, Cost::NotWorking), &shared);
             for symptom in &mut problem.symptoms {
                 if let Symptom::Incomplete(incomplete) = symptom {
                     incomplete.gaps.clone_from(&shared);
