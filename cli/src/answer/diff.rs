@@ -98,8 +98,10 @@ pub(crate) fn diff_answer(
             vec![Statement::new(LabelV1::Problem, problem), lost_jobs::advise(&job.gap)]
         });
         answer.add_first(MAX_LISTED, lost.collect());
-        let disabled = faults::describe_new_warnings(&diff.b, causes.jobs_left_disabled(), &[]);
-        answer.state_first(MAX_LISTED, LabelV1::Warning, disabled);
+        let stopped = causes.jobs_stopped_by_failover();
+        let stopped =
+            stopped.iter().map(|job| format!("new in {}: {}", diff.b, lost_jobs::describe_stopped(job)));
+        answer.state_first(MAX_LISTED, LabelV1::Warning, stopped);
         add_missing_facts(&mut answer, diff, summary, causes);
     }
     add_limits(&mut answer, diff, summary);

@@ -16,6 +16,7 @@ use crate::commands::options::view::{AnswerFormat, VerbosityOptions, set_show_va
 use crate::progress::ProgressLine;
 use callboard_sim::history::record::RecordKind;
 use callboard_sim::impact;
+use callboard_sim::impact::cause::CauseId;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::sweep::vocabulary::{MAX_FAULTS, TooManyFaults};
 use callboard_validator::files::FileNameOrigin;
@@ -78,11 +79,13 @@ fn reopen_lapsed_causes(
     io: &mut Io<'_>,
 ) -> Result<(), Error> {
     let [earlier, later] = names.map(|name| Accepted::read(name, io));
-    before.faults.shown.retain(|id, _| {
+    let has_lapsed = |id: &CauseId| {
         let [was_accepted, is_accepted] =
             [&earlier, &later].map(|side| side.as_ref().is_some_and(|one| one.review.accepts(id)));
-        is_accepted || !was_accepted || !after.faults.shown.contains_key(id)
-    });
+        was_accepted && !is_accepted && after.faults.shown.contains_key(id)
+    };
+    before.faults.shown.retain(|id, _| !has_lapsed(id));
+    before.faults.masked.retain(|id| !has_lapsed(id));
     later.map_or(Ok(()), |accepted| accepted.notify(io))
 }
 

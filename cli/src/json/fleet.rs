@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use callboard_sim::impact::Gap;
 use callboard_sim::impact::cause::CauseId;
+use callboard_validator::words::names::same_name;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -54,6 +55,9 @@ pub(crate) struct ClusterRowV1 {
     /// The jobs of the open causes with `runs_nowhere`.
     #[serde(skip)]
     pub(crate) lost_jobs: Vec<Gap>,
+    /// The needed jobs that are disabled on a primary.
+    #[serde(skip)]
+    pub(crate) disabled_jobs: Vec<Gap>,
     /// The reasons why the result is incomplete. Their keys begin with `missing`, `stale`, `unreadable` or
     /// `undecided`, and end with the server if they are about one. Any status can have them.
     pub(crate) unknown: Vec<ClusterCauseV1>,
@@ -110,6 +114,9 @@ pub(crate) struct ClusterCauseV1 {
     /// Whether it is a job that an earlier report has shown to be needed, and that now looks retired.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(crate) runs_nowhere: bool,
+    /// Whether it is a job that the primary lacks. A job that only a secondary lacked before is then new.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) is_on_primary: bool,
     /// The state of its object, such as `stopped`, `missing` or `disconnected`. A cause is new again at a worse stage.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) stage: Option<String>,
@@ -230,6 +237,7 @@ impl ClusterCauseV1 {
             may_have_been_masked: false,
             was_not_checked: false,
             runs_nowhere: false,
+            is_on_primary: false,
             stage: None,
             problem: None,
             broken_now: false,
@@ -242,6 +250,10 @@ impl ClusterCauseV1 {
 }
 
 impl ClusterRowV1 {
+    pub(crate) fn is_called(&self, name: &str) -> bool {
+        self.nodes.iter().chain([&self.name]).any(|own| same_name(own, name))
+    }
+
     /// Lists the causes that need attention or have been fixed. An accepted cause is none of them, and one under an
     /// acknowledged rule only while it is new.
     pub(crate) fn open_causes(&self) -> impl Iterator<Item = &ClusterCauseV1> {

@@ -98,6 +98,13 @@ impl History {
         callboard(&words).out
     }
 
+    /// Returns the text of the weekly job, and stores its report.
+    fn text(&self, week: usize, options: &[&str]) -> String {
+        let [export, earlier, output] =
+            [self.path("week", week), self.path("report", week - 1), self.path("report", week)];
+        callboard(&[&["report", &export, "--since", &earlier, "-o", &output], options].concat()).out
+    }
+
     fn diff(&self, week: usize) -> String {
         callboard(&["diff", &self.path("week", week - 1), &self.path("week", week)]).out
     }
@@ -208,9 +215,7 @@ fn such_a_job_can_be_accepted_and_its_entry_outlasts_an_unread_week() {
     history.report(0);
     assert_eq!(history.report(1)["word"], "FIX NEEDED");
 
-    let [export, earlier, output] =
-        [history.path("week", 1), history.path("report", 0), history.path("report", 1)];
-    let text = callboard(&["report", &export, "--since", &earlier, "-v", "-o", &output]).out;
+    let text = history.text(1, &["-v"]);
     fs::write(history.0.path().join("callboard-accepted.toml"), &text[text.rfind("[[accept]]").unwrap()..])
         .unwrap();
     assert_eq!(history.report(1)["word"], "NOTHING TO FIX");
@@ -338,13 +343,100 @@ fn a_job_that_an_older_version_has_called_fixed_is_open_again() {
 }
 
 #[test]
-fn diff_does_not_call_a_job_fixed_that_is_still_disabled_on_the_new_primary() {
+fn a_job_that_is_still_disabled_on_the_new_primary_is_named_and_not_fixed() {
     let Some(history) = History::new("dwh", &[&[], &["moved:Oltp"]]) else { return };
+    history.report(0);
     history.set_job(1, r"DW1\OLTP", "disabled");
     for (state, is_named) in [("enabled", true), ("disabled", false)] {
         history.set_job(1, r"DW2\OLTP", state);
         let answer = history.diff(1);
         assert!(!answer.contains("fixed"), "{answer}");
         assert_eq!(answer.contains("does not run now"), is_named, "{answer}");
+        assert_eq!(history.text(1, &[]).contains("does not run now"), is_named);
     }
+}
+
+#[test]
+fn a_missing_job_is_new_once_when_its_replica_becomes_the_primary() {
+    for (cluster, fault, moved) in
+        [("dwh", NO_JOB, "moved:Oltp"), ("az", "no-job:Crm:AZ2:CRM - Purge", "moved:Crm")]
+    {
+        let Some(history) = History::new(cluster, &[&[fault], &[fault, moved], &[fault, moved], &[fault]])
+        else {
+            return;
+        };
+        history.assert_weeks(&["new job", "new job", "same job", "same job"]);
+        let answer = history.diff(1);
+        assert!(answer.contains("no longer runs") || answer.contains("does not run now"), "{answer}");
+    }
+}
+
+#[test]
+fn the_fix_enables_a_job_that_it_copies_to_the_primary() {
+    let facts = ["no-job:Erp:ERP2:ERP - Close the day", "moved:Erp"];
+    let Some(history) = History::new("erp", &[&facts[..1], &facts]) else { return };
+    for (week, is_enabled) in [(0, false), (1, true)] {
+        let plan = history.ask(week, "plan --change fix");
+        assert!(plan.starts_with("READY") && plan.contains("Copy job"), "{plan}");
+        assert_eq!(plan.contains("Enable job"), is_enabled, "{plan}");
+        assert_eq!(plan.contains("copied disabled"), !is_enabled, "{plan}");
+    }
+}
+
+#[test]
+fn unconfirmed_and_fixed_causes_are_named_beside_a_new_problem() {
+    let login = "no-login:Erp:ERP2:erp_app";
+    let Some(history) = History::new("erp", &[&[login, "witness"], &[login, "moved:Erp", "down::ERP1"]])
+    else {
+        return;
+    };
+    history.report(0);
+    let text = history.text(1, &[]);
+    assert!(
+        text.contains(r#"not confirmed as fixed in ERPCLU: login "erp_app" is missing on ERP2"#),
+        "{text}"
+    );
+    assert!(text.contains("fixed in ERPCLU: the witness"), "{text}");
+}
+
+#[test]
+fn a_history_can_go_on_without_the_collector() {
+    let manual: &[&str] = &["manual:Erp"];
+    let Some(history) = History::new("erp", &[manual; 4]) else { return };
+    history.report(0);
+    for week in 1..4 {
+        history.edit("week", week, |export| *export = export["sql_server"].take());
+    }
+
+    assert!(history.text(1, &[]).contains("add --retire ERPCLU once"));
+    assert!(history.text(2, &["--retire", "ERPCLU"]).starts_with("SAME"));
+    assert_eq!(summarize(&history.report(3)), "same manual-failover, same manual-failover");
+}
+
+#[test]
+fn diff_calls_nothing_fixed_in_a_group_that_was_not_read() {
+    let Some(history) = History::new(
+        "dwh",
+        &[&[r"no-login:Oltp:DW1\OLTP:policy_app"], &[r"unread::DW1\OLTP", r"unread::DW2\OLTP"]],
+    ) else {
+        return;
+    };
+    for week in [0, 1] {
+        history.edit("week", week, |export| *export = export["sql_server"].take());
+    }
+    let answer = history.diff(1);
+    assert!(answer.starts_with("UNKNOWN") && !answer.contains("is fixed"), "{answer}");
+}
+
+#[test]
+fn diff_calls_a_cause_new_whose_entry_has_expired_although_another_is_fixed() {
+    let Some(history) = History::new("erp", &[&["manual:Erp", "no-login:Erp:ERP2:erp_app"], &["manual:Erp"]])
+    else {
+        return;
+    };
+    let entry = "[[accept]]\ncluster = 'ERPCLU'\nreason = 'change 4711'\nuntil = '2026-06-03'\n\
+                 fact = { kind = 'manual-failover', object = 'erp', server = 'erp2' }\n";
+    fs::write(history.0.path().join("callboard-accepted.toml"), entry).unwrap();
+    let answer = history.diff(1);
+    assert!(answer.starts_with("PARTLY WORSE"), "{answer}");
 }

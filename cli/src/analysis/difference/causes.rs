@@ -4,20 +4,21 @@ use std::collections::BTreeSet;
 
 use callboard_sim::impact::cause::CauseId;
 use callboard_sim::impact::readiness::Objection;
-use callboard_sim::impact::{LostCoordinator, lost_coordinators};
+use callboard_sim::impact::{Gap, LostCoordinator, lost_coordinators};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::scenario::Scenario;
+use callboard_sim::model::server_object::Cost;
 use callboard_sim::verdict::HarmedObject;
 use callboard_sim::world::World;
-use callboard_validator::finding::{Finding, Severity};
 use callboard_validator::rule::Implication;
 use callboard_validator::words::names::folded;
 
 use super::knowledge::Knowledge;
 use crate::analysis::checkup::causes::{
-    Change, ClusterObject, IdleJob, Inventory, Observation, PlacedObjection, Presence, Selection, Stage,
-    State, Weight, compare, find_twin,
+    Change, ClusterObject, IdleJob, Inventory, Observation, PlacedObjection, Presence, Selection, State,
+    Weight, compare, find_twin, jobs_stopped_on_primaries,
 };
+use crate::analysis::checkup::is_primary;
 use crate::analysis::findings::role_of_finding;
 
 /// One of two estates, with what only it shows.
@@ -57,16 +58,23 @@ impl CauseChanges {
 
         let inventory = Inventory::of(later.estate());
         let missing = inventory.missing(&Inventory::of(earlier.estate()).objects);
-        let has_unread_objects = missing.iter().any(|(_, presence)| *presence == Presence::NotRead);
-        let gone = Vec::from_iter(
-            missing.into_iter().filter(|(_, presence)| *presence == Presence::Gone).map(|(one, _)| one),
-        );
+        let [gone, unread] = [Presence::Gone, Presence::NotRead].map(|wanted| {
+            Vec::from_iter(
+                missing.iter().filter(|(_, presence)| *presence == wanted).map(|(one, _)| one.clone()),
+            )
+        });
+        let has_unread_objects = !unread.is_empty();
 
         let mut changes = compare(&earlier.faults, &later.faults);
         changes.retain(|change| {
             change.state != State::Fixed
                 || !gone.iter().any(|one| inventory.may_have_gone_with(one, &change.id))
         });
+        for change in changes.iter_mut().filter(|change| change.state == State::Fixed) {
+            if unread.iter().any(|one| inventory.may_have_gone_with(one, &change.id)) {
+                change.state = State::NotRead;
+            }
+        }
 
         let ended = |selects: fn(&Change) -> bool| {
             earlier
@@ -99,14 +107,18 @@ impl CauseChanges {
         CauseChanges { new, before, after, uncovered, lost_coordinators, gone, has_unread_objects, lost_jobs }
     }
 
-    /// Lists the warnings about jobs that only a secondary had disabled, and that are now disabled on the primary.
-    pub(crate) fn jobs_left_disabled(&self) -> impl Iterator<Item = &Finding> {
-        let [earlier, later] = [&self.before, &self.after].map(|side| &side.observation.checkup.exam);
-        later.findings.iter().filter(move |finding| {
-            finding.severity == Severity::Warning
-                && Stage::of_disabled_job(&later.estate, finding) == Some(Stage::DisabledOnPrimary)
-                && Stage::of_disabled_job(&earlier.estate, finding) == Some(Stage::Disabled)
-        })
+    /// Lists the needed jobs that a secondary lacked or had disabled, and that have stopped because it is now the primary.
+    pub(crate) fn jobs_stopped_by_failover(&self) -> Vec<Gap> {
+        let [earlier, later] = [&self.before, &self.after].map(|side| side.observation.estate());
+        let mut stopped = Vec::new();
+        for cost in [Cost::NotWorking, Cost::ManualStep] {
+            let secondaries = earlier.replicas.ids().filter(|id| !is_primary(earlier, *id));
+            let predicted = secondaries.flat_map(|id| Gap::find(earlier, id, cost));
+            let predicted = BTreeSet::from_iter(predicted.map(|gap| CauseId::from_gap(&gap)));
+            let jobs = jobs_stopped_on_primaries(later, cost);
+            stopped.extend(jobs.filter(|job| predicted.contains(&CauseId::from_gap(job))));
+        }
+        stopped
     }
 
     /// Lists the resources of each SQL Server role that lacks a dependency on its disks in one estate. It would wrongly

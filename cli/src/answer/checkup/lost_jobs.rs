@@ -14,6 +14,12 @@ pub(crate) fn describe(job: &IdleJob) -> String {
     format!("{gap} on {}, and no longer runs for {}", display_host(&job.gap.replica), quoted_name(&job.group))
 }
 
+/// Words a job that a primary lacks or has disabled.
+pub(crate) fn describe_stopped(job: &Gap) -> String {
+    let gap = describe_gaps(std::slice::from_ref(job));
+    format!("{gap} on the primary {}, so it does not run now", display_host(&job.replica))
+}
+
 /// No fix plan has this step, because one export does not show that the job is needed.
 pub(crate) fn advise(gap: &Gap) -> Statement {
     let Cure { mut step, command, .. } = Cure::of(gap);

@@ -53,6 +53,13 @@ fn shown(cluster: &ClusterRowV1) -> Vec<&ClusterCauseV1> {
     all
 }
 
+/// Words the causes in a state; `None` if there are none, or if the row begins with them.
+pub(super) fn beside_row(cluster: &ClusterRowV1, state: CauseStateV1) -> Option<String> {
+    let is_in_row = cluster.status != StatusV1::Unknown
+        && shown(cluster).first().is_some_and(|first| first.state == state);
+    (cluster.has(state) && !is_in_row).then(|| first_of(cluster.causes_in(state)))
+}
+
 pub(crate) fn since(cluster: &ClusterRowV1) -> String {
     let Some(cause) = shown(cluster).first().copied() else { return String::new() };
     match (cause.state, &cause.first_seen) {

@@ -9,7 +9,7 @@ use super::checkup::accepted;
 use super::{Answer, Headline, Priority, Statement, checkup};
 use crate::json::answer::TableV1;
 use crate::json::checkup::StatusV1;
-use crate::json::fleet::{AcknowledgedV1, CauseStateV1, ClusterRowV1};
+use crate::json::fleet::{AcknowledgedV1, CauseStateV1, ClusterCauseV1, ClusterRowV1};
 use crate::json::parts::{CommandV1, LabelV1, ToneV1};
 use crate::text::count_with_noun;
 use crate::text::phrases::{display_host, join_list, quote_argument, singular_or_plural};
@@ -66,6 +66,7 @@ impl Fleet<'_> {
             LabelV1::Unknown,
             unknown.iter().map(|(one, name)| describe_unknown(one, name)),
         );
+        self.add_causes_beside_table(&mut answer, &labels);
         self.add_removals(&mut answer, &labels);
         self.add_decisions(&mut answer, &labels);
         self.add_witnesses(&mut answer);
@@ -157,6 +158,26 @@ impl Fleet<'_> {
         }
         let since = self.earlier.map(|earlier| format!("since {}: ", earlier.file)).unwrap_or_default();
         headline.saying(since + &clause)
+    }
+
+    /// Names the stopped jobs, and the unconfirmed and fixed causes, for which the rows of the table have no room.
+    fn add_causes_beside_table(&self, answer: &mut Answer, labels: &[String]) {
+        let mut warnings = Vec::new();
+        let mut fixed = Vec::new();
+        for (cluster, name) in self.clusters.iter().zip(labels) {
+            let jobs = cluster.disabled_jobs.iter().map(checkup::lost_jobs::describe_stopped);
+            warnings.extend(jobs.map(|job| format!("in {name}, {job}")));
+            // The line about an unknown cluster has its last known problem.
+            if cluster.status != StatusV1::Unknown {
+                let causes = cells::beside_row(cluster, CauseStateV1::NotChecked);
+                warnings.extend(causes.map(|causes| format!("not confirmed as fixed in {name}: {causes}")));
+            }
+            fixed.extend(
+                cells::beside_row(cluster, CauseStateV1::Fixed).map(|was| format!("fixed in {name}: {was}")),
+            );
+        }
+        answer.state_first(MAX_LISTED, LabelV1::Warning, warnings);
+        answer.state_first(MAX_LISTED, LabelV1::Result, fixed);
     }
 
     /// Names what has gone. It may be intended, so it changes no verdict.
@@ -321,6 +342,14 @@ impl Fleet<'_> {
                     quote_argument(&cluster.name)
                 ),
             ),
+            Some(cluster) if cluster.unknown.iter().all(is_missing_export) => Statement::next(
+                Priority::Fetch,
+                format!(
+                    "run the collector on {} again, then repeat this report; to go on without its file, add --retire {} once",
+                    cluster.name,
+                    quote_argument(&cluster.name)
+                ),
+            ),
             Some(cluster) => Statement::next(
                 Priority::Fetch,
                 format!("collect {} again, then repeat this report", cluster.name),
@@ -335,6 +364,10 @@ fn is_change_unknown(cluster: &ClusterRowV1) -> bool {
     cluster.status == StatusV1::Unknown
         || cluster.is_newly_unknown()
         || !cluster.unknown.iter().all(reasons::is_undecided)
+}
+
+fn is_missing_export(reason: &ClusterCauseV1) -> bool {
+    reasons::missing_part(reason).is_some_and(|(part, _)| reasons::is_of_export(part))
 }
 
 fn describe_new(cluster: &ClusterRowV1, name: &str) -> Vec<Statement> {

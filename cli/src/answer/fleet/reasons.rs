@@ -14,6 +14,11 @@ pub(crate) const EXPORT: &str = "export";
 const STALE: &str = "stale";
 const UNDECIDED: &str = "undecided";
 
+/// Returns whether a [`ClusterReadingV1::part`] is one that the replica query cannot supply.
+pub(crate) fn is_of_export(part: &str) -> bool {
+    [EXPORT, "service", "resource", "checkpoint", "account"].contains(&part)
+}
+
 fn name_reading(ClusterReadingV1 { server, part, .. }: &ClusterReadingV1) -> String {
     let what = match part.as_str() {
         RESULT | EXPORT => part.clone(),

@@ -7,6 +7,7 @@ use callboard_validator::files::FileNameOrigin;
 use callboard_validator::source::text::decode;
 use serde::Deserialize;
 
+use crate::answer::fleet::reasons;
 use crate::disk::portable_file_name;
 use crate::error::Error;
 use crate::io::Io;
@@ -68,5 +69,14 @@ impl EarlierReport {
             }
         }
         Ok(EarlierReport { file, version, clusters })
+    }
+
+    /// Forgets what only the collector had read of some clusters, so that their history can go on with the query alone.
+    pub(super) fn retire_exports(&mut self, names: &[String]) {
+        for cluster in
+            self.clusters.iter_mut().filter(|cluster| names.iter().any(|name| cluster.is_called(name)))
+        {
+            cluster.readings.retain(|reading| !reasons::is_of_export(&reading.part));
+        }
     }
 }

@@ -67,7 +67,7 @@ pub(crate) struct Args {
     /// Say what is new, what remains and what is fixed since this report
     #[arg(long, value_name = "EARLIER.json")]
     since: Option<PathBuf>,
-    /// Drop this cluster from the history, once it has no results; by its name or one of its nodes
+    /// Drop this cluster from the history, once it has no results, or else stop expecting its collector file; by its name or one of its nodes
     #[arg(long, value_name = "CLUSTER", requires = "since")]
     retire: Vec<String>,
     /// Exit with 1 if a cluster has one of these
@@ -175,7 +175,8 @@ fn report_clusters(
     io: &mut Io<'_>,
 ) -> Result<Exit, Error> {
     accepted::warn_about_unused_files(paths, io)?;
-    let earlier = args.since.as_ref().map(|path| EarlierReport::read(path, io)).transpose()?;
+    let mut earlier = args.since.as_ref().map(|path| EarlierReport::read(path, io)).transpose()?;
+    earlier.iter_mut().for_each(|earlier| earlier.retire_exports(&args.retire));
     let threads = args.threads.map_or_else(workers::core_count, usize::from);
     let Targets { all: targets, mut skipped, has_fleet, denials } = Targets::find(paths, threads, io);
     access::print_advice(&denials, io)?;
@@ -188,7 +189,7 @@ fn report_clusters(
     let seemed_sound = examined.rows.iter().all(|row| row.json.status == StatusV1::NothingToFix);
     let before = earlier.as_ref().map_or(&[][..], |earlier| &earlier.clusters);
     let mut rows = since::compare(examined.rows, before, is_one_collection);
-    rows.retain(|row| row.was_read() || !args.retire.iter().any(|name| row.is_called(name)));
+    rows.retain(|row| row.was_read() || !args.retire.iter().any(|name| row.json.is_called(name)));
     // An entry can be for a cluster that has not answered this week.
     if rows.iter().all(Row::was_read) {
         accepted::note_other_clusters(rows.iter().map(|row| &row.acceptances), io)?;

@@ -7,7 +7,7 @@ use super::causes;
 use super::row::Row;
 use crate::analysis::checkup::Checkup;
 use crate::analysis::checkup::accepted::Review;
-use crate::analysis::checkup::causes::keys;
+use crate::analysis::checkup::causes::{Stage, keys};
 use crate::answer::checkup::{accepted, describe_causes, entries};
 use crate::json::accepted::AcceptancesV1;
 use crate::json::checkup::StatusV1;
@@ -24,6 +24,12 @@ impl Row {
         for cause in &mut self.json.causes {
             cause.accepted =
                 cause.id().and_then(|id| review.entry_for(&id)).map(|entry| (&entry.terms).into());
+        }
+        for finding in checkup.exam.findings.iter().filter(|finding| review.acceptance_of(finding).is_some())
+        {
+            if Stage::of_disabled_job(&checkup.exam.estate, finding).is_some() {
+                self.json.disabled_jobs.retain(|job| job.name != finding.object);
+            }
         }
         self.json.acceptances = words;
         self.offered_entries = entries::offer(checkup, &review);

@@ -1,16 +1,46 @@
 //! Keeps a needed job open after its group has moved to a replica that lacks it.
 
+use std::collections::BTreeSet;
+
 use callboard_sim::impact::cause::CauseId;
+use callboard_sim::model::server_object::Cost;
 
 use super::row::Row;
+use crate::analysis::checkup::Checkup;
 use crate::analysis::checkup::accepted::ListedCause;
-use crate::analysis::checkup::causes::{IdleJob, Stage, keys};
+use crate::analysis::checkup::causes::{IdleJob, Stage, jobs_stopped_on_primaries, keys};
 use crate::answer::checkup::{entries, lost_jobs};
 use crate::answer::{Statement, unquote};
 use crate::json::accepted::OfferedEntryV1;
 use crate::json::checkup::StatusV1;
 use crate::json::fleet::{CauseStateV1, ClusterCauseV1, ClusterRowV1};
 use crate::json::parts::LabelV1;
+
+impl Row {
+    /// Notes the needed jobs that do not run, because a primary lacks them or has disabled them.
+    pub(super) fn mark_stopped_jobs(&mut self, checkup: &Checkup) {
+        let estate = &checkup.exam.estate;
+        let missing = jobs_stopped_on_primaries(estate, Cost::NotWorking);
+        let missing = BTreeSet::from_iter(missing.map(|job| CauseId::from_gap(&job)));
+        for cause in &mut self.json.causes {
+            cause.is_on_primary = cause.id().is_some_and(|id| missing.contains(&id));
+        }
+        self.json.disabled_jobs = jobs_stopped_on_primaries(estate, Cost::ManualStep).collect();
+    }
+}
+
+/// Makes a job new if the replica that lacks it has become the primary. Reports before 0.2.7 do not show that.
+pub(super) fn reopen_stopped(row: &mut ClusterRowV1, before: &ClusterRowV1) {
+    for cause in
+        row.causes.iter_mut().filter(|cause| cause.is_on_primary && cause.state == CauseStateV1::Same)
+    {
+        let old = cause.id().and_then(|id| find(&before.causes, &id));
+        if before.unlisted_doubts.is_none() && old.is_some_and(|old| !old.is_on_primary) {
+            cause.state = CauseStateV1::New;
+        }
+    }
+    row.causes.sort_by_key(|cause| cause.state);
+}
 
 /// Adds a cause for each idle job that the earlier report shows to be needed.
 pub(super) fn add_lost(row: &mut Row, before: &ClusterRowV1) {
@@ -67,6 +97,7 @@ fn add_cause(row: &mut Row, job: &IdleJob) {
         stage: Some(Stage::of_gap(&job.gap).keyword().to_owned()),
         first_seen: row.json.read_at.clone(),
         runs_nowhere: true,
+        is_on_primary: job.is_on_primary,
         accepted,
         ..ClusterCauseV1::new(keys::of_id(&id), text)
     });

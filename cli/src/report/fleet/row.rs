@@ -77,6 +77,7 @@ impl Row {
             gone: Vec::new(),
             needed_jobs: BTreeMap::new(),
             lost_jobs: Vec::new(),
+            disabled_jobs: Vec::new(),
             stored_texts: Vec::new(),
             unlisted_doubts: None,
             unknown: Vec::new(),
@@ -130,6 +131,7 @@ impl Row {
         row.json.status = problems.status();
         let causes = checkup.causes();
         row.json.causes = checkup::describe_causes(checkup, &causes.all);
+        row.mark_stopped_jobs(checkup);
         row.json.masked = Some(causes.masked.iter().map(Into::into).collect());
         row.signs = causes
             .all
@@ -248,10 +250,6 @@ impl Row {
             self.json.unknown.push(reasons::missing(&reading));
         }
         self.instances = instances;
-    }
-
-    pub(crate) fn is_called(&self, name: &str) -> bool {
-        self.json.nodes.iter().chain([&self.json.name]).any(|own| same_name(own, name))
     }
 
     /// Whether a result of an earlier report is from an instance that is now excluded.

@@ -3,6 +3,7 @@
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
+use callboard_sim::model::replica_health::ReplicaCheck;
 use callboard_validator::words::names::{folded, same_name};
 use jiff::{SignedDuration, Timestamp};
 
@@ -40,6 +41,7 @@ pub(crate) fn compare(rows: Vec<Row>, earlier: &[ClusterRowV1], is_one_collectio
         if let Some(before) = before {
             jobs::add_lost(&mut row, before);
             decisions::compare(&mut row, before);
+            jobs::reopen_stopped(&mut row.json, before);
             // The causes of an excluded instance leave the history, but nobody has fixed them.
             if row.excludes_result_of(before) {
                 row.json.causes.retain(|cause| cause.state != CauseStateV1::Fixed);
@@ -118,6 +120,7 @@ fn are_files_of(files: &Row, cluster: &ClusterRowV1) -> bool {
     let mut names = servers.chain([&cluster.name]);
     let file_name = cluster.path.as_ref().and_then(|path| path.rsplit('/').next());
     file_name == Some(files.json.name.as_str())
+        || same_name(&files.json.name, &cluster.name)
         || names.any(|name| files.unreadable.iter().any(|file| is_named_after(file, name)))
 }
 
@@ -187,8 +190,12 @@ fn carry_readings(row: &mut Row, before: &ClusterRowV1) {
     let missing: Vec<&ClusterReadingV1> = before.readings.iter().filter(is_missing).collect();
     // Without the file of one server, the lists of the others are not compared either.
     let lacks_file = missing.iter().any(|reading| is_file(reading)) || !row.json.unknown.is_empty();
+    // The CONNECT permissions of a server can be judged only with the accounts of its partners.
+    let connect = ReplicaCheck::Connect.name();
+    let lacks_others = missing.iter().any(|reading| reading.part != connect);
     for reading in missing {
-        let is_explained = row.unreadable.iter().any(|file| is_named_after(file, &reading.server))
+        let is_explained = reading.part == connect && lacks_others
+            || row.unreadable.iter().any(|file| is_named_after(file, &reading.server))
             || row.instances.unread.iter().any(|server| same_name(server, &reading.server));
         if !is_explained && (is_file(reading) || !lacks_file) {
             row.json.unknown.push(reasons::missing(reading));

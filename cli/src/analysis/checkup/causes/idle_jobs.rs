@@ -10,7 +10,7 @@ use callboard_sim::impact::cause::CauseId;
 use callboard_sim::model::availability_group::{AvailabilityGroup, SecondaryConnections};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::ReplicaId;
-use callboard_sim::model::server_object::{Difference, ServerObjectKind};
+use callboard_sim::model::server_object::{Cost, Difference, ServerObjectKind};
 use callboard_validator::words::names::folded;
 
 /// The folded names of the needed jobs that differ between replicas, by that of their availability group.
@@ -28,6 +28,15 @@ pub(crate) fn needed_jobs(estate: &Estate) -> NeededJobs {
         }
     }
     all
+}
+
+/// Lists the needed jobs that a primary lacks, or has disabled if `cost` is a manual step.
+pub(crate) fn jobs_stopped_on_primaries(estate: &Estate, cost: Cost) -> impl Iterator<Item = Gap> {
+    let gaps = estate
+        .availability_groups
+        .iter()
+        .flat_map(move |group| Gap::find(estate, group.initial_primary, cost));
+    gaps.filter(|gap| gap.kind == ServerObjectKind::Job)
 }
 
 /// A job that one replica lacks, and that is enabled at most on reporting replicas.

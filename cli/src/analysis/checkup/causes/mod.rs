@@ -34,7 +34,7 @@ use self::calls::{FailingCall, FailingCalls};
 pub(crate) use self::check::Check;
 pub(crate) use self::comparison::{CauseSnapshot, CauseStatus, Change, State, Weight, compare};
 pub(crate) use self::evidence::Evidence;
-pub(crate) use self::idle_jobs::{IdleJob, NeededJobs, needed_jobs};
+pub(crate) use self::idle_jobs::{IdleJob, NeededJobs, jobs_stopped_on_primaries, needed_jobs};
 pub(crate) use self::objections::{PlacedObjection, find_twin};
 pub(crate) use self::observation::{Observation, Selection};
 pub(crate) use self::removals::{ClusterObject, Inventory, Presence};
