@@ -211,7 +211,8 @@ class Export:
     def show_queues(self, role: Role, node: str) -> None:
         """A synchronous replica lags in its redo, and an asynchronous one in its sending."""
         week, instance, primary = self.week, role.instances[node], role.instances[self.week.owner(role)]
-        moving = [name for name in role.databases if week.gets_data(role, node, item=name)]
+        added = [f"{role.name}Audit"] if role.name in week.grown else []
+        moving = [name for name in role.databases + added if week.gets_data(role, node, item=name)]
         lags = moving and week.find("lag", role=role.name, server=instance)
         for reader in (primary, instance):
             if lags or not moving:
