@@ -146,8 +146,14 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let judged = beyond_failovers.as_ref().unwrap_or(&comparison);
     let is_uncovered =
         |name: &str| causes.as_ref().is_some_and(|causes| causes.uncovered.contains(&folded(name)));
+    let is_spare_disk = |name: &str| causes.as_ref().is_some_and(|causes| causes.is_spare_disk(name));
     let summarize = |one: &Comparison| {
-        ComparisonSummary::from_comparison(one, &|name| services.contains(name), &is_uncovered)
+        ComparisonSummary::from_comparison(
+            one,
+            &|name| services.contains(name),
+            &is_uncovered,
+            &is_spare_disk,
+        )
     };
     let mut summary = match &causes {
         Some(causes) => summarize_beyond_states(judged, causes, &ignored, summarize),

@@ -440,3 +440,11 @@ fn diff_calls_a_cause_new_whose_entry_has_expired_although_another_is_fixed() {
     let answer = history.diff(1);
     assert!(answer.starts_with("PARTLY WORSE"), "{answer}");
 }
+
+#[test]
+fn a_repair_is_not_worse_because_a_spare_disk_comes_back_later() {
+    let facts = ["witness", "no-tempdb:SQL Server (SAP):NODE1"];
+    let Some(history) = History::new("fci", &[&facts, &facts[..1]]) else { return };
+    let answer = history.diff(1);
+    assert!(answer.starts_with("BETTER"), "{answer}");
+}

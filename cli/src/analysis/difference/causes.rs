@@ -121,6 +121,14 @@ impl CauseChanges {
         stopped
     }
 
+    /// Returns whether a resource is in Available Storage in both estates.
+    pub(crate) fn is_spare_disk(&self, name: &str) -> bool {
+        [&self.before, &self.after].map(|side| side.observation.estate()).iter().all(|estate| {
+            let spare = estate.groups.iter().filter(|role| role.is_available_storage);
+            spare.flat_map(|role| &role.resources).any(|disk| estate.resources[*disk].name == name)
+        })
+    }
+
     /// Lists the resources of each SQL Server role that lacks a dependency on its disks in one estate. It would wrongly
     /// appear to survive their loss.
     pub(crate) fn incomparable_resources(&self) -> Vec<String> {

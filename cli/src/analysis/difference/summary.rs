@@ -123,6 +123,7 @@ impl ComparisonSummary {
         comparison: &Comparison,
         is_service: &dyn Fn(&str) -> bool,
         is_uncovered: &dyn Fn(&str) -> bool,
+        is_spare_disk: &dyn Fn(&str) -> bool,
     ) -> ComparisonSummary {
         // The case without a fault is the most significant, followed by the loss of a node.
         let weight = |when: &str| (when == NO_FAULT, comparison.node_and_site_faults.contains(when));
@@ -146,6 +147,11 @@ impl ComparisonSummary {
                         .compared_values
                         .iter()
                         .any(|one| matches!(one, ComparedValue::OutageTime(Some(Millis::ZERO))))
+            });
+            // Nobody waits for a disk in Available Storage.
+            changes.retain(|row| {
+                !is_spare_disk(&row.object_name)
+                    || !matches!(row.kind, DifferenceKind::LongerOutage | DifferenceKind::ShorterOutage)
             });
             for row in &mut changes {
                 if row.direction() == ChangeDirection::Worse && is_uncovered(&row.object_name) {
