@@ -22,7 +22,7 @@ pub(super) fn join(groups: &mut Vec<Group>) {
         group.extend(classes.into_iter().map(|(first, others)| absorb(first, &Vec::from_iter(&others))));
     }
 
-    for (first, others) in classify(std::mem::take(groups), |one, other| are_like(one, other)) {
+    for (first, others) in classify(std::mem::take(groups), are_like) {
         let absorb_at = |(at, one)| absorb(one, &Vec::from_iter(others.iter().map(|group| &group[at])));
         groups.push(first.into_iter().enumerate().map(absorb_at).collect());
     }

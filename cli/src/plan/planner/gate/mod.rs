@@ -187,8 +187,10 @@ impl SafetyGate {
                             .push(OverridableBlocker::DuplicateIdentifier { step, finding });
                     } else if finding.severity == Severity::Warning && warned.insert(finding.code) {
                         // Each of the two objects has the finding, and one warning covers both.
-                        self.warnings
-                            .push(PlanWarning::TemporaryDuplicate { step, finding: finding.clone() });
+                        self.warnings.push(PlanWarning::TemporaryDuplicate {
+                            step,
+                            finding: Box::new(finding.clone()),
+                        });
                     }
                 }
             }

@@ -282,7 +282,7 @@ pub(crate) enum PlanWarning {
     /// From this step until a later one removes one of them, two resources share what should be their own.
     TemporaryDuplicate {
         step: usize,
-        finding: Finding,
+        finding: Box<Finding>,
     },
     /// From this step outside the cluster until the cluster has followed, no client reaches an address.
     AddressUnreachable {
