@@ -124,7 +124,7 @@ fn names_from_before_the_files_were_moved_still_find_them() {
         ("scenarios/conformance/w-hb-02-windows-server-2019.toml", 1),
         ("some/where/scenarios/mechanics/group-with-one-host.toml", 1),
         ("scenarios/trade-off", 2),
-        ("scenarios/preflight/", 37),
+        ("scenarios/preflight/", 38),
         ("shipped:mechanics", 64),
         // The folders of today are found too, where the project is not at hand.
         ("scenarios/delegation", 6),

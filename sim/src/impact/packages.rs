@@ -2,12 +2,13 @@
 
 use crate::decisions::clients::{Answer, ConnectOutcome, RequestVerdict};
 use crate::decisions::served::{ServedStores, Serving, first_client_of_each_name};
+use crate::model::client::Client;
 use crate::model::estate::Estate;
 use crate::model::ids::{ClientId, NodeSet};
 use crate::model::verb::{RequestAction, StoreName};
 use crate::second_hop::before_and_after::list_each_folder;
 use crate::second_hop::target::StoreTarget;
-use crate::world::World;
+use crate::world::{Machine, World};
 
 type State<'a> = (&'a Estate, &'a World);
 
@@ -56,9 +57,12 @@ fn serving_afterwards(before: State<'_>, after: State<'_>) -> Vec<(ClientId, Ser
 }
 
 /// The double hop and the rights of an assumed workstation are no harm, and neither is the loss of an assumed server.
+/// A user whose own computer is off asks for nothing.
 fn new_refusals(before: State<'_>, after: State<'_>) -> Vec<Answer> {
+    let can_ask = |client: &Client| client.node.is_none_or(|node| after.1.nodes[node].machine == Machine::On);
+
     let mut refusals = Vec::new();
-    for (id, client) in before.0.clients.pairs().filter(|(_, client)| !client.is_assumed) {
+    for (id, client) in before.0.clients.pairs().filter(|(_, client)| !client.is_assumed && can_ask(client)) {
         let kinds = [StoreName::Msdb, StoreName::FileSystem];
         for listing in kinds.into_iter().flat_map(|kind| list_each_folder(before, after, id, kind)) {
             let Some(earlier) = listing.before.filter(|answer| answer.verdict == RequestVerdict::Allowed)

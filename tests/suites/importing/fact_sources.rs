@@ -23,9 +23,9 @@ fn source_of(rule: &Rule) -> Option<Source> {
     Some(match (family, number.parse::<u32>().unwrap()) {
         ("SYN" | "EXP", _) => return None,
         ("CLU", 7 | 9 | 28 | 39..=43 | 45 | 49 | 58..=63 | 69..=71 | 76..=80 | 84..=87) => Source::Query,
-        ("CLU", 8 | 11 | 29 | 46 | 47) | ("SSIS", 3 | 14 | 19 | 20 | 24 | 25 | 30 | 31) | ("DEL", 1..=3) => {
-            Source::Typed
-        }
+        ("CLU", 8 | 11 | 29 | 46 | 47)
+        | ("SSIS", 3 | 14 | 19 | 20 | 24 | 25 | 30 | 31 | 38)
+        | ("DEL", 1..=3) => Source::Typed,
         ("CLU", ..=75 | 81..=83) | ("SSIS", ..=37) | ("DEL", ..=5) => Source::Collector,
         _ => panic!("say where the facts of {} come from", rule.code),
     })

@@ -50,11 +50,11 @@ fn try_suggestions(name: &str, files: &Overlay) -> (BTreeSet<&'static str>, Vec<
 }
 
 /// Rules of which some finding has a suggestion; a rule that gets one gets its line here.
-const SUGGESTING: [&str; 33] = [
+const SUGGESTING: [&str; 34] = [
     "SSIS003", "SSIS004", "SSIS006", "SSIS007", "SSIS009", "SSIS010", "SSIS011", "SSIS012", "SSIS015",
-    "SSIS016", "SSIS017", "SSIS018", "SSIS021", "SSIS022", "SSIS028", "SSIS030", "SSIS035", "CLU001",
-    "CLU004", "CLU012", "CLU013", "CLU014", "CLU015", "CLU016", "CLU019", "CLU022", "CLU023", "CLU030",
-    "CLU035", "CLU038", "CLU048", "CLU081", "CLU082",
+    "SSIS016", "SSIS017", "SSIS018", "SSIS021", "SSIS022", "SSIS028", "SSIS030", "SSIS035", "SSIS038",
+    "CLU001", "CLU004", "CLU012", "CLU013", "CLU014", "CLU015", "CLU016", "CLU019", "CLU022", "CLU023",
+    "CLU030", "CLU035", "CLU038", "CLU048", "CLU081", "CLU082",
 ];
 
 /// What no page shows.

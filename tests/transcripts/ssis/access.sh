@@ -20,3 +20,41 @@ grant 'CORP\\Etl' '"List Folders", "Write"'
 callboard what-if estate.toml lose NODE1 | labelled Impact
 #> Impact       SSIS runs on NODE2 with P:\SSIS\MsDtsSrvr.ini.xml, as intended
 #>              opening packages in the file system from PC: denied (folder permissions), as before
+
+## A client that connects to a node is told the name of the role, whether or not SSIS runs there today
+edit "1a client = [{ name = 'PC', connects-to = 'NODE1' }]"
+problems Fix
+callboard hop estate.toml | labelled Verdict 'To do' Next
+edit "s/connects-to = 'NODE1'/connects-to = 'NODE2'/"
+problems Fix
+edit "s/connects-to = 'NODE2'/connects-to = 'SALESSQL'/"
+problems
+
+#> FIX NEEDED  CLU1 does not survive the loss of NODE1
+#> Problem      client PC loses access to packages if NODE1 fails
+#> Cause        client PC connects to NODE1, so it finds SSIS only while that name is on the same node (SSIS038)
+#> Fix          manual step: connect to SALESSQL, which moves with SSIS
+#>              this resolves it (simulated)
+#> FAILS AFTER A FAILOVER  client PC can manage packages in msdb of SALESSQL today, but not with Sales on NODE2 (not reachable)
+#> Next     connect to SSIS by a network name of its role
+#> FIX NEEDED  CLU1 has 1 problem
+#> Problem      client PC connects to NODE2, so it finds SSIS only while that name is on the same node (SSIS038)
+#> Fix          manual step: connect to SALESSQL, which moves with SSIS
+#>              this resolves it, and causes no new problem (simulated)
+#> NOTHING TO FIX  CLU1 survives the loss of any one server or the witness; review 2 warnings
+## A user who works on a node loses nothing with that node
+edit "1a client = [{ name = 'PC', computer = 'NODE2' }]"
+problems
+verdict what-if estate.toml lose NODE2
+
+#> NOTHING TO FIX  CLU1 survives the loss of any one server or the witness; review 2 warnings
+#> YES, IF  nothing else fails, the cluster survives when NODE2 loses power
+## A user whom no node admits does not hide that one node refuses another
+edit "1a client = [{ name = 'PC', user = 'ops@corp.example' }, { name = 'PC2', user = 'guest@corp.example' }]"
+edit "/^name = \"NODE1\"/a dcom-access = ['ops@corp.example']"
+on_node2 "dcom-access = []"
+problems Fix
+#> FIX NEEDED  CLU1 does not survive the loss of NODE1
+#> Problem      client PC loses access to packages if NODE1 fails
+#> Cause        while NODE2 owns SSIS, guest@corp.example, ops@corp.example cannot connect from another computer (DCOM: "Access is denied") (SSIS020)
+#> Fix          on every node, add the users to Distributed COM Users and grant launch, activation and access for SSIS in dcomcnfg (not simulated)

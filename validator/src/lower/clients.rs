@@ -104,15 +104,8 @@ impl Lowering<'_, '_> {
         of_instance.or(Some(ConnectName { name, target: NameTarget::Node(self.ids.nodes[node]) }))
     }
 
-    /// Returns the network name that a service depends on, or else one in its role.
     fn network_name_of(&self, service: usize) -> Option<ConnectName> {
-        let is_name = |resource: &usize| self.survey.resources[*resource].kind == ResourceType::NetworkName;
-        let required = self
-            .survey
-            .resources_of_type(ResourceType::NetworkName)
-            .find(|name| self.survey.requires(service, *name));
-        let group = self.survey.resources[service].group?;
-        let name = required.or_else(|| self.survey.resources_in(group).find(is_name))?;
+        let name = self.survey.network_name_for(service)?;
         let id = self.ids.resources[name];
         Some(ConnectName { name: self.survey.dns_name(name)?, target: NameTarget::NetworkName(id) })
     }

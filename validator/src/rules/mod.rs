@@ -11,6 +11,7 @@ mod backups_end_at_failover;
 mod builds_differ;
 mod change_waits_for_restart;
 mod client_bypasses_listener;
+mod client_misses_clustered_ssis;
 mod client_on_server;
 mod clients_may_be_refused;
 mod cluster_holds_unused_disks;
@@ -194,6 +195,7 @@ pub static RULES: &[&Rule] = &[
     &service_starts_by_itself::RULE,
     &service_accounts_differ::RULE,
     &configuration_file_denied::RULE,
+    &client_misses_clustered_ssis::RULE,
     &double_hop::RULE,
     &another_second_hop::RULE,
     &client_on_server::RULE,

@@ -41,6 +41,15 @@ impl Survey {
             (None, None) => Host::Other,
         }
     }
+
+    /// Returns the network name that a service depends on, or else one in its role.
+    pub(crate) fn network_name_for(&self, service: usize) -> Option<usize> {
+        let is_name = |resource: &usize| self.resources[*resource].kind == ResourceType::NetworkName;
+        let required =
+            self.resources_of_type(ResourceType::NetworkName).find(|name| self.requires(service, *name));
+        let group = self.resources[service].group?;
+        required.or_else(|| self.resources_in(group).find(is_name))
+    }
 }
 
 /// The parts of a server name such as `tcp:sql1.contoso.com\SALES,1433`.

@@ -211,6 +211,10 @@ fn refuses_on_some_nodes(
     let is_about = |one: &Finding, node| {
         one.code == finding.code && one.name_of(Subject::Node) == Some(&estate.cluster.nodes[node].name)
     };
+    let admits = |node, user: &str| {
+        let mut refusals = findings.iter().filter(|one| is_about(one, node));
+        !refusals.any(|one| one.parts().iter().any(|part| part.cause.item == user))
+    };
     estate.intended.iter().map(|ssis| ssis.resource).any(|id| {
         let ssis = &estate.resources[id];
         let owners = Some(possible_owners(estate, ssis.group))
@@ -219,7 +223,7 @@ fn refuses_on_some_nodes(
         let is_barred = |node: &NodeId| settings.contains(&WrongSetting::NotPossibleOwner(id, *node));
         let owners = owners.union(estate.cluster.nodes.ids().filter(is_barred).collect());
         owners.iter().any(|node| is_about(finding, node))
-            && owners.iter().any(|node| !findings.iter().any(|one| is_about(one, node)))
+            && finding.parts().iter().any(|part| owners.iter().any(|node| admits(node, &part.cause.item)))
     })
 }
 

@@ -1,7 +1,9 @@
 //! Phrases about SSIS packages, and about those who manage them.
 
 use callboard_sim::decisions::served::{UnservedCause, UnservedStore};
+use callboard_sim::model::client::NameTarget;
 use callboard_sim::model::estate::Estate;
+use callboard_sim::model::ids::{ClientId, ResourceId};
 use callboard_sim::model::verb::StoreName;
 use callboard_sim::record_text::source_text;
 use callboard_sim::second_hop::target::StoreTarget;
@@ -124,8 +126,26 @@ pub(crate) fn describe_how_to_serve(estate: &Estate, cause: UnservedCause) -> &'
     }
 }
 
-/// Advises the plan that makes a node serve a store, or else the manual step.
-pub(crate) fn advise_on_unserved(path: &str, estate: &Estate, cause: UnservedCause) -> Statement {
+/// Returns whether SSIS is clustered, and a client connects to a name outside its role.
+fn uses_other_name(estate: &Estate, client: ClientId) -> bool {
+    let role_of = |resource: ResourceId| estate.resources[resource].group;
+    let target = estate.clients[client].connects_to.as_ref().map(|name| name.target);
+    let follows = |ssis: ResourceId| matches!(target, Some(NameTarget::NetworkName(name)) if role_of(name) == role_of(ssis));
+
+    !estate.intended.is_empty() && !estate.intended.iter().any(|ssis| follows(ssis.resource))
+}
+
+/// Advises the plan that makes a node serve a store to a client, or else the manual step.
+pub(crate) fn advise_on_unserved(
+    path: &str,
+    estate: &Estate,
+    client: ClientId,
+    cause: UnservedCause,
+) -> Statement {
+    if cause == UnservedCause::NoService && uses_other_name(estate, client) {
+        return Statement::to_do("connect to SSIS by a network name of its role");
+    }
+
     let can_be_planned = match cause {
         UnservedCause::OtherReplica | UnservedCause::LocalInstance | UnservedCause::MissingFolder => false,
         UnservedCause::DiskElsewhere => !estate.intended.is_empty(),

@@ -257,9 +257,9 @@ impl AssessedRun<'_> {
             }
         }
         answer.state(LabelV1::Problem, [format!("afterwards {}", join_list(replies, "and"))]);
-        if let Some(unserved) = refusals.iter().find_map(|one| one.unserved) {
+        if let Some((client, unserved)) = refusals.iter().find_map(|one| Some((one.client, one.unserved?))) {
             answer.state(LabelV1::Cause, [packages::describe_why_unserved(estate, unserved)]);
-            return answer.add(packages::advise_on_unserved(self.path, estate, unserved.cause));
+            return answer.add(packages::advise_on_unserved(self.path, estate, client, unserved.cause));
         }
         let hop = CommandV1::callboard(format!("hop {}", quote_argument(self.path)));
         answer.add(Statement::to_do("see what would give the client access").with_commands([hop]));
