@@ -163,8 +163,9 @@ pub fn read_file_start(files: &dyn Files, name: &str, origin: FileNameOrigin) ->
 /// Whether a file is the export of a cluster, judging by its first lines, or a ZIP archive that contains one.
 pub fn is_export(files: &dyn Files, name: &str, origin: FileNameOrigin) -> bool {
     if !archive::is_archive(files, name, origin) {
-        return read::read_file_start(files, name, origin)
-            .is_ok_and(|start| read::formats::looks_like_export(&start));
+        return read::read_file_start(files, name, origin).is_ok_and(|start| {
+            read::formats::looks_like_export(&start) || read::is_emptied_export(name, origin, &start)
+        });
     }
     let mut found = false;
     let visited = archive::visit_entries(files, name, origin, &mut |name, entry| {

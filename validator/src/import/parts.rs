@@ -119,7 +119,8 @@ impl ExportPart {
         if is_saved_answer(&start) {
             return Vec::new();
         }
-        let is_export = read::formats::looks_like_export(&start);
+        let is_export =
+            read::formats::looks_like_export(&start) || read::is_emptied_export(name, origin, &start);
         let mut history = LoggedTimesAndMoves::default();
         let export = match read::read_export(files, name, origin, &mut history) {
             Ok(export) => export,

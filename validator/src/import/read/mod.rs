@@ -96,6 +96,19 @@ fn with_line_feeds(text: &str) -> String {
     }
 }
 
+/// Returns whether a file in a folder is a JSON file of which nothing was written or copied, as on a full disk. A shell
+/// also empties the file to which it redirects an answer, and only its name tells that one apart.
+pub(super) fn is_emptied_export(name: &str, origin: FileNameOrigin, start: &str) -> bool {
+    const OUTPUTS: [&str; 8] = ["answer", "findings", "out", "output", "plan", "report", "result", "results"];
+    let name = name.rsplit('/').next().unwrap_or(name).to_lowercase();
+    let mut words = name.split(|letter: char| !letter.is_alphabetic());
+
+    origin == FileNameOrigin::Named
+        && name.ends_with(".json")
+        && start.trim().is_empty()
+        && !words.any(|word| OUTPUTS.contains(&word))
+}
+
 /// Detects the format of one file and parses it into records. The error says why none of it could be read.
 pub(super) fn read_export(
     files: &dyn Files,
@@ -109,6 +122,10 @@ pub(super) fn read_export(
     if let Some(what) = formats::describe_binary_file(&start) {
         return Err(what);
     }
+    if is_emptied_export(name, origin, &start) {
+        return Err("it is empty".to_owned());
+    }
+
     let whole_file = || read_whole_file(files, name, origin, &start).map_err(|why| why.to_string());
     let mut file = FileStart::new(&start);
     match file.format(|format| matches!(format.reader, Reader::Log(_) | Reader::Bytes(_))) {
