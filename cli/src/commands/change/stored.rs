@@ -5,12 +5,14 @@ use std::sync::Arc;
 
 use callboard_validator::change::{ClusterDescription, LiveCluster, PlanRules};
 use callboard_validator::files::FileNameOrigin;
+use callboard_validator::import::ESTATE_FILE_NAME;
 
 use super::retest::{RunState, state_scenarios};
 use crate::answer::apply::{Applied, ApplyAnswer, state_export_age};
 use crate::answer::simulation::harms::PLAN_WORDING;
 use crate::answer::{Priority, Statement};
 use crate::commands::read_description;
+use crate::disk::portable_file_name;
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::io::Io;
@@ -28,6 +30,8 @@ use crate::progress::ProgressLine;
 use crate::scenarios::guard;
 use crate::text::phrases::{join_list, quote_argument, to_sentence};
 use crate::{cluster_exports, inputs};
+
+const UNCLEAR_STATE: &str = "the exports leave the state of the cluster unclear";
 
 /// The placeholder for a value that may contain a password.
 pub(super) const PASSWORD_PLACEHOLDER: &str = "not shown";
@@ -221,6 +225,9 @@ impl LoadedPlan {
         let paths = inputs::expand_path_arguments(&[export.to_owned()]);
         let mut last_import = None;
         for path in &paths {
+            if let Some(refusal) = refuse_unimported_exports(path, io) {
+                return Ok(Err(refusal));
+            }
             last_import = cluster_exports::import_if_export(path, io)?;
             let Some(notes) = last_import.as_ref().map(|(_, imported)| &imported.notes) else { continue };
             pending_restarts.extend(notes.nodes_awaiting_restart.iter().cloned());
@@ -229,10 +236,7 @@ impl LoadedPlan {
                     Statement::verbatim(LabelV1::Problem, format!("{}: {}", doubt.place, doubt.text)),
                     Statement::next(Priority::Proceed, "export again, into an empty folder"),
                 ];
-                return Ok(Err(Refusal::stale(
-                    "the exports leave the state of the cluster unclear",
-                    statements,
-                )));
+                return Ok(Err(Refusal::stale(UNCLEAR_STATE, statements)));
             }
         }
         let name = match last_import.filter(|_| paths.len() == 1) {
@@ -404,4 +408,23 @@ fn describe_command(command: Option<&PlanCommand<'_>>) -> String {
 fn name_step(command: &PlanCommand<'_>) -> String {
     let part = if command.is_undo { "the rollback of " } else { "" };
     format!("{part}step {} ({})", command.step_number, command.step_title)
+}
+
+/// The estate of an import folder is not today's cluster if the exports beside it say something else.
+fn refuse_unimported_exports(folder: &Path, io: &Io<'_>) -> Option<Refusal> {
+    let exports = cluster_exports::unimported::list(folder, io);
+    if exports.is_empty() {
+        return None;
+    }
+
+    let name = quote_argument(&portable_file_name(folder));
+    let statements = [
+        Statement::verbatim(
+            LabelV1::Problem,
+            format!("{ESTATE_FILE_NAME} differs from {}", join_list(exports, "and")),
+        ),
+        Statement::next(Priority::Proceed, "update the estate, and check again")
+            .with_commands([CommandV1::callboard(format!("import {name} -o {name}"))]),
+    ];
+    Some(Refusal::stale(UNCLEAR_STATE, statements))
 }
