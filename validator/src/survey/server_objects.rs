@@ -79,6 +79,19 @@ impl Survey {
         own.filter(move |object| !(is_contained && object.kind.info().is_contained))
     }
 
+    /// Iterates over the names of the jobs that differ on the replica at a position of its group.
+    pub(crate) fn jobs_differing_on(
+        &self,
+        group: usize,
+        position: usize,
+    ) -> impl Iterator<Item = (&str, Difference)> {
+        let jobs = self.server_objects_of(group).filter(|object| object.kind == ServerObjectKind::Job);
+        jobs.filter_map(move |job| {
+            let (_, difference) = job.differences.iter().find(|(on, _)| *on == position)?;
+            Some((job.name.value.as_str(), *difference))
+        })
+    }
+
     /// Returns the clients that bypass the listener of a group.
     pub(crate) fn direct_clients_of(&self, group: usize) -> impl Iterator<Item = &DirectClientFacts> {
         let first = self.direct_clients.partition_point(|client| client.availability_group < group);

@@ -1,6 +1,7 @@
 //! The flaws of the replicas of an availability group.
 
 use callboard_sim::model::flaw::FlawKind;
+use callboard_sim::model::server_object::Difference;
 use callboard_sim::model::service::{agent_service_name, instance_of_engine_service};
 
 use super::differences::Side;
@@ -9,6 +10,7 @@ use super::{FlawSearch, Placement};
 use crate::document::estate::ServiceDocument;
 use crate::document::replica::ReplicaDocument;
 use crate::survey::replicas::{InstanceRef, ReplicaFacts};
+use crate::words::names::same_name;
 
 fn takes_log_backups(replica: &ReplicaDocument) -> bool {
     replica.log_backups.value().is_some_and(|databases| !databases.is_empty())
@@ -45,7 +47,7 @@ impl<'a> FlawSearch<'a> {
                 );
                 self.check_differences(at, self.side_of(replica), self.side_of(primary));
                 self.check_replica_agent(at, replica);
-                self.check_backup_jobs(at, replica);
+                self.check_backup_jobs(at, position, replica);
                 self.check_unknown_needs(at, position);
                 self.check_pending_restart(at);
                 self.check_log_backups(at);
@@ -94,20 +96,28 @@ impl<'a> FlawSearch<'a> {
         }
     }
 
-    /// A replica without backups is normal while it is not preferred, and an outside tool needs no job. So only
-    /// a job on the replica that takes the backups shows that the others need one.
-    fn check_backup_jobs(&mut self, at: Placement, replica: &ReplicaFacts) {
+    /// A replica without backups is normal while it is not preferred, and an outside tool needs no job. So only a job on
+    /// the replica that takes the backups shows that the others need one, or a job that is disabled here and not elsewhere.
+    fn check_backup_jobs(&mut self, at: Placement, position: usize, replica: &ReplicaFacts) {
         let survey = self.survey;
         let own = self.table_of(replica);
         let Some(jobs) = own.log_backup_jobs.located().filter(|jobs| jobs.value.is_empty()) else { return };
         let preference = survey.backup_preference(at.resource);
         let can_be_preferred = |is_primary| preference.admits(is_primary, survey.backup_priority(replica));
-        let tables = survey.replicas_of(at.resource).map(|other| self.table_of(other));
-        let model =
-            tables.filter(|one| takes_log_backups(one)).find_map(|one| one.log_backup_jobs.value()?.first());
-        if let Some(job) = model
+
+        let tables = Vec::from_iter(survey.replicas_of(at.resource).map(|other| self.table_of(other)));
+        let of_working_replica = tables
+            .iter()
+            .filter(|one| takes_log_backups(one) && !takes_log_backups(own))
+            .find_map(|one| one.log_backup_jobs.value()?.first());
+        let mut enabled_elsewhere = tables.iter().filter_map(|one| one.log_backup_jobs.value()).flatten();
+        let disabled_here = enabled_elsewhere.find(|job| {
+            let mut jobs = survey.jobs_differing_on(at.resource, position);
+            jobs.any(|(name, difference)| difference == Difference::Disabled && same_name(name, &job.value))
+        });
+
+        if let Some(job) = of_working_replica.or(disabled_here)
             && (can_be_preferred(true) || can_be_preferred(false))
-            && !takes_log_backups(own)
         {
             self.add(at, FlawKind::NoBackupJob, &job.value, jobs.place);
         }
