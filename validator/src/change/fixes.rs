@@ -107,7 +107,7 @@ impl ClusterDescription {
             FlawKind::ServiceMissing => {
                 next.service_table(node, service)[Key::StartType] = json!("Manual");
             }
-            FlawKind::AgentDisabled => {
+            FlawKind::AgentDisabled | FlawKind::AgentNotStarted => {
                 let agent = next.service_table(node, subject);
                 agent[Key::StartType] = json!("Automatic");
                 agent[Key::Stopped] = Json::Null;

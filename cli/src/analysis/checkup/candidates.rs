@@ -246,7 +246,8 @@ fn for_unfit_target(estate: &Estate, target: &UnfitTarget) -> Vec<Fix> {
 fn is_worth_trying(estate: &Estate, fix: &Fix) -> bool {
     if let Fix::RemoveFlaw(_, flaw) = fix {
         // A simulation cannot show what the fix of a mere warning gains. An Agent that does not run is a problem.
-        flaw.kind == FlawKind::AgentDisabled || flaw.kind.info().effect != FlawEffect::Warning
+        matches!(flaw.kind, FlawKind::AgentDisabled | FlawKind::AgentNotStarted)
+            || flaw.kind.info().effect != FlawEffect::Warning
     } else if let Fix::AllowOwner(resource, _) = fix {
         !estate.resources[*resource].is_availability_group()
     } else {

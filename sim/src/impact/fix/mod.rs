@@ -125,6 +125,9 @@ impl Fix {
         if flaw.kind == FlawKind::ServiceDisabled {
             return Fix::StartType(flaw.node, flaw.subject.clone(), StartType::Manual);
         }
+        if flaw.kind == FlawKind::AgentStopped && stops_again_at_boot(estate, flaw) {
+            return Fix::RemoveFlaw(resource, Flaw { kind: FlawKind::AgentNotStarted, ..flaw.clone() });
+        }
         Repair::of_flaw(estate, resource, flaw)
             .map_or_else(|| Fix::RemoveFlaw(resource, flaw.clone()), Fix::Repair)
     }
@@ -187,4 +190,10 @@ impl Fix {
     pub fn raise_threshold(estate: &Estate, role: GroupId, limit: u32) -> Fix {
         Fix::FailoverThreshold(role, (limit + 1).max(estate.cluster.all_nodes().len() - 1))
     }
+}
+
+/// Returns whether a stopped service has the startup type Manual, so that starting it lasts only until the next boot.
+fn stops_again_at_boot(estate: &Estate, flaw: &Flaw) -> bool {
+    let mut services = estate.services_on(flaw.node).map(|id| &estate.services[id]);
+    services.any(|service| service.name == flaw.subject && service.start_type == StartType::Manual)
 }

@@ -151,7 +151,8 @@ fn is_fixed_by_settings(estate: &Estate, flaw: &Flaw) -> bool {
             .iter()
             .any(|disk| disk.name == flaw.subject && estate.groups[disk.group].is_available_storage)
     };
-    flaw.kind == FlawKind::AgentDisabled && estate.cluster.nodes[flaw.node].starts_up
+    matches!(flaw.kind, FlawKind::AgentDisabled | FlawKind::AgentNotStarted)
+        && estate.cluster.nodes[flaw.node].starts_up
         || flaw.kind == FlawKind::SystemDiskNotRequired
         || matches!(flaw.kind, FlawKind::SystemDiskStaysBehind | FlawKind::DataDiskStaysBehind)
             && is_unassigned()

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use callboard_validator::change::Repair;
+use callboard_validator::change::{Repair, Setting, Value};
 
 use super::Differences;
 use crate::text::phrases::natural_key;
@@ -14,6 +14,7 @@ impl Differences {
         let left = BTreeSet::from_iter(Repair::all(desired).iter().map(Repair::identity));
         let mut all = Repair::all(self.current.estate());
         all.retain(|repair| !left.contains(&repair.identity()) && repair.is_reachable(desired));
+        all.retain(|repair| !self.comes_with_start_type(repair));
         let group = |repair: &Repair| {
             if let Repair::ResumeDatabases { group, .. } = repair { Some(natural_key(group)) } else { None }
         };
@@ -21,6 +22,14 @@ impl Differences {
             run.sort_by_cached_key(group);
         }
         all
+    }
+
+    /// A service that becomes Automatic is started by the step after that change.
+    fn comes_with_start_type(&self, repair: &Repair) -> bool {
+        let Repair::StartService { node, service } = repair.clone() else { return false };
+        let automatic = Value::Text("Automatic".to_owned());
+        self.desired_value(&Setting::StartType { node, service })
+            .is_some_and(|to| to.is_equivalent_to(&automatic))
     }
 
     /// Notes the repairs for which only a fix plan has steps.
