@@ -5,6 +5,7 @@ mod answer_laws;
 mod any_week;
 mod browser;
 mod diagnosis_laws;
+mod everyday_faults;
 mod files;
 mod fleet;
 mod pages;

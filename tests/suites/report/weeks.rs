@@ -15,11 +15,11 @@ const NO_JOB: &str = r"no-job:Oltp:DW1\OLTP:Policy - Renewals";
 const SUSPEND: &[(&str, &str)] = &[("is_suspended", "True")];
 const STALL: &[(&str, &str)] = &[("synchronization_state_desc", "NOT SYNCHRONIZING")];
 
-struct History(tempfile::TempDir);
+pub(super) struct History(tempfile::TempDir);
 
 impl History {
     /// Writes an export for the facts of each week; `None` without Python.
-    fn new(cluster: &str, weeks: &[&[&str]]) -> Option<History> {
+    pub(super) fn new(cluster: &str, weeks: &[&[&str]]) -> Option<History> {
         let folder = tempfile::tempdir().unwrap();
         for (number, facts) in weeks.iter().enumerate() {
             let mut python = python_or_skip()?;
@@ -32,11 +32,11 @@ impl History {
         Some(History(folder))
     }
 
-    fn path(&self, kind: &str, week: usize) -> String {
+    pub(super) fn path(&self, kind: &str, week: usize) -> String {
         self.0.path().join(format!("{kind}{week}.json")).display().to_string()
     }
 
-    fn edit(&self, kind: &str, week: usize, change: impl FnOnce(&mut Value)) {
+    pub(super) fn edit(&self, kind: &str, week: usize, change: impl FnOnce(&mut Value)) {
         let mut document = fs::read_to_string(self.path(kind, week)).unwrap().parse().unwrap();
         change(&mut document);
         fs::write(self.path(kind, week), format!("{document:#}")).unwrap();
@@ -91,7 +91,7 @@ impl History {
     }
 
     /// Runs a command on the export of a week, which is its first argument.
-    fn ask(&self, week: usize, line: &str) -> String {
+    pub(super) fn ask(&self, week: usize, line: &str) -> String {
         let export = self.path("week", week);
         let mut words = Vec::from_iter(line.split(' '));
         words.insert(1, &export);
@@ -379,7 +379,7 @@ fn the_fix_enables_a_job_that_it_copies_to_the_primary() {
         let plan = history.ask(week, "plan --change fix");
         assert!(plan.starts_with("READY") && plan.contains("Copy job"), "{plan}");
         assert_eq!(plan.contains("Enable job"), is_enabled, "{plan}");
-        assert_eq!(plan.contains("copied disabled"), !is_enabled, "{plan}");
+        assert_eq!(plan.contains("a copied job is disabled"), !is_enabled, "{plan}");
     }
 }
 

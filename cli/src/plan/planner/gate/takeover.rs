@@ -71,6 +71,13 @@ struct Check<'a> {
 }
 
 impl Check<'_> {
+    /// In a rolling patch, a role moves to the newer build so that its old node can be updated.
+    fn is_serviced_after(&self, step: usize, node: &str) -> bool {
+        let mut serviced =
+            self.steps.iter().skip(step).filter_map(|later| later.last_change().setting.serviced_node());
+        serviced.any(|name| same_name(name, node))
+    }
+
     fn add(&mut self, step: usize, cluster: &LiveCluster, met: &MetObjection) {
         let estate = cluster.estate();
         let role = &estate.groups[met.role].name;
@@ -87,6 +94,12 @@ impl Check<'_> {
         {
             return;
         }
+        if met.objection.flaw().is_some_and(|flaw| flaw.kind == FlawKind::NewerBuild)
+            && cluster.owner(role).is_some_and(|owner| self.is_serviced_after(step, owner))
+        {
+            return;
+        }
+
         let seen = self.seen.entry(role.clone()).or_default();
         let causes = met.objection.causes(estate, met.role, met.node);
         if seen.iter().any(|(known, of_known)| *of_known == causes && repeats(met, known)) {
