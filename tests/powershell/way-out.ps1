@@ -317,6 +317,15 @@ function Test-LostActiveNode {
     Assert-Same ((Get-Role).OwnerNode.Name, (Get-Role).State) "$paused Online"
 }
 
+function Test-MovedOutsidePlan {
+    Open-Trip
+    Assert-End (Invoke-Once) 3010 'Install KB5040001 on N3'
+    Move-Role N2
+
+    Assert-End (Invoke-Once) 3 '(?m)^To roll back: +\.\\apply'
+    Assert-End (Invoke-Once -Undo) 0 '(?s)^UNDONE(?!.*\] FAILOVER)'
+}
+
 function Test-OtherHomeNode {
     Open-Trip
     Assert-End (Invoke-Once) 3010 'Test the applications'

@@ -48,6 +48,8 @@ function Get-OtherWay([bool]$IsLocated, [bool]$IsTurn) {
     # The command for the opposite direction, with what it needs first.
     $cause = 'fix the cause above'
     if ($Plan.ChangesNodes -and (Test-OtherWayOpen)) { $cause = '' }
+    # A rollback leaves a role where something else has moved it.
+    if ($Plan.HasWayOut -and -not $Undo -and $Result.differences -and -not (@($Result.differences.setting) -notlike 'Owner node of *')) { $cause = '' }
     if (-not $Undo) { return Get-StagedRollback $(if (-not $IsLocated -and -not $IsTurn) { $cause } elseif ($Plan.HasWayOut) { Get-RollbackLimit }) }
     $isFree = $IsTurn -or -not $cause -or ($IsLocated -and $Run.Current.NoWayBack -and -not ($Plan.HasWayOut -and (Find-LostVoter)))
     if ($Run.Position -lt $Changes.Count) { "To go forward:    $(if (-not $isFree) { "$cause, then run: " })$(Format-Call)" }
