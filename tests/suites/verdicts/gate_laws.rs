@@ -82,7 +82,14 @@ fn check_report(files: &TestFolder, fault: &Fault) -> Option<String> {
 fn check_gate(files: &TestFolder, gate: &str, fault: &Fault) -> Option<String> {
     let said = files.run(&format!("{gate} @faulty.toml"));
     let text = said.out + &said.err;
-    (!fault.is_named_in(&text) || text.contains("not checked when"))
+    // A paused node and a replica mode are stated once, as a difference from the plan.
+    let is_difference = |line: &str| {
+        line.contains(&format!(" {}", fault.node))
+            && line.contains(": should be ")
+            && (line.ends_with(", is Paused") || line.ends_with(" and MANUAL"))
+    };
+    let is_named = fault.is_named_in(&text) || text.lines().any(is_difference);
+    (!is_named || text.contains("not checked when"))
         .then(|| format!("{gate} does not name it as new\n{text}"))
 }
 

@@ -140,13 +140,13 @@ impl LoadedPlan {
     }
 }
 
-/// Lists the faults that a difference from the plan states already.
+/// Lists the faults that a difference from the plan states already. The problem of a node that is down also says why.
 fn causes_of_mismatch(mismatch: &SettingMismatch) -> Vec<CauseId> {
-    use CauseKind::{Asynchronous, ManualFailover, NodeDown, NodePaused};
+    use CauseKind::{Asynchronous, ManualFailover, NodePaused};
     if let (Some([group, server]), Some(_)) = (&mismatch.replica, mismatch.modes) {
         [ManualFailover, Asynchronous].map(|kind| CauseId::new(kind).of(group).on(server)).into()
     } else if let Setting::Node(node) = &mismatch.setting {
-        [NodePaused, NodeDown].map(|kind| CauseId::new(kind).on(node)).into()
+        vec![CauseId::new(NodePaused).on(node)]
     } else {
         Vec::new()
     }
