@@ -55,6 +55,13 @@ pub(crate) enum StatusV1 {
 }
 
 impl ProblemsV1 {
+    pub(crate) fn has_only_warnings(&self) -> bool {
+        self.other_warnings > 0
+            && self.mistakes.is_empty()
+            && self.broken_now.is_empty()
+            && self.undecided.is_empty()
+    }
+
     /// Iterates over all lists of problems, including the folded ones.
     pub(crate) fn lists_mut(&mut self) -> impl Iterator<Item = &mut Vec<ProblemV1>> {
         let folded = self.folded.iter_mut().flat_map(|folded| [&mut folded.broken_now, &mut folded.mistakes]);
@@ -130,7 +137,7 @@ impl ProblemV1 {
     /// Returns what the fix plan ends, if that is less than the harm.
     pub(crate) fn solved_part(&self) -> Option<String> {
         self.outlasts_plan.then(|| match &self.cause {
-            Some(cause) => format!("only one cause: {cause}"),
+            Some(cause) => format!("one of several causes: {cause}"),
             None => format!("only in part: {}", self.summary),
         })
     }

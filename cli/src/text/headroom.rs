@@ -37,6 +37,11 @@ fn describe_peak(headroom: &Headroom) -> String {
     headroom.describe_peak().map(|peak| format!(" ({peak} at peak load)")).unwrap_or_default()
 }
 
+/// Returns the time at peak load, if only that is within a week.
+fn describe_only_peak(headroom: &Headroom) -> Option<String> {
+    headroom.describe_peak().filter(|_| headroom.time() > Some(Headroom::HORIZON))
+}
+
 /// Says when writes stop and why, or else how much room there is. `server` is the primary, ready for display.
 pub(crate) fn describe(headroom: &Headroom, server: &str) -> String {
     let limit = headroom.limit().describe(quoted_name);
@@ -54,12 +59,20 @@ pub(crate) fn describe(headroom: &Headroom, server: &str) -> String {
             headroom.describe_time(time)
         );
     }
+    if let Some(peak) = describe_only_peak(headroom) {
+        return format!("at peak load, writes on {server} stop after about {peak}, when {limit} (estimate)");
+    }
     format!("writes on {server} stop after {}{peak}, when {limit} (estimate)", headroom.describe_time(time))
 }
 
 /// Says what the figure rests on, and what it leaves out.
 pub(crate) fn describe_basis(headroom: &Headroom) -> String {
     let basis = match headroom.time() {
+        Some(time) if describe_only_peak(headroom).is_some() => format!(
+            "based on {}, if nothing else grows; at the usual load, there is room for {}",
+            headroom.describe_basis(),
+            headroom.describe_time(time)
+        ),
         Some(_) => format!("based on {}, if nothing else grows", headroom.describe_basis()),
         None if !headroom.left_out.is_empty() => {
             "an estimate needs the size and the rate of every log".to_owned()

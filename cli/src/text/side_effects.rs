@@ -228,10 +228,10 @@ pub(crate) fn describe_copy_side_effect(gap: &Gap) -> Option<&'static str> {
         // dbatools keeps the SID by itself.
         (ServerObjectKind::Login, Difference::Missing) => None,
         (ServerObjectKind::Login, _) => Some(
-            "sa becomes the owner of the dropped login's databases and jobs, and that login's users in non-AG databases are orphaned",
+            "dropping a login gives its databases and jobs to sa, and orphans its users in databases outside the AG",
         ),
         (ServerObjectKind::Job, _) => Some(
-            "the job is copied disabled, so enable it after a failover; if dbatools says Skipped, its Notes say why",
+            "a copied job is disabled, so enable it after a failover; make sure that dbatools has not skipped it",
         ),
         (ServerObjectKind::LinkedServer, _) => Some("you must enter its passwords again"),
         (ServerObjectKind::Credential, _) => Some("you must enter its secret again"),

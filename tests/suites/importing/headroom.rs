@@ -263,7 +263,7 @@ fn only_the_log_of_a_suspended_database_is_growing_already() {
         "counted from 2024-10-04",
         "with N2 down, writes on N1 stop after about 10 h",
     ];
-    export.volume(&SERVERS, 250, 165).says("report @all.json -o @page.html", &texts);
+    export.volume(&SERVERS, 250, 165).says("report @all.json -o @page.html -v", &texts);
 }
 
 /// Tries one in `stride` of the ways to damage a number of an export that has a warning.

@@ -134,8 +134,8 @@ fn an_answer_has_a_verdict_whole_commands_and_one_next_step_and_loses_nothing() 
 fn a_cure_stands_once_with_all_of_its_harm() {
     for question in ["what-if shipped:other-side patch", "report shipped:other-side -o OUT/report.html"] {
         let text = ask(question, &[], None);
-        let counts =
-            ["Copy-DbaLogin", "sa becomes the owner", "orphaned"].map(|words| text.matches(words).count());
+        let counts = ["Copy-DbaLogin", "databases and jobs to sa", "orphans its users"]
+            .map(|words| text.matches(words).count());
         assert_eq!(counts, [1; 3], "{text}");
     }
 }

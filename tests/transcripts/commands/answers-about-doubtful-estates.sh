@@ -44,14 +44,13 @@ resource = [
 END
 sed "s/group = 'Available Storage'/group = 'DB'/; s/\['SQLV'\]/['SQLV', 'Data']/" bad.toml > good.toml
 callboard diff bad.toml good.toml | labelled Verdict Result Note
-#> BETTER  this problem is fixed in good.toml: SQL depends on no disk, and disks with volumes outside its role do not move with it: Data (CLU027)
+#> BETTER  fixed in good.toml: SQL depends on no disk, and disks with volumes outside its role do not move with it: Data (CLU027)
 #> Note     not compared, because one file lacks the dependency on the disks: Data, IP, SQL and SQLV
 callboard diff good.toml bad.toml --format brief | head -1
 #> Worse: new in bad.toml: "SQL" depends on no disk, and disks with volumes outside its role do not move with it: Data (CLU027).
 sed "s/, { name = 'N3' }//" bad.toml > two-nodes.toml
 callboard diff bad.toml two-nodes.toml | labelled Verdict Result Note
-#> PARTLY WORSE  two-nodes.toml is better than bad.toml in 1 of 25 simulated cases, and worse in 6
-#> Result   new in two-nodes.toml: too few votes are left for quorum, and there is no witness
+#> PARTLY WORSE  Data would end up Offline on N1 if N1 loses power; new in two-nodes.toml: too few votes are left for quorum, and there is no witness
 #> Note     not compared, because only bad.toml has them: 4 simulated cases
 
 ## `diff` tells of a registry that differs between nodes, and still compares the role

@@ -17,12 +17,10 @@ END
 callboard run wrong.toml | without_basis
 #> FAIL  N1 is Up at the end; 6 of 6 expectations not met in `All is down`
 #>
-#> Problem  wrong.toml:3 expects that N1 is Down at the end; found: Up
-#>          wrong.toml:3 expects that N2 is Down at the end; found: Up
-#>          wrong.toml:3 expects that N3 is Down at the end; found: Up
-#>          wrong.toml:3 expects that G is Failed at the end; found: Online on N1
-#>          wrong.toml:3 expects that App is Failed at the end; found: Online on N1
-#>          wrong.toml:3 expects that Cluster Group is Failed at the end; found: Online on N1
+#> Problem  N1 should be Down at the end, but is Up (wrong.toml:3); likewise for N2 and N3
+#>          G should be Failed at the end, but is Online on N1 (wrong.toml:3)
+#>          App should be Failed at the end, but is Online on N1 (wrong.toml:3)
+#>          Cluster Group should be Failed at the end, but is Online on N1 (wrong.toml:3)
 #> Outage   no role is interrupted
 #>
 #> Next     see what happens, and when:
@@ -36,7 +34,7 @@ estate = 'shipped:m3'
 change.resource = [{ name = 'SHOP', type = 'Network Name', group = 'G' }]
 END
 callboard run scenario.toml | grep -i -e ^FAIL -e ^PASS -e 'expected error'
-#> FAIL  validation finds CLU016; 1 of 1 expectation not met in `A name without an address`
+#> FAIL  validation finds 1 error in `A name without an address`
 echo "expect.validate = ['CLU016']" >> scenario.toml
 callboard run scenario.toml | grep -i -e ^FAIL -e ^PASS -e 'expected error'
 #> PASS  A name without an address: 1 of 1 expectation met
@@ -61,7 +59,7 @@ printf "title = 'Typo'\nestate = 'shipped:m3'\nexpect.final.N9 = 'Up'\n" > typo.
 callboard run up.toml down.toml --show expectations
 #> FAIL  2 scenarios: 1 passed, 1 failed
 #>
-#> Problem  down.toml:3 expects that N1 is Down at the end; found: Up
+#> Problem  N1 should be Down at the end, but is Up (down.toml:3)
 #>
 #> RESULT  SCENARIO
 #> fail    Down

@@ -57,7 +57,7 @@ callboard validate Lab.toml --per-file-ignore "$(braces 65).toml:CLU009" | grep 
 ## A file that is named twice is checked once
 printf "windows-server = '2019'\nnode = [{ name = 'N1' }]\n" > estate.toml
 callboard validate estate.toml ./estate.toml --only CLU009 | head -1
-#> FIX NEEDED  1 problem in estate.toml: the whole cluster can stop if N1 fails
+#> FIX NEEDED  1 problem in estate.toml
 
 ## A configuration file alone leaves open whether it fits its cluster
 take scenarios/estates/k2d/MsDtsSrvr.ini.xml
@@ -180,7 +180,7 @@ callboard validate estate.toml | sed 's/.* is not text/... is not text/'
 
 ## An estate can come from standard input
 printf "windows-server = '2019'\nnode = [{ name = 'N1' }]\n" | callboard validate - --only CLU009 | head -1
-#> FIX NEEDED  1 problem in -: the whole cluster can stop if N1 fails
+#> FIX NEEDED  1 problem in -
 
 ## A path through a file is not called a folder
 touch notes
@@ -192,7 +192,7 @@ callboard validate notes/estate.toml
 mkdir prod
 printf "windows-server = '2019'\nnode = [{ name = 'N1' }]\n" > prod/estate.toml
 callboard validate 'prod\estate.toml' --only CLU009 | head -1
-#> FIX NEEDED  1 problem in prod/estate.toml: the whole cluster can stop if N1 fails
+#> FIX NEEDED  1 problem in prod/estate.toml
 
 ## Help and the version go to standard output, and a usage error to standard error
 "$PROGRAM" --help 2> /dev/null | head -1

@@ -78,7 +78,7 @@ callboard plan shipped:k2d --change patch -o b.html
 callboard explain placement shipped:k2 SQLG -o c.json
 callboard what-if shipped:k2 lose N1 --format json -o d.html
 head -q -n 1 a.JSON b.html c.json d.html
-#> 2 WARNINGS  in shipped:ssis-same-role, and 3 notes
+#> 2 WARNINGS  in shipped:ssis-same-role; -v adds 3 notes
 #> Wrote a.JSON.
 #> READY  rolling patch in 6 steps, with an outage, no full rollback
 #> Wrote b.html; open it in a browser.
@@ -101,7 +101,7 @@ callboard validate shipped:k2 --format csv --bom -o findings.csv
 callboard validate shipped:k2 --format junit -o findings.xml
 #> Wrote report.pdf.
 #> warning: `report.pdf` is not PDF; write a page with -o NAME.html, and print it from a browser
-#> 2 ERRORS  in shipped:contoso, and 6 notes
+#> 2 ERRORS  in shipped:contoso; -v adds 6 notes
 #> Wrote findings.xlsx.
 #> warning: `findings.xlsx` is not what its name says; --help lists the formats of the command
 #> [exit 1]
@@ -109,7 +109,7 @@ callboard validate shipped:k2 --format junit -o findings.xml
 #> warning: `quorum.html` is not HTML; --help lists the formats of the command
 #> Wrote estate.json.
 #> warning: `estate.json` is not JSON; --help lists the formats of the command
-#> 2 WARNINGS  in shipped:ssis-same-role, and 3 notes
+#> 2 WARNINGS  in shipped:ssis-same-role; -v adds 3 notes
 #> Wrote findings.csv.
-#> 2 WARNINGS  in shipped:ssis-same-role, and 3 notes
+#> 2 WARNINGS  in shipped:ssis-same-role; -v adds 3 notes
 #> Wrote findings.xml.

@@ -51,8 +51,7 @@ sed -i '/"Name":"SQL2"/s/"State":"Up"/"State":"Paused"/' export.json
 callboard report export.json | sed -n '1p; /is [Pp]aused/p'
 callboard sweep export.json --only witness | sed -n '1p; /is [Pp]aused/p'
 #> BROKEN NOW  SALESCLU has 1 active problem
-#> Problem  broken now: server SQL2 is paused, so no role can fail over to it
-#> Warning  Sales cannot fail over automatically, because its partner SQL2 is on a node that is Paused (CLU042)
+#> Problem  broken now: server SQL2 is paused, so no role can fail over to it (CLU042)
 #> SWEPT  0 of 2 single faults would interrupt a role
 #> Caution  in the export, node `SQL2` is Paused
 
@@ -100,7 +99,7 @@ sed -i '/^replica-server-name = "N2"/a synchronization-state = "NOT SYNCHRONIZIN
 printf '[[server-object]]\nkind = "job"\nname = "Nightly"\navailability-group = "Orders AG"\nmissing-on = ["N2"]\n' >> e.toml
 callboard what-if e.toml lose N1 | labelled Risk Warning
 #> Warning  broken now: replica N2 of Orders is not synchronizing, because data movement is suspended for Orders
-#>          in addition: once N2 is ready: if N1 fails, Orders is Online on N2, but not working fully, because job Nightly is missing
+#>          another problem: once N2 is ready: if N1 fails, Orders is Online on N2, but not working fully, because job Nightly is missing
 
 ## A long report loses the last rows of its table, which -v has
 callboard report shipped:contoso | grep -o 'any other\|more rows'
@@ -166,9 +165,8 @@ sed '/^type = "File Share Witness"/a state = "Failed"
 /^replica-server-name = "N2"/,$ s/"AUTOMATIC"/"MANUAL"/' a.toml > b.toml
 callboard diff a.toml b.toml | grep 'manual\|  Witness  '
 
-#>          new in b.toml: replica N2 is set to manual failover
-#> worse    Witness     Online on N2   Failed on N2    normal operation, and 14 other cases
-#> differs  Witness     Failed on N1   Failed on N2    the witness fails
+#> Result   new in b.toml: replica N2 is set to manual failover
+#> worse  Witness     Online on N2  Failed on N2    normal operation, and 14 other cases
 ## A paused partner is not called the owner of the role
 callboard example replica-pair -o e.toml > log
 sed -i '/^name = "N2"/a state = "Paused"' e.toml

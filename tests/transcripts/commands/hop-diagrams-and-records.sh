@@ -43,10 +43,10 @@ group = [{ name = 'DB' }]
 resource = [{ name = 'SQL', type = 'SQL Server', group = 'DB', virtual-server-name = 'SQLV' }]
 END
 callboard hop estate.toml --show dcom | without_basis
-#> NO HOP  the file describes no calls and no SSIS service
+#> NO HOP  this cluster has no SSIS service to check
 #>
-#> Next     add a [[client]], a [[service]] for each server, and a [[call]] with `from` and `to` for each connection; for an example:
-#>            callboard explain shipped:listener-with-two-accounts
+#> Next     for a linked server or a web site, describe its servers:
+#>            callboard new chain
 #>
 #> This result has no dcom.
 

@@ -98,7 +98,7 @@ mkdir prod
 printf 'PS C:\\> Get-ClusterNode\n\nName State\n---- -----\nN1   Up\nN2   Up\n' > prod/nodes.txt
 printf "windows-server = '2019'\nnode = [{ name = 'N1' }]\n" > prod/as-imported
 callboard validate prod/as-imported --only CLU009 | head -1
-#> FIX NEEDED  1 problem in prod: the whole cluster can stop if N1 fails
+#> FIX NEEDED  1 problem in prod
 
 ## In a folder of exports, configuration files are checked by themselves, and the cluster's own exports are not
 mkdir exports && cd exports

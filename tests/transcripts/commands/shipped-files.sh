@@ -55,7 +55,7 @@ callboard validate scenarios/conformance/estates/m3.toml --only CLU009 | sed -n 
 mkdir -p scenarios/estates
 printf "windows-server = '2019'\nnode = [{ name = 'N1' }]\n" > scenarios/estates/m3.toml
 callboard validate scenarios/conformance/estates/m3.toml --only CLU009 | sed -n '1p; /is not there/p'
-#> FIX NEEDED  1 problem in scenarios/estates/m3.toml: the whole cluster can stop if N1 fails
+#> FIX NEEDED  1 problem in scenarios/estates/m3.toml
 #> Note     `scenarios/conformance/estates/m3.toml` is not there; reading `scenarios/estates/m3.toml` instead
 
 ## A folder whose name only contains `scenarios` is not the project's

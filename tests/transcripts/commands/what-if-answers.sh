@@ -33,7 +33,7 @@ ask shipped:k2d lose N2
 #> Outage   ISG is offline for about 30 s, N2 -> N1; SQLG stays online
 #> [exit 1]
 ask shipped:m3 offline G
-#> NO  do not take role G offline yet
+#> NO  this takes App offline
 #> Problem  role G (App) stays offline until you act
 #> [exit 1]
 ask shipped:k2d file-edit 'P:\SSIS\MsDtsSrvr.ini.xml' then restart SSIS
@@ -79,8 +79,7 @@ group = [{ name = 'Shop' }]
 resource = [{ name = 'Data', type = 'Physical Disk', group = 'Shop' }]
 END
 callboard what-if estate.toml lose N5 then patch N1 N2 N3 N4 | labelled Risk
-#> Risk     while N1 and N5 are unavailable, the whole cluster would stop if N2, N3 or N4 failed
-#>          while N2 and N5 are unavailable, the whole cluster would stop if N1, N3 or N4 failed
+#> Risk     while N1 and N5 are unavailable, the whole cluster would stop if N2, N3 or N4 failed; likewise for N2 in place of N1
 #>          while N3 and N5 are unavailable, the whole cluster would stop if N1, N2 or N4 failed
 #>          1 more (--show risks)
 
@@ -138,14 +137,14 @@ END
 }
 ask() { callboard what-if - "$@" | labelled Verdict Unknown Problem Outage; }
 estate 2008 | ask service-hang SQL
-#> NO  if SQL hangs, you must recover DB manually
+#> NO  if SQL hangs, DB stays offline
 #> Problem  role DB (SQL) stays offline until you act
 #> Unknown  whether the cluster detects that SQL hangs; callboard does not know the health check of SQL Server 2008
 estate 2008 | ask move DB
 #> YES  you can move role DB
 #> Outage       DB is offline for about 20 s, N1 -> N2
 estate 2012 | ask service-hang SQL
-#> NO  if SQL hangs, you must recover DB manually
+#> NO  if SQL hangs, DB stays offline
 #> Problem  role DB (SQL) stays offline until you act
 
 ## A refused move names the resources that bar it, and not an address that has an alternative
@@ -234,7 +233,7 @@ callboard what-if estate.toml client-list C1 store=file-system | labelled Verdic
 ## A lost access is told even when another role is lost as well
 callboard explain shipped:k2d | sed '0,/^dcom-access.*/s//dcom-access = []/' > estate.toml
 callboard what-if estate.toml move ISG then offline SQLG | labelled Verdict Problem Cause Outage
-#> NO  if you move role ISG and you take role SQLG offline, you must recover SQLG manually
+#> NO  if you move role ISG and you take role SQLG offline, SQLG stays offline
 #> Problem  role SQLG ("SQL Server") stays offline until you act
 #>          afterwards client C1 can't list packages in the package folder (no DCOM access)
 #> Cause    for SQLG, it is set to stay offline (PersistentState 0)

@@ -37,13 +37,12 @@ END
 estate 10s 1 > a.toml
 estate 40s 0 > b.toml
 callboard diff a.toml b.toml | without_basis
-#> WORSE  b.toml is worse than a.toml in 12 of 28 simulated cases, and better in none
+#> WORSE  Agent would end up Failed on N1 if the resource DLL of SQL hangs
 #>
 #> Change   resource Agent: restart-action = 1 -> 0
 #>          resource Backup disk: restart-action = 1 -> 0
 #>          resource SQL: online-time = 10s -> 40s
-#> Warning  new in b.toml: the cluster never restarts "Backup disk" after a failure, because its RestartAction is 0 (CLU081)
-#>          new in b.toml: the cluster never restarts Agent after a failure, because its RestartAction is 0 (CLU081)
+#> Warning  new in b.toml: the cluster never restarts "Backup disk" after a failure, because its RestartAction is 0 (CLU081); likewise for Agent
 #>
 #>        WHAT           BEFORE          AFTER           WHEN
 #> worse  Agent          Online on N1    Failed on N1    the resource DLL of SQL hangs, and 4 other cases
@@ -118,8 +117,8 @@ END
 sed "s/svc-sql2/svc-sql1/; s/\"L:\"/'E:\\\\Log'/" a.toml > b.toml
 callboard diff a.toml b.toml | labelled Verdict Result
 #> PARTLY WORSE  new in b.toml: Log is mounted at "E:\Log" on Root, but does not depend on it, so its path can be missing while it is online (CLU037)
-#> Result   this problem is fixed in b.toml: Sales on N2 had a problem: authentication through the role breaks at a failover
-#>          this problem is fixed in b.toml: authentication fails at the hop from Anna to Orders after a failover to N2
+#> Result   fixed in b.toml: Sales on N2 had a problem: authentication through the role breaks at a failover
+#>          fixed in b.toml: authentication fails at the hop from Anna to Orders after a failover to N2
 ## A faster failover does not hide the warning that it brings
 take scenarios/estates/ag2w.toml
 sed 's/threshold = 10/threshold = 20/' ag2w.toml > old.toml
@@ -127,4 +126,4 @@ sed 's/threshold = 10/threshold = 3/' ag2w.toml > new.toml
 callboard diff old.toml new.toml | labelled Verdict Warning
 
 #> BETTER  new.toml is better than old.toml in 3 of 17 simulated cases, and worse in none
-#> Warning  new in new.toml: AG can have two primaries: half of its LeaseTimeout (10 s) is not shorter than the heartbeat timeout (3 s) (CLU024)
+#> Warning  new in new.toml: AG can have two primaries: its lease can last 10 s (half of LeaseTimeout), and a failover can begin after 3 s (CLU024)

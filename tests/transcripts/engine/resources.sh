@@ -128,7 +128,7 @@ callboard what-if estate.toml service-kill S | without_next
 #> NO  if S crashes, a step is refused or fails
 #> Problem  the cluster refuses `service-kill`, because the service is not running
 #> Warning  broken now: S of role G is offline
-#>          in addition: the service Feed of S is not installed on N1 (CLU021)
+#>          another problem: the service Feed of S is not installed on N1 (CLU021)
 #> Note     the cluster also has this problem: the whole cluster can stop if N1 fails
 
 ## A service that crashes on the side that has lost does not harm its successor

@@ -123,10 +123,10 @@ callboard validate cluster.log | head -1
 quoted() { printf '%s\n' '# Name NodeWeight' '# ---- ----------' '# N1   1' '' "$@"; }
 quoted "windows-server = '2019'" "node = [{ name = 'N1' }]" > inline.txt
 callboard validate inline.txt | head -1
-#> FIX NEEDED  1 problem in inline.txt: the whole cluster can stop if N1 fails
+#> FIX NEEDED  1 problem in inline.txt
 quoted "'windows-server' = '2019'" '[[node]]' "name = 'N1'" > tables.txt
 callboard validate tables.txt | head -1
-#> FIX NEEDED  1 problem in tables.txt: the whole cluster can stop if N1 fails
+#> FIX NEEDED  1 problem in tables.txt
 
 ## JSON that quotes a line of the log is no log
 echo '{"Description": "2026/03/14-09:15:02.957 moved", "Name": "Sales", "OwnerNode": "N1"}' > role.json

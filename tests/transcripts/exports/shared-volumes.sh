@@ -32,7 +32,7 @@ callboard what-if imported/estate.toml lose N3 | grep -c 'Shared Volume'
 #> [[resource]]  name = "Cluster Disk 2"  type = "Physical Disk"  group = "Cluster Disk 2"  state = "Failed"  volumes = ['C:\ClusterStorage']
 #> [[group]]  name = "Cluster Disk 3"  owner-node = "N1"
 #> [[resource]]  name = "Cluster Disk 3"  type = "Physical Disk"  group = "Cluster Disk 3"  volumes = ['C:\ClusterStorage\Volume3']
-#> BROKEN NOW  1 problem in imported/estate.toml: "Cluster Disk 2" of role "Cluster Disk 2" is offline
+#> BROKEN NOW  1 problem in imported/estate.toml
 #> Note     the paused or redirected I/O of the roles that use Cluster Shared Volume "Cluster Disk 1" is not simulated
 #> 0
 ## A disk leaves Available Storage when a transcript makes it a shared volume

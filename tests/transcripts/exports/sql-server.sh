@@ -33,15 +33,13 @@ callboard report imported/estate.toml -o report.html | labelled Verdict Caution 
 #> UNKNOWN  no problem found in CLU1, but some facts are missing
 #> Unknown      whether the cluster survives the loss of subnet "198.51.100.0/24": `callboard what-if` shows what is missing
 #> Note         the primary's log grows while a replica is down; free space was not checked
-#> FAILURE                                         RECOVERY                                                DOWNTIME (RTO)    DATA LOSS (RPO)
-#> subnet "198.51.100.0/24" is lost                manual: bring it back; "SQL Server (DR)" stays offline  until you act     none
-#> subnet "192.0.2.0/24" is lost                   forced failover to N3                                   until you act     about 4 s
-#> N1 or N4 is lost                                automatic                                               about 40 s        none
-#> N2, N3 or the witness is lost                   automatic                                               none              none
-#> network "192.0.2.0/24" fails                    forced failover to N3                                   until you act     about 25 s
-#> network "198.51.100.0/24" fails                 manual                                                  until you act     none
-#> the resource DLL of "File Share Witness" hangs  unknown                                                 unknown           unknown
-#> any other component fails                       automatic                                               up to about 80 s  none
+#> FAILURE                                         RECOVERY                                                DOWNTIME (RTO)  DATA LOSS (RPO)
+#> subnet "198.51.100.0/24" is lost                manual: bring it back; "SQL Server (DR)" stays offline  until you act   none
+#> subnet "192.0.2.0/24" is lost                   forced failover to N3                                   until you act   about 4 s
+#> network "192.0.2.0/24" fails                    forced failover to N3                                   until you act   about 25 s
+#> network "198.51.100.0/24" fails                 manual                                                  until you act   none
+#> the resource DLL of "File Share Witness" hangs  unknown                                                 unknown         unknown
+#> ... and 3 more rows (-v)
 
 ## Each form in which the results are saved gives the same estate
 take tests/fixtures/replicas/all-results.txt
@@ -70,7 +68,7 @@ tables | grep -e quorum -e dns-name -e '^name'
 take tests/fixtures/replicas/all-results.txt
 sed -i 's/^N2 192.0.2.0/N2 203.0.113.0/' all-results.txt
 callboard what-if all-results.txt lose N1 | labelled Verdict Unknown Caution Problem Cause Outage
-#> NO  if N1 loses power, you must recover "Sales EU" manually
+#> NO  if N1 loses power, "Sales EU" stays offline
 #> Problem  role "Sales EU" stays offline until you act
 #> Cause    its listener has no address in the subnet of N2
 
@@ -137,8 +135,8 @@ second 's/CONNECTED 0 1/CONNECTED NULL 0/'
 #>   changed.txt:6: replica `N2` of `Sales EU` has not joined database `Old bills`
 #> [[replica]]    estimated-data-loss = 0  missing-databases = ["Old bills"]  moving-state = "SYNCHRONIZED"  synchronization-state = "NOT SYNCHRONIZING"
 callboard validate imported/estate.toml | without_next | grep -A 1 CLU040
-#> Warning  CLU040 imported/estate.toml:159: replica `N2` of `Sales EU` has not joined the database `Old bills`
-#> Fix      seed or restore "Old bills" on N2, and join the AG there
+#> Problem  broken now: replica N2 of "Sales EU" has not joined "Old bills" (CLU042 imported/estate.toml:145, CLU040 imported/estate.toml:159)
+#> Fix      seed or restore "Old bills" on N2, and join the AG there (not simulated)
 second 's/CONNECTED 0 1/CONNECTED 1 1/'
 #>   changed.txt: the query for replicas
 #>   changed.txt:6: on replica `N2` of `Sales EU`, data movement is suspended for database `Old bills`

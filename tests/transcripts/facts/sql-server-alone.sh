@@ -47,12 +47,10 @@ for state in OFFLINE FAILED; do
     callboard report results.txt -o page.html | grep -e ^warning -e ^Problem
     verdict results.txt
 done
-#> CLU040 results.txt: `Sales EU_saleslsn` of role `Sales EU` is Offline, but is meant to be online
-#> CLU040
+#> Problem  broken now: "Sales EU_saleslsn" of role "Sales EU" is offline (CLU040)
 #> Problem      broken now: "Sales EU_saleslsn" of role "Sales EU" is offline
 #> unknown
-#> CLU040 results.txt: `Sales EU_192.0.2.40` of role `Sales EU` is Failed
-#> CLU040
+#> Problem  broken now: "Sales EU_saleslsn" of role "Sales EU" is offline (CLU040)
 #> Problem      broken now: "Sales EU_saleslsn" of role "Sales EU" is offline
 #> unknown
 
@@ -64,7 +62,7 @@ for port in 6789 1433; do
 done
 #> NO ERRORS  in results.txt, and 1 note
 #> yes-if
-#> 1 WARNING  in results.txt, and 1 note
+#> 1 WARNING  in results.txt; -v adds 1 note
 #> Warning  CLU051 results.txt: the distributed network name `1433` is not named as a free port, which SQL Server reads from its name
 #> unknown
 
@@ -149,8 +147,7 @@ create_script > create.sql && first && check
 #>   CLU042   unknown          Sales: `owner-node` was not read
 # Whichever is the primary, one automatic replica has no partner.
 create_script | sed '/N2/ s/AUTOMATIC/MANUAL/' > create.sql && first > /dev/null && check
-#> FIX NEEDED  1 problem in imported/estate.toml: Sales cannot fail over automatically, because no two of its replicas have the failover mode AUTOMATIC (CLU042)
-#> Warning  CLU042 imported/estate.toml:39: `Sales` cannot fail over automatically, because no two of its replicas have the failover mode AUTOMATIC
+#> Problem  Sales cannot fail over automatically, because no two of its replicas have the failover mode AUTOMATIC (CLU042 imported/estate.toml:39)
 
 ## A script whose lines end in CR alone is read like any other
 { printf '%s\n' '-- By the wizard' ':Connect N2'; create_script; } > plain.sql && callboard import plain.sql -o plain > /dev/null

@@ -31,7 +31,7 @@ declare UTF8; declare IBM850; declare utf-16
 echo '<DtsServiceConfiguration/>' | as_powershell_saves > undeclared.xml
 callboard validate *.xml | labelled Error
 #> Error    SSIS021 UTF8.xml:1: .NET does not know the encoding `UTF8`
-#> Error    SSIS021 utf-16.xml:1: the file declares the encoding `utf-16`, but is not saved as UTF-16
+#>          SSIS021 utf-16.xml:1: the file declares the encoding `utf-16`, but is not saved as UTF-16
 
 ## A file in ANSI that declares UTF-8, or nothing, is refused at its first accent
 printf '<DtsServiceConfiguration><!-- Caf\351 --></DtsServiceConfiguration>\n' > undeclared.xml
@@ -72,7 +72,7 @@ with 'tide\n'
 #> 1 ERROR  in scenario.toml
 #> Error    SYN001 scenario.toml:2: `other.toml` is not an estate
 with "[cluster]\nname = 'HARBOR'\n"
-#> FIX NEEDED  1 problem in scenario.toml: the whole cluster can stop if N1 fails
+#> FIX NEEDED  1 problem in scenario.toml
 
 ## A path with a drive letter is not taken to be relative to the estate
 mkdir prod
@@ -87,7 +87,7 @@ callboard validate prod/estate.toml | labelled Error
 printf "windows-server = '2019'\nnode = [{ name = 'N1', registry = 'n1.reg' }]\n" > 'prod\estate.toml'
 echo REGEDIT4 > n1.reg
 callboard validate 'prod\estate.toml' | head -1
-#> FIX NEEDED  1 problem in prod\estate.toml: the whole cluster can stop if N1 fails
+#> FIX NEEDED  1 problem in prod\estate.toml
 
 ## An export in the place of an estate is named, and none of it is quoted
 printf 'REGEDIT4\n[HKLM\\SOFTWARE\\Harbor]\n"Password"="tide"\n' > n1.reg

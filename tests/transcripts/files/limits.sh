@@ -10,7 +10,7 @@ callboard validate estate.toml --format github | grep '^::error' | tail -2 | sed
 long=$(printf '%8192s' | tr ' ' x)
 printf "windows-server = '2019'\nnode = [{ name = 'N1' }]\ngroup = [{ name = '$long' }]\n" > estate.toml
 callboard validate estate.toml | head -1
-#> FIX NEEDED  1 problem in estate.toml: the whole cluster can stop if N1 fails
+#> FIX NEEDED  1 problem in estate.toml
 echo "resource = [{ name = 'Disk', type = 'Physical Disk', group = '${long}y' }]" >> estate.toml
 callboard validate estate.toml | labelled Error
 #> Error    SYN003 estate.toml:4: this text has 8193 bytes; the limit is 8192

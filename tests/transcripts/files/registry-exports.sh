@@ -44,7 +44,7 @@ END
 sed 's/.ServiceConfigFile//' k2.toml > estate.toml
 cp k2/n2.reg k2/n1.reg
 callboard validate estate.toml | labelled Verdict Error Warning
-#> 2 WARNINGS  in estate.toml, and 3 notes
+#> 2 WARNINGS  in estate.toml; -v adds 3 notes
 #> Warning  SSIS001 estate.toml:123: Integration Services is clustered (resource `SSIS`), which Microsoft does not recommend
 #> Warning  SSIS027 estate.toml:123: `SSIS` shares the network name of `SQL Server`, but one Microsoft page asks for a separate name
 

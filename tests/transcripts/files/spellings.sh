@@ -80,7 +80,7 @@ resource = [
 ]
 END
 callboard validate estate.toml | head -1
-#> FIX NEEDED  1 problem in estate.toml: the whole cluster can stop if N1 fails
+#> FIX NEEDED  1 problem in estate.toml
 
 ## A joiner is part of a name, and other invisible characters get a warning
 cat > estate.toml <<'END'
@@ -125,7 +125,7 @@ resource = [
 END
 callboard validate estate.toml | labelled Error
 #> Error    CLU001 estate.toml:8: the dependency expression of `B` is invalid: names need square brackets; found `Data, Logs`
-#> Error    CLU001 estate.toml:9: the dependency expression of `C` is invalid: names need square brackets; found `Tapes, old`
+#>          CLU001 estate.toml:9: the dependency expression of `C` is invalid: names need square brackets; found `Tapes, old`
 
 ## Two spellings of a service account are one account, and two names in one domain are two
 accounts() {

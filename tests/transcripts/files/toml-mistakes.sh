@@ -69,7 +69,7 @@ callboard validate estate.toml | labelled Error
 ## A table may get its header after a table in it, but only once
 printf "windows-server = '2019'\nnode = [{ name = 'N1' }]\n[timings.online]\n[timings]\n" > estate.toml
 callboard validate estate.toml | head -1
-#> FIX NEEDED  1 problem in estate.toml: the whole cluster can stop if N1 fails
+#> FIX NEEDED  1 problem in estate.toml
 echo '[timings]' >> estate.toml
 callboard validate estate.toml | labelled Error
 #> Error    SYN001 estate.toml:5: duplicate key

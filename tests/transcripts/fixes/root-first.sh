@@ -3,10 +3,10 @@
 ## The connection comes before the join, and the join before the resume, in report and what-if alike
 trio '' "$suspended, $unjoined, connect-error = 'error 10060'"
 callboard report e.toml 2> /dev/null | labelled Fix
-#> Fix          check that N2 runs, and that it and the primary reach each other's endpoints; then seed or restore Cards on N2, and join the AG there; then correct the cause in its error log, such as a full disk, then run ALTER DATABASE with SET HADR RESUME on N2 (not simulated)
+#> Fix          check that N2 runs, and that it and the primary reach each other's endpoints; then seed or restore Cards on N2, and join the AG there; then correct the cause in its error log, such as a full disk, then run `ALTER DATABASE [Orders] SET HADR RESUME` on N2 (not simulated)
 callboard what-if e.toml failover Sales to N2 | labelled Problem 'To do'
 #> Problem  SQL Server refuses (41142): N2 is DISCONNECTED; Sales stays online on N1
-#> To do    fail over to N3 instead, or check that N2 runs, and that it and the primary reach each other's endpoints; then seed or restore Cards on N2, and join the AG there; then correct the cause in its error log, such as a full disk, then run ALTER DATABASE with SET HADR RESUME on N2 (not simulated)
+#> To do    fail over to N3 instead, or check that N2 runs, and that it and the primary reach each other's endpoints; then seed or restore Cards on N2, and join the AG there; then correct the cause in its error log, such as a full disk, then run `ALTER DATABASE [Orders] SET HADR RESUME` on N2 (not simulated)
 
 ## The root can be on the primary
 trio 'endpoint-stopped = true' "$stalled" "$stalled"
@@ -39,14 +39,14 @@ callboard report e.toml 2> /dev/null | grep -A1 'cannot commit'
 #> Problem      broken now: role Sales is Online, but cannot commit
 #> Cause        too few secondaries are synchronized
 for fault in 'lose N1' 'reboot N1' 'service-kill Sales'; do callboard what-if e.toml $fault | labelled Verdict; done
-#> NO  if N1 loses power, you must recover Sales manually
+#> NO  if N1 loses power, Sales stays offline
 #> NO  do not restart N1 yet
-#> NO  if the SQL Server of Sales crashes, you must recover Sales manually
+#> NO  if the SQL Server of Sales crashes, Sales stays offline
 
 ## The table offers no forced failover to a copy that would not start
 trio '' "$stalled, reverting-databases = ['Cards']" "$stalled, suspect-databases = ['Cards']"
 callboard report e.toml 2> /dev/null | grep '^N1 is lost'
-#> N1 is lost                                manual: bring it back; Sales stays offline  until you act     since last backup
+#> N1 is lost                         manual: bring it back; Sales stays offline  until you act   since last backup
 
 ## Neither a recovery nor a fix plan resumes a node in the middle of an upgrade
 trio '' 'sql-server = "2022"'; sed -i 's/{ name = "N2"/&, state = "Paused"/' e.toml
@@ -65,7 +65,7 @@ sed -i '1i platform = "azure"' e.toml
 callboard report e.toml 2> /dev/null | labelled Fix
 #> Fix          manual step: set the startup type of the service MSSQLSERVER on N2 to Automatic:
 #>                Invoke-Command -ComputerName 'N2' { Set-Service -Name 'MSSQLSERVER' -StartupType Automatic }
-#>              this clears the warning, and causes no new problem (simulated)
+#>              this resolves it, and causes no new problem (simulated)
 #>              side effect: if a startup task creates the tempdb folder and then starts SQL Server, it would start too early; keep Manual in that case
 
 ## In a cloud, a tempdb folder can be lost again

@@ -202,6 +202,6 @@ ask external WEB1.east.example ntlm
 
 ## An estate without calls or SSIS is told how to describe a call
 callboard hop shipped:replica-pair | labelled Verdict Next
-#> NO HOP  the file describes no calls and no SSIS service
-#> Next     add a [[client]], a [[service]] for each server, and a [[call]] with `from` and `to` for each connection; for an example:
-#>            callboard explain shipped:listener-with-two-accounts
+#> NO HOP  this cluster has no SSIS service to check
+#> Next     for a linked server or a web site, describe its servers:
+#>            callboard new chain

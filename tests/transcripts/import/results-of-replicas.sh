@@ -198,7 +198,7 @@ callboard report unread | labelled 'Not checked'
 #> Problem      in before, Sales would not work on N2: login "billing_app" is missing; that was not checked in unread
 #> Not checked  in unread, on N2: logins, jobs, linked servers, credentials, databases in no group and 2 more
 #> UNKNOWN  whether before is worse: it has a problem that was not checked in unread
-#> BETTER  this problem is fixed in fixed: Sales would not work on N2: login "billing_app" is missing
+#> BETTER  fixed in fixed: Sales would not work on N2: login "billing_app" is missing
 #> UNKNOWN  whether closed is better: it lacks facts that before has
 #> UNKNOWN  whether before is worse: it has a problem that was not checked in closed
 #> Not checked  whether logins, jobs and other server objects match on all replicas: no complete, current list from N2; run the replica query there

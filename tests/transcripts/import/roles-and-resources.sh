@@ -321,7 +321,7 @@ with_primary N2
 with_primary N3
 #> IMPORTED, WITH GAPS  a cluster: 3 nodes, 1 role and 1 resource
 #> 3
-#> Warning  CLU042 N3/estate.toml:55: `Orders` cannot fail over automatically, because its primary `N3\SQL` has the failover mode MANUAL
+#> Cause    its primary replica is set to manual failover (CLU042 N3/estate.toml:55)
 
 ## The owners of an availability group stay unknown while a mode of any replica is missing
 cat > cluster.csv <<'END'

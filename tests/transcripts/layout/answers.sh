@@ -16,8 +16,7 @@ callboard what-if shipped:two-data-centers patch
 #>
 #> Data         no committed data is lost
 #> Outage       Orders is offline for about 10 s, N1 -> N2
-#> Risk         while N2 is unavailable, a forced failover could lose data if N1 failed
-#>              while N1 is unavailable, a forced failover could lose data if N2 failed
+#> Risk         while N2 is unavailable, a forced failover could lose data if N1 failed; likewise for N1 in place of N2
 #>              automatic failover is off during patching: if the primary fails, Orders stays offline until you act
 #> Steps        1 set N1 and N2 to manual failover
 #>              2 drain, patch, restart and resume N3, then N2
@@ -65,7 +64,6 @@ callboard what-if shipped:contoso patch SQL1
 #> Risk     while SQL1 is unavailable, Documents and Finance would stay offline and a forced failover could lose data if SQL2 failed
 #>          automatic failover is off during patching: if the primary fails, Orders stays offline until you act
 #> Assumed  a restart takes 60 s, not counting updates and resynchronization
-#> Note     "SQL1\SHOP" can stay down for more than a week before a transaction log is full (estimate)
 #>
 #> Next     plan the fix:
 #>            callboard plan shipped:contoso --change fix
@@ -83,14 +81,13 @@ callboard report shipped:contoso
 #> Data     if site "Head office" loses power (SQL1 and SQL2 together): a failover to SQL3 can lose about 4 s of data in Orders
 #> Accepted 2 warnings about "Import service" (-v)
 #>
-#> FAILURE                                               RECOVERY                                                     DOWNTIME (RTO)  DATA LOSS (RPO)
-#> SQL1 is lost                                          Online, but not working                                      until you act   none
-#> site "Head office" is lost                            forced failover to SQL3; Documents and Finance stay offline  until you act   about 4 s
-#> network "Head office LAN" fails                       forced failover to SQL3; Documents and Finance stay offline  until you act   about 25 s
-#> one of 4 disks fails                                  manual                                                       until you act   since last backup
-#> "Import service" hangs                                manual                                                       until you act   none
-#> "Network of SQL1" or "Cluster service of SQL1" fails  Online, but not working                                      until you act   none
-#> ... and 3 more rows (-v)
+#> FAILURE                          RECOVERY                                                     DOWNTIME (RTO)  DATA LOSS (RPO)
+#> SQL1 is lost                     Online, but not working                                      until you act   none
+#> site "Head office" is lost       forced failover to SQL3; Documents and Finance stay offline  until you act   about 4 s
+#> network "Head office LAN" fails  forced failover to SQL3; Documents and Finance stay offline  until you act   about 25 s
+#> one of 4 disks fails             manual                                                       until you act   since last backup
+#> "Import service" hangs           manual                                                       until you act   none
+#> ... and 4 more rows (-v)
 #>
 #> Next     plan the fix:
 #>            callboard plan shipped:contoso --change fix
@@ -118,7 +115,7 @@ callboard report shipped:replica-pair
 callboard plan shipped:contoso --change patch | sed '/^# /,/^$/d'
 #> NOT READY  blocked by a safety check; do not run this plan
 #>
-#> Problem  In step 6, Import service comes online on SQL2 with a wrong configuration.
+#> Problem  In step 6, "Import service" comes online on SQL2 with a wrong configuration.
 #> Cause    "Import service" has no registry checkpoint for its configuration path, so each node can load a different file (SSIS010)
 #>          the configuration path on SQL2 is "C:\Program Files\Microsoft SQL Server\150\DTS\Binn\MsDtsSrvr.ini.xml", but on SQL1 it is "S:\SSIS\MsDtsSrvr.ini.xml" (SSIS018)
 #> Fix      add a registry checkpoint to Import service for `SOFTWARE\Microsoft\Microsoft SQL Server\150\SSIS\ServiceConfigFile`
@@ -127,12 +124,10 @@ callboard plan shipped:contoso --change patch | sed '/^# /,/^$/d'
 #>          "Finance SQL Server" is offline twice, for about 50 s in total
 #>          "Documents file server" is offline for about 15 s
 #>          "Orders availability group" is offline for about 10 s
-#> Risk     While SQL1 is paused or down, Documents, Finance and Orders could stop working if SQL2 fails, and a forced failover could lose data.
-#>          While SQL2 is paused or down, Documents, Finance and Orders could stop working if SQL1 fails, and a forced failover could lose data.
-#> Warning  From step 1 to step 14, Orders availability group has no automatic failover.
+#> Risk     While SQL1 is paused or down, Documents, Finance and Orders could stop working if SQL2 fails, and a forced failover could lose data; likewise for SQL2 in place of SQL1.
+#> Warning  From step 1 to step 14, "Orders availability group" has no automatic failover.
 #>          A recovery objective is missed, with or without this change: DBA can list packages in msdb within 180s after losing a node.
 #> Note     a failure right after steps 1 to 13 would miss a recovery objective
-#>          in step 4, "SQL3\SHOP" can stay down for more than a week before a transaction log is full (estimate)
 #> Rollback steps 4, 6, 7 and 11 cannot be rolled back
 #>
 #> Next     plan the fix:
@@ -160,7 +155,7 @@ callboard what-if prod lose ALMA1
 #> Unknown      where Orders can fail over to, and whether that loses data; the state of the replicas of Orders
 #> Caution      this answer assumes Windows defaults for what was not collected
 #>              the replicas of role Orders were not collected; this answer assumes a synchronized replica with automatic failover on every node
-#> Outage       3 roles come back automatically within about 45 s; 2 roles stay online
+#> Outage       3 roles come back automatically, the last within about 45 s; 2 roles stay online
 #> Risk         until ALMA1 is back, the whole cluster would stop if ALMA2 or the witness failed
 #> To do        bring ALMA1 back
 #> Not checked  SQL Server's account, tempdb folders and certificate on ALMA2
@@ -176,7 +171,7 @@ callboard what-if prod lose ALMA1
 
 ## Notes are only counted beside errors, and the reason of an accepted finding is said once
 callboard validate shipped:contoso | cut -c 1-100
-#> 2 ERRORS  in shipped:contoso, and 6 notes
+#> 2 ERRORS  in shipped:contoso; -v adds 6 notes
 #>
 #> Problem  "Import service" comes back on SQL2 with the wrong configuration if SQL1 fails; it misses a
 #> Error    SSIS010 shipped:contoso:169: `Import service` has no registry checkpoint for its configurat
@@ -260,7 +255,7 @@ callboard what-if shipped:k2d lose N2 --format brief
 
 ## A command that writes its result to a file says the verdict on standard error
 "$PROGRAM" validate shipped:contoso --format junit -o findings.xml 2>&1 > /dev/null
-#> 2 ERRORS  in shipped:contoso, and 6 notes
+#> 2 ERRORS  in shipped:contoso; -v adds 6 notes
 #> Wrote findings.xml.
 "$PROGRAM" plan shipped:contoso --change patch -o plan.html 2>&1 > /dev/null
 #> NOT READY  blocked by a safety check; do not run this plan

@@ -38,14 +38,13 @@ callboard sweep shipped:contoso | labelled Verdict Table
 
 ## A report that must be cut keeps the failures that need a person
 callboard report shipped:contoso | labelled Table
-#> FAILURE                                               RECOVERY                                                     DOWNTIME (RTO)  DATA LOSS (RPO)
-#> SQL1 is lost                                          Online, but not working                                      until you act   none
-#> site "Head office" is lost                            forced failover to SQL3; Documents and Finance stay offline  until you act   about 4 s
-#> network "Head office LAN" fails                       forced failover to SQL3; Documents and Finance stay offline  until you act   about 25 s
-#> one of 4 disks fails                                  manual                                                       until you act   since last backup
-#> "Import service" hangs                                manual                                                       until you act   none
-#> "Network of SQL1" or "Cluster service of SQL1" fails  Online, but not working                                      until you act   none
-#> ... and 3 more rows (-v)
+#> FAILURE                          RECOVERY                                                     DOWNTIME (RTO)  DATA LOSS (RPO)
+#> SQL1 is lost                     Online, but not working                                      until you act   none
+#> site "Head office" is lost       forced failover to SQL3; Documents and Finance stay offline  until you act   about 4 s
+#> network "Head office LAN" fails  forced failover to SQL3; Documents and Finance stay offline  until you act   about 25 s
+#> one of 4 disks fails             manual                                                       until you act   since last backup
+#> "Import service" hangs           manual                                                       until you act   none
+#> ... and 4 more rows (-v)
 
 ## A patch says first how far it can be rolled back
 callboard plan shipped:two-data-centers --change patch --format checklist | grep -A 3 '^## Rollback$'

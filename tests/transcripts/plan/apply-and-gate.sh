@@ -119,7 +119,10 @@ callboard gate plan.json --approved "$hash" --current new.toml
 #> Next     nothing to do
 #> The plan was simulated again; your cluster was not touched.
 callboard gate plan.json --approved 0123abcd --current new.toml
-#> No go. The approved hash does not match this plan. Have the plan reviewed.
+#> No go. The approved hash does not match this plan.
+#>
+#> Problem  plan.json is another plan than the one that was approved
+#> Next     use the approved plan, or have this one reviewed
 #> [exit 2]
 
 ## PowerShell is started only with --yes or --what-if, and gets the switches

@@ -253,8 +253,7 @@ cd automatic && echo "change 1.1=1" > "progress-$(sed -n 's/^  "hash": "\(.\{12\
 callboard apply plan.json --backend script | labelled Verdict Note Exit
 grep -c '^## Rollback steps' checklist.md
 #> REFUSED  a step does harm that was not reported when this plan was made
-#> Problem  From step 4 on, an automatic failover of Ord to NEW1 would upgrade its databases to SQL Server 2022 for good. First make the change with manual failover for NEW1, and leave automatic failover for a second plan.
-#>          From step 5 on, an automatic failover of Ord to NEW2 would upgrade its databases to SQL Server 2022 for good. First make the change with manual failover for NEW2, and leave automatic failover for a second plan.
+#> Problem  From step 4 on, an automatic failover of Ord to NEW1 would upgrade its databases to SQL Server 2022 for good. First make the change with manual failover for NEW1, and leave automatic failover for a second plan. The same applies to step 5 (NEW2).
 #> [exit 1]
 #> REFUSED  a step does harm that was not reported when this plan was made
 #> Problem  From step 2 on, an automatic failover of Ord to N3 would upgrade its databases to SQL Server 2022 for good. First make the change with manual failover for N3, and leave automatic failover for a second plan.

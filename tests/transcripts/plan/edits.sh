@@ -43,7 +43,7 @@ sed '/^.directory/,$d' instance.toml > without.toml
 callboard plan instance.toml without.toml | grep 'NOTHING\|omits'
 
 #> NOT READY  blocked by a safety check; do not run this plan
-#> Problem  The desired estate deletes the account svc-old, which is still used by SQL Server. Keep its table as it is, or leave out all of [directory].
+#> Problem  The desired estate deletes the account "svc-old", which is still used by SQL Server. Keep its table as it is, or leave out all of [directory].
 #> [exit 1]
 #> NOTHING TO DO  the cluster has all that the desired estate states
 #> Note     kept, although the desired estate omits it: domain of directory and account svc-old
@@ -52,7 +52,7 @@ take tests/fixtures/edits/instance.toml
 sed 's/name = "svc-old"/&, member-of = ["Protected Users"]/' instance.toml > new.toml
 callboard plan instance.toml new.toml | labelled Warning
 
-#> Warning  svc-old would be in Protected Users, where a service cannot log on. That affects the next start of SQL Server.
+#> Warning  "svc-old" would be in Protected Users, where a service cannot log on. That affects the next start of SQL Server.
 ## Of a retired replica, only what the group needs is copied
 take tests/fixtures/edits/group.toml
 steps() { callboard plan "$@" --show steps | grep -E '^ +[0-9]+\. '; }
@@ -131,13 +131,13 @@ for name in account copies spns; do
     callboard apply plan.json --backend script | labelled Verdict Problem Warning Exit
 done
 #> REFUSED  a step does harm that was not reported when this plan was made
-#> Problem  The step in Active Directory deletes the account svc-old while it is used by SQL Server. Keep that account until the end.
+#> Problem  The step in Active Directory deletes the account "svc-old" while it is used by SQL Server. Keep that account until the end.
 #> [exit 1]
 #> REFUSED  a step does harm that was not reported when this plan was made
 #> Problem  The plan copies logins or jobs of a leaving replica to the others, although Sales does not need them.
 #> [exit 1]
 #> WRITTEN  the script is apply.ps1, with checklist.md and ansible.yml beside it
-#> Warning  The step in Active Directory takes SPNs from svc-old while services still run under it, so Windows logons fail. Move them with the restart instead.
+#> Warning  The step in Active Directory takes SPNs from "svc-old" while services still run under it, so Windows logons fail. Move them with the restart instead.
 
 ## Such a plan can go on once it has begun
 gzip -dc "$PROJECT/tests/fixtures/edits/plan-account.json.gz" > plan.json
@@ -145,8 +145,8 @@ echo 'change 1=done' > "progress-$(sed -n 's/^  "hash": "\(.\{12\}\).*/\1/p' pla
 callboard apply plan.json --backend script | labelled Verdict Warning Exit
 
 #> WRITTEN  the script is apply.ps1, with checklist.md and ansible.yml beside it
-#> Warning  The step in Active Directory deletes the account svc-old while it is used by SQL Server. Keep that account until the end.
-#>          The step in Active Directory takes SPNs from svc-old while services still run under it, so Windows logons fail. Move them with the restart instead.
+#> Warning  The step in Active Directory deletes the account "svc-old" while it is used by SQL Server. Keep that account until the end.
+#>          The step in Active Directory takes SPNs from "svc-old" while services still run under it, so Windows logons fail. Move them with the restart instead.
 ## Files whose drive goes away get a place that the user is told of
 take tests/fixtures/edits/instance.toml
 sed '/name = "Data"/{p;s/Data/Spare/;s/E:/F:/}; s/"SQLFIN", "Data"/&, "Spare"/' instance.toml > now.toml

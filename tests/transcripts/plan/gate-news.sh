@@ -32,24 +32,26 @@ for manual in N1 N2; do
     without_login N2 | gate
 done
 #> No go. The export shows a new problem that affects the plan.
-#> The plan makes N2 an automatic failover partner for "Sales", but it has a new problem.
-#> New since the plan: login "app" is missing on N2.
-#> Fix it and export again, or make a new plan from this export.
+#> Problem  the plan makes N2 an automatic failover partner for Sales, but it has a new problem
+#>          new since the plan: login "app" is missing on N2
+#> Next     fix it and export again, or make a new plan from this export
 #> [exit 2]
 #> No go. The export shows a new problem that affects the plan.
-#> The plan makes N2 an automatic failover partner for "Sales", but it has a new problem.
-#> New since the plan: login "app" is missing on N2.
-#> Fix it and export again, or make a new plan from this export.
+#> Problem  the plan makes N2 an automatic failover partner for Sales, but it has a new problem
+#>          new since the plan: login "app" is missing on N2
+#> Next     fix it and export again, or make a new plan from this export
 #> [exit 2]
 sed 's/server-name = "N2"/&, endpoint-certificate = "expired"/' now.toml | gate
 #> No go. The export shows a new problem that affects the plan.
-#> The plan makes N2 an automatic failover partner for "Sales", but it has a new problem.
-#> New since the plan: "Sales" cannot keep its replicas connected: the endpoint certificate of "N2" has expired, so the replicas cannot reconnect (CLU077).
-#> Fix it and export again, or make a new plan from this export.
+#> Problem  the plan makes N2 an automatic failover partner for Sales, but it has a new problem
+#>          new since the plan: Sales cannot keep its replicas connected: the endpoint certificate of N2 has expired, so the replicas cannot reconnect (CLU077)
+#> Next     fix it and export again, or make a new plan from this export
 #> [exit 2]
 without_login N1 | gate
 #> GO  the export matches the plan; next is step 1 of 1: Set replica N2 of Sales to automatic failover; however, login "app" is already locked out
 #> Warning  new since the plan: clients are locked out of replica N1 of Sales, because login "app" is missing on N1
+#> Next     run the plan's script
+#> The plan was simulated again; your cluster was not touched.
 
 ## A plan that is stale for one reason still names another new problem
 group_estate 2019 > now.toml
@@ -57,9 +59,10 @@ hash=$(callboard plan now.toml --change patch -o plan.json | sed -n 's/^Approve 
 sed 's/{ name = "N1"/&, state = "Paused"/; s/server-name = "N1"/&, suspect-databases = ["Orders"]/' now.toml > today.toml
 callboard gate plan.json --approved "$hash" --current today.toml
 #> No go. The cluster has changed since the plan was made.
-#> Node N1: should be Up, is Paused
-#> Warning: new since the plan: "Sales" has a database that clients cannot use: database "Orders" is suspect or awaits recovery on "N1" (CLU079).
-#> Warning: new since the plan: server N1 is paused, so no role can fail over to it.
+#>
+#> Problem  Node N1: should be Up, is Paused
+#>          new since the plan: Sales has a database that clients cannot use: database Orders is suspect or awaits recovery on N1 (CLU079)
+#> Next     do not run it; review the differences, and make a new plan
 #> [exit 2]
 
 ## A failover is not taken for a finished patch, and a half-finished one goes on
@@ -72,8 +75,7 @@ callboard apply plan.json --current failed-over.toml --format json | grep -c '"a
 #>
 #> Caution      the export would look the same after a mere failover of Sales
 #> Note         the age of the export is unknown: it records no time
-#> Not checked  step 4, which the export cannot show: Update and restart N2
-#> Not checked  step 8, which the export cannot show: Update and restart N1
+#> Not checked  step 4, which the export cannot show: Update and restart N2; likewise for step 8 (N1)
 #>
 #> Next         check on the servers that the updates are installed on N2 and N1; if there was only a failover, fail back, or make a new plan from this export
 #> 0

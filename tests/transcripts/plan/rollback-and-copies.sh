@@ -23,7 +23,7 @@ with "kind = 'login', missing-on"
 #> 1  Copy login "app" from N1 to N2  manual on N2  -           it stays
 with "kind = 'login', disabled-on"
 #> READY  1 step, no outage, can be rolled back
-#> To do    The plan turns back on what may be off on purpose, so ask first: login "app" on N2.
+#> To do    First check that login "app" on N2 is not off on purpose.
 #> #  STEP                      HOW          INTERRUPTS  ROLLBACK
 #> 1  Enable login "app" on N2  T-SQL on N2  -           disable it
 callboard plan now.toml --change fix --format json | grep -oE -m 1 'ALTER LOGIN .app. DISABLE'
@@ -102,7 +102,7 @@ for stored in removes-cluster-name depends-on-witness loses-packages empty-conta
     take tests/fixtures/stored-plans/$stored.json
     callboard apply $stored.json | labelled Problem Exit | grep -vE 'first difference|this version has|^           '
 done
-#>          Cluster Name is a core resource, which Windows does not remove (error 5026). Keep it in the desired estate. To rename it, add --rename 'Cluster Name=NEW'.
+#>          "Cluster Name" is a core resource, which Windows does not remove (error 5026). Keep it in the desired estate. To rename it, add --rename 'Cluster Name=NEW'.
 #> [exit 3]
 #>          Windows allows no dependency on or of the witness (error 5069). Remove the dependency between Monitor and Witness from the desired estate.
 #> [exit 3]
@@ -139,5 +139,5 @@ callboard plan e.toml --change patch --format json | grep '"now"' | grep -o 'lis
 ## A blocked patch states its cause and its fix once.
 callboard plan shipped:second-node --change patch | labelled Problem Cause
 #> Problem  Ledger would not start again on SQL2 (step 4).
-#>          The plan leaves SQL Server offline.
+#>          The plan leaves "SQL Server" offline.
 #> Cause    "SQL Server" does not start on SQL2: the tempdb folder "T:\TempDB" is missing on SQL2

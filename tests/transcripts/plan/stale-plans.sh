@@ -191,9 +191,12 @@ callboard plan now.toml new.toml -o plan.json > /dev/null
 with() { sed "$1" now.toml > export.toml; callboard apply plan.json --current export.toml | labelled Problem; }
 with s/Online/Failed/
 #> Problem  State of Witness: should be Online, is Failed
+#>          new since the plan: the witness Witness is not online, so it has no vote
 with s/Online/Offline/
 #> Problem  State of Witness: should be Online, is Offline
+#>          new since the plan: the witness Witness is not online, so it has no vote
 with "/server-name = 'N2'/s/AUTOMATIC/MANUAL/"
 #> Problem  Replica N2 of Sales: should be SYNCHRONOUS_COMMIT and AUTOMATIC, is SYNCHRONOUS_COMMIT and MANUAL
 with "/server-name = 'N2'/d"
 #> Problem  Replica N2 of Sales: should be present, is missing
+#>          new since the plan: the group has no second replica

@@ -40,5 +40,5 @@ callboard report e.toml | labelled Verdict Problem
 pair && mv e.toml before.toml
 pair 's/name = "AG"/&, lease-timeout = 60000/'
 callboard diff before.toml e.toml | labelled Verdict Warning
-#> WORSE  e.toml is worse than before.toml in 1 of 27 simulated cases, and better in none
-#> Warning  new in e.toml: AG can have two primaries: half of its LeaseTimeout (30 s) is not shorter than the heartbeat timeout (20 s) (CLU024)
+#> WORSE  AG would be offline for 91.5 s instead of 71.5 s if the SQL Server of AG hangs
+#> Warning  new in e.toml: AG can have two primaries: its lease can last 30 s (half of LeaseTimeout), and a failover can begin after 20 s (CLU024)

@@ -66,7 +66,7 @@ callboard plan e.toml --change patch | labelled Problem Cause
 pair 's/{ name = "N2" }/{ name = "N2", state = "Down" }/' 's/"IP Address"/&, possible-owners = ["N1"]/'
 diagnose
 #> BROKEN NOW  "e" has 1 active problem, and 1 more in its configuration
-#> Problem      broken now: server N2 is down
+#> Problem      broken now: server N2 is down (CLU042)
 #> Fix          find out why N2 is down, and start it (not simulated)
 #> Problem      Files stays offline if N1 fails
 #> Cause        the possible owners of IP are limited to N1
@@ -75,11 +75,10 @@ diagnose
 #>              with this fix, Files recovers automatically in about 40 s, once nothing else is broken (simulated)
 #> Risk         until what is broken now is repaired, the loss of N1 or the witness needs manual recovery
 #> Risk         the primary's log cannot be truncated, and grows until N2 synchronizes again
-#> FAILURE                                                        RECOVERY                                             DOWNTIME (RTO)  DATA LOSS (RPO)
-#> N1 is lost                                                     manual: bring it back; Files and Sales stay offline  until you act   possible
-#> the witness is lost                                            forced quorum on N1                                  until you act   none
-#> network "Cluster Network 1" fails, or the network of N1 fails  manual                                               until you act   none
-#> ... and 3 more rows (-v)
+#> FAILURE              RECOVERY                                             DOWNTIME (RTO)  DATA LOSS (RPO)
+#> N1 is lost           manual: bring it back; Files and Sales stay offline  until you act   possible
+#> the witness is lost  forced quorum on N1                                  until you act   none
+#> ... and 4 more rows (-v)
 
 ## A failed witness is broken now
 pair 's/"Cloud Witness"/&, state = "Failed"/'

@@ -12,8 +12,8 @@ callboard diff both.toml second-node.toml | labelled Verdict Caution
 #> Problem  "SQL Server" would not start: the tempdb folder "T:\TempDB" is missing on SQL2 (CLU064)
 #> Fix      create the folder "T:\TempDB" on SQL2, with full control for the SQL Server service:
 #>            Invoke-Command -ComputerName 'SQL2' { New-Item -ItemType Directory -Path 'T:\TempDB'; icacls.exe 'T:\TempDB' /grant:r 'NT SERVICE\MSSQLSERVER:(OI)(CI)(F)' }
-#>          this clears the warning; a failover needs the other fixes too (simulated)
-#> BETTER  this problem is fixed in second-node.toml: Ledger on SQL2 had a problem: the node is not a possible owner of every resource
+#>          this resolves it; a failover needs the other fixes too (simulated)
+#> BETTER  fixed in second-node.toml: Ledger on SQL2 had a problem: the node is not a possible owner of every resource
 
 ## A fix claims no failover while a fault without a simulated fix remains
 take scenarios/estates/replica-pair.toml
@@ -23,7 +23,7 @@ callboard report replica-pair.toml | labelled Problem Cause Fix
 #> Cause        NT AUTHORITY\SYSTEM lacks permissions on N2
 #> Fix          grant NT AUTHORITY\SYSTEM its permissions on N2:
 #>                GRANT ALTER ANY AVAILABILITY GROUP, CONNECT SQL, VIEW SERVER STATE TO [NT AUTHORITY\SYSTEM] -- If Windows is not English, use the name that SUSER_SNAME(0x010100000000000512000000) gives.
-#>              this removes the cause, but a failover also needs the other problems fixed (simulated)
+#>              this removes the cause; a failover needs the other fixes too (simulated)
 #> Problem      N2 cannot take over Sales, even by a forced failover
 #> Cause        its listener has no address in the subnet of N2
 #> Fix          give the listener an address in the subnet of N2 (not simulated)
@@ -91,7 +91,10 @@ callboard report k2-before.toml | labelled Verdict Problem Cause Fix
 #> Problem  if N1 fails, SSIS on N2 does not serve the packages in msdb of SQLV1
 #> Cause    SSIS on N2 has another ServerName, from C:\Program Files\Microsoft SQL Server\130\DTS\Binn\MsDtsSrvr.ini.xml
 #>          SSIS cannot reach msdb: in its configuration file, ServerName "." points to N2, which has no stand-alone instance MSSQLSERVER (SSIS015)
-#> Fix      on N2, stop the SSIS service, then change ServerName from "." to SQLV1 in C:\Program Files\Microsoft SQL Server\130\DTS\Binn\MsDtsSrvr.ini.xml, then start the SSIS service
+#> Fix      correct SSIS in this order
+#>          1. stop the SSIS service on N2
+#>          2. change ServerName from "." to SQLV1 in C:\Program Files\Microsoft SQL Server\130\DTS\Binn\MsDtsSrvr.ini.xml on N2
+#>          3. start the SSIS service on N2
 #>          this resolves it (simulated)
 
 ## Wrong possible owners hide neither the startup type of SSIS nor its DCOM access
@@ -101,8 +104,8 @@ callboard report k2.toml | labelled Problem Cause Fix
 #> Problem  SQLG stays offline if N1 fails
 #> Cause    the possible owners of SSIS are limited to N1
 #>          also: the startup type of MsDtsServer130 on N2 is Automatic, so SSIS starts at boot without its configuration file (SSIS035)
-#> Fix      set the possible owners of SSIS to N1, N2; then on N2, set the startup type of MsDtsServer130 to Manual, then stop the SSIS service
-#>          this removes the cause, but a failover also needs the other problems fixed (simulated)
+#> Fix      set the possible owners of SSIS to N1, N2; then set the startup type of MsDtsServer130 on N2 to Manual, then stop the SSIS service on N2
+#>          this removes the cause; a failover needs the other fixes too (simulated)
 #> Problem  client C1 loses access to packages if N1 fails
 #> Cause    while N2 owns SSIS, CONTOSO\dba cannot connect from another computer (DCOM: "Access is denied") (SSIS020)
 #> Fix      on every node, add the users to Distributed COM Users and grant launch, activation and access for SSIS in dcomcnfg (not simulated)
@@ -179,7 +182,7 @@ sed 's/name = "Disk",/& online-time = "90s",/' up.toml > slow.toml
 for files in 'e.toml up.toml' 'up.toml e.toml' 'e.toml slow.toml'; do callboard diff $files | labelled Verdict; done
 #> BETTER  fixed in up.toml: N2 is no longer down
 #> WORSE  new in e.toml: N2 is down, so no role can move to it
-#> PARTLY WORSE  slow.toml changes the result in 11 of 31 simulated cases: 6 worse, 2 better and 3 mixed
+#> PARTLY WORSE  Disk would be offline for 94.5 s instead of 7.5 s if N1 loses its path to Disk
 
 ## A failover threshold of 0 is worse in diff, although the group did not fail over before
 pair 's/AUTOMATIC/MANUAL/'

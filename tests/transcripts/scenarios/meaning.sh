@@ -41,7 +41,7 @@ scenario s.toml "{ do = 'lose', target = 'N2' }" "estate = 'pair.toml'" "expect.
 callboard run s.toml | head -1; callboard run s.toml --estate moved.toml | labelled Verdict Problem Note
 #> PASS  Test: 1 of 1 expectation met
 #> FAIL  Sales AG is Offline on N1 at the end; 1 of 1 expectation not met in `Test`
-#> Problem  s.toml expects that Sales AG is Online at the end; found, with the roles on their new nodes: Offline on N1
+#> Problem  Sales AG should be Online at the end, but is Offline on N1, with the roles on their new nodes (s.toml)
 #>          role Sales stays offline until you act
 #> Note     it passes with Sales on N1, as when it was written; this is the run with today's owner nodes
 callboard what-if shipped:tutorial/before.json lose SQL1 --save-scenario tests/a.toml | labelled Fix Next > advice; cat advice
@@ -59,7 +59,7 @@ take tests/fixtures/wrong-pass-plan.json.gz; gunzip -c *.gz > plan.json
 callboard apply plan.json --backend script | labelled Verdict Problem Exit
 #> REFUSED  a scenario passed wrongly when this plan was made
 #> Problem  scenario `Back in 10 s` fails after the change; it fails today too
-#>          the test at s.toml:3 expects that Sales is down for at most 10 s; found, starting with Sales on N1: down for 27.6 s, including 20.6 s before the cluster starts it again and 5 s to start SALESLSN
+#>          Sales should be back within 10 s, but is down for 27.6 s, including 20.6 s before the cluster starts it again and 5 s to start SALESLSN, starting with Sales on N1 (s.toml:3)
 #> [exit 1]
 printf '%s\n' '#!/bin/sh' 'echo "started with $5 $6" >&2' > powershell; chmod +x powershell
 callboard apply plan.json --backend powershell --powershell ./powershell --undo --yes | grep -e started -e collector

@@ -5,7 +5,7 @@ take scenarios/estates/replica-pair.toml; cp replica-pair.toml slow.toml; printf
 callboard what-if replica-pair.toml lose N1 --save-scenario tests/n1.toml > /dev/null
 callboard plan replica-pair.toml slow.toml --scenarios tests -o plan.json | labelled Problem Cause Result
 #> Problem      scenario `The cluster survives if N1 loses power` fails after the change; it passes today
-#> Cause        tests/n1.toml:16 expects that Sales is down for at most 50 s; found: down for 1 min 47.6 s, including 1 min 40.6 s before the cluster starts it again and 5 s to start SALESLSN
+#> Cause        Sales should be back within 50 s, but is down for 1 min 47.6 s, including 1 min 40.6 s before the cluster starts it again and 5 s to start SALESLSN (tests/n1.toml:16)
 #> Result       no scenario passes after the change
 callboard apply plan.json --backend script | head -1
 #> REFUSED  this plan is blocked by a safety check
@@ -30,7 +30,7 @@ callboard plan shipped:replica-pair --change dr-test --scenarios old.toml --over
 callboard what-if shipped:tutorial/before.json lose SQL1 --save-scenario s.toml > /dev/null
 echo "by = [{ object = 'Sales', state = 'Online', within = '5s' }]" >> s.toml
 callboard plan shipped:tutorial/before.json --change fix --scenarios s.toml | labelled Result Warning
-#> Result   1 of 1 scenario passes after the change, including 1 that does not pass today
+#> Result   your scenario fails today, and passes after the change
 #> Warning  s.toml:23: `by: Sales is Online within 5s` is met although `Sales` is not working from 0 s to 33.6 s (EXP002); to limit an outage, expect `downtime = [{ object = "Sales", at-most = "60s" }]`; if you test this state on purpose, add `tolerate = ["EXP002"]`.
 
 ## The plan file stands alone, its hash covers the scenarios, and `gate` uses the facts of the export
@@ -44,8 +44,10 @@ callboard gate plan.json --approved $hash --current replica-pair.toml | grep -E 
 echo 'redo-time = "45s"' | tee -a replica-pair.toml >> new.toml
 callboard gate plan.json --approved $hash --current replica-pair.toml
 #> No go. The export shows a new problem that affects the plan.
-#> Scenario `The cluster survives if N1 loses power` fails after the change; it fails today too. The test at s.toml:16 expects that Sales is down for at most 50 s; found: down for 1 min 12.6 s, including 45 s of redo and 20.6 s before the cluster starts it again.
-#> Fix it and export again, or make a new plan from this export.
+#>
+#> Problem  scenario `The cluster survives if N1 loses power` fails after the change; it fails today too
+#>          Sales should be back within 50 s, but is down for 1 min 12.6 s, including 45 s of redo and 20.6 s before the cluster starts it again (s.toml:16)
+#> Next     fix it and export again, or make a new plan from this export
 #> [exit 2]
 callboard gate plan.json --approved $hash --current new.toml | tail -1
 #> [exit 2]

@@ -38,9 +38,8 @@ callboard what-if shipped:k2 lose N2 --save-scenario tests/s.toml
 callboard what-if shipped:tutorial/before.json lose SQL1 --save-scenario s.toml | labelled Note
 #> Note     the saved test s.toml fails for now, because it expects the good outcome
 callboard run s.toml | labelled Problem Cause
-#> Problem  s.toml:16 expects that Sales is down for at most 5 min; found: it stays down
-#>          s.toml:14 expects that `what-if` answers yes; found: no
-#>          role Sales stays offline until you act
+#> Problem  Sales should be back within 5 min, but stays down (s.toml:16)
+#>          role Sales stays offline until you act, but the test expects the verdict yes (s.toml:14)
 #> Cause    replica SQL2 is set to manual failover
 callboard run s.toml --estate shipped:tutorial/after.json --fail-on warning | head -1
 #> PASS  The cluster survives if SQL1 loses power: 3 of 3 expectations met
@@ -52,7 +51,7 @@ callboard run s.toml --estate moved.toml | grep -E '^PASS|written'
 #> PASS  The cluster survives if N1 loses power: 3 of 3 expectations met
 #>              this is the run with Sales on N1, as when the test was written; with today's owner nodes, its roles survive too
 sed -i 's/AUTOMATIC/MANUAL/' moved.toml; callboard run s.toml --estate moved.toml | grep -E 'back within|written'
-#> Problem  s.toml:16 expects that Sales is down for at most 50 s; found, starting with Sales on N1: it stays down
+#> Problem  Sales should be back within 50 s, but stays down, starting with Sales on N1 (s.toml:16)
 #> Note     this is the run with Sales on N1, as when the test was written
 sed -i 's/SYNCHRONOUS/ASYNCHRONOUS/' moved.toml; callboard run s.toml --estate moved.toml | labelled Problem
-#> Problem  s.toml expects to run with Sales on N1, as when it was written; found: Sales cannot move to N1, because the replica or the primary is asynchronous, so the replica is never synchronized (41142)
+#> Problem  the test expects to run with Sales on N1, as when it was written; found: Sales cannot move to N1, because the replica or the primary is asynchronous, so the replica is never synchronized (41142) (s.toml)

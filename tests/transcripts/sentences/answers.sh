@@ -25,19 +25,19 @@ callboard report shipped:m2 -o report.html
 #> To do: Manual step: add a file share or cloud witness outside the cluster's servers and sites. The cluster then keeps quorum (simulated).
 #> Unknown: which node has lost its vote; the cluster picks one at random, and shows it as DynamicWeight 0; run this on any node: Get-ClusterNode | Format-Table Name, DynamicWeight
 #>
-#> FAILURE                                                         RECOVERY       DOWNTIME (RTO)   DATA LOSS (RPO)
-#> any one server is lost                                          may be manual  until you act    none
-#> one of these fails: "Network of N1", "Network of N2" or 2 more  unknown        unknown          none
-#> "Cluster Network 1" or "App" fails                              automatic      up to about 2 s  none
+#> FAILURE                                            RECOVERY       DOWNTIME (RTO)   DATA LOSS (RPO)
+#> any one server is lost                             may be manual  until you act    none
+#> the network of N1 fails, or 3 similar failures     unknown        unknown          none
+#> network "Cluster Network 1" fails, or "App" fails  automatic      up to about 2 s  none
 #>
 #> Simulated from shipped:estates/m2.toml; your cluster was not touched.
 #> Wrote report.html; open it in a browser.
 
 ## Findings have their severity, code and place
 callboard validate shipped:k2
-#> 2 warnings in shipped:estates/k2.toml, and 3 notes.
+#> 2 warnings in shipped:estates/k2.toml; -v adds 3 notes.
 #> Warning: SSIS001 shipped:estates/k2.toml:123: Integration Services is clustered (resource `SSIS`), which Microsoft does not recommend
-#> Fix: run SSIS on each node outside the cluster, or accept it in callboard-accepted.toml
+#> Fix: weigh the three layouts with `callboard compare`, or accept it in callboard-accepted.toml
 #> Warning: SSIS027 shipped:estates/k2.toml:123: `SSIS` shares the network name of `SQL Server`, but one Microsoft page asks for a separate name
 #> Fix: let SSIS depend on a Network Name with an IP Address of its own, or accept it in callboard-accepted.toml
 #> SSIS033 shipped:estates/k2.toml:14: SSIS is installed on N1, N2: each node needs a SQL Server license
@@ -126,7 +126,7 @@ callboard run shipped:s02-different-group-failover | head -n 2
 callboard sweep shipped:m2w --only nodes | head -n 1
 #> Swept: 0 of 4 single faults would leave a role offline; the longest downtime is about 15 s.
 callboard diff shipped:m2 shipped:m2w | head -n 1
-#> Partly worse: shipped:estates/m2w.toml is better than shipped:estates/m2.toml in 6 of 12 simulated cases, and worse in 1.
+#> Partly worse: "App" would end up Offline on N1 if network "Cluster Network 1" fails.
 callboard explain shipped:logs | head -n 1
 #> lease-expired: The lease between SQL Server and the cluster expired on N1. Role "Sales" failed over from N1 to N2 and was down for at least 9 s.
 callboard explain event 1135 | head -n 1

@@ -21,15 +21,14 @@ without_folder
 edit 's/service-name = "MsDtsServer150"/service-name = "MsDtsServer", state = "Failed"/; s/^service = \[/&{ name = "MsDtsServer140" }, /'
 edit '1a client = [{ name = "PC" }]'
 verdict plan estate.toml --change fix
-#> READY  4 steps, no outage, takes about 7 s, no full rollback; however, SSIS of role Sales is already offline
+#> READY  4 steps, no outage, takes about 7 s, no full rollback; it ends an outage: SSIS of role Sales is already offline
 
 ## Unclustered SSIS whose file is on the shared disk is broken now
 without_resource
 problems Fix
 #> BROKEN NOW  CLU1 has 1 active problem
 #> Problem      broken now: SSIS on NODE1 does not serve the packages in msdb of SALESSQL
-#> Cause        SSIS on NODE1 runs outside the cluster, and can read "P:\SSIS\MsDtsSrvr.ini.xml" only while NODE1 owns Disk (SSIS012)
-#>              SSIS on NODE2 runs outside the cluster, and can read "P:\SSIS\MsDtsSrvr.ini.xml" only while NODE2 owns Disk (SSIS012)
+#> Cause        SSIS on NODE1 runs outside the cluster, and can read "P:\SSIS\MsDtsSrvr.ini.xml" only while NODE1 owns Disk (SSIS012); likewise for NODE2
 #> Fix          copy the file to a local disk of every node, set the ServiceConfigFile entry to that copy, then restart the SSIS service; `plan` with `--change ssis --ssis not-clustered` has the steps (not simulated)
 
 ## Unclustered SSIS whose entry names a missing file is a problem
@@ -38,8 +37,7 @@ sed -i 's/P:/C:/' node.reg
 edit '/^registry/a file = []'
 problems
 #> FIX NEEDED  CLU1 has 1 problem
-#> Problem      the ServiceConfigFile entry on NODE1 names the missing file "C:\SSIS\MsDtsSrvr.ini.xml", so SSIS uses its defaults (event 272) (SSIS017)
-#>              the same applies to NODE2
+#> Problem      the ServiceConfigFile entry on NODE1 names the missing file "C:\SSIS\MsDtsSrvr.ini.xml", so SSIS uses its defaults (event 272) (SSIS017); likewise for NODE2
 
 ## Unclustered SSIS that is disabled on the active node is broken now
 without_resource
@@ -49,7 +47,7 @@ problems Fix Next
 #> BROKEN NOW  CLU1 has 1 active problem
 #> Problem      broken now: SSIS on NODE1 does not serve the packages in msdb of SALESSQL
 #> Cause        no SSIS service runs on NODE1
-#> Fix          on NODE1, set the startup type of MsDtsServer150 to Automatic, then start the SSIS service
+#> Fix          set the startup type of MsDtsServer150 on NODE1 to Automatic; then start the SSIS service on NODE1
 #>              this resolves it (simulated)
 #> Next         plan the fix:
 #>                callboard plan estate.toml --change fix

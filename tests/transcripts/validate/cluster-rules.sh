@@ -10,8 +10,7 @@ change.group = [
 ]
 END
 #> Warning  CLU006 s.toml:4: role `G` has the hour 24 in its failback window, which is not from 0 to 23
-#> Warning  CLU006 s.toml:5: role `H` allows failback, which has no effect because it has no preferred owners
-#> Warning  CLU006 s.toml:6: role `I` allows failback, which has no effect because it has no preferred owners
+#> Warning  CLU006 s.toml:5: role `H` allows failback, which has no effect because it has no preferred owners; likewise for `I`
 
 ## A failback window with the hour 24 is no window, so the role fails back at once
 scenario shipped:n3 <<'END'
@@ -26,8 +25,8 @@ callboard run s.toml | head -1
 for mode in 0 1; do
     check CLU023 shipped:k2 "change.resource = [{ name = 'SQL Server', failure-condition-level = 0, maintenance-mode = $mode }]"
 done
-#> Warning  CLU023 s.toml:3: the cluster never restarts `SQL Server` or fails it over when it fails, because its FailureConditionLevel is 0
-#> Fix      set FailureConditionLevel back to 3 (the default) after the maintenance
+#> Problem  the cluster never restarts "SQL Server" or fails it over when it fails, because its FailureConditionLevel is 0 (CLU023 s.toml:3)
+#> Fix      set FailureConditionLevel back to 3 (the default) after the maintenance (not simulated)
 #> NO ERRORS
 
 ## A role with one owner gets the advice for availability groups only if the group itself is the limit
@@ -59,8 +58,7 @@ change.resource = [
 ]
 END
 #> Error    CLU001 s.toml:4: `Disk` depends on itself
-#> Fix      remove one dependency of the cycle
-#> Error    CLU001 s.toml:7: `Front` and `Back` depend on each other, so none of them can come online
+#>          CLU001 s.toml:7: `Front` and `Back` depend on each other, so none of them can come online
 #> Fix      remove one dependency of the cycle
 
 ## A role that overloads the only other node that is up is reported once
@@ -210,11 +208,8 @@ with_checkpoint_of() {
 }
 # The checkpoint of another role does not help.
 with_checkpoint_of Witness
-#> Warning  CLU029 s.toml:3: the registry value `(Default)` differs between `N1` and `N2`, and no checkpoint of `App` covers it
-#> Warning  CLU029 s.toml:3: the registry value `Code` differs between `N1` and `N2`, and no checkpoint of `App` covers it
-#> Warning  CLU029 s.toml:3: the registry value `Key` differs between `N1` and `N2`, and no checkpoint of `App` covers it
-#> Warning  CLU029 s.toml:3: the registry value `Pin` differs between `N1` and `N2`, and no checkpoint of `App` covers it
-#> Warning  CLU029 s.toml:3: the registry value `Port` is 80 on `N1` but 81 on `N2`, and no checkpoint of `App` covers it
+#> Warning  CLU029 s.toml:3: the registry value `(Default)` differs between `N1` and `N2`, and no checkpoint of `App` covers it; likewise for `Code`, `Key` and `Pin`
+#>          CLU029 s.toml:3: the registry value `Port` is 80 on `N1` but 81 on `N2`, and no checkpoint of `App` covers it
 with_checkpoint_of App
 #> NO ERRORS
 
@@ -283,9 +278,8 @@ scenario shipped:bare "change.network = [{ name = 'Private', role = 1 }]" "expec
 callboard run s.toml | head -1
 #> PASS  A test: 1 of 1 expectation met
 callboard run s.toml --fail-on warning | grep -e ^FAIL -e CLU028
-#> FAIL  validation finds CLU028; 1 of 2 expectations not met in `A test`
-#> Problem  s.toml expects no errors beyond those under `tolerate`; found: CLU028: role `G` cannot come online on any node, because `N1` has no client network for `IP`
-#> Next     correct what `validate` finds, or accept it with `tolerate = ["CLU028"]` under `[expect]`
+#> FAIL  validation finds 1 error; 1 of 1 expectation met in `A test`
+#> Error    role G cannot come online on any node, because N1 has no client network for IP (CLU028)
 
 ## The default RestartPeriod is that of the release
 check CLU014 shipped:k2 "change.windows-server = '2025'" "change.resource = [{ name = 'SSIS', retry-period-on-failure = '10min' }]"
@@ -329,6 +323,5 @@ checkpoint = [
 END
 callboard validate k.toml | grep -o 'CLU0\(19\|25\) *k.toml:[0-9]*'
 #> CLU019 k.toml:7
-#> CLU019 k.toml:9
 #> CLU025 k.toml:8
 #> CLU025 k.toml:9

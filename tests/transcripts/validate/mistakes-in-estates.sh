@@ -27,7 +27,7 @@ check SYN shipped:k2 <<'END'
 change.checkpoint = [{ resource = 'SISS', key = 'SOFTWARE\Shop' }]
 change.ssis = { resource = 'SSIS2', group = 'SQLH' }
 change.promise = [{ group = 'SQL', is = 'Online', after = 'any-one-loss' }, { client = 'C2', can = 'list-msdb', after = 'any-one-loss' }]
-change.resource = [{ name = 'Backup', type = 'Generic Aplication', group = 'SQLG' }, { name = 'SQL IP', network = 'Cluster Network 2' }]
+change.resource = [{ name = 'SQL IP', network = 'Cluster Network 2' }]
 change.timings.online = { 'Physical Disc' = '1s' }
 change.group = [{ name = 'SQLG', default-owner = 'N3' }]
 change.cluster.lower-quorum-priority-node-id = 3
@@ -55,9 +55,12 @@ END
 #> Fix      did you mean `or-wait`?
 #> Error    SYN003 s.toml:10: `twice` is not a valid value for `retry-mode`
 #> Fix      use one of series, once
-#> Warning  SYN006 s.toml:6: `Generic Aplication` is not a resource type that callboard simulates
-#> Fix      did you mean `Generic Application`?
 
+## An unknown resource type is a warning, with the nearest name
+check SYN shipped:k2 "change.resource = [{ name = 'Backup', type = 'Generic Aplication', group = 'SQLG' }]"
+
+#> Warning  SYN006 s.toml:3: `Generic Aplication` is not a resource type that callboard simulates
+#> Fix      did you mean `Generic Application`?
 ## Values that Windows shows for "none" are no mistake
 check SYN shipped:k2 "change.cluster.lower-quorum-priority-node-id = 0" "change.group = [{ name = 'SQLG', default-owner = -1 }]"
 #> NO ERRORS
@@ -298,7 +301,7 @@ node = [{ name = 'N1' }]
 'SQL Server' = { uniform = ['2s', '1s'] }
 END
 callboard validate estate.toml | labelled Verdict Error Warning
-#> FIX NEEDED  1 problem in estate.toml: the whole cluster can stop if N1 fails
+#> FIX NEEDED  1 problem in estate.toml
 #> Warning  SYN003 estate.toml:4: this is not a valid timing
 #> Warning  SYN003 estate.toml:5: this is not a valid timing
 #> Warning  CLU009 estate.toml:2: `N1` is the only node, so nothing can fail over

@@ -4,7 +4,7 @@
 configuration c.xml server=SQLV1 'store=\\N1\ssis' 'store=\\isv1.contoso.example\ssis' 'store=\\SQLV1\ssis'
 check DEL002 shipped:k2d "change.resource = [{ name = 'Disk P', file = [{ path = 'P:\SSIS\MsDtsSrvr.ini.xml', from = 'c.xml' }] }]"
 #> Warning  DEL002 c.xml:6: users on C1 cannot open the packages in `\\SQLV1\ssis`: `SSIS` cannot pass credentials to `sqlv1` (double hop); callboard cannot tell whether that share exists
-#> Fix      use a folder on a shared disk of the role, or run Management Studio on the node that owns SSIS
+#> Fix      keep the packages on a disk of the role, or manage them on its owner node
 
 ## Outside the cluster, only a remote client of a node with SSIS meets the double hop
 check DEL001 shipped:stand-alone <<'END'
@@ -22,8 +22,8 @@ END
 configuration c.xml 'server=TCP:sqlv1.contoso.example' server=REPORTS server=192.0.2.10 server=N2 'server=(local)' 'server= '
 check SSIS015 shipped:k2 "change.resource = [$OWN_FILE, { name = 'SQL Server', instance-name = 'mssqlserver' }]" | grep -v ^Fix
 #> Error    SSIS015 c.xml:6: `ServerName` `N2` is the node `N2`, which does not move with SQL Server; expected `SQLV1`
-#> Error    SSIS015 c.xml:7: `ServerName` `(local)` means the node that runs SSIS; expected `SQLV1`
-#> Error    SSIS015 c.xml:8: `ServerName` is empty; expected `SQLV1`
+#>          SSIS015 c.xml:7: `ServerName` `(local)` means the node that runs SSIS; expected `SQLV1`
+#>          SSIS015 c.xml:8: `ServerName` is empty; expected `SQLV1`
 #> Warning  SSIS015 c.xml:5: `ServerName` `192.0.2.10` is the IP address of SQL Server, not its name; expected `SQLV1`
 
 ## The address of SQL Server is a warning, any other address of the cluster an error
@@ -62,9 +62,7 @@ change.node = [
 ]
 change.resource = [{ name = 'DWH', type = 'SQL Server', group = 'SQLG', virtual-server-name = 'SQLV2', instance-name = 'DWH' }]
 END
-#> Error    SSIS015 c.xml:3: SSIS cannot reach msdb: in its configuration file, `ServerName` `.\DWH` points to `N1`, which has no stand-alone instance `MSSQL$DWH`
-#> Fix      set `ServerName` to `SQLV2\DWH`, then restart the SSIS service
-#> Error    SSIS015 c.xml:3: SSIS cannot reach msdb: in its configuration file, `ServerName` `.\DWH` points to `N2`, which has no stand-alone instance `MSSQL$DWH`
+#> Error    SSIS015 c.xml:3: SSIS cannot reach msdb: in its configuration file, `ServerName` `.\DWH` points to `N1`, which has no stand-alone instance `MSSQL$DWH`; likewise for `N2`
 #> Fix      set `ServerName` to `SQLV2\DWH`, then restart the SSIS service
 #> Error    SSIS015 c.xml:4: SSIS cannot reach msdb: in its configuration file, `ServerName` `.\TEST` points to `N1`, which has no stand-alone instance `MSSQL$TEST`
 #> Fix      replace this folder with one for each instance, with its network name, then restart the SSIS service
@@ -84,17 +82,14 @@ findings s.toml --only SSIS002 --show skipped
 ## Outside the cluster, an empty entry and other values leave SSIS with the file that setup installed
 registry n1.reg "$SSIS_KEY" '"Log"="S:\\Logs\\ssis.log"' "$ENTRY" '@=""'
 check SSIS012,SSIS015 shipped:k2-before "change.node = [{ name = 'N1', registry = 'n1.reg' }]" | grep -v ^Fix
-#> Error    SSIS015 shipped:k2/shipped-default.ini.xml: SSIS cannot reach msdb: in its configuration file, `ServerName` `.` points to `N1`, which has no stand-alone instance `MSSQLSERVER`
-#> Error    SSIS015 shipped:k2/shipped-default.ini.xml: SSIS cannot reach msdb: in its configuration file, `ServerName` `.` points to `N2`, which has no stand-alone instance `MSSQLSERVER`
+#> Error    SSIS015 shipped:k2/shipped-default.ini.xml: SSIS cannot reach msdb: in its configuration file, `ServerName` `.` points to `N1`, which has no stand-alone instance `MSSQLSERVER`; likewise for `N2`
 
 ## A wrong store path beside a right one is only a warning
 configuration c.xml server=SQLV1 'store=S:\Packages' 'store=S:Packages' 'store="S:\Packages"' 'store= ' 'store=\\?\UNC\FS1\ssis' 'store=C:\ClusterStorage'
 check SSIS016 shipped:k2 "change.resource = [$OWN_FILE]"
 #> Warning  SSIS016 c.xml:5: `StorePath` `S:Packages` is relative, because it has no backslash after the drive letter
-#> Fix      set `StorePath` to the full path of an existing folder, or remove the entry, then restart the SSIS resource
-#> Warning  SSIS016 c.xml:6: `StorePath` `"S:\Packages"` contains quotation marks
-#> Fix      set `StorePath` to the full path of an existing folder, or remove the entry, then restart the SSIS resource
-#> Warning  SSIS016 c.xml:7: `StorePath` is empty
+#>          SSIS016 c.xml:6: `StorePath` `"S:\Packages"` contains quotation marks
+#>          SSIS016 c.xml:7: `StorePath` is empty
 #> Fix      set `StorePath` to the full path of an existing folder, or remove the entry, then restart the SSIS resource
 #> Warning  SSIS016 c.xml:8: `StorePath` `\\?\UNC\FS1\ssis` is a network path, which Microsoft's procedure does not cover
 #> Fix      use a folder on a shared disk of the role, or check the share with `callboard hop` and accept it in callboard-accepted.toml
@@ -208,7 +203,7 @@ second() {
         "{ name = 'SSIS 2', type = 'Generic Service', group = 'SQLG', $1 }]" | head -1
 }
 second "service-name = 'MsDtsServer130', restart-action = 'restartnonotify'"
-#> Warning  SSIS023 s.toml:4: `SSIS` and `SSIS 2` use the same service and can both run on N1, where the second one would fail
+#> Problem  SSIS and "SSIS 2" use the same service and can both run on N1, where the second one would fail (SSIS023 s.toml:4)
 second "service-name = 'MsDtsServer130', possible-owners = ['N2']"
 #>
 second "command-line = 'MsDtsSrvr.exe'"

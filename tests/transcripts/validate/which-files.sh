@@ -54,6 +54,6 @@ export_of M1 M2 B > x/b.csv
 export_of N1 N2 C > x/c.csv
 export_of N1 N2 D > x/d.csv
 callboard validate x | grep -o '`[B-D]`\( (x/[a-d].csv\)\?'
-#> `C` (x/a.csv
-#> `D` (x/a.csv
+#> `C`
+#> `D`
 #> `B` (x/b.csv

@@ -212,8 +212,7 @@ callboard explain 'the AG did not fail over' shipped:clustered-replica | labelle
 take scenarios/estates/two-data-centers.toml
 sed -i 's/^sql-server = .*/sql-server = "2014"/' two-data-centers.toml
 callboard explain 'no automatic failover to N3' two-data-centers.toml | labelled Cause Fix
-#> Cause        replica SQLV1 of Sales is set to manual failover
-#>              replica N3 of Sales is set to manual failover
+#> Cause        replica SQLV1 of Sales is set to manual failover; likewise for N3
 #> Fix          fail over to a synchronized secondary yourself; this cannot be automatic, because a failover cluster instance can have only manual failover
 #> Cause        replica N3 of Orders is set to manual failover, and is asynchronous
 #> Fix          fail over to a synchronized secondary yourself; this cannot be automatic, because this release of SQL Server allows no more replicas in that mode
@@ -250,7 +249,7 @@ sed 's/, stopped = true//' stopped.toml > started.toml
 sed '/^name = "SALESLSN"$/a host-record-ttl = 300' started.toml > desired.toml
 callboard plan started.toml desired.toml -o plan.json > /dev/null
 callboard gate plan.json --current stopped.toml --approved "$(sed -n 's/^  "hash": "\(.*\)".*/\1/p' plan.json)" | head -n 1
-#> No go. Step 1 would disrupt a role that has a new outage: "Sales AG" of role "Sales" is already offline.
+#> No go. Step 1 would disrupt a role that has a new outage: "Sales AG" of role Sales is already offline.
 
 ## A plan of 0.2.6 with a stopped primary keeps its steps
 callboard apply "$PROJECT/tests/fixtures/plan-with-stopped-primary.json" | labelled Verdict Exit

@@ -7,12 +7,12 @@ done
 #> Risk         in Orders, the log waits for REPLICATION now; if that lasts, writes stop after about 36 min
 #> BROKEN NOW  CLU1 has 1 active problem
 #> Problem      broken now: the log of Orders on N1 is nearly full and cannot be truncated (50 MB left, or about 30 min of writes)
-#> Cause        the log waits for REPLICATION
+#> Cause        the log waits for REPLICATION (CLU086)
 #> Fix          start the Log Reader Agent or the CDC capture job, or remove leftover replication; then take a log backup; to gain time, enlarge the log of Orders (not simulated)
 #> NOTHING TO FIX  CLU1 survives the loss of any one server; review 1 warning
 #> BROKEN NOW  CLU1 has 1 active problem
 #> Problem      broken now: the log of Orders on N1 is full and cannot grow, so writes fail (error 9002)
-#> Cause        the log waits for LOG_BACKUP
+#> Cause        the log waits for LOG_BACKUP (CLU086)
 #> Fix          take a log backup; to allow writes at once, enlarge the log of Orders (not simulated)
 
 ## A sweep and a placement name a present outage
@@ -69,7 +69,7 @@ sed '/name = "N2", subnet/s/"MSSQLSERVER"/&, stopped = true/' two-primaries.toml
 callboard report stopped.toml -o page.html | labelled Problem Cause
 callboard plan two-primaries.toml stopped.toml | labelled Verdict
 callboard plan stopped.toml two-primaries.toml | labelled Verdict
-#> Problem      broken now: Crm of role Crm is offline
+#> Problem      broken now: role Crm is offline
 #> Cause        SQL Server is stopped on N2
 #> Problem      broken now: replica N2 of Hr is not synchronizing
 #> Cause        SQL Server is stopped on N2

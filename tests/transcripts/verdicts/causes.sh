@@ -2,10 +2,10 @@
 take tests/fixtures/job-missing-in-dr.toml
 callboard what-if job-missing-in-dr.toml lose N1 N2 | labelled Cause Fix Warning
 #> Cause    the cluster has no quorum
-#> Warning  in addition: Shop would be Online on DR1, but not working fully, because job "Nightly purge" is missing
+#> Warning  another problem: Shop would be Online on DR1, but not working fully, because job "Nightly purge" is missing
 callboard what-if job-missing-in-dr.toml failover Shop to=DR1 | labelled Problem Cause Fix Warning
 #> Problem  SQL Server refuses (41142): DR1 is asynchronous, so it is never synchronized; Shop stays online on N1
-#> Warning  in addition: Shop would be Online on DR1, but not working fully, because job "Nightly purge" is missing
+#> Warning  another problem: Shop would be Online on DR1, but not working fully, because job "Nightly purge" is missing
 
 ## A lost backup disk does not hide the restart of SQL Server, and does not come back by itself
 take tests/fixtures/backup-disk.toml

@@ -78,8 +78,7 @@ callboard validate estate.toml | without_next | grep -A 1 CLU048
 #>
 #> Next     see all problems and their fixes:
 #>            callboard report estate.toml
-#> FIX NEEDED  1 problem in estate.toml: service MSSQLSERVER on N2 has the startup type Manual, so replica N2 stays down after a restart (CLU048)
-#> Warning  CLU048 estate.toml:17: service `MSSQLSERVER` on `N2` has the startup type Manual, so replica `N2` stays down after a restart
+#> Problem  service MSSQLSERVER on N2 has the startup type Manual, so replica N2 stays down after a restart (CLU048 estate.toml:17)
 #> Fix      set the startup type of the service MSSQLSERVER on N2 to Automatic:
 key_events estate.toml reboot N2
 #> 0 s you restart N2

@@ -4,12 +4,12 @@ sed '/^possible-owners/d; /^name = "Instance"/a preferred-owners = ["N1", "N2"]'
 callboard what-if estate.toml move Instance to=N3 | labelled Verdict Unknown Caution Problem Outage Next
 #> UNKNOWN  whether you can safely move role Instance to N3
 #> Caution      role Sales may not work on N3: N3 would have two of its replicas, and SQL Server may drop replica SQLV1 (CLU047)
-#> Outage       2 roles come back automatically within about 25 s
+#> Outage       2 roles come back automatically, the last within about 25 s
 #> Next         see all problems and their fixes:
 #>                callboard report estate.toml
 verdict estate.toml move Instance to=N2
 #> YES, IF  nothing else fails, you can move role Instance to N2
-#> Outage       2 roles come back automatically within about 25 s
+#> Outage       2 roles come back automatically, the last within about 25 s
 #> Risk         afterwards, Sales would stay offline if N2 failed
 callboard plan clustered-replica.toml estate.toml | labelled Verdict Problem
 #> NOT READY  blocked by a safety check; do not run this plan
@@ -21,20 +21,20 @@ sed '/^possible-owners/d' clustered-replica.toml > estate.toml
 callboard what-if estate.toml lose N1 | labelled Verdict Unknown Caution Problem Outage Next
 #> UNKNOWN  whether the cluster survives if N1 loses power
 #> Caution      role Sales may not work on N3: N3 would have two of its replicas, and SQL Server may drop replica SQLV1 (CLU047)
-#> Outage       2 roles come back automatically within about 50 s
+#> Outage       2 roles come back automatically, the last within about 50 s
 #> Next         see all problems and their fixes:
 #>                callboard report estate.toml
 callboard report estate.toml -o report.html | labelled Verdict Unknown Problem Table
 #> FIX NEEDED  "Clustered replica" has 1 problem
 #> Problem      N3 is a possible owner for both replicas SQLV1 and N3 of "Sales AG" (19405) (CLU047)
 #> Unknown      whether the cluster survives the loss of N1: `callboard what-if` shows what is missing
-#> FAILURE                                           RECOVERY   DOWNTIME (RTO)    DATA LOSS (RPO)
-#> N1 is lost                                        unknown    unknown           unknown
-#> N2 or N3 is lost                                  automatic  none              none
-#> network "Cluster Network 1" fails                 manual     until you act     none
-#> disk Data is lost                                 manual     until you act     since last backup
-#> "Network of N1" or "Cluster service of N1" fails  unknown    unknown           unknown
-#> any other component fails                         automatic  up to about 55 s  none
+#> FAILURE                                                      RECOVERY   DOWNTIME (RTO)    DATA LOSS (RPO)
+#> N1 is lost                                                   unknown    unknown           unknown
+#> N2 or N3 is lost                                             automatic  none              none
+#> network "Cluster Network 1" fails                            manual     until you act     none
+#> disk Data is lost                                            manual     until you act     since last backup
+#> the network of N1 fails, or the Cluster service hangs on N1  unknown    unknown           unknown
+#> any other component fails                                    automatic  up to about 55 s  none
 
 ## Another account matters only on the replica that has it
 take scenarios/estates/two-data-centers.toml

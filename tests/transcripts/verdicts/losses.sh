@@ -17,7 +17,7 @@ pair
 verdict estate.toml lose Data | labelled Verdict Caution Problem Outage
 verdict estate.toml lose LAN | labelled Verdict Caution Problem Outage
 verdict estate.toml lose Data lasts=1s | labelled Verdict Caution Problem Outage
-#> NO  if all nodes lose Data, you must recover Sales manually
+#> NO  if all nodes lose Data, Sales stays offline
 #> Problem      role Sales ("SQL Server") stays offline until you act
 #> NO  the cluster does not survive if network LAN fails
 #> Problem  the whole cluster stops: role Sales ("SQL Server") stays offline until you act

@@ -26,4 +26,4 @@ sed -i -E 's/[{] name = "N([13])"/&, site = "Main"/g; s/[{] name = "N2"/&, site 
 sed '/"N2", availability-mode/s/N2/N3/' sales.toml > local.toml
 callboard diff sales.toml local.toml | grep -E 'is gone|no copy'
 #> PARTLY WORSE  in local.toml, replica N2 is gone from Sales
-#> worse    Sales  no data at risk  no copy left  site Main loses power (N1 and N3 together)
+#> worse  Sales  no data at risk  no copy left  site Main loses power (N1 and N3 together)

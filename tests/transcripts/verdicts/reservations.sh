@@ -11,7 +11,8 @@ sed -i 's/service-name = "MsDtsServer130"/service-name = "MsDtsServer"/' k2.toml
 callboard what-if k2.toml lose N1 | labelled Verdict Warning Note
 #> YES, IF  nothing else fails, the cluster survives when N1 loses power; however, SSIS of role SQLG is already offline
 #> Warning  broken now: SSIS of role SQLG is offline
-#>          the SSIS resource has the service name MsDtsServer, but the service of this version is MsDtsServer130; Microsoft's page is out of date here (SSIS009)
+#>          the SSIS resource has the service name MsDtsServer, but the service of this version is MsDtsServer130 (SSIS009)
+#> Note     one mistake above comes from Microsoft's instructions, which are out of date
 ## Ordered downtime keeps its verdict, and the first line states it if it is long.
 callboard what-if shipped:ssis-same-role offline SQLG then online SQLG at=72h | labelled Verdict
 #> YES  the cluster survives if you take role SQLG offline and you bring role SQLG online, after about 3 days of downtime

@@ -40,7 +40,7 @@ fn check_lease_timeout(survey: &Survey, findings: &mut Findings<'_>) {
         }
         let name = &survey.resources[resource].name;
         let message = format!(
-            "`{}` can have two primaries: half of its LeaseTimeout ({}) is not shorter than the heartbeat timeout ({})",
+            "`{}` can have two primaries: its lease can last {} (half of LeaseTimeout), and a failover can begin after {}",
             name.value,
             format_exact_duration(lease / 2),
             format_exact_duration(heartbeat_timeout)

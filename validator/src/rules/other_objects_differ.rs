@@ -80,8 +80,11 @@ fn check_other_objects(survey: &Survey, findings: &mut Findings<'_>) {
             format!("{action} the ones that the group uses, and accept the others in {ACCEPTED_FILE_NAME}");
         let finding = findings.report(name, first.name.place, message).help(help);
         others.iter().for_each(|object| add_parts(survey, object, finding));
-        finding.brief =
-            (others.len() > MAX_NAMED_BRIEFLY).then(|| count_objects(survey, &others, is_undecided));
+        finding.brief = Some(if others.len() > MAX_NAMED_BRIEFLY {
+            count_objects(survey, &others, is_undecided)
+        } else {
+            name_objects(survey, &others, is_undecided)
+        });
     }
 }
 
@@ -103,8 +106,35 @@ fn count_objects(survey: &Survey, objects: &[&ServerObjectFacts], is_undecided: 
         _ => "differ between the replicas".to_owned(),
     };
 
-    let usage = if is_undecided { "may use" } else { "does not appear to use" };
-    format!("{} {kinds} {state}; `{name}` {usage} them, and -v lists them", objects.len())
+    format!(
+        "{} {kinds} {state}; `{name}` {} them, and -v lists them",
+        objects.len(),
+        describe_usage(is_undecided)
+    )
+}
+
+/// Words the differences of one group, each object with its own replicas.
+fn name_objects(survey: &Survey, objects: &[&ServerObjectFacts], is_undecided: bool) -> String {
+    let group = objects[0].availability_group;
+    let describe = |object: &&ServerObjectFacts| {
+        let on = |(position, difference): &(usize, Difference)| {
+            format!(
+                "{} on `{}`",
+                difference.predicate(object.kind),
+                survey.replica_at(group, *position).name.value
+            )
+        };
+        let states = Vec::from_iter(object.differences.iter().map(on));
+        format!("{} `{}` {}", object.kind.info().noun, object.name.value, states.join(" and "))
+    };
+
+    let differences = Vec::from_iter(objects.iter().map(describe)).join(", and ");
+    let them = if objects.len() == 1 { "it" } else { "them" };
+    format!("{differences}; `{}` {} {them}", survey.resources[group].name.value, describe_usage(is_undecided))
+}
+
+fn describe_usage(is_undecided: bool) -> &'static str {
+    if is_undecided { "may use" } else { "does not appear to use" }
 }
 
 /// Lists the positions of the replicas that have an object, in any state.

@@ -7,7 +7,7 @@ use callboard_sim::model::assumptions::Assumption;
 use callboard_sim::model::down_state::DownState;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::flaw::FlawKind;
-use callboard_sim::model::ids::{NodeId, ReplicaId, ResourceId};
+use callboard_sim::model::ids::{GroupId, NodeId, ReplicaId, ResourceId};
 use callboard_sim::model::replica_health::ReportedRole;
 use callboard_sim::model::resource::ResourceKind;
 use callboard_sim::model::stall::{Excess, Stall};
@@ -211,12 +211,9 @@ pub(super) fn summarize(estate: &Naming<'_>, defect: &Defect) -> String {
         Defect::Offline(role, _) if is_commit_blocked(estate, defect) => {
             format!("role {} is Online, but cannot commit", format_role(estate, *role))
         }
-        Defect::Offline(role, resources) => format!(
-            "{} of role {} {} offline",
-            format_resources(estate, resources),
-            format_role(estate, *role),
-            singular_or_plural(resources.len(), "is", "are")
-        ),
+        Defect::Offline(role, resources) => {
+            format!("{} offline", name_offline_part(estate, *role, resources))
+        }
         Defect::WrongConfiguration(service, effective) => format!(
             "{} runs with the wrong configuration: {}",
             format_resource(estate, *service),
@@ -314,11 +311,17 @@ fn advise(estate: &Estate, defect: &Defect) -> String {
             "repair its secondaries, or lower REQUIRED_SYNCHRONIZED_SECONDARIES_TO_COMMIT until then"
                 .to_owned()
         }
-        Defect::Offline(_, resources) => format!(
-            "find out why {} {} offline, with `callboard explain` on the cluster log",
-            format_resources(estate, resources),
-            singular_or_plural(resources.len(), "is", "are")
-        ),
+        Defect::Offline(_, resources) => {
+            let state = if resources.iter().all(|one| estate.resources[*one].starts_failed) {
+                singular_or_plural(resources.len(), "has failed", "have failed")
+            } else {
+                singular_or_plural(resources.len(), "is offline", "are offline")
+            };
+            format!(
+                "find out why {} {state}, with `callboard explain` on the cluster log",
+                format_resources(estate, resources)
+            )
+        }
         Defect::WrongConfiguration(service, _) => {
             format!("correct the configuration of {}, and restart it", format_resource(estate, *service))
         }
@@ -443,4 +446,15 @@ pub(super) fn describe_stalled_capture(estate: &Estate, defects: &[Defect]) -> V
         }
     }
     clauses
+}
+
+/// Names some resources of a role with their verb. The main resource often has the name of its role.
+pub(super) fn name_offline_part(estate: &Estate, role: GroupId, resources: &[ResourceId]) -> String {
+    let names = format_resources(estate, resources);
+    let role = format_role(estate, role);
+    if names == role {
+        format!("role {role} is")
+    } else {
+        format!("{names} of role {role} {}", singular_or_plural(resources.len(), "is", "are"))
+    }
 }

@@ -301,8 +301,8 @@ pub(super) fn describe_empty_plan(problems: &ProblemsV1) -> &'static str {
         "nothing can be scripted: the problems need a manual fix or a decision"
     } else if !problems.undecided.is_empty() {
         "no problem was found, but some facts are missing"
-    } else if problems.other_warnings > 0 {
-        "no failover problem to fix, only warnings, which `callboard report` lists"
+    } else if problems.has_only_warnings() {
+        "the cluster has no failover problem to fix, only warnings"
     } else {
         "the cluster has no problem to fix"
     }

@@ -3,7 +3,7 @@
 use callboard_sim::model::estate::Estate;
 use callboard_sim::verdict::diagnosis::Defect;
 
-use super::defects::{self, is_commit_blocked};
+use super::defects::{self, is_commit_blocked, name_offline_part};
 use super::naming::{self, Naming};
 use super::statements::BROKEN_NOW;
 use super::{MAX_LISTED, join_problem};
@@ -14,7 +14,7 @@ use crate::answer::phrases::wording::{format_resources, format_role};
 use crate::json::checkup::ProblemV1;
 use crate::json::parts::LabelV1;
 use crate::text::count_with_noun;
-use crate::text::phrases::{name_few, quoted_name, singular_or_plural};
+use crate::text::phrases::{name_few, quoted_name};
 
 const MAX_IN_HEADLINE: usize = 2;
 
@@ -45,14 +45,7 @@ pub(crate) fn describe_briefly(estate: &Estate, outage: &Defect) -> String {
         && !is_commit_blocked(estate, outage)
     {
         let resources = outage.resources_missed_by_clients(estate);
-        let names = format_resources(estate, &resources);
-        let role = format_role(estate, *role);
-        let verb = singular_or_plural(resources.len(), "is", "are");
-        if names == role {
-            format!("role {role} is already offline")
-        } else {
-            format!("{names} of role {role} {verb} already offline")
-        }
+        format!("{} already offline", name_offline_part(estate, *role, &resources))
     } else if let Defect::LogFull(_, log) = outage {
         format!("the log of {} is already full", quoted_name(&log.database))
     } else if let Defect::LockedOut(_, logins) = outage {

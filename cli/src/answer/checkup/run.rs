@@ -54,7 +54,7 @@ impl Presentation {
             Presentation::Complication => {
                 // A target that cannot take over blocks the recovery, so its fix is needed at once.
                 let fix = matches!(problem.lead(), Symptom::UnfitTarget(_)).then(|| statements::fix(words));
-                [warning("in addition: ")].into_iter().chain(fix).collect()
+                [warning("another problem: ")].into_iter().chain(fix).collect()
             }
         }
     }

@@ -85,7 +85,8 @@ pub(crate) fn add_to_plan(answer: &mut Answer, problems: &ProblemsV1) {
     let cure = |one: &ProblemV1| {
         let solved = match one.solved_part() {
             Some(part) => Statement::new(LabelV1::Cures, part)
-                .with_remarks(["a failover still needs a manual fix".to_owned()]),
+                .briefly(one.cause.clone())
+                .with_remarks(["this alone does not make a failover work".to_owned()]),
             None => summary(LabelV1::Cures, "", one),
         };
         let alone = ProblemV1 { price: Vec::new(), ..one.clone() };

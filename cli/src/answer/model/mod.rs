@@ -155,6 +155,15 @@ impl Answer {
         own.for_each(|statement| statement.weight = Prominence::Verbose);
     }
 
+    /// Adds words to the first line with a label, in the short answer only. Returns false if there is no such line.
+    pub(crate) fn extend_first_line(&mut self, label: LabelV1, words: &str) -> bool {
+        let mut lines = self.groups.iter_mut().flatten().filter(|statement| statement.weight.has_line());
+        let Some(first) = lines.find(|statement| statement.label == label) else { return false };
+
+        first.brief = Some(format!("{}{words}", first.brief.as_ref().unwrap_or(&first.clause)));
+        true
+    }
+
     /// Adds a missing fact that no command collects.
     pub(crate) fn lacks(&mut self, fact: impl Into<String>) {
         self.unknown.push(Unknown::new(fact, Source::None));

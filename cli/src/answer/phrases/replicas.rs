@@ -203,6 +203,9 @@ pub(crate) fn explain_failed_action(
         }
         // SQL Server may accept that statement, without an effect.
         Some(_) if refusal.sql_server_reason == Some(Reason::ResumeIsNotEnough) => why,
+        Some(_) if matches!(failure, CommandFailure::Refused(Verb::Failover, _)) => {
+            format!("SQL Server refuses the failover: {why}")
+        }
         Some(_) => format!("SQL Server refuses: {why}"),
         None => format!("{what}, because {why}"),
     };

@@ -29,7 +29,7 @@ use crate::plan::planner::gate::reasons::PlanWarning;
 use crate::plan::planner::step::{ASSUMED_COMMAND_DURATION, SERVICE_START_STOP_TIME};
 use crate::plan::planner::{Plan, PlanKind};
 use crate::text::count_with_noun;
-use crate::text::phrases::{display_duration, join_list, quoted_name};
+use crate::text::phrases::{display_duration, join_list, quote_argument, quoted_name};
 
 /// The most reasons, outages or tasks that get a line. The rest are counted.
 const MAX_LISTED: usize = 3;
@@ -115,6 +115,13 @@ pub(crate) fn plan_answer(
             ));
         } else if let Some((path, problems)) = estate_name.zip(document.origin.problems.as_ref()) {
             checkup::suggest_ssis_plan(&mut answer, path, problems);
+            if problems.has_only_warnings() {
+                answer.suggest(
+                    Priority::Look,
+                    "review the warnings",
+                    format!("validate {}", quote_argument(path)),
+                );
+            }
         }
         add_stored(&mut answer, LabelV1::ToDo, document.follow_ups());
     } else if let Some(arguments) = plan_with_group {

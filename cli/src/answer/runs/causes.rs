@@ -28,6 +28,8 @@ pub(crate) struct Failure {
     pub(super) is_undecided: bool,
     /// The position of its finding in the report, if the cluster fails every test that does not tolerate it.
     pub(super) finding: Option<usize>,
+    /// The place and the word of an expected verdict, as a clause that can follow the harm of the run.
+    pub(super) expected_verdict: Option<String>,
 }
 
 /// Returns whether a result is that of a finding which the scenario does not mention. Nobody wrote that expectation.
@@ -62,9 +64,13 @@ pub(crate) fn describe_failures(outcome: &Outcome) -> Vec<Failure> {
                 outcome.path
             ),
         };
+        let verdict =
+            judgement.key_and_expectation().filter(|(key, _)| *key == "verdict" && condition.is_empty());
         Failure {
             text,
             finding,
+            expected_verdict: verdict
+                .map(|(_, word)| format!("the test expects the verdict {word} ({}{line})", outcome.path)),
             cause: outcome.context.causes.get(&number).cloned(),
             is_undecided: outcome.context.undecided.contains(&number),
         }
@@ -135,6 +141,7 @@ pub(crate) fn first_failure(outcome: &Outcome) -> Failure {
         cause: None,
         is_undecided: true,
         finding: None,
+        expected_verdict: None,
     })
 }
 

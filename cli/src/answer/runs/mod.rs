@@ -153,10 +153,17 @@ fn add_failures(answer: &mut Answer, outcome: &Outcome, mut failures: Vec<Failur
     let labels = [LabelV1::Problem, LabelV1::Cause, LabelV1::Outage, LabelV1::Data];
     let is_explained = answer.has_label(LabelV1::Problem);
     let mut said = BTreeSet::from_iter(labels.iter().flat_map(|label| answer.clauses(*label)).cloned());
-    let state = |Failure { text, cause, is_undecided, .. }: &Failure| {
+
+    // The harm is the reason for the other verdict, so one line says both.
+    let expected = failures.iter().find_map(|failure| failure.expected_verdict.as_ref());
+    let is_joined = expected
+        .is_some_and(|expected| answer.extend_first_line(LabelV1::Problem, &format!(", but {expected}")));
+    let state = |Failure { text, cause, is_undecided, expected_verdict, .. }: &Failure| {
+        let weight =
+            if is_joined && expected_verdict.is_some() { Prominence::Verbose } else { Prominence::First };
         let cause =
             cause.iter().filter(|cause| !is_explained && !is_undecided && said.insert((*cause).clone()));
-        let problem = Statement::verbatim(LabelV1::Problem, text).weighing(Prominence::First);
+        let problem = Statement::verbatim(LabelV1::Problem, text).weighing(weight);
         [problem].into_iter().chain(cause.map(|cause| Statement::new(LabelV1::Cause, cause))).collect()
     };
     answer.add_first(MAX_FAILED_EXPECTATIONS, failures.iter().map(state).collect());

@@ -188,7 +188,7 @@ impl AssessedRun<'_> {
                 format!("{} roles come back{how}, once the database upgrade ends", recovered.len())
             } else {
                 let time = rough_duration(longest.downtime().unwrap_or_default());
-                format!("{} roles come back{how} within {time}", recovered.len())
+                format!("{} roles come back{how}, the last within {time}", recovered.len())
             }
         };
         let exact = self.outage_length(longest).map(|time| format!("the simulated downtime is {time}"));

@@ -5,6 +5,7 @@ use callboard_sim::impact::readiness::Objection;
 use callboard_sim::impact::shared_objects::other_users;
 use callboard_sim::impact::{Gap, GroupSideEffect, SideEffect};
 use callboard_sim::model::estate::Estate;
+use callboard_sim::model::ids::ResourceId;
 use callboard_sim::verdict::RunEffects;
 use callboard_sim::verdict::availability::LostDatabases;
 
@@ -12,7 +13,7 @@ use crate::answer::phrases::headroom;
 use crate::answer::phrases::recovery::fixes::advise_unfit_partner;
 use crate::answer::phrases::replicas;
 use crate::answer::phrases::wording::quoted_group_name;
-use crate::answer::{Answer, Halves, Priority, Statement, Subject};
+use crate::answer::{Answer, Halves, Priority, Prominence, Statement, Subject};
 use crate::json::advice::{AdviceCommandV1, AdviceKindV1, AdviceV1};
 use crate::json::parts::{CommandV1, LabelV1};
 use crate::text::headroom::NOT_CHECKED;
@@ -87,7 +88,18 @@ pub(crate) fn add_side_effects(answer: &mut Answer, estate: &Estate, effects: &R
         _ => false,
     };
     let lasting = availability.side_effects.iter().filter(|one| !is_said_elsewhere(one));
-    for (effect, clause) in describe_together(estate, lasting) {
+    let is_left_behind = |group: ResourceId| {
+        let mut all = availability.side_effects.iter().filter(|one| one.availability_group == group);
+        all.any(|one| matches!(one.effect, SideEffect::ClientsLeftBehind { .. }))
+    };
+    // The line about the clients that are left behind has the advice to add a listener.
+    let (details, lines): (Vec<_>, Vec<_>) = lasting.partition(|one| {
+        matches!(one.effect, SideEffect::NoListener(_)) && is_left_behind(one.availability_group)
+    });
+    for (effect, clause) in describe_together(estate, details.into_iter()) {
+        answer.add(to_statement(estate, effect, clause).weighing(Prominence::Verbose));
+    }
+    for (effect, clause) in describe_together(estate, lines.into_iter()) {
         answer.add(to_statement(estate, effect, clause));
     }
     for (effect, clause) in describe_together(estate, availability.passing_side_effects.iter()) {

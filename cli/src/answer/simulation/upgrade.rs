@@ -87,7 +87,10 @@ pub(in crate::answer) fn add_upgrade_steps(
     }
     if let more @ 1.. = upgrade.failovers.len().saturating_sub(MAX_LISTED_FAILOVERS) {
         let more = count_with_noun(more, "more failover");
-        steps.push(StepV1::new(format!("{more} and the remaining nodes; the plan lists them"), []));
+        steps.push(StepV1::new(
+            format!("go on with {more}, and with the patching, as the plan lists them"),
+            [],
+        ));
     } else if !steps.is_empty() {
         steps.extend(patch(patched));
     }
