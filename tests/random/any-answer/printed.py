@@ -12,7 +12,8 @@ from seeds import Json
 COLUMNS, ROWS = 120, 30
 CLAUSE_WORDS = 8
 LABEL = re.compile(r"([A-Z][a-z]+(?: [a-z]+)?) +(.*)")
-RULE_CODE = re.compile(r"(?<!acknowledge )\b(?:SSIS|CLU|DEL|SYN|EXP)\d{3}\b")
+# An error that a plan introduces is another finding than those of today.
+RULE_CODE = re.compile(r"(?<!acknowledge )(?<!introduces the error )\b(?:SSIS|CLU|DEL|SYN|EXP)\d{3}\b")
 NUMBERED_STEP = re.compile(r"\d+\.? ")
 
 Miss = tuple[str, str]

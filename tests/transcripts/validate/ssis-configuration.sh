@@ -32,7 +32,7 @@ check SSIS015 shipped:k2 "change.resource = [$OWN_FILE, { name = 'Backup IP', ty
 #> Error    SSIS015 c.xml:4: `ServerName` `192.0.2.11` leads to `Backup IP`, where no SQL Server listens; expected `SQLV1`
 #> Fix      set `ServerName` to `SQLV1`, then restart the SSIS resource
 #> Warning  SSIS015 c.xml:3: `ServerName` `192.0.2.10` is the IP address of SQL Server, not its name; expected `SQLV1`
-#> Fix      set `ServerName` to `SQLV1`, then restart the SSIS resource
+#> Fix      the same as above
 
 ## UseNetworkName helps a dot only if the name is that of SQL Server
 configuration c.xml server=.
@@ -227,7 +227,7 @@ check SYN shipped:k2 "change.ssis.intended = { configuration-file = 'C:\a.xml', 
 #> Error    SYN003 s.toml:3: `C:\a.xml` is not on shared storage, so each node has its own
 #> Fix      use a path on a clustered disk or a share
 #> Error    SYN003 s.toml:3: `C:\Packages` is not on shared storage, so each node has its own
-#> Fix      use a path on a clustered disk or a share
+#> Fix      the same as above
 #> Error    SYN006 s.toml:3: no SQL Server failover cluster instance is named `SQLV2`
 #> Fix      did you mean `SQLV1`?
 

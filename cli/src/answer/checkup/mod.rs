@@ -40,7 +40,9 @@ use self::naming::Naming;
 pub(crate) use self::run::WordedProblems;
 pub(super) use self::run::add_to_run;
 pub(crate) use self::selection::describe_selection;
-pub(crate) use self::statements::{Form, add_problems, add_remaining, add_to_plan, suggest_ssis_plan};
+pub(crate) use self::statements::{
+    Form, add_problems, add_remaining, add_to_plan, list_first, suggest_ssis_plan,
+};
 use super::phrases::actions::describe_action;
 use super::phrases::wording::{format_node, format_site};
 use super::{Answer, Citation, Headline, Mention, Priority, Statement, Subject};

@@ -54,6 +54,11 @@ pub(crate) fn add_problems(answer: &mut Answer, path: &str, problems: &ProblemsV
     answer.problems = Some(problems.clone());
 }
 
+/// Returns the problems that get lines of their own.
+pub(crate) fn list_first(problems: &ProblemsV1) -> Vec<&ProblemV1> {
+    problems.shown().into_iter().flat_map(|list| list.iter().take(MAX_LISTED)).collect()
+}
+
 /// Gives the command for the plan of `--change ssis`, if that would end one of the problems.
 pub(crate) fn suggest_ssis_plan(answer: &mut Answer, path: &str, problems: &ProblemsV1) {
     if let Some(layout) = problems.shown().into_iter().flatten().find_map(|one| one.ssis_plan_layout) {

@@ -4,7 +4,7 @@ use callboard_sim::verdict::SettingInfluence;
 
 use super::fetch::{self, Errand};
 use super::headline::{Headline, Joint};
-use super::{Priority, Prominence, Statement, Unknown, like_lines, repeated_causes};
+use super::{Priority, Prominence, Statement, Unknown, like_lines, repeated_causes, repeated_clauses};
 use crate::json::answer::TableV1;
 use crate::json::parts::{BlockV1, LabelV1, LineV1, PartsV1, StepV1, ToneV1};
 use crate::text::count_with_noun;
@@ -38,6 +38,7 @@ impl Layout<'_> {
         }
 
         self.add_errands(fetch::errands(deciding.to_vec()));
+        repeated_clauses::remove(&mut self.groups);
         let next = self.take_next_step();
         self.into_parts(next)
     }

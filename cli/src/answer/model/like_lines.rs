@@ -6,7 +6,7 @@ use super::layout::Group;
 use super::statement::{Mention, Statement};
 use crate::json::parts::LabelV1;
 use crate::text::phrases::join_list;
-use crate::text::prose::{Span, spans};
+use crate::text::prose::{Span, mask_names, spans};
 
 /// A shorter line is quicker to read twice than to read with "likewise".
 const MIN_WORDS: usize = 8;
@@ -16,6 +16,7 @@ pub(crate) const ALSO: &str = "also: ";
 
 pub(super) fn join(groups: &mut Vec<Group>) {
     for group in groups.iter_mut() {
+        group.iter_mut().for_each(join_parts);
         group.iter_mut().for_each(join_remarks);
         let classes =
             classify(std::mem::take(group), |one, other| is_long(&one.clause) && is_like(one, other));
@@ -68,8 +69,43 @@ fn is_about_syntax(statement: &Statement) -> bool {
     statement.citation.as_ref().is_some_and(|citation| citation.code.starts_with("SYN"))
 }
 
-fn is_long(text: &str) -> bool {
+pub(super) fn is_long(text: &str) -> bool {
     text.split(' ').nth(MIN_WORDS - 1).is_some()
+}
+
+pub(super) fn are_like_texts(one: &str, other: &str) -> bool {
+    find_other_names(one, other).is_some()
+}
+
+/// Joins the causes of a problem whose whole text is one line, with semicolons between them.
+fn join_parts(statement: &mut Statement) {
+    const SEPARATOR: &str = "; ";
+    if ![LabelV1::Cause, LabelV1::Warning].contains(&statement.label) {
+        return;
+    }
+
+    let mut start = 0;
+    let mut classes: Vec<(String, Vec<String>)> = Vec::new();
+    for masked in mask_names(&statement.clause).split(SEPARATOR) {
+        let part = statement.clause[start..start + masked.len()].to_owned();
+        start += masked.len() + SEPARATOR.len();
+        match classes.last_mut().filter(|(first, _)| find_like_ending(first, &part).is_some()) {
+            Some((_, others)) => others.push(part),
+            None => classes.push((part, Vec::new())),
+        }
+    }
+
+    let parts = classes.iter().map(|(first, others)| {
+        let ending = others.first().and_then(|other| find_like_ending(first, other)).unwrap_or(first);
+        extend(first, &describe_others(ending, others.iter().map(|text| (text, None))))
+    });
+    statement.clause = Vec::from_iter(parts).join(SEPARATOR);
+}
+
+/// Returns `text`, or what follows its introduction, if that is long and differs from `other` only in names.
+fn find_like_ending<'a>(text: &'a str, other: &str) -> Option<&'a str> {
+    let mut endings = [text].into_iter().chain(text.split_once(": ").map(|(_, rest)| rest));
+    endings.find(|ending| is_long(ending) && are_like_texts(ending, other))
 }
 
 /// Joins the further causes of a problem. A rule code that several of them have stays on the first.
@@ -77,7 +113,7 @@ fn join_remarks(statement: &mut Statement) {
     if statement.remarks.is_empty() || statement.label == LabelV1::Fix {
         return;
     }
-    let is_alike = |one: &String, other: &String| is_long(one) && find_other_names(one, other).is_some();
+    let is_alike = |one: &String, other: &String| is_long(one) && are_like_texts(one, other);
     let classes = classify(Vec::from_iter(statement.texts().cloned()), is_alike);
 
     let mut codes = BTreeSet::new();

@@ -9,6 +9,7 @@ mod headline;
 mod layout;
 mod like_lines;
 mod repeated_causes;
+mod repeated_clauses;
 mod repeated_fixes;
 mod sentence;
 mod statement;

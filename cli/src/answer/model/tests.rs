@@ -94,3 +94,37 @@ fn an_unknown_fact_is_recognized_in_other_words() {
     assert!(!fact(Topic::FailoverTargets, "Orders", "as `sweep` says it").repeats(&known));
     assert!(!fact(Topic::DataLoss, "Sales", "as `sweep` says it").repeats(&known));
 }
+
+#[test]
+fn an_explanation_is_left_out_only_after_the_same_fact_about_another_name() {
+    let warning = |fact: &str| {
+        Statement::new(LabelV1::Warning, format!("{fact}, so no role can fail over to it (CLU039)"))
+    };
+    let answer = answer_of([
+        warning("N1 is paused").introduced_by("broken now: "),
+        warning("N2 is paused"),
+        warning("N3 is in quarantine"),
+    ]);
+
+    assert_eq!(
+        lines(&answer)[..3],
+        [
+            "Warning|broken now: N1 is paused, so no role can fail over to it (CLU039)",
+            "Warning|N2 is paused (CLU039)",
+            "Warning|N3 is in quarantine, so no role can fail over to it (CLU039)"
+        ]
+    );
+    assert_eq!(answer.sentences.iter().filter(|one| one.contains("no role can fail over")).count(), 3);
+}
+
+#[test]
+fn like_causes_in_one_line_are_joined() {
+    let cause = |node| format!(r#"ServerName "a; b" points to {node}, which has no such instance"#);
+    let text = format!("existing problem: {}", ["N1", "N2", "N3"].map(cause).join("; "));
+    let answer = answer_of([Statement::new(LabelV1::Warning, text)]);
+
+    assert_eq!(
+        lines(&answer)[0],
+        format!("Warning|existing problem: {}; likewise for N2 and N3", cause("N1"))
+    );
+}

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use crate::answer::{Halves, Statement, Subject};
-use crate::json::checkup::ProblemsV1;
+use crate::json::checkup::ProblemV1;
 use crate::json::parts::{CommandV1, LabelV1};
 use crate::json::plan::{PlanScenarioV1, PlanV1, SafetyCheckProblemV1, ScenarioResultV1};
 use crate::text::count_with_noun;
@@ -24,16 +24,23 @@ impl SafetyCheckProblemV1 {
         [Statement::new(LabelV1::Problem, problem)].into_iter().chain(causes).collect()
     }
 
-    /// Returns the reason without its cause and fix, if the first of the listed `problems` states both.
-    pub(crate) fn to_effect_of(&self, problems: &ProblemsV1) -> Option<Statement> {
-        let flaw = self.start_flaw.as_ref()?;
-        let first = problems.shown().into_iter().flatten().next()?;
+    /// Returns the reason without its cause and fix, if one of the `listed` problems states them.
+    pub(crate) fn to_effect_of(&self, listed: &[&ProblemV1]) -> Option<Statement> {
+        let Some(flaw) = &self.start_flaw else { return self.to_statement_without_fix(listed) };
         let (effect, _) = self.text.split_once(&format!(": {flaw}"))?;
-        first
-            .cause
-            .as_ref()?
-            .ends_with(flaw)
-            .then(|| Statement::verbatim(LabelV1::Problem, format!("{effect}.")))
+        let is_listed =
+            listed.iter().any(|one| one.cause.as_ref().is_some_and(|cause| cause.ends_with(flaw)));
+        is_listed.then(|| Statement::verbatim(LabelV1::Problem, format!("{effect}.")))
+    }
+
+    fn to_statement_without_fix(&self, listed: &[&ProblemV1]) -> Option<Statement> {
+        let (effect, advice) = self.text.split_once(" To fix it, ")?;
+        let alternative = listed.iter().find_map(|one| advice.strip_prefix(one.fix.first()?.as_str()))?;
+        let is_plain = self.clauses.is_empty() && self.instruction.is_none() && self.gaps.is_none();
+        (is_plain && alternative.starts_with([',', '.'])).then(|| {
+            let brief = format!("{effect} Make the fix below{alternative}");
+            Statement::verbatim(LabelV1::Problem, &self.text).briefly(brief)
+        })
     }
 
     fn halves(&self) -> Option<Halves> {

@@ -81,9 +81,9 @@ pub(crate) fn plan_answer(
     add_stored(&mut answer, LabelV1::Caution, &document.safety_override_notice());
     let reasons = SafetyCheckProblemV1::fold(&document.gate.reasons, &document.groups);
     let explained = remaining.filter(|_| !document.gate.open && document.origin.problems.is_none());
+    let listed = explained.map(|left| checkup::list_first(&left.blocking)).unwrap_or_default();
     let state = |reason: &SafetyCheckProblemV1| {
-        let effect = explained.and_then(|left| reason.to_effect_of(&left.blocking));
-        effect.map_or_else(|| reason.to_problem(), |effect| vec![effect])
+        reason.to_effect_of(&listed).map_or_else(|| reason.to_problem(), |effect| vec![effect])
     };
     answer.add_first(MAX_LISTED, reasons.iter().map(state).collect());
     answer.add_all(summarize_scenarios(&document.scenarios));

@@ -62,13 +62,19 @@ fn describe_way(estate: &Estate, recovery: &Recovery, at: usize) -> Statement {
     let label = label_of_way(at);
     let lead = introduce_way(estate, recovery, at);
     let outcome = describe_outcome(estate, recovery, way);
-    let statement = if has_commands || way.reunion.is_some() {
-        Statement::new(label, format!("{lead}follow these steps; {outcome}"))
-            .with_steps(steps)
-            .advising(fixes)
-    } else {
-        Statement::new(label, format!("{lead}{}; {outcome}", describe_steps(estate, &way.path)))
-    };
+    let is_listed = has_commands || way.reunion.is_some();
+    let action = if is_listed { "follow these steps".to_owned() } else { describe_steps(estate, &way.path) };
+
+    // A loss of data is always spelled out.
+    let first = (at == 1 && !way.loses_data).then(|| describe_outcome(estate, recovery, &recovery.ways[0]));
+    let rest = first.and_then(|first| outcome.strip_prefix(&first));
+    let rest = rest.filter(|rest| rest.is_empty() || rest.starts_with(';'));
+    let brief = rest.map(|rest| format!("{lead}{action}, with the same result (simulated){rest}"));
+
+    let mut statement = Statement::new(label, format!("{lead}{action}; {outcome}")).briefly(brief);
+    if is_listed {
+        statement = statement.with_steps(steps).advising(fixes);
+    }
     let failback = way.way_back.as_ref().map(|_| "for the failback steps, add --show recovery".to_owned());
     statement.weighing(Prominence::First).with_remarks(failback).with_advice(AdviceV1 {
         text: String::new(),
