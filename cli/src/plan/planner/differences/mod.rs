@@ -343,6 +343,7 @@ impl Differences {
                 {
                     false
                 }
+                Setting::State(_) if to == Value::OFFLINE && self.is_equally_down(name) => false,
                 Setting::Property(_, property) if property.estate_key() == Key::Network => {
                     let [old, new] = [current, desired]
                         .map(|one| one.network_of_address(name).map(|name| name.to_lowercase()));
@@ -415,6 +416,17 @@ impl Differences {
                 }
                 _ => differs || !current.is_known(setting),
             }
+    }
+
+    /// Returns whether both estates state the same outage of a resource. Only one of the simulations may recover from
+    /// it, but nobody has asked to take the resource offline.
+    fn is_equally_down(&self, name: &str) -> bool {
+        let [today, desired] = [&self.current, &self.desired].map(|cluster| {
+            let stated = |key: Key| cluster.description().get(Kind::Resource, name)[key].clone();
+            [Key::ResourceState, Key::ResourcePersistentState].map(stated)
+        });
+        let is_down = today[0].as_str().is_some_and(|state| !same_name(state, "Online"));
+        self.checks_each_step() && is_down && today == desired
     }
 
     /// Returns whether a running service only gets the startup type Manual. The desired cluster has just booted, so it
