@@ -153,6 +153,26 @@ fn a_reconnection_counts_although_a_database_stays_suspended() {
 }
 
 #[test]
+fn a_suspect_database_on_the_primary_does_not_hide_a_disconnection() {
+    let weeks: [&[&str]; 2] = [&["suspect-primary:Erp::ErpMain"], &["disconnected::ERP2"]];
+    let Some(history) = History::new("erp", &weeks) else { return };
+    // The users of a suspect database cannot be read.
+    history.assert_weeks(&[
+        "new database-suspect, new undecided",
+        "new not-synchronizing, fixed database-suspect",
+    ]);
+}
+
+#[test]
+fn a_fix_plan_leaves_a_failed_role_alone() {
+    let faults: &[&str] = &["address:Helpdesk::Helpdesk_192.0.2.52", "paused::STD2"];
+    let Some(history) = History::new("std", &[faults]) else { return };
+    let plan = run_json(&["plan", &history.path("week", 0), "--change", "fix"]);
+    let titles = Vec::from_iter(items(&plan["steps"]).iter().map(|step| string(&step["title"])));
+    assert_eq!(titles, ["Resume node STD2"]);
+}
+
+#[test]
 fn an_unread_server_is_recorded_beside_a_problem_and_hides_no_repair() {
     let both: &[&str] = &["witness", "unread::ERP2", "no-remoting::ERP2"];
     let Some(history) = History::new("erp", &[&["witness"], &both[1..], both]) else { return };

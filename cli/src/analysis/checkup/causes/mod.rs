@@ -259,9 +259,17 @@ impl<'a> Causes<'a> {
             {
                 self.all[at].harm.get_or_insert(defect);
             }
+            self.masked.insert(hidden_part(&effect.id, &self.all[at].id));
         }
-        self.masked.insert(effect.id);
     }
+}
+
+/// Returns what an origin hides of its effect. A suspect database stops only its own copies, so a replica that
+/// disconnects meanwhile has a new fault.
+fn hidden_part(effect: &CauseId, origin: &CauseId) -> CauseId {
+    let is_one_database = effect.kind == CauseKind::NotSynchronizing
+        && origin.kind == CauseKind::Flaw(FlawKind::DatabaseSuspect);
+    if is_one_database { effect.clone().about(&origin.item) } else { effect.clone() }
 }
 
 impl Cause<'_> {
