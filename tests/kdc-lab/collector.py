@@ -20,13 +20,13 @@ import directory
 import hop
 
 WEB, SQL = "HTTP/NODE1.corp.example", "MSSQLSvc/SQLNODE1.corp.example:1433"
-# Both accounts are stated, because no SPN is moved on a guess.
+# Both accounts and the port are stated, because no SPN is moved or called missing on a guess.
 CHAIN = r"""
 directory.domain = "corp.example"
 client = [{ name = "Alice", user = 'CORP\alice' }]
 service = [
     { name = "Shop", kind = "iis", computer = "NODE1", account = "NetworkService" },
-    { name = "Orders", kind = "sql-server", computer = "SQLNODE1", account = 'CORP\svc-sql' },
+    { name = "Orders", kind = "sql-server", computer = "SQLNODE1", account = 'CORP\svc-sql', port = 1433 },
 ]
 
 [[call]]
