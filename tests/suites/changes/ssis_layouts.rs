@@ -95,6 +95,19 @@ fn what_the_cluster_leaves_open_is_listed_with_its_option() {
 
 #[test]
 #[cfg_attr(not(thorough), ignore = "in .ci/run")]
+fn of_two_instances_ssis_follows_the_one_to_which_its_users_connect() {
+    let client = r"client = [{ name = 'PC', user = 'CORP\anna', connects-to = 'FINSQL' }]";
+    let change = erp(&[SECOND_INSTANCE, client]);
+    let other = "<Folder xsi:type=\"SqlServerFolder\"><Name>Erp</Name><ServerName>ERPSQL</ServerName></Folder></TopLevelFolders>";
+    change.write("local.ini.xml", &change.read("local.ini.xml").replace("</TopLevelFolders>", other));
+
+    let plan = plan(&change, "@current.toml --change ssis --ssis not-clustered");
+
+    assert!(plan["steps"].to_string().contains(r">F:\\Packages<"), "{:#?}", step_titles(&plan));
+}
+
+#[test]
+#[cfg_attr(not(thorough), ignore = "in .ci/run")]
 fn other_folders_stay_and_a_node_without_ssis_gets_it_first() {
     let change = erp(&[SECOND_INSTANCE, "node = [{ name = 'ERPDB03' }]"]);
     let other = "<!-- ours --><Folder xsi:type=\"SqlServerFolder\"><Name>Erp</Name><ServerName>ERPSQL</ServerName></Folder></TopLevelFolders>";

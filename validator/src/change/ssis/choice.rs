@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use callboard_sim::model::availability_group::ReplicaInstance;
+use callboard_sim::model::client::NameTarget;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{GroupId, NodeId, ResourceId};
 use callboard_sim::model::registry::is_at_or_below;
@@ -168,6 +169,14 @@ fn choose_instance<'a>(cluster: &'a LiveCluster, request: Request<'_>) -> Result
             .iter()
             .any(|ssis| estate.resources[ssis.resource].group == estate.resources[one.id].group)
     };
+    let has_users = |one: &Instance<'_>| {
+        let stated = estate.clients.iter().filter(|client| !client.is_assumed && !client.has_assumed_server);
+        stated.filter_map(|client| client.connects_to.as_ref()).any(|server| {
+            matches!(server.target, NameTarget::NetworkName(name)
+                if estate.resources[name].group == estate.resources[one.id].group)
+        })
+    };
+
     let chosen = match request.sql_role {
         Some(given) => single(&|one| same_name(one.role, given)).or_else(|| {
             single(&|one| {
@@ -179,6 +188,7 @@ fn choose_instance<'a>(cluster: &'a LiveCluster, request: Request<'_>) -> Result
         None => single(&|_| true)
             .or_else(|| single(&has_named_disk))
             .or_else(|| single(&has_ssis))
+            .or_else(|| single(&has_users))
             .or_else(|| single(&is_served)),
     };
     chosen.ok_or_else(|| Obstacle::Instance(all.iter().map(|one| one.role.to_owned()).collect()))
