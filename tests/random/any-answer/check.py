@@ -91,10 +91,15 @@ def list_questions(case: Case, folder: Path) -> list[list[str]]:
     ]
 
 
+def list_problems(result: Json) -> list[Json]:
+    problems = result["answer"].get("problems") or {"broken_now": [], "mistakes": []}
+    return [one for one in problems["broken_now"] + problems["mistakes"] if not one.get("is_repetition")]
+
+
 def judge(program: Path, case: Case, folder: Path) -> Iterator[Miss]:
     validation: Json = json.loads(start(program, folder, ["validate", case.file, "--format", "json"]))
-    problems = validation["answer"].get("problems") or {"broken_now": [], "mistakes": []}
-    counted = [one for one in problems["broken_now"] + problems["mistakes"] if not one.get("is_repetition")]
+    # A report also has the problems that show only once the others are fixed.
+    report: Json = json.loads(start(program, folder, ["report", case.file, "--format", "json"]))
 
     for words in list_questions(case, folder):
         text = start(program, folder, words)
@@ -103,6 +108,7 @@ def judge(program: Path, case: Case, folder: Path) -> Iterator[Miss]:
 
         printed = Printed(words[0], text)
         misses = list(judge_repetition(printed, validation["findings"]))
+        counted = list_problems(report if words[0] == "report" else validation)
         if words[0] in ("validate", "report"):
             misses += judge_counts(printed, counted, validation["findings"])
         if len(counted) <= 1 and words[0] != "run" and words not in case.questions:

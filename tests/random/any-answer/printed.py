@@ -14,6 +14,7 @@ CLAUSE_WORDS = 8
 LABEL = re.compile(r"([A-Z][a-z]+(?: [a-z]+)?) +(.*)")
 # An error that a plan introduces is another finding than those of today.
 RULE_CODE = re.compile(r"(?<!acknowledge )(?<!introduces the error )\b(?:SSIS|CLU|DEL|SYN|EXP)\d{3}\b")
+TABLE_HEADER = re.compile(r"(#|[A-Z]{2,}( [A-Z]+)*)  ")
 NUMBERED_STEP = re.compile(r"\d+\.? ")
 
 Miss = tuple[str, str]
@@ -45,6 +46,8 @@ class Printed:
         """The labeled lines, without line 1, the tables and the closing line."""
         lines = []
         for block in self.text.split("\n\n")[1:]:
+            if TABLE_HEADER.match(block):
+                continue
             label, width = "", 0
             for row in block.splitlines():
                 if row.startswith(" ") and label:

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use callboard_sim::impact::fix::{Fix, Need};
 use callboard_sim::model::assumptions::Assumption;
+use callboard_sim::model::availability_group::Replica;
 use callboard_sim::model::down_state::DownState;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::flaw::FlawKind;
@@ -237,11 +238,9 @@ pub(super) fn summarize(estate: &Naming<'_>, defect: &Defect) -> String {
         }
         Defect::DatabaseUnusable(primary, name) => {
             let replica = &estate.replicas[*primary];
-            let own = replica.health.unusable_databases.iter().filter(|(own, _)| own == name);
             format!(
-                "database {} is {} on the primary {}, so clients cannot use it",
-                display_host(name),
-                printable(&join_list(own.map(|(_, state)| replica.name_of_state(*state)), "and")),
+                "{} on the primary {}, so clients cannot use it",
+                state_unusable(replica, name),
                 display_host(&replica.server_name)
             )
         }
@@ -457,4 +456,12 @@ pub(super) fn name_offline_part(estate: &Estate, role: GroupId, resources: &[Res
     } else {
         format!("{names} of role {role} {}", singular_or_plural(resources.len(), "is", "are"))
     }
+}
+
+/// Words the state that keeps clients out of a database, such as "database Sales is SUSPECT".
+pub(super) fn state_unusable(replica: &Replica, database: &str) -> String {
+    let own = replica.health.unusable_databases.iter().filter(|(own, _)| own == database);
+    let states = join_list(own.map(|(_, state)| replica.name_of_state(*state)), "and");
+
+    format!("database {} is {}", display_host(database), printable(&states))
 }

@@ -48,6 +48,8 @@ pub(crate) fn describe_briefly(estate: &Estate, outage: &Defect) -> String {
         format!("{} already offline", name_offline_part(estate, *role, &resources))
     } else if let Defect::LogFull(_, log) = outage {
         format!("the log of {} is already full", quoted_name(&log.database))
+    } else if let Defect::DatabaseUnusable(primary, name) = outage {
+        format!("{} on the primary", defects::state_unusable(&estate.replicas[*primary], name))
     } else if let Defect::LockedOut(_, logins) = outage {
         let names = name_few(logins.iter().map(|login| quoted_name(&login.name)).collect(), "and");
         let (noun, verb) = if logins.len() == 1 { ("login", "is") } else { ("logins", "are") };

@@ -24,7 +24,8 @@ pub(super) fn join(groups: &mut Vec<Group>) {
     }
 
     for (first, others) in classify(std::mem::take(groups), are_like) {
-        let absorb_at = |(at, one)| absorb(one, &Vec::from_iter(others.iter().map(|group| &group[at])));
+        let absorb_at =
+            |(at, one)| absorb(one, &Vec::from_iter(others.iter().filter_map(|group| group.get(at))));
         groups.push(first.into_iter().enumerate().map(absorb_at).collect());
     }
     share_fixes(groups);
@@ -43,7 +44,10 @@ fn classify<T>(items: Vec<T>, are_alike: fn(&T, &T) -> bool) -> Vec<(T, Vec<T>)>
 }
 
 fn are_like(one: &Group, other: &Group) -> bool {
-    one.len() == other.len()
+    // The same finding in the file of another node has lost its fix as a repetition.
+    let is_repeated = matches!(&other[..], [only] if only.citation.is_some() && only.clause == one[0].clause);
+
+    (one.len() == other.len() || is_repeated)
         && one.iter().zip(other).all(|(one, other)| is_like(one, other))
         && one.iter().any(|statement| is_long(&statement.clause))
 }

@@ -1,7 +1,8 @@
-//! Keeps a short answer from explaining a second object in the same long words as the first.
+//! Keeps a short answer from repeating the long words of another line.
 
 use std::collections::BTreeSet;
 
+use super::Statement;
 use super::layout::Group;
 use super::like_lines::{are_like_texts, is_long};
 use crate::json::parts::LabelV1;
@@ -11,6 +12,8 @@ use crate::text::prose::mask_names;
 const EXPLANATIONS: [(&str, &str); 3] = [(", so ", ""), (", which ", ""), (", with ", " in the same way")];
 const CLAUSE_STARTS: [&str; 5] = [", but ", ", ", ": ", "; ", ". "];
 const CLAUSE_ENDS: [&str; 5] = [", ", ": ", "; ", ". ", " ("];
+/// So few words, such as "broken now", say nothing without what follows them.
+const MAX_INTRODUCTION_WORDS: usize = 4;
 
 /// A fact, and the words after it that explain it.
 struct Explained {
@@ -19,7 +22,11 @@ struct Explained {
 }
 
 /// Shortens what an earlier line has said. The groups must be in the order in which they are printed.
-pub(super) fn remove(groups: &mut [Group]) {
+pub(super) fn remove(groups: &mut Vec<Group>) {
+    remove_known_warnings(groups);
+    refer_to_causes(groups);
+    remove_repeated_messages(groups);
+
     let mut known = Vec::new();
     let mut last_fix = String::new();
     let mut side_effects = BTreeSet::new();
@@ -27,8 +34,10 @@ pub(super) fn remove(groups: &mut [Group]) {
     for statement in groups.iter_mut().flatten().filter(|one| one.label != LabelV1::Next) {
         if statement.label == LabelV1::Fix {
             let earlier = std::mem::replace(&mut last_fix, statement.clause.clone());
-            if earlier == statement.clause && is_long(&earlier) && statement.commands.is_empty() {
-                "the same as above".clone_into(&mut statement.clause);
+            let rest =
+                last_fix.strip_prefix(&earlier).filter(|rest| rest.is_empty() || rest.starts_with("; "));
+            if let Some(rest) = rest.filter(|_| is_long(&earlier) && statement.commands.is_empty()) {
+                statement.clause = format!("the same as above{rest}");
             }
         }
         // A plan makes all its fixes, so each side effect comes once.
@@ -37,6 +46,61 @@ pub(super) fn remove(groups: &mut [Group]) {
         }
         for text in [&mut statement.clause].into_iter().chain(&mut statement.remarks) {
             remove_known_explanations(text, &mut known);
+        }
+    }
+}
+
+/// Removes a plan's warning about the resulting cluster if a problem, fixed or not, has the same words.
+fn remove_known_warnings(groups: &mut Vec<Group>) {
+    let letters = |text: &str| text.to_lowercase().replace(|c: char| !c.is_alphanumeric(), "");
+    let problems =
+        groups.iter().flatten().filter(|one| [LabelV1::Problem, LabelV1::Cures].contains(&one.label));
+    let problems = Vec::from_iter(problems.map(|one| letters(&one.clause)));
+
+    groups.retain(|group| match &group[..] {
+        [only] if only.label == LabelV1::Warning && only.remarks.is_empty() && is_long(&only.clause) => {
+            let warning = letters(&only.clause);
+            !problems.iter().any(|problem| problem.ends_with(&warning))
+        }
+        _ => true,
+    });
+}
+
+/// Takes the reason out of a problem whose cause follows at once, and out of a warning below that cause.
+fn refer_to_causes(groups: &mut [Group]) {
+    let mut statements = Vec::from_iter(groups.iter_mut().flatten());
+    for at in 0..statements.len() {
+        let (above, [cause, below @ ..]) = statements.split_at_mut(at) else { continue };
+        if cause.label != LabelV1::Cause || !is_long(&cause.clause) {
+            continue;
+        }
+
+        for problem in above.iter_mut().rev().take_while(|one| one.label == LabelV1::Problem) {
+            replace_ending(problem, &format!(", because {}", cause.clause), "");
+        }
+        for warning in below.iter_mut().filter(|one| one.label == LabelV1::Warning) {
+            replace_ending(warning, &format!(": {}", cause.clause), ", from the cause above");
+        }
+    }
+}
+
+fn replace_ending(statement: &mut Statement, ending: &str, replacement: &str) {
+    for text in [&mut statement.clause].into_iter().chain(&mut statement.remarks) {
+        let effect =
+            text.strip_suffix(ending).filter(|effect| effect.split(' ').count() > MAX_INTRODUCTION_WORDS);
+        if let Some(effect) = effect {
+            *text = format!("{effect}{replacement}");
+        }
+    }
+}
+
+/// Prints the message of a server once, if neighboring cautions end with it.
+fn remove_repeated_messages(groups: &mut [Group]) {
+    let mut last = String::new();
+    for statement in groups.iter_mut().flatten().filter(|one| one.label == LabelV1::Caution) {
+        let (effect, message) = statement.clause.rsplit_once(": ").unwrap_or_default();
+        if std::mem::replace(&mut last, message.to_owned()) == message && is_long(message) {
+            statement.clause = format!("{effect}, for the same reason");
         }
     }
 }
