@@ -331,10 +331,11 @@ impl CallChainDescriber<'_> {
                 self.domain_of(server)
             ),
             NoKerberosReason::LocalAccount => "a local account gets no tickets".to_owned(),
-            NoKerberosReason::NtlmSeenAcrossTrust(_)
+            NoKerberosReason::NtlmSeenAcrossTrust(doubt)
                 if self.call_route.legs[hop].call.observed_authentication.is_none() =>
             {
-                "the call may get no ticket across the trust".to_owned()
+                let kind = if matches!(doubt, TrustDoubt::ExternalTrust) { "external " } else { "" };
+                format!("the call may get no ticket across the {kind}trust")
             }
             NoKerberosReason::NtlmSeenAcrossTrust(TrustDoubt::ShortHostName) => {
                 format!("the short name in {spn} was seen to get no ticket across the forest trust")
