@@ -18,3 +18,10 @@ fn slow_the_report_holds_on_a_fixed_sample() {
 fn the_report_holds_on_many_drawn_histories() {
     assert_seeds_hold("any-week", &long_seed_range());
 }
+
+/// The job list of a replica is unread in the last week, beside so many warnings that the plan only counts some.
+#[test]
+#[ignore = "slow: in .ci/run"]
+fn slow_a_plan_with_many_warnings_still_says_what_was_not_compared() {
+    assert_seeds_hold("any-week", "141");
+}

@@ -7,6 +7,7 @@ mod waits;
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use callboard_sim::impact::SideEffect;
 use callboard_sim::verdict::diagnosis::find_defects;
 use callboard_sim::verdict::{SettingInfluence, UnknownSetting};
 use callboard_validator::change::Setting;
@@ -30,6 +31,7 @@ use crate::plan::planner::step::{ASSUMED_COMMAND_DURATION, SERVICE_START_STOP_TI
 use crate::plan::planner::{Plan, PlanKind};
 use crate::text::count_with_noun;
 use crate::text::phrases::{display_duration, join_list, quote_argument, quoted_name};
+use crate::text::side_effects::describe_not_compared;
 
 /// The most reasons, outages or tasks that get a line. The rest are counted.
 const MAX_LISTED: usize = 3;
@@ -280,6 +282,9 @@ fn add_warnings(answer: &mut Answer, plan: &Plan, document: &PlanV1) {
             .for_each(|one| answer.add(one.weighing(Prominence::Verbose)));
         answer.add(Statement::new(LabelV1::Risk, both).weighing(Prominence::Count));
     }
+    if stated.len() > MAX_WARNINGS + 1 {
+        answer.add_all(state_not_compared(plan));
+    }
     answer.add_first(MAX_WARNINGS, stated);
     origin::add_cautions(answer, plan.initial_cluster.estate());
     unknown::add_scope(answer, plan.initial_cluster.estate());
@@ -288,6 +293,23 @@ fn add_warnings(answer: &mut Answer, plan: &Plan, document: &PlanV1) {
         LabelV1::Note,
         missing.map(|steps| format!("a failure right after {steps} would miss a recovery objective")),
     );
+}
+
+/// Gives a line to the server objects that were not compared, whose warning is the first to be only counted.
+fn state_not_compared(plan: &Plan) -> Option<Statement> {
+    let mut kinds = BTreeSet::new();
+    for warning in &plan.safety_gate.warnings {
+        if let PlanWarning::SideEffect(one) = warning
+            && let SideEffect::NotCompared(own) = &one.effect
+        {
+            kinds.extend(own.iter().copied());
+        }
+    }
+
+    let kinds = Vec::from_iter(kinds);
+    (!kinds.is_empty()).then(|| {
+        Statement::new(LabelV1::NotChecked, describe_not_compared(&kinds)).weighing(Prominence::Count)
+    })
 }
 
 /// Words the risks of a two-node cluster in one clause, if each node in turn depends on the other and the witness.
