@@ -73,8 +73,16 @@ fn judge(files: &TestFolder, at: usize, row: &Value, fixture: &Table) -> Vec<Str
         let answer: Json = said.out.parse().unwrap();
         assert_eq!(answer["symptom"]["name"], name, "{question}");
         let is_of_other_role = said.out.contains("no role of the kind");
-        let judged = answer["causes"].as_array().unwrap();
-        assert_eq!(answer["parts"]["word"] == "FOUND", judged.iter().any(|one| one["state"] == "holds"));
+        let all = answer["causes"].as_array().unwrap();
+        assert_eq!(answer["parts"]["word"] == "FOUND", all.iter().any(|one| one["state"] == "holds"));
+        let (judged, simulated): (Vec<_>, Vec<_>) =
+            all.iter().partition(|one| causes.contains_key(one["id"].as_str().unwrap()));
+        for facts in simulated.iter().map(|one| one["facts"].to_string()) {
+            if row.get("simulated").is_none() || !facts.contains(text(row, "simulated")) {
+                wrong.push(format!("row {at} ({}), {name}: no cause stands for {facts}", text(row, "holds")));
+            }
+        }
+
         let found = judged.iter().filter(|one| one["state"] == "holds" && question == name);
         for id in found.map(|one| one["id"].as_str().unwrap()) {
             let missed = messages_that_miss(files, at, symptom, (id, &causes[id]));

@@ -169,7 +169,10 @@ impl Inquiry<'_> {
             && let GroupOutageCause::NoFailoverTarget(unfit) = &outage.cause
             && !unfit.is_empty()
         {
-            let nearest = unfit.iter().find(|replica| self.targets(role).contains(replica.node))?;
+            // The manual mode of a third replica explains nothing while another is meant to take over by itself.
+            let targets = unfit.iter().filter(|replica| self.targets(role).contains(replica.node));
+            let nearest =
+                targets.min_by_key(|one| !self.estate.replicas[one.replica].modes.is_automatic())?;
             return Some(self.prove_by_obstacle(*nearest));
         }
         Some(Proof::of_role(Fact::StaysOffline(role, cause), role))
