@@ -203,6 +203,13 @@ impl<'a> Member<'a> {
         self.view.has_active_primary() && !self.state.is_joining() && (self.is_primary() || has_session)
     }
 
+    /// Returns the error of its last attempt to connect. An endpoint that refuses it leaves one too.
+    pub(super) fn connect_error(self) -> Option<&'a str> {
+        self.stated(Key::ConnectError)
+            .as_str()
+            .or(self.is_cut_off().then_some("Connection handshake failed."))
+    }
+
     /// Whether it is a new primary whose databases have not yet recovered, which takes them `delay`.
     pub(super) fn is_recovering(self, delay: Millis) -> bool {
         self.is_primary()

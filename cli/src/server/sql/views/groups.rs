@@ -221,7 +221,7 @@ pub(super) fn replica_states(viewer: Viewer<'_>) -> Table {
         operational_state: code(operational, &OPERATIONAL_STATES),
         operational_state_desc: operational,
         connected_state: i64::from(it.is_connected()),
-        last_connect_error_description: it.stated(Key::ConnectError).as_str(),
+        last_connect_error_description: it.connect_error(),
         connected_state_desc: if it.is_connected() { "CONNECTED" } else { "DISCONNECTED" },
         recovery_health: code(recovery, &RECOVERY),
         recovery_health_desc: recovery,
