@@ -101,7 +101,7 @@ fn of_two_instances_ssis_follows_the_one_to_which_its_users_connect() {
     let other = "<Folder xsi:type=\"SqlServerFolder\"><Name>Erp</Name><ServerName>ERPSQL</ServerName></Folder></TopLevelFolders>";
     change.write("local.ini.xml", &change.read("local.ini.xml").replace("</TopLevelFolders>", other));
 
-    let plan = plan(&change, "@current.toml --change ssis --ssis not-clustered");
+    let plan = plan(&change, r"@current.toml --change ssis --ssis not-clustered --ssis-group CORP\anna");
 
     assert!(plan["steps"].to_string().contains(r">F:\\Packages<"), "{:#?}", step_titles(&plan));
 }

@@ -15,8 +15,8 @@ use serde_json::Value;
 const NOT_SEEN: &[(&str, &str)] = &[
     ("SSIS004-1", "a command line is never collected"),
     ("SSIS009-4", "the typed estate asks for the names of another release"),
-    ("SSIS012-1", "only the export shows that the file on the witness disk is missing"),
     ("SSIS020-1", "the rights of an assumed workstation are no harm in a failover"),
+    ("SSIS023-1", "only the export shows which of the two resources is not online, and so is left over"),
 ];
 
 /// Replaces the clients by an administrator on a workstation, and drops what only people know.
