@@ -149,14 +149,14 @@ fn only_a_warning_in_the_words_of_a_fixed_problem_loses_its_line() {
     let answer = answer_of([
         Statement::new(LabelV1::Cures, "N1 has no registry entry for the file (SSIS018)"),
         Statement::verbatim(LabelV1::Warning, "`N1` has no registry entry for the file. (SSIS018)"),
-        Statement::verbatim(LabelV1::Warning, "`N2` has no registry entry for the file. (SSIS018)"),
+        Statement::verbatim(LabelV1::Warning, "`N2` has another registry entry for the file. (SSIS018)"),
     ]);
 
     assert_eq!(
         lines(&answer)[..2],
         [
             "Fixes|N1 has no registry entry for the file (SSIS018)",
-            "Warning|`N2` has no registry entry for the file. (SSIS018)"
+            "Warning|`N2` has another registry entry for the file. (SSIS018)"
         ]
     );
 }
