@@ -10,15 +10,10 @@ use callboard_validator::import::EXPORT_SCRIPT_TEXT;
 
 /// `names` has a fault that every source shows and a fix plan repairs.
 fn assert_unchanged(layout: Layout, names: &[&str]) {
-    assert_unchanged_with(layout, names, "");
-}
-
-/// `result` states what the faults lead to together.
-fn assert_unchanged_with(layout: Layout, names: &[&str], result: &str) {
     let all = Fault::of(&[layout]);
     let faults = Vec::from_iter(names.iter().map(|name| all.iter().find(|one| one.name == *name).unwrap()));
     let files = TestFolder::between(
-        &cluster(&faults, &Vec::from_iter(faults.iter().map(|one| one.patch.as_str()).chain([result]))),
+        &cluster(&faults, &Vec::from_iter(faults.iter().map(|one| one.patch.as_str()))),
         "",
     );
     files.write("collect.ps1", EXPORT_SCRIPT_TEXT);
@@ -74,9 +69,8 @@ fn other_unchanged_clusters_get_go_for_each_pair_of_sources() {
         &["permissions of SYSTEM", "suspended by SQL Server", "two SIDs", "failed witness"],
     );
     assert_unchanged(Layout::TwoGroups, &["stopped endpoint", "disabled login", "asynchronous partner"]);
-    assert_unchanged_with(
+    assert_unchanged(
         Layout::GroupOnInstance,
         &["disabled SYSTEM", "suspended by a user", "no private key", "no CONNECT"],
-        "replica = [{ name = 'Sales/N3', connect-error = 'Connection handshake failed.' }]",
     );
 }

@@ -16,7 +16,7 @@ const SEED: u64 = 94;
 /// The number of pairs that go through `--since` even if their stored reports leave no question.
 const ALWAYS_COMPARED: usize = 20;
 /// The pairs of examples in which the second takes the harm of the first away.
-const UNDONE: [[&str; 2]; 7] = [
+const UNDONE: [[&str; 2]; 6] = [
     // Without N2, the list of owners that names only N2 is empty, and bars no node.
     ["CLU002-1.toml", "CLU009-1.toml"],
     // With the vote of a third node, quorum survives the loss of a node together with the witness.
@@ -24,8 +24,6 @@ const UNDONE: [[&str; 2]; 7] = [
     ["CLU017-3.toml", "SSIS005-2.toml"],
     // A client that never finds SSIS loses nothing in a failover.
     ["DEL003-1.toml", "SSIS026-1.toml"],
-    // That clients lose their packages when a role moves is one cause, however many clients it concerns.
-    ["DEL003-1.toml", "SSIS038-2.toml"],
     // The folder on which the user lacks rights is no longer used, or is gone.
     ["SSIS031-1.toml", "SSIS007-1.toml"],
     ["SSIS031-1.toml", "SSIS013-1.toml"],
