@@ -273,6 +273,13 @@ fn check_pairs_of_examples(examples: Vec<Example>, count: usize) -> usize {
 }
 
 #[test]
+fn the_mistake_of_one_client_does_not_hide_the_refusal_of_another() {
+    let mut examples = rule_examples();
+    examples.retain(|one| ["SSIS038-2.toml", "DEL003-1.toml"].contains(&one.file.as_str()));
+    assert_eq!(check_pairs_of_examples(examples, 2), 1);
+}
+
+#[test]
 fn some_pairs_of_rule_examples_hide_nothing() {
     assert!(check_pairs_of_examples(rule_examples(), 5) > 0);
 }

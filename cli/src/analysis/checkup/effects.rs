@@ -4,13 +4,15 @@ use callboard_sim::impact::cause::{CauseId, CauseKind};
 use callboard_sim::impact::readiness::Objection;
 use callboard_sim::model::availability_group::ReplicaInstance;
 use callboard_sim::model::estate::Estate;
-use callboard_sim::model::ids::{GroupId, ResourceId};
+use callboard_sim::model::ids::{ClientId, GroupId, ResourceId};
 use callboard_sim::verdict::availability::{FailoverObstacle, GroupOutageCause};
+use callboard_sim::verdict::diagnosis::grid::Grid;
 use callboard_sim::verdict::diagnosis::{Consequence, Damage, Obstacle};
 use callboard_sim::verdict::{HarmedObject, OfflineCause, ResourceFailure};
 use callboard_sim::world::reason::Reason;
-use callboard_validator::finding::{Finding, Severity};
+use callboard_validator::finding::{Finding, Severity, Subject};
 use callboard_validator::rule::{Implication, RuleEffect};
+use callboard_validator::words::names::same_name;
 
 use super::attribution::have_same_mechanism;
 use super::{Symptom, WrongSetting};
@@ -155,6 +157,9 @@ impl<'a> Suspect<'a> {
         if self.shares_service_with(estate, effect) {
             return Fit::Exact;
         }
+        if self.is_about_other_client(estate, effect) {
+            return Fit::Unrelated;
+        }
 
         let fit = match effect {
             Symptom::Harm(_, harm) => self.fit_to_harm(estate, harm),
@@ -205,6 +210,15 @@ impl<'a> Suspect<'a> {
     fn shares_service_with(&self, estate: &Estate, effect: &Symptom) -> bool {
         self.symptom.finding().is_some_and(|one| one.implies(Implication::SharedService))
             && failed_start(effect).is_some_and(|failure| estate.intended_config(failure.resource).is_some())
+    }
+
+    /// A mistake of one client does not explain why others are refused.
+    fn is_about_other_client(&self, estate: &Estate, effect: &Symptom) -> bool {
+        let Some(own) = self.symptom.finding().and_then(|one| one.name_of(Subject::Client)) else {
+            return false;
+        };
+        let refused = refused_clients(estate, effect);
+        !refused.is_empty() && !refused.iter().any(|client| same_name(&estate.clients[*client].name, own))
     }
 
     /// A start ends at its first flaw, which is then the one that the simulation ran into.
@@ -298,6 +312,19 @@ impl<'a> Suspect<'a> {
                 | OfflineCause::DerivedFromFinalState(_),
             ) => false,
         }
+    }
+}
+
+/// Lists the clients that an effect locks out.
+fn refused_clients(estate: &Estate, effect: &Symptom) -> Vec<ClientId> {
+    if let Symptom::UnfitTarget(target) = effect
+        && matches!(target.obstacle, Obstacle::Objection(Objection::ClientsRefused))
+    {
+        Vec::from_iter(Grid::new(estate).clients_refused_after_move(target.role, target.node))
+    } else if let Some(HarmedObject::Client(client)) = effect.victim(estate) {
+        vec![client]
+    } else {
+        Vec::new()
     }
 }
 

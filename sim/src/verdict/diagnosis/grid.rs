@@ -9,7 +9,7 @@ use crate::decisions::placement::possible_owners;
 use crate::decisions::served::{UnservedStore, names_of_unclustered_ssis};
 use crate::impact::readiness::{Objection, Readiness};
 use crate::model::estate::Estate;
-use crate::model::ids::{GroupId, NodeId, ResourceId};
+use crate::model::ids::{ClientId, GroupId, NodeId, ResourceId};
 use crate::model::resource::ResourceKind;
 use crate::model::scenario::Scenario;
 use crate::model::verb::Action;
@@ -105,12 +105,9 @@ impl<'a> Grid<'a> {
     /// Moves a role to a node, because being online on one node proves nothing about the others.
     pub fn try_move(&mut self, role: GroupId, node: NodeId) -> MoveResult {
         let action = self.move_action(role, node);
-        let trial = self.trial();
-        trial.set_up([&action], Pace::InTurn);
-        let outcome = trial
-            .simulate(&mut Nominal)
-            .and_then(|mut outcome| EvaluatedOutcome::of(&mut outcome, &[], false));
-        let Some(EvaluatedOutcome { effects, .. }) = outcome else { return MoveResult::default() };
+        let Some(EvaluatedOutcome { effects, .. }) = self.simulate(&action) else {
+            return MoveResult::default();
+        };
         let own = effects.for_role(self.estate, role);
         let mut wrong_starts = own.lasting_consequences.wrong_starts.iter();
         let mut result = MoveResult {
@@ -137,6 +134,19 @@ impl<'a> Grid<'a> {
             });
         }
         result
+    }
+
+    /// Lists the clients that lose their access when a role moves to a node.
+    #[doc(hidden)]
+    pub fn clients_refused_after_move(&mut self, role: GroupId, node: NodeId) -> BTreeSet<ClientId> {
+        let outcome = self.simulate(&self.move_action(role, node));
+        outcome.iter().flat_map(|one| &one.effects.new_client_refusals).map(|answer| answer.client).collect()
+    }
+
+    fn simulate(&mut self, action: &Action) -> Option<EvaluatedOutcome> {
+        let trial = self.trial();
+        trial.set_up([action], Pace::InTurn);
+        trial.simulate(&mut Nominal).and_then(|mut outcome| EvaluatedOutcome::of(&mut outcome, &[], false))
     }
 
     fn trial(&mut self) -> &mut Trial {
