@@ -72,10 +72,18 @@ impl ClusterDescription {
         ) || UNUSABLE_DATABASES.iter().any(|key| !list_items(&table[*key]).is_empty())
     }
 
-    /// Returns whether an endpoint is a reason why a secondary gets no data.
+    /// Returns whether an endpoint is a reason why a secondary gets no data. A refusal leaves an open connection alone,
+    /// so it counts only if the stalls of the replica name it, or name nothing.
     #[doc(hidden)]
     pub fn is_cut_off(&self, estate: &Estate, id: ReplicaId) -> bool {
-        self.gets_no_data(estate, id) && self.obstacles(estate, id).is_some_and(Obstacles::prevent_connection)
+        if !self.gets_no_data(estate, id) {
+            return false;
+        }
+        let Some(obstacles) = self.obstacles(estate, id) else { return false };
+
+        let stalls = estate.stalls(id);
+        let is_disconnected = stalls.is_empty() || stalls.iter().any(|stall| stall.is_disconnection());
+        obstacles.is_endpoint_stopped || obstacles.is_refused && is_disconnected
     }
 
     /// Lets the secondaries synchronize whose last obstacle is gone since `before`, and stops those with a new one.
