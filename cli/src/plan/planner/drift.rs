@@ -72,7 +72,7 @@ impl Sides<'_> {
         !replicas::is_derived_from_replicas(setting, [planned_state, export])
             && (is_specified_in_estate(planned_state, setting)
                 || is_unexamined_option(planned_state, export, setting))
-            && is_specified_in_estate(export, setting)
+            && (is_specified_in_estate(export, setting) || is_emptied_server_name(export, setting))
             && !is_hidden_state(planned_state, export, setting)
             && !is_hidden_service(planned_state, export, setting)
             && !cannot_show(export, planned_state, kind, name)
@@ -211,6 +211,12 @@ fn is_unexamined_option(planned_state: &LiveCluster, export: &LiveCluster, setti
         && !Checkup::is_affordable(export.estate())
         && planned_state.is_known(setting)
         && matches!(export.read(setting), Value::Other(found) if option.value(&found) != default)
+}
+
+/// Returns whether a `VirtualServerName` is stated as empty. Unlike other empty values, that is no omission.
+fn is_emptied_server_name(export: &LiveCluster, setting: &Setting) -> bool {
+    setting.key() == Some(Key::VirtualServerName)
+        && export.description().has_explicit_value(owning_object(setting).1, Key::VirtualServerName)
 }
 
 fn is_disabled_service(cluster: &LiveCluster, setting: &Setting) -> bool {
