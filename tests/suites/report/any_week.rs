@@ -25,3 +25,10 @@ fn the_report_holds_on_many_drawn_histories() {
 fn slow_a_plan_with_many_warnings_still_says_what_was_not_compared() {
     assert_seeds_hold("any-week", "141");
 }
+
+/// A node returns beside an unread primary, so that the replicas are read for the first time in two weeks.
+#[test]
+#[ignore = "slow: in .ci/run"]
+fn slow_replicas_that_are_read_again_make_nothing_worse() {
+    assert_seeds_hold("any-week", "150");
+}

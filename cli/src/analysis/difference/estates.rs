@@ -8,8 +8,10 @@ use callboard_sim::choices::Nominal;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::fault_class::FaultClass;
 use callboard_sim::model::scenario::Action;
+use callboard_sim::model::verb::{Fault, ServiceTarget};
 use callboard_sim::sweep::vocabulary::{self, MAX_FAULTS, TooManyFaults, UnusedDiskPaths};
 use callboard_sim::verdict::trial::{Pace, Trial};
+use callboard_validator::words::names::same_name;
 use callboard_validator::written;
 
 use super::EndState;
@@ -28,7 +30,9 @@ pub(crate) fn compare_ignoring(
     b: Estate,
     ignored: &[String],
 ) -> Result<Comparison, TooManyFaults> {
-    let (faults_a, faults_b) = (all_faults(&a), all_faults(&b));
+    let (mut faults_a, faults_b) = (all_faults(&a), all_faults(&b));
+    faults_a.retain(|_, fault| !fault.as_ref().is_some_and(|fault| hangs_newly_read_group(&a, &b, fault)));
+
     let (idle_a, idle_b) = (UnusedDiskPaths::from_estate(&a), UnusedDiskPaths::from_estate(&b));
     let is_redundant = |idle: &UnusedDiskPaths, fault: &Option<Action>| {
         fault.as_ref().is_some_and(|fault| idle.is_redundant_path_loss(fault))
@@ -63,6 +67,15 @@ pub(crate) fn compare_ignoring(
         comparison.compared = 0;
     }
     Ok(comparison)
+}
+
+/// Returns whether a fault hangs the SQL Server of a group whose replicas only the later estate has. Without replicas,
+/// the hang is that of any other service, which ends sooner. So reading them would look like a change for the worse.
+fn hangs_newly_read_group(earlier: &Estate, later: &Estate, fault: &Action) -> bool {
+    let Action::Fault(Fault::ServiceHang(ServiceTarget::Resource(resource))) = *fault else { return false };
+    let twin = later.resources.find(|one| same_name(&one.name, &earlier.resources[resource].name));
+    earlier.availability_group(resource).is_none()
+        && twin.is_some_and(|twin| later.availability_group(twin).is_some())
 }
 
 /// The name of the case in which two estates are compared without any fault.
