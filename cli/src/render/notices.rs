@@ -12,7 +12,8 @@ pub(super) fn add_to(parts: &mut PartsV1, notices: &[Notice]) {
     let lines_of = |kind, label| Vec::from_iter(of_kind(kind).map(|one| line(label, one.text_with_place())));
 
     let mut cautions = lines_of(NoticeKind::Warning, LabelV1::Caution);
-    let conditions = Vec::from_iter(of_kind(NoticeKind::Condition).map(|one| one.text.trim_end_matches('.')));
+    let conditions = of_kind(NoticeKind::Condition).map(|one| one.text.trim_end_matches('.'));
+    let conditions = Vec::from_iter(conditions.filter(|text| !has_caution_with_message_of(parts, text)));
     if !conditions.is_empty() {
         cautions.push(line(LabelV1::Caution, format!("in the export, {}", conditions.join("; "))));
     }
@@ -32,4 +33,15 @@ pub(super) fn add_to(parts: &mut PartsV1, notices: &[Notice]) {
         let last_alike = lines.iter().rposition(|one| one.label == remark.label);
         lines.insert(last_alike.map_or(lines.len(), |at| at + 1), remark);
     }
+}
+
+/// Returns whether the answer already has the error message with which a condition ends, for the same server.
+fn has_caution_with_message_of(parts: &PartsV1, condition: &str) -> bool {
+    let Some((_, failure)) = condition.split_once(": ") else { return false };
+    let failure = failure.to_lowercase();
+    let mut lines = parts.blocks.iter().flat_map(|block| match block {
+        BlockV1::Lines { lines } => &lines[..],
+        BlockV1::Table { .. } => &[],
+    });
+    lines.any(|line| line.label == LabelV1::Caution && line.text.to_lowercase().ends_with(&failure))
 }

@@ -38,7 +38,7 @@ impl Layout<'_> {
         }
 
         self.add_errands(fetch::errands(deciding.to_vec()));
-        repeated_clauses::remove(&mut self.groups);
+        repeated_clauses::remove(&mut self.groups, self.headline.clause());
         let next = self.take_next_step();
         self.into_parts(next)
     }

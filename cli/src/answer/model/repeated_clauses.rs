@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use super::Statement;
 use super::layout::Group;
 use super::like_lines::{are_like_texts, is_long};
+use super::statement::NOT_SIMULATED;
 use crate::json::parts::LabelV1;
 use crate::text::prose::mask_names;
 
@@ -22,7 +23,8 @@ struct Explained {
 }
 
 /// Shortens what an earlier line has said. The groups must be in the order in which they are printed.
-pub(super) fn remove(groups: &mut Vec<Group>) {
+pub(super) fn remove(groups: &mut Vec<Group>, headline: &str) {
+    remove_cautions_of_headline(groups, headline);
     remove_known_warnings(groups);
     refer_to_causes(groups);
     remove_repeated_messages(groups);
@@ -34,10 +36,8 @@ pub(super) fn remove(groups: &mut Vec<Group>) {
     for statement in groups.iter_mut().flatten().filter(|one| one.label != LabelV1::Next) {
         if statement.label == LabelV1::Fix {
             let earlier = std::mem::replace(&mut last_fix, statement.clause.clone());
-            let rest =
-                last_fix.strip_prefix(&earlier).filter(|rest| rest.is_empty() || rest.starts_with("; "));
-            if let Some(rest) = rest.filter(|_| is_long(&earlier) && statement.commands.is_empty()) {
-                statement.clause = format!("the same as above{rest}");
+            if let Some(short) = refer_to_fix(&earlier, &last_fix).filter(|_| statement.commands.is_empty()) {
+                statement.clause = short;
             }
         }
         // A plan makes all its fixes, so each side effect comes once.
@@ -50,9 +50,38 @@ pub(super) fn remove(groups: &mut Vec<Group>) {
     }
 }
 
+/// Returns the short form of a fix that begins like the one above it.
+fn refer_to_fix(earlier: &str, fix: &str) -> Option<String> {
+    const NEXT_STEP: &str = ", then ";
+    let after = |beginning: &str| fix.strip_prefix(beginning).filter(|_| is_long(beginning));
+
+    let mut wholes = [earlier, earlier.trim_end_matches(NOT_SIMULATED)].into_iter().filter_map(after);
+    if let Some(rest) = wholes.find(|rest| rest.is_empty() || rest.starts_with("; ")) {
+        return Some(format!("the same as above{rest}"));
+    }
+
+    let (first_step, _) = earlier.split_once(NEXT_STEP)?;
+    after(first_step).filter(|rest| rest.starts_with(NEXT_STEP)).map(|rest| format!("begin as above{rest}"))
+}
+
+/// Returns a text without the quotes and punctuation in which its wordings differ.
+fn letters(text: &str) -> String {
+    text.to_lowercase().replace(|c: char| !c.is_alphanumeric(), "")
+}
+
+/// Removes a caution that line 1 has in full.
+fn remove_cautions_of_headline(groups: &mut Vec<Group>, headline: &str) {
+    let headline = letters(headline);
+    groups.retain(|group| match &group[..] {
+        [only] if only.label == LabelV1::Caution && only.remarks.is_empty() && only.commands.is_empty() => {
+            !(is_long(&only.clause) && headline.contains(&letters(&only.clause)))
+        }
+        _ => true,
+    });
+}
+
 /// Removes a plan's warning about the resulting cluster if a problem, fixed or not, has the same words.
 fn remove_known_warnings(groups: &mut Vec<Group>) {
-    let letters = |text: &str| text.to_lowercase().replace(|c: char| !c.is_alphanumeric(), "");
     let problems =
         groups.iter().flatten().filter(|one| [LabelV1::Problem, LabelV1::Cures].contains(&one.label));
     let problems = Vec::from_iter(problems.map(|one| letters(&one.clause)));
@@ -128,5 +157,27 @@ fn remove_known_explanations(text: &mut String, known: &mut Vec<Explained>) {
                 from = end;
             }
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_fix_refers_to_the_steps_that_it_shares_with_the_one_above() {
+        let start = "look in the error log of N1 for why it stopped, and start it";
+        let longer = format!("{start}; then resume Orders{NOT_SIMULATED}");
+        assert_eq!(
+            refer_to_fix(&format!("{start}{NOT_SIMULATED}"), &longer).as_deref(),
+            Some("the same as above; then resume Orders (not simulated)")
+        );
+
+        let restore = |node, name| format!("find the cause in the error log of {node}, then restore {name}");
+        assert_eq!(
+            refer_to_fix(&restore("N1", "Orders"), &restore("N1", "Stock")).as_deref(),
+            Some("begin as above, then restore Stock")
+        );
+        assert_eq!(refer_to_fix(&restore("N1", "Orders"), &restore("N10", "Orders")), None);
     }
 }

@@ -11,6 +11,9 @@ use crate::json::advice::{AdviceCommandV1, AdviceKindV1, AdviceV1};
 use crate::json::parts::{CommandV1, LabelV1, StepV1};
 use crate::text::phrases::to_sentence;
 
+/// The mark at the end of advice that was not tried.
+pub(super) const NOT_SIMULATED: &str = " (not simulated)";
+
 /// The thing that a statement is about. An answer keeps only the first statement with a given label and
 /// subject. Objects go by name, because two models of one estate can number them differently.
 #[derive(Debug, Clone, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -344,7 +347,7 @@ impl Statement {
 
     /// Says that advice which reads like a fix was not tried.
     pub(crate) fn not_simulated(self) -> Statement {
-        Statement { clause: format!("{} (not simulated)", self.clause), ..self }
+        Statement { clause: format!("{}{NOT_SIMULATED}", self.clause), ..self }
     }
 
     pub(super) fn repeats(&self, earlier: &Statement) -> bool {

@@ -282,6 +282,7 @@ fn add_warnings(answer: &mut Answer, plan: &Plan, document: &PlanV1) {
             .for_each(|one| answer.add(one.weighing(Prominence::Verbose)));
         answer.add(Statement::new(LabelV1::Risk, both).weighing(Prominence::Count));
     }
+    stated.dedup();
     if stated.len() > MAX_WARNINGS + 1 {
         answer.add_all(state_not_compared(plan));
     }
