@@ -30,13 +30,15 @@ pub(super) fn remove(groups: &mut Vec<Group>, headline: &str) {
     remove_repeated_messages(groups);
 
     let mut known = Vec::new();
-    let mut last_fix = String::new();
+    let mut last_advice = (LabelV1::Fix, String::new());
     let mut side_effects = BTreeSet::new();
 
     for statement in groups.iter_mut().flatten().filter(|one| one.label != LabelV1::Next) {
-        if statement.label == LabelV1::Fix {
-            let earlier = std::mem::replace(&mut last_fix, statement.clause.clone());
-            if let Some(short) = refer_to_fix(&earlier, &last_fix).filter(|_| statement.commands.is_empty()) {
+        if [LabelV1::Fix, LabelV1::ToDo].contains(&statement.label) {
+            let (label, earlier) =
+                std::mem::replace(&mut last_advice, (statement.label, statement.clause.clone()));
+            let can_refer = label == statement.label && statement.commands.is_empty();
+            if let Some(short) = refer_to_fix(&earlier, &statement.clause).filter(|_| can_refer) {
                 statement.clause = short;
             }
         }
