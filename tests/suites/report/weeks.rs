@@ -27,7 +27,10 @@ impl History {
                 .arg(workspace().join("tests/random/any-week/write.py"))
                 .arg(cluster)
                 .arg(number.to_string());
-            assert!(python.args(*facts).current_dir(folder.path()).status().unwrap().success());
+
+            // Under Wine, Python cannot start with the streams of the test runner.
+            let ran = python.args(*facts).current_dir(folder.path()).output().unwrap();
+            assert!(ran.status.success(), "{}", String::from_utf8_lossy(&ran.stderr));
         }
         Some(History(folder))
     }
