@@ -154,7 +154,8 @@ class Bench:
 
     def space(self, groups: int) -> None:
         calls = []
-        for has_space, expected in [(True, "can stay down for about"), (False, "free space was not checked")]:
+        for has_space in (True, False):
+            expected = "writes on the primary stop after about" if has_space else "free space was not checked"
             name = f"space{groups}{has_space}"
             fleet.write([ClusterWithDatabases(groups, has_space)], self.folder / name, "folders")
             calls.append(Call(f"report {name}", expected))
