@@ -12,3 +12,17 @@ fn the_answers_about_a_sample_of_clusters_say_each_thing_once() {
 fn the_answers_about_many_clusters_say_each_thing_once() {
     assert_seeds_hold("any-answer", &long_seed_range());
 }
+
+/// Line 1 already has the caution about an offline role. In the second seed, two cautions have one error message.
+#[test]
+#[ignore = "slow: in .ci/run"]
+fn slow_a_caution_is_printed_once() {
+    assert_seeds_hold("any-answer", "45057,45085");
+}
+
+/// The fixes and to-dos for a stopped instance, and for three suspect databases, all begin in the error log.
+#[test]
+#[ignore = "slow: in .ci/run"]
+fn slow_the_shared_first_step_of_several_fixes_is_printed_once() {
+    assert_seeds_hold("any-answer", "45043,45070");
+}
