@@ -140,6 +140,17 @@ fn a_lag_comes_and_goes_beside_a_suspended_database() {
 }
 
 #[test]
+fn an_instance_that_stops_after_a_listener_was_repaired_is_new() {
+    let weeks: &[&[&str]] = &[&["address:Shop::Shop_192.0.2.50"], &["stopped::SHOP2"]];
+    let Some(history) = History::new("shop", weeks) else { return };
+    history.report(0);
+
+    let row = history.report(1);
+    let stop = items(&row["causes"]).iter().find(|cause| cause["stage"] == "down").expect("SHOP2 is stopped");
+    assert_eq!([string(&stop["fact"]["server"]), string(&stop["state"])], ["shop2", "new"]);
+}
+
+#[test]
 fn a_suspended_database_does_not_hide_the_state_of_another() {
     for (state, kind) in [("NOT SYNCHRONIZING", "not-synchronizing"), ("SYNCHRONIZING", "lag")] {
         let suspended: &[&str] = &["suspended:Shop:SHOP2:Catalog"];

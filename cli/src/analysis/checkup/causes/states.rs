@@ -254,12 +254,6 @@ fn of_replica_without_data<'a>(
     let is_disconnected = !is_down && stalls.iter().any(|stall| stall.is_disconnection())
         || is_disconnected_without_reason(estate, id);
     let mut origins = Vec::from_iter(stalls.iter().flat_map(|stall| facts_behind(estate, id, *stall)));
-    // The group may be offline only because its listener has failed, which then explains the replica too.
-    if stalls.contains(&Stall::NoPrimary) {
-        let outage = of_offline_role(estate, suspects, group.group, &[replica.availability_group]);
-        let of_group = CauseId::new(CauseKind::Offline).of(&group.name);
-        origins.extend(outage.into_iter().filter(|one| one.id == of_group).flat_map(|one| one.origins));
-    }
     if let [Stall::UnusableOnPrimary(primary)] = stalls[..]
         && !is_disconnected
     {
