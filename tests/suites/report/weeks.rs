@@ -140,14 +140,21 @@ fn a_lag_comes_and_goes_beside_a_suspended_database() {
 }
 
 #[test]
-fn an_instance_that_stops_after_a_listener_was_repaired_is_new() {
-    let weeks: &[&[&str]] = &[&["address:Shop::Shop_192.0.2.50"], &["stopped::SHOP2"]];
-    let Some(history) = History::new("shop", weeks) else { return };
-    history.report(0);
+fn an_instance_that_stops_after_an_outage_of_its_group_is_new() {
+    let stop: &[&str] = &["stopped::SHOP2"];
+    // In the second history, the instance has answered in the week of the outage.
+    let histories: [&[&[&str]]; 2] =
+        [&[&["address:Shop::Shop_192.0.2.50"], stop], &[stop, &["disk:Shop::Shop"], stop]];
+    for weeks in histories {
+        let Some(history) = History::new("shop", weeks) else { return };
+        let row = (0..weeks.len()).map(|week| history.report(week)).reduce(|_, later| later).unwrap();
 
-    let row = history.report(1);
-    let stop = items(&row["causes"]).iter().find(|cause| cause["stage"] == "down").expect("SHOP2 is stopped");
-    assert_eq!([string(&stop["fact"]["server"]), string(&stop["state"])], ["shop2", "new"]);
+        let stop =
+            items(&row["causes"]).iter().find(|cause| cause["stage"] == "down").expect("it is stopped");
+        assert_eq!([string(&stop["fact"]["server"]), string(&stop["state"])], ["shop2", "new"]);
+        let diff = history.diff(weeks.len() - 1);
+        assert!(diff.lines().next().unwrap().contains("WORSE"), "{diff}");
+    }
 }
 
 #[test]

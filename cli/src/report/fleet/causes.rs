@@ -87,8 +87,8 @@ pub(super) fn compare(row: &mut Row, before: &ClusterRowV1) {
         } else {
             // Nobody has been told of it yet, so it stays new although the cluster may be no worse.
             cause.was_not_checked = state_of(id.as_ref()) == Some(State::NotRead);
-            cause.may_have_been_masked =
-                twin.is_none() && (older.may_mask(signs) || id.is_some_and(|id| earlier.hides(&id)));
+            cause.may_have_been_masked = twin.is_none()
+                && (older.may_mask(signs) || id.is_some_and(|id| earlier.may_have_hidden(&later, &id)));
         }
         taken.extend(signs.keys.iter().cloned());
     }

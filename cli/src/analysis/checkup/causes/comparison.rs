@@ -104,7 +104,8 @@ pub(crate) fn compare(earlier: &CauseSnapshot, later: &CauseSnapshot) -> Vec<Cha
 
     let mut changes = Vec::new();
     for id in ids {
-        let old = earlier.shown.get(id).or(earlier.unconfirmed.get(id));
+        let unconfirmed = earlier.unconfirmed.get(id).filter(|_| !earlier.would_show_stop_of(later, id));
+        let old = earlier.shown.get(id).or(unconfirmed);
         let old_weight = old.map(|old| old.weight);
         let state = match (old, later.shown.get(id)) {
             (Some(old), Some(new)) if old.stage.is_some() && new.stage > old.stage => State::New,
@@ -162,8 +163,24 @@ impl CauseSnapshot {
             && self.problems_beside(id).next().is_some()
     }
 
+    /// Returns whether a stopped instance or a second primary of the `other` time would show here, although another
+    /// problem has cut off its replica.
+    ///
+    /// For example, N2 is RESOLVING because its group has failed. That explains a disconnection, but nothing worse.
+    fn would_show_stop_of(&self, other: &CauseSnapshot, id: &CauseId) -> bool {
+        id.kind == CauseKind::NotSynchronizing
+            && other.shown.get(id).is_some_and(|status| status.stage > Some(Stage::Disconnected))
+            && self.masked.contains(id)
+            && !self.lacks_server_of(id)
+    }
+
+    /// Returns whether a cause of the `later` time could have been here without showing.
+    pub(crate) fn may_have_hidden(&self, later: &CauseSnapshot, id: &CauseId) -> bool {
+        self.hides(id) && !self.would_show_stop_of(later, id)
+    }
+
     /// Returns whether a cause could be there without showing.
-    pub(crate) fn hides(&self, id: &CauseId) -> bool {
+    fn hides(&self, id: &CauseId) -> bool {
         self.masks(id) || self.hides_server_of(id)
     }
 
@@ -177,17 +194,18 @@ impl CauseSnapshot {
     /// Returns whether the cause's node is down, its replica is cut off, or its service is missing. Details such as a
     /// suspended database cannot be read then.
     fn hides_server_of(&self, id: &CauseId) -> bool {
-        let host = id.server.split('\\').next().unwrap_or_default();
         let whole = id.clone().about("");
         let is_cut_off = id.kind == CauseKind::NotSynchronizing
             && (self.has_problem(&whole) || self.masked.contains(&whole));
-
-        let service = CauseId { kind: CauseKind::Flaw(FlawKind::ServiceMissing), ..id.clone() };
         let is_local = matches!(id.kind, CauseKind::Flaw(_) | CauseKind::NotSynchronizing);
-        is_cut_off
-            || is_local
-                && (self.has_problem(&CauseId::new(CauseKind::NodeDown).on(host))
-                    || self.has_problem(&service))
+        is_cut_off || is_local && self.lacks_server_of(id)
+    }
+
+    /// Returns whether the cause's node is down, or its service is missing.
+    fn lacks_server_of(&self, id: &CauseId) -> bool {
+        let host = id.server.split('\\').next().unwrap_or_default();
+        let service = CauseId { kind: CauseKind::Flaw(FlawKind::ServiceMissing), ..id.clone() };
+        self.has_problem(&CauseId::new(CauseKind::NodeDown).on(host)) || self.has_problem(&service)
     }
 }
 
@@ -206,8 +224,8 @@ impl Times<'_> {
 
         // N2 was disconnected, so none of its databases could show that it is suspended.
         let was_cut_off = id.kind == CauseKind::NotSynchronizing && self.earlier.hides_server_of(id);
-        let was_hidden =
-            self.earlier.masks(id) && !self.earlier.would_show_lag_of(self.later, id) || was_cut_off;
+        let was_masked = self.earlier.masks(id) && !self.earlier.would_show_lag_of(self.later, id);
+        let was_hidden = (was_masked || was_cut_off) && !self.earlier.would_show_stop_of(self.later, id);
         // Resuming N2 can uncover its lag. Correcting a mistake that did no harm yet cannot uncover an outage.
         let follows_equal_repair = self.ended >= Some(new.weight);
         // SSIS could not start. After any repair it may run, and meet the wrong ServerName that was already reported.
@@ -283,6 +301,23 @@ mod tests {
         assert_eq!(state(&lag, &suspended, Lag), State::Hidden);
         assert_eq!(state(&suspended, &lag, Lag), State::Same);
         assert_eq!(state(&suspended, &lag, NotSynchronizing), State::Fixed);
+    }
+
+    #[test]
+    fn a_replica_that_was_cut_off_hides_a_stop_only_if_its_node_was_down() {
+        let at_stage = |stage| {
+            let mut snapshot = set(&[(NotSynchronizing, true)], &[]);
+            snapshot.shown.values_mut().for_each(|status| status.stage = Some(stage));
+            snapshot
+        };
+        let outage = set(&[(Outage, true)], &[NotSynchronizing]);
+        assert_eq!(state(&outage, &at_stage(Stage::Disconnected), NotSynchronizing), State::Same);
+        assert_eq!(state(&outage, &at_stage(Stage::Down), NotSynchronizing), State::New);
+        assert_eq!(state(&outage, &at_stage(Stage::SplitBrain), NotSynchronizing), State::New);
+
+        let mut node_down = set(&[], &[NotSynchronizing]);
+        node_down.shown.insert(CauseId::new(CauseKind::NodeDown).on("N2"), CauseStatus::new(Weight::Broken));
+        assert_eq!(state(&node_down, &at_stage(Stage::Down), NotSynchronizing), State::Same);
     }
 
     #[test]
