@@ -14,13 +14,18 @@ use crate::skips::skip_test;
 /// A command that starts Python 3.11 or later. Where there is none, it prints that the test is skipped.
 pub fn python_or_skip() -> Option<Command> {
     // The installer for Windows provides no `python3`.
-    static PROGRAM: LazyLock<Option<&str>> = LazyLock::new(|| {
-        ["python3", "python"].into_iter().find(|name| {
-            Command::new(name).args(["-c", "import tomllib"]).output().is_ok_and(|done| done.status.success())
-        })
-    });
+    static PROGRAM: LazyLock<Option<String>> =
+        LazyLock::new(|| ["python3", "python"].into_iter().find_map(find_interpreter));
     if PROGRAM.is_none() {
         skip_test("it needs Python 3.11 or later");
     }
-    PROGRAM.map(Command::new)
+    PROGRAM.as_ref().map(Command::new)
+}
+
+/// Returns the file of the interpreter that a command starts. The script of a version manager in front of it can take
+/// longer than a test's own script.
+fn find_interpreter(command: &str) -> Option<String> {
+    let script = "import sys, tomllib; sys.stdout.buffer.write(sys.executable.encode())";
+    let done = Command::new(command).args(["-c", script]).output().ok()?;
+    String::from_utf8(done.stdout).ok().filter(|path| done.status.success() && !path.is_empty())
 }
