@@ -92,6 +92,7 @@ fn describe_miss(judgement: &Judgement, condition: &str) -> String {
     let found = judgement.observed_state();
     let wanted = match judgement.key_and_expectation() {
         Some(("verdict", word)) => {
+            let found = found.strip_prefix("the result is ").unwrap_or(found);
             Some((format!("`what-if` should answer {word}"), format!("answers {found}")))
         }
         Some(("downtime", state)) => state.rsplit_once(" is down for at most ").map(|(name, limit)| {
