@@ -35,10 +35,9 @@ pub(super) fn add_to(parts: &mut PartsV1, notices: &[Notice]) {
     }
 }
 
-/// Returns whether the answer already has the error message with which a condition ends, for the same server.
+/// Returns whether the answer already has a condition, or the error message with which it ends, for the same server.
 fn has_caution_with_message_of(parts: &PartsV1, condition: &str) -> bool {
-    let Some((_, failure)) = condition.split_once(": ") else { return false };
-    let failure = failure.to_lowercase();
+    let failure = condition.split_once(": ").map_or(condition, |(_, failure)| failure).to_lowercase();
     let mut lines = parts.blocks.iter().flat_map(|block| match block {
         BlockV1::Lines { lines } => &lines[..],
         BlockV1::Table { .. } => &[],

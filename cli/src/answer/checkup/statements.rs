@@ -3,6 +3,7 @@
 use callboard_validator::finding::ACCEPT_IT;
 
 use super::{MAX_LISTED, fix_command};
+use crate::answer::model::SIDE_EFFECT;
 use crate::answer::phrases::packages::ssis_plan_command;
 use crate::answer::{Answer, Mention, Priority, Prominence, Statement, Subject};
 use crate::json::advice::AdviceV1;
@@ -211,5 +212,5 @@ pub(super) fn steps(lead: &str, one: &ProblemV1) -> Statement {
 }
 
 pub(super) fn side_effects(one: &ProblemV1) -> impl Iterator<Item = String> {
-    one.price.iter().map(|price| format!("side effect: {price}"))
+    one.price.iter().map(|price| format!("{SIDE_EFFECT}{price}"))
 }

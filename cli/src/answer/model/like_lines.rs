@@ -213,7 +213,7 @@ fn extend(text: &str, ending: &str) -> String {
 }
 
 /// Returns each name of `first` with the name that `other` has in its place; `None` if they differ in more than that.
-fn find_other_names<'a>(first: &'a str, other: &'a str) -> Option<Vec<(&'a str, &'a str)>> {
+pub(super) fn find_other_names<'a>(first: &'a str, other: &'a str) -> Option<Vec<(&'a str, &'a str)>> {
     let [first, other] =
         [first, other].map(|text| split_words(text.trim_start_matches(ALSO).trim_end_matches('.')));
     if first.len() != other.len() {

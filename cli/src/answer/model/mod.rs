@@ -2,15 +2,17 @@
 //!
 //! [`Answer::finish`] draws the labelled lines (`layout`), the whole sentences (`sentence`) and the advice in
 //! JSON from that list, so they cannot disagree. Only the lines of the short answer leave out what repeats
-//! (`repeated_causes`, `like_lines`).
+//! (`repeated_causes`, `like_lines`, `repeated_clauses`).
 
 pub(crate) mod fetch;
 mod headline;
 mod layout;
 mod like_lines;
+mod repeated_advice;
 mod repeated_causes;
 mod repeated_clauses;
 mod repeated_fixes;
+mod repeated_reasons;
 mod sentence;
 mod statement;
 #[cfg(test)]
@@ -26,6 +28,7 @@ pub(crate) use self::headline::Headline;
 pub(crate) use self::layout::unquote;
 use self::layout::{Group, Layout};
 pub(crate) use self::like_lines::ALSO;
+pub(crate) use self::statement::SIDE_EFFECT;
 pub(crate) use self::statement::{Citation, Halves, Mention, Priority, Prominence, Statement, Subject};
 pub(crate) use self::unknown::{Topic, Unknown};
 use crate::json::advice::{AdviceKindV1, AdviceV1};

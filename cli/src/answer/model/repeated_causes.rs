@@ -136,7 +136,7 @@ pub(super) fn cite(groups: &mut [Group], omitted: &[OmittedFinding]) {
 /// Adds the place to the rule code that a line has already. Returns false if no line has that code.
 fn complete_code(group: &mut Group, citation: &Citation) -> bool {
     let code = format!("({})", citation.code);
-    let mut texts = group.iter_mut().flat_map(|one| [&mut one.clause].into_iter().chain(&mut one.remarks));
+    let mut texts = group.iter_mut().flat_map(Statement::texts_mut);
     let Some(text) = texts.find(|text| text.contains(&code)) else { return false };
 
     *text = text.replacen(&code, &format!("({})", citation.to_text()), 1);

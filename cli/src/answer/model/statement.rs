@@ -13,6 +13,8 @@ use crate::text::phrases::to_sentence;
 
 /// The mark at the end of advice that was not tried.
 pub(super) const NOT_SIMULATED: &str = " (not simulated)";
+/// The words that begin a remark about what a fix costs.
+pub(crate) const SIDE_EFFECT: &str = "side effect: ";
 
 /// The thing that a statement is about. An answer keeps only the first statement with a given label and
 /// subject. Objects go by name, because two models of one estate can number them differently.
@@ -265,6 +267,14 @@ impl Statement {
     /// Iterates over the clause and the remarks.
     pub(super) fn texts(&self) -> impl Iterator<Item = &String> {
         [&self.clause].into_iter().chain(&self.remarks)
+    }
+
+    pub(super) fn texts_mut(&mut self) -> impl Iterator<Item = &mut String> {
+        [&mut self.clause].into_iter().chain(&mut self.remarks)
+    }
+
+    pub(super) fn is_one_line(&self) -> bool {
+        self.remarks.is_empty() && self.commands.is_empty()
     }
 
     pub(crate) fn with_halves(self, halves: Option<Halves>) -> Statement {

@@ -4,6 +4,7 @@ use callboard_sim::impact::fix::Fix;
 use callboard_sim::model::estate::Estate;
 
 use crate::answer::Statement;
+use crate::answer::model::SIDE_EFFECT;
 use crate::json::parts::{CommandV1, LabelV1};
 use crate::plan::only_command;
 use crate::text::fixes::{describe_with_precautions, side_effects};
@@ -14,5 +15,5 @@ pub(super) fn advise(estate: &Estate, label: LabelV1, fixes: &[Fix], ending: &st
     Statement::new(label, steps.join("; then ") + ending)
         .advising(steps)
         .with_commands(only_command(estate, fixes).map(CommandV1::on_server))
-        .with_remarks(side_effects(estate, fixes).iter().map(|effect| format!("side effect: {effect}")))
+        .with_remarks(side_effects(estate, fixes).iter().map(|effect| format!("{SIDE_EFFECT}{effect}")))
 }
