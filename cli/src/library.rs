@@ -72,7 +72,7 @@ pub(crate) fn with_listed_names(text: String) -> String {
     if !text.contains(BUILT_IN_FILE_PREFIX) {
         return text;
     }
-    let estates = examples().into_iter().map(|example| (example.name, example.path));
+    let estates = examples().iter().map(|example| (example.name, example.path));
     let exports = EXPORTS.into_iter().map(|(name, path, _)| (name, path));
     estates.chain(exports).fold(text, |text, (name, path)| {
         text.replace(&format!("{BUILT_IN_FILE_PREFIX}{path}"), &format!("{BUILT_IN_FILE_PREFIX}{name}"))
@@ -167,7 +167,8 @@ pub(crate) fn find_built_in_entry(name: &str) -> Result<BuiltInFileOrFolder, Str
     {
         return Ok(BuiltInFileOrFolder::File((*path).to_owned()));
     }
-    let folders = containing_folders(files);
+    static FOLDERS: LazyLock<BTreeSet<String>> = LazyLock::new(|| containing_folders(built_in_file_paths()));
+    let folders = &*FOLDERS;
     let entries = folders.iter().chain(files.iter().filter(|_| !name.ends_with('/')));
     let mut ranked: Vec<(NameMatchQuality, &String)> =
         entries.filter_map(|entry| Some((name_match_quality(entry, &wanted)?, entry))).collect();
@@ -182,7 +183,7 @@ pub(crate) fn find_built_in_entry(name: &str) -> Result<BuiltInFileOrFolder, Str
         }
         [(_, entry)] => Ok(BuiltInFileOrFolder::File((*entry).clone())),
         [] => match resolve_renamed_path(&wanted) {
-            former if former.is_empty() => Err(suggest_similar_name(&wanted, files, &folders)),
+            former if former.is_empty() => Err(suggest_similar_name(&wanted, files, folders)),
             former => Ok(entry_from_paths(former)),
         },
         several => {
@@ -434,7 +435,12 @@ impl Example {
 }
 
 /// Lists the shipped estates.
-pub(crate) fn examples() -> Vec<Example> {
+pub(crate) fn examples() -> &'static [Example] {
+    static EXAMPLES: LazyLock<Vec<Example>> = LazyLock::new(read_examples);
+    &EXAMPLES
+}
+
+fn read_examples() -> Vec<Example> {
     let example = |path: &'static String| {
         let (folder, file) = path.rsplit_once('/')?;
         let topic = Topic::ALL.into_iter().find(|topic| topic.folder() == folder)?;

@@ -2,6 +2,8 @@
 //!
 //! This is a package of its own because cargo packs only what lies in a package's own folder.
 
+use std::path::Path;
+
 use include_dir::{Dir, include_dir};
 
 static PACKAGE: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR");
@@ -31,8 +33,15 @@ pub fn files() -> Vec<File> {
 /// What the file at a path holds.
 pub fn bytes(path: &str) -> Option<&'static [u8]> {
     let (folder, _) = path.split_once('/')?;
-    let file = PACKAGE.get_file(path).filter(|_| !CODE.contains(&folder))?;
-    Some(file.contents())
+    find(&PACKAGE, Path::new(path)).filter(|_| !CODE.contains(&folder))
+}
+
+/// Unlike `Dir::get_file`, it looks only into the folders on the way to the file.
+fn find(folder: &'static Dir<'_>, path: &Path) -> Option<&'static [u8]> {
+    if path.parent() == Some(folder.path()) {
+        return folder.files().find(|file| file.path() == path).map(|file| file.contents());
+    }
+    find(folder.dirs().find(|inner| path.starts_with(inner.path()))?, path)
 }
 
 fn collect(folder: &'static Dir<'_>, found: &mut Vec<File>) {
@@ -58,5 +67,7 @@ mod tests {
         assert_eq!(paths.iter().find(is_code), None);
         assert_eq!((bytes("src/lib.rs"), bytes("Cargo.toml")), (None, None));
         assert!(bytes("estates/k2.toml").is_some_and(|bytes| !bytes.is_empty()));
+        assert!(files().iter().all(|file| bytes(&file.path) == Some(file.bytes)));
+        assert_eq!((bytes("estates/k2"), bytes("estates/k2/n9.reg")), (None, None));
     }
 }

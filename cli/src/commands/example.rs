@@ -49,7 +49,7 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
 
 fn list(lists_all: bool, io: &mut Io<'_>) -> Result<(), Error> {
     let (examples, others): (Vec<_>, Vec<_>) =
-        library::examples().into_iter().partition(|example| lists_all || example.is_featured());
+        library::examples().iter().partition(|example| lists_all || example.is_featured());
     for topic in Topic::ALL {
         let rows = examples.iter().filter(|example| example.topic == topic);
         let rows = rows.map(|example| vec![example.name.to_owned(), example.summary.clone()]).collect();
@@ -82,7 +82,7 @@ fn copy(name: &str, output: Option<&Path>, io: &mut Io<'_>) -> Result<(), Error>
         name: name.to_owned(),
         help: match library::similar_example(name) {
             _ if name.eq_ignore_ascii_case("ssis") => {
-                let layouts = library::examples().into_iter().filter(|example| example.topic == Topic::Ssis);
+                let layouts = library::examples().iter().filter(|example| example.topic == Topic::Ssis);
                 format!(
                     "choose a layout: {}",
                     layouts.map(|example| example.name).collect::<Vec<_>>().join(", ")
