@@ -4,6 +4,8 @@
 //! characters are replaced before that, and the page's content security policy allows only its own style and
 //! script, and no request.
 
+use std::sync::LazyLock;
+
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use callboard_sim::model::time::Millis;
@@ -67,7 +69,7 @@ impl PageTemplate {
             csp_source_hash(&style),
             csp_source_hash(&script)
         );
-        let mut environment = template_environment();
+        let mut environment = SHARED_ENVIRONMENT.clone();
         environment.add_global("version", env!("CARGO_PKG_VERSION"));
         for (name, trusted) in [("policy", policy), ("style", style), ("script", script)] {
             environment.add_global(name, Value::from_safe_string(trusted));
@@ -86,6 +88,9 @@ pub(crate) fn is_generated_by_callboard(bytes: &[u8]) -> bool {
         .take(MAX_GENERATOR_TAG_OFFSET)
         .any(|window| window == GENERATOR_META_TAG)
 }
+
+/// The shared templates are compiled once, however many pages a command writes.
+static SHARED_ENVIRONMENT: LazyLock<Environment<'static>> = LazyLock::new(template_environment);
 
 fn template_environment() -> Environment<'static> {
     let mut environment = Environment::new();
