@@ -119,10 +119,10 @@ static FORMATS: &[InputFormat] = &[
         detect: |file| file.syntax == PlainText && chain::has_calls(file.text), is_export: |_| false,
         reader: Reader::Text(chain::read_description) },
     InputFormat { name: "result of the auth_scheme query", extensions: &["txt", "csv"], commands: &[Import, Explain],
-        detect: |file| chain::is_auth_scheme(file.text) && file.is_lone_check(), is_export: |_| false,
+        detect: |file| file.is_lone_check(chain::is_auth_scheme), is_export: |_| false,
         reader: Reader::Text(chain::read_checks) },
     InputFormat { name: "listing of klist", extensions: &["txt"], commands: &[Import, Explain],
-        detect: |file| chain::is_klist(file.text) && file.is_lone_check(), is_export: |_| false,
+        detect: |file| file.is_lone_check(chain::is_klist), is_export: |_| false,
         reader: Reader::Text(chain::read_checks) },
     InputFormat { name: "result of a directory check", extensions: &["txt"], commands: &[Import],
         detect: |file| chain::is_lookup(file.text), is_export: |_| false,
@@ -236,9 +236,10 @@ impl FileStart<'_> {
         FORMATS.iter().rfind(|format| wanted(format) && (format.detect)(self))
     }
 
-    /// Whether a text with the output of a check has no objects or accounts, which count for more.
-    fn is_lone_check(&self) -> bool {
+    /// Whether a text has the output of a check, and no objects or accounts, which count for more.
+    fn is_lone_check(&self, has_check: fn(&str) -> bool) -> bool {
         self.syntax == PlainText
+            && has_check(self.text)
             && !is_estate(self)
             && !chain::has_calls(self.text)
             && !FileStart::new(&chain::without_connections(self.text)).has_cluster_listing()
