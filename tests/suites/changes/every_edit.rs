@@ -6,7 +6,7 @@ use callboard_tests::tables::assert_holds;
 
 #[test]
 fn a_sample_of_the_edits_is_accounted_for() {
-    assert_holds("every-edit/check.py", &["--every", if cfg!(thorough) { "11" } else { "37" }]);
+    assert_holds("every-edit/check.py", &["--every", if cfg!(thorough) { "11" } else { "73" }]);
 }
 
 #[test]

@@ -23,7 +23,7 @@ fn assert_rows_hold(step: usize) {
 
 #[test]
 fn a_sample_of_the_rows_holds() {
-    assert_rows_hold(if cfg!(thorough) { 15 } else { 45 });
+    assert_rows_hold(if cfg!(thorough) { 15 } else { 90 });
 }
 
 #[test]

@@ -1,5 +1,6 @@
 //! Output contracts: schemas are fresh, outputs obey them, the same input gives the same bytes.
 
+use callboard_tests::cases::share_of;
 use callboard_tests::schemas::Schema;
 use callboard_tests::{callboard, workspace};
 use serde_json::Value;
@@ -74,7 +75,7 @@ fn every_json_output_obeys_its_schema() {
 fn the_same_seed_gives_the_same_bytes_every_time() {
     let arguments = ["run", "scenarios/failures-and-recovery", "--seed", "7", "--format", "json"];
     let first = callboard(&arguments).out;
-    for _ in 1..8 {
+    for _ in 0..share_of(7) {
         assert_eq!(callboard(&arguments).out, first);
     }
 }

@@ -1,5 +1,6 @@
 //! Whether the other node can take over: each flaw is named by each command, and a sound cluster has none.
 
+use callboard_tests::cases::thinned;
 use callboard_tests::changes::TestFolder;
 use callboard_tests::flaws::{self, ask, conditions};
 
@@ -19,7 +20,7 @@ fn assert_says(change: &TestFolder, line: &str, start: &str, words: &str) {
 
 #[test]
 fn each_command_names_each_flaw_of_an_instance() {
-    for (seed, flaw) in (0..).zip(flaws::of_instances()) {
+    for (seed, flaw) in thinned((0..).zip(flaws::of_instances())) {
         let change = TestFolder::between(&flaws::instance(seed, &flaw.patch), &flaws::instance(seed, ""));
         for question in ["lose SQL1", "move Ledger to SQL2", "drain SQL1", "patch"] {
             let line = format!("what-if @current.toml {question}");
