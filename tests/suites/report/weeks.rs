@@ -21,17 +21,15 @@ impl History {
     /// Writes an export for the facts of each week; `None` without Python.
     pub(super) fn new(cluster: &str, weeks: &[&[&str]]) -> Option<History> {
         let folder = tempfile::tempdir().unwrap();
-        for (number, facts) in weeks.iter().enumerate() {
-            let mut python = python_or_skip()?;
-            python
-                .arg(workspace().join("tests/random/any-week/write.py"))
-                .arg(cluster)
-                .arg(number.to_string());
+        let mut python = python_or_skip()?;
+        python
+            .arg(workspace().join("tests/random/any-week/write.py"))
+            .args([cluster, "0"])
+            .args(weeks.join(&"then"));
 
-            // Under Wine, Python cannot start with the streams of the test runner.
-            let ran = python.args(*facts).current_dir(folder.path()).output().unwrap();
-            assert!(ran.status.success(), "{}", String::from_utf8_lossy(&ran.stderr));
-        }
+        // Under Wine, Python cannot start with the streams of the test runner.
+        let ran = python.current_dir(folder.path()).output().unwrap();
+        assert!(ran.status.success(), "{}", String::from_utf8_lossy(&ran.stderr));
         Some(History(folder))
     }
 
