@@ -4,7 +4,7 @@ use proptest::test_runner::Config;
 
 /// The share of its cases that a property gets in the quick tests. The seed is fixed, so they are the first
 /// of the same cases.
-pub const QUICK_SHARE: u32 = 4;
+pub const QUICK_SHARE: u32 = 8;
 
 /// `count` in the thorough tests, and else a share of it.
 pub fn share_of(count: u32) -> u32 {

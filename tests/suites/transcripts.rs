@@ -8,12 +8,13 @@ use std::process::{Command, Stdio};
 use std::sync::Mutex;
 
 use callboard::disk::files_below;
-use callboard_tests::cases::QUICK_SHARE;
 use callboard_tests::{program, workspace};
 
 /// What all cases begin with. A folder may add its own `prelude.sh`.
 const PRELUDE: &str = include_str!("../transcripts/prelude.sh");
 const PRINTED: &str = "#>";
+/// The quick tests run one in so many files.
+const QUICK_SHARE_OF_FILES: u32 = 4;
 /// Printed in place of each block of `#>` lines, to tell whose output is whose.
 const MARK: &str = "<end of block>\n";
 
@@ -93,7 +94,7 @@ fn commands_print_what_their_transcripts_say() {
                 .bytes()
                 .map(u32::from)
                 .sum::<u32>()
-                .is_multiple_of(QUICK_SHARE)
+                .is_multiple_of(QUICK_SHARE_OF_FILES)
         });
     }
     let (waiting, found) = (Mutex::new(files), Mutex::new(Vec::new()));

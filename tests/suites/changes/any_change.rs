@@ -10,7 +10,7 @@ fn assert_passes(calls: &str) {
 
 #[test]
 fn a_sample_of_the_requests_holds() {
-    assert_seeds_hold("any-change", if cfg!(thorough) { "130-165" } else { "143-145" });
+    assert_seeds_hold("any-change", if cfg!(thorough) { "130-165" } else { "144" });
 }
 
 #[test]

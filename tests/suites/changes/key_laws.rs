@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use callboard_tests::callboard_on;
+use callboard_tests::cases::thinned;
 use callboard_tests::collector_fields::{part_of, type_name};
 use callboard_validator::change::{
     ClusterDescription, ESTATE_FILE, Kind, LiveCluster, Setting, SqlOption, Value,
@@ -272,7 +273,7 @@ fn live() -> LiveCluster {
 #[test]
 fn set_plan_and_serve_refuse_the_same_values() {
     let cluster = live();
-    for key in Key::ALL.iter().copied().filter(|key| is_settable(*key)) {
+    for key in thinned(Key::ALL.iter().copied().filter(|key| is_settable(*key))) {
         for value in bad_values(key) {
             assert_eq!(
                 [by_set(key, &value), by_plan(key, &value)],

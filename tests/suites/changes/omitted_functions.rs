@@ -3,6 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use callboard_tests::cases::thinned;
 use callboard_tests::changes::{TestFolder, everyday};
 use callboard_tests::workspace;
 
@@ -123,8 +124,10 @@ fn no_script_can_call_a_function_that_it_lacks() {
         ("two-data-centers", "", "--change dr-test"),
     ];
     let moved = TestFolder::of("k2", "", "group = [{ name = 'SQLG', owner-node = 'N2' }]");
-    let edits =
-        everyday().into_iter().map(|(_, change)| change).chain([moved]).map(|change| change.handed_over(""));
+    let edits = thinned(everyday().into_iter())
+        .map(|(_, change)| change)
+        .chain([moved])
+        .map(|change| change.handed_over(""));
     let changes = edits
         .chain(procedures.map(|(name, fault, options)| TestFolder::of(name, fault, "").handed_over(options)));
 

@@ -2,6 +2,7 @@
 
 use std::process::Command;
 
+use callboard_tests::cases::share_of;
 use callboard_tests::changes::TestFolder;
 use callboard_tests::drawn;
 use callboard_tests::served::run_script_or_skip;
@@ -420,11 +421,11 @@ fn views_failovers_and_the_state_file_agree_after_any_statements() {
         JOIN sys.availability_replicas r ON r.replica_id = c.replica_id WHERE replica_server_name = @@SERVERNAME; \
         ALTER AG FAILOVER";
     let mut outcomes = std::collections::BTreeSet::new();
-    for seed in 0..12 {
+    for seed in 0..share_of(12) {
         let on =
             |step: &str, byte: u8| request(&step.replace('#', &format!("N{}", byte % 3 + 1)), &Value::Null);
         let mut requests = Vec::new();
-        for bytes in drawn::bytes(seed, 30).chunks(3) {
+        for bytes in drawn::bytes(seed.into(), 30).chunks(3) {
             let step = on(steps[usize::from(bytes[0]) % steps.len()], bytes[1]);
             requests.extend([step, on(attempt, bytes[2]), on("sleep 25", 0)]);
         }

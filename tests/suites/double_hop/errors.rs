@@ -1,5 +1,6 @@
 //! `hop --error`, the drivers, and fixes that must not rest on a guess: a right answer for each kind.
 
+use callboard_tests::cases::thinned;
 use callboard_tests::chains::{ask, chains, edited, estate, rule_cases};
 use callboard_tests::hop_answers::with_error;
 use serde_json::{Value, json};
@@ -121,7 +122,7 @@ fn an_unknown_message_is_said_to_be_unknown() {
 
 #[test]
 fn each_simulated_message_is_recognized_on_its_own_chain() {
-    for estate in rule_cases().iter().map(estate) {
+    for estate in thinned(rule_cases().iter().map(estate)) {
         for (at, chain) in chains(&estate).iter().enumerate() {
             let Some(message) = chain["message"].as_str() else { continue };
             let traced = with_error(&estate, message).remove(at);

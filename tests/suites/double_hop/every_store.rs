@@ -5,7 +5,10 @@ use callboard_tests::tables::assert_holds;
 
 #[test]
 fn a_server_outside_the_estate_gets_a_true_answer_in_each_layout() {
-    assert_holds("every-store/check.py", &["--only", "outside server"]);
+    assert_holds(
+        "every-store/check.py",
+        &["--only", "outside server", "--every", if cfg!(thorough) { "1" } else { "3" }],
+    );
 }
 
 #[test]

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 use std::sync::LazyLock;
 
+use callboard_tests::cases::thinned;
 use callboard_tests::json::items;
 use callboard_tests::{Overlay, browser, callboard, callboard_on, workspace};
 use serde_json::{Value, json};
@@ -46,7 +47,7 @@ fn hop(experiment: &Value, state: &Value) -> Value {
 #[test]
 fn every_reachable_state_has_the_answer_of_the_command_line() {
     for experiment in items(&DATA["experiments"]) {
-        for key in reachable(experiment) {
+        for key in thinned(reachable(experiment).into_iter()) {
             let (state, name) = (&experiment["states"][&key], format!("{}/{key}", experiment["id"]));
             let (shown, hops) = (look_up("outcomes", &state["outcome"]), hop(experiment, state));
             let (expected, steps) = match hops["chains"].get(0) {

@@ -6,6 +6,7 @@ use callboard_sim::model::estate::Estate;
 use callboard_sim::model::scenario::ScriptStep;
 use callboard_sim::model::time::{Millis, SimTime};
 use callboard_sim::run::run;
+use callboard_tests::cases::thinned;
 use callboard_tests::hostile::PIECES;
 use callboard_tests::manual::{EXAMPLE, K2, Manual};
 use callboard_tests::pages::{as_estate, examples, laid_over};
@@ -57,7 +58,7 @@ fn assert_alike(files: &dyn Files, name: &str) -> Redaction {
 fn shipped_estates_have_the_same_findings_runs_and_answers() {
     let paths = callboard::disk::files_below(&workspace().join("scenarios/estates"), &["toml"]);
     assert!(paths.len() > 20);
-    for path in paths {
+    for path in thinned(paths.into_iter()) {
         let name = path.to_str().unwrap();
         let redaction = assert_alike(&Overlay::default(), name);
         // Lists of names may be in another order, and columns of another width.

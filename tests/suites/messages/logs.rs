@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use callboard_tests::cases::thinned;
 use callboard_tests::fresh::read;
 use callboard_tests::fuzzing::Target;
 use callboard_tests::{Overlay, Said, callboard, callboard_on};
@@ -167,7 +168,7 @@ fn a_missing_log_is_named() {
 
 #[test]
 fn a_log_may_be_cut_anywhere() {
-    for Excerpt { text, .. } in excerpts() {
+    for Excerpt { text, .. } in thinned(excerpts().into_iter()) {
         Target::ExportLog.hold(&text.as_bytes()[text.len() / 5..text.len() * 4 / 5]);
     }
 }

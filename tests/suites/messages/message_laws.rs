@@ -9,6 +9,7 @@ use callboard::messages::traits::Numbering;
 use callboard::messages::{Code, Entry, entries};
 use callboard_sim::call_chain::Symptom;
 use callboard_tests::callboard;
+use callboard_tests::cases::thinned;
 use serde_json::Value;
 
 /// A quick run tries every fourth case.
@@ -88,7 +89,7 @@ fn wrappers() -> impl Iterator<Item = &'static Entry> {
 fn the_fix_belongs_to_the_pair_or_to_the_inner_error() {
     let mut wrong = Vec::new();
     assert!(wrappers().count() > 40);
-    for (row, outer) in wrappers().enumerate() {
+    for (row, outer) in thinned(wrappers().enumerate()) {
         for (turn, (inner, number)) in (row..)
             .zip(inner_errors(outer.traits.carries[0].numbering))
             .skip(row.rem_euclid(STRIDE))
@@ -114,7 +115,7 @@ fn the_fix_belongs_to_the_pair_or_to_the_inner_error() {
 #[test]
 fn an_unknown_inner_error_is_named_and_gets_no_fix() {
     let mut wrong = Vec::new();
-    for outer in wrappers().filter(|outer| !outer.traits.covers_any) {
+    for outer in thinned(wrappers().filter(|outer| !outer.traits.covers_any)) {
         let message = wrap(outer, 4321).unwrap();
         for text in surroundings(&message).into_iter().chain([message]) {
             let answer = explain_json(&text);

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use callboard_tests::answers::{plain_words, shown};
+use callboard_tests::cases::thinned;
 use callboard_tests::changes::TestFolder;
 use callboard_tests::shaped_clusters::{Shape, flawed};
 use serde_json::Value as Json;
@@ -62,7 +63,7 @@ fn a_well_built_cluster_has_nothing_to_fix_and_no_warning() {
 
 #[test]
 fn a_flaw_is_a_problem_in_every_command_and_hides_no_loss() {
-    for (context, shape, estate) in flawed(shapes_per_flaw()) {
+    for (context, shape, estate) in thinned(flawed(shapes_per_flaw())) {
         let stated = Stated::new(&estate);
         let report = stated.report();
         let diagnosis = &report["diagnosis"];

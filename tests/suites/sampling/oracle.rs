@@ -1,6 +1,7 @@
 //! Models with an exact answer: the share of time without service of each lies in the 99.9 % interval of lives that
 //! are drawn with a fixed seed.
 
+use callboard_tests::cases::thinned;
 use callboard_tests::{callboard, workspace};
 
 #[derive(Clone)]
@@ -68,7 +69,7 @@ fn exact_unavailabilities_lie_in_the_intervals_of_sampled_lives() {
 fn they_lie_in_the_intervals_of_hastened_cycles() {
     let rare =
         ["two_node_coverage", "two_node_fixed_failover", "k_of_n", "majority", "dynamic_quorum", "sites"];
-    for model in models().iter().filter(|model| rare.contains(&model.name.as_str())) {
+    for model in thinned(models().iter().filter(|model| rare.contains(&model.name.as_str()))) {
         let mut hastened = model.clone();
         hastened.arguments.push("--rare".to_owned());
         let (low, high) = drawn(&hastened, 40);

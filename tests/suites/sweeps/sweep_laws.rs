@@ -332,7 +332,7 @@ fn assert_breaks(estate: &str, promise: &Promise, example: &CounterExample) {
 #[test]
 fn every_counter_example_breaks_its_promise_when_it_is_run() {
     COUNT.set([0; 3]);
-    proptest!(cases(88), |(genes in genes(), limit in 0..90_000u64, storm in any::<bool>())| {
+    proptest!(all_cases(if cfg!(thorough) { 88 } else { 22 }), |(genes in genes(), limit in 0..90_000u64, storm in any::<bool>())| {
         let estate = promising(&made(&genes), &[limit, limit, 0, 0]);
         let Some(scenario) = swept(&estate, &FaultClass::ALL_WITH_SITES) else { return Ok(()) };
         let mode = if storm { Mode::Stormy } else { Mode::Settled };

@@ -1,5 +1,6 @@
 //! If the report says that a role would not start or work on a node, nothing that puts it there is approved.
 
+use callboard_tests::cases::thinned;
 use callboard_tests::changes::TestFolder;
 use callboard_tests::json::items;
 use callboard_tests::pages::{as_estate, examples};
@@ -74,7 +75,7 @@ fn no_failing_example_of_a_rule_page_is_approved() {
 #[test]
 fn no_generated_instance_that_would_not_start_is_approved() {
     let mut wrong = Vec::new();
-    for (seed, flaw) in (100..).zip(flaws::of_instances()) {
+    for (seed, flaw) in thinned((100..).zip(flaws::of_instances())) {
         let mut files = Overlay::default();
         files.0.insert("drawn.toml".to_owned(), flaws::instance(seed, &flaw.patch).into_bytes());
         assert_eq!(
