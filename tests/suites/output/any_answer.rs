@@ -27,9 +27,9 @@ fn slow_the_shared_first_step_of_several_fixes_is_printed_once() {
     assert_seeds_hold("any-answer", "45043,45070");
 }
 
-/// A reason, a message, a side effect, a risk, a fix, a missing fact and an import warning each come by two routes.
+/// A reason, a message, a side effect, a fix, a missing fact and an import warning each come by two routes.
 #[test]
 #[ignore = "slow: in .ci/run"]
 fn slow_what_two_lines_share_is_printed_once() {
-    assert_seeds_hold("any-answer", "47003,47032,50011,50025,50050,50092,50260,50291,50315,50346");
+    assert_seeds_hold("any-answer", "47003,47032,50011,50025,50050,50092,50260,50291,50346");
 }

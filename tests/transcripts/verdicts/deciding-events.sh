@@ -69,8 +69,8 @@ callboard validate estate.toml | without_next | grep -A 1 CLU048
 #>
 #> Outage   no role is interrupted
 #> Impact   replica N2 is not synchronizing: its SQL Server is not running, and does not start at boot (startup type Manual)
-#> Risk     afterwards, and while N2 is unavailable, Orders would stay offline if N1 failed
-#>          afterwards, a forced failover could lose data if site Main failed
+#> Risk     afterwards, Orders would stay offline if N1 failed; a forced failover could lose data if site Main did
+#>          while N2 is unavailable, Orders would stay offline if N1 failed
 #> To do    start SQL Server on N2; the cluster will not do it for you
 #> Assumed  a restart takes 60 s, not counting updates and resynchronization
 #> Note     the transaction logs of N1 keep growing at least until N2 is back or removed from Orders

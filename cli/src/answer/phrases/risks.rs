@@ -74,51 +74,25 @@ pub(crate) fn describe_risks(
                 }
             ),
         };
-        (when, list_consequences(estate, &risks, is_certain))
+        (when, describe_each_consequence(estate, &risks, is_certain))
     };
 
-    let by_period = Vec::from_iter(periods.iter().take(MAX_RISK_CLAUSES).map(clause));
-    let mut clauses = describe_periods(&by_period);
+    let mut risks_by_time = Vec::from_iter(periods.iter().take(MAX_RISK_CLAUSES).map(clause));
+    risks_by_time.dedup_by(|(later, risk), (when, same)| {
+        if risk == same {
+            *when += &format!(", and {later}");
+        }
+        risk == same
+    });
+    let mut clauses = Vec::from_iter(risks_by_time.into_iter().map(|(when, risk)| format!("{when}, {risk}")));
     if let more @ 1.. = periods.len().saturating_sub(MAX_RISK_CLAUSES) {
         clauses.push(format!("{more} more (--show risks)"));
     }
     clauses
 }
 
-/// What would happen if one of some components failed.
-#[derive(PartialEq)]
-struct Consequence {
-    harm: String,
-    components: String,
-    /// Whether those components have failed before.
-    is_again: bool,
-}
-
-/// Words each consequence once, after all periods in which it holds.
-fn describe_periods(by_period: &[(String, Vec<Consequence>)]) -> Vec<String> {
-    let mut lines: Vec<(String, Vec<&Consequence>)> = Vec::new();
-    for consequence in by_period.iter().flat_map(|(_, all)| all) {
-        let periods = by_period.iter().filter(|(_, all)| all.contains(consequence));
-        let when = Vec::from_iter(periods.map(|(when, _)| when.as_str())).join(", and ");
-        match lines.iter_mut().find(|(own, _)| *own == when) {
-            Some((_, listed)) if listed.contains(&consequence) => {}
-            Some((_, listed)) => listed.push(consequence),
-            None => lines.push((when, vec![consequence])),
-        }
-    }
-
-    let describe = |(at, Consequence { harm, components, is_again }): (usize, &Consequence)| {
-        let verb = if at == 0 { "failed" } else { "did" };
-        format!("{harm} if {components} {verb}{}", if *is_again { " again" } else { "" })
-    };
-    let to_clause = |(when, listed): (String, Vec<_>)| {
-        format!("{when}, {}", Vec::from_iter(listed.into_iter().enumerate().map(describe)).join("; "))
-    };
-    lines.into_iter().map(to_clause).collect()
-}
-
-/// Lists each consequence with the failures that have it, the worst first. Beyond a limit, the mildest are joined.
-fn list_consequences(estate: &Estate, risks: &[&Risk], is_certain: bool) -> Vec<Consequence> {
+/// Words each consequence with the failures that have it, the worst first. Beyond a limit, the mildest are joined.
+fn describe_each_consequence(estate: &Estate, risks: &[&Risk], is_certain: bool) -> String {
     const MAX_CONSEQUENCES: usize = 4;
     let mut sorted = risks.to_vec();
     sorted.sort_by_key(|risk| Reverse((risk.stops_cluster, risk.offline.len())));
@@ -136,12 +110,15 @@ fn list_consequences(estate: &Estate, risks: &[&Risk], is_certain: bool) -> Vec<
         classes.push((describe_consequences(estate, &rest, false), rest));
     }
 
-    let to_consequence = |(harm, alike): (String, Vec<&Risk>)| {
+    let mut clauses = Vec::new();
+    for (consequence, alike) in classes {
         let parts = BTreeSet::from_iter(alike.iter().map(|risk| failing_component(estate, &risk.fault)));
-        let is_again = alike.iter().all(|risk| matches!(risk.fault, Action::Fail(_)));
-        Consequence { harm, components: join_list(parts, "or"), is_again }
-    };
-    classes.into_iter().map(to_consequence).collect()
+        let verb = if clauses.is_empty() { "failed" } else { "did" };
+        let again =
+            if alike.iter().all(|risk| matches!(risk.fault, Action::Fail(_))) { " again" } else { "" };
+        clauses.push(format!("{consequence} if {} {verb}{again}", join_list(parts, "or")));
+    }
+    clauses.join("; ")
 }
 
 pub(crate) fn have_several_consequences(estate: &Estate, risks: &[Risk]) -> bool {
