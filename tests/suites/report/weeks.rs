@@ -487,3 +487,13 @@ fn a_repair_is_not_worse_because_a_spare_disk_comes_back_later() {
     let answer = history.diff(1);
     assert!(answer.starts_with("BETTER"), "{answer}");
 }
+
+#[test]
+fn an_outage_is_no_worse_once_its_last_primary_is_read() {
+    const FAILED: &str = "address:Erp::Erp_192.0.2.50";
+    let Some(history) = History::new("erp", &[&[], &[FAILED, "unread::ERP1"], &[FAILED]]) else { return };
+
+    assert!(history.diff(1).starts_with("WORSE"), "{}", history.diff(1));
+    let diff = history.diff(2);
+    assert!(!diff.contains("WORSE") && !diff.contains("is not synchronized"), "{diff}");
+}

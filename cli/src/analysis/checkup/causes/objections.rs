@@ -9,6 +9,7 @@ use callboard_sim::impact::readiness::{
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::flaw::TakeoverCondition;
 use callboard_sim::model::ids::{GroupId, NodeId};
+use callboard_sim::model::states::ResourceState;
 use callboard_sim::verdict::diagnosis::grid::Grid;
 use callboard_validator::words::names::same_name;
 
@@ -96,6 +97,9 @@ impl Observation {
             let row = grid.row(role, node);
             self.add_blind_spots(estate, &row);
             let is_owner = grid.world().groups[role].owner == node;
+            let is_down = estate
+                .availability_group_in_role(role)
+                .is_some_and(|group| grid.world().resources[group.resource].state != ResourceState::Online);
             let is_new_row = !row.objections.is_empty() && find_twin(estate, other, role, node).is_none();
             // The query shows no other roles than availability groups.
             if is_new_row
@@ -113,13 +117,15 @@ impl Observation {
                         Objection::NotPossibleOwner | Objection::NoAddress | Objection::Unread(..)
                     )
                     || (is_new_row || is_owner) && is_about_pair(&objection);
+                // While a group is down, its last primary does not synchronize either. That is no second fault.
+                let repeats_outage = is_owner && is_down && objection == Objection::NotSynchronized;
                 let placed = PlacedObjection { role, node, objection };
                 let ids = placed.ids(estate);
                 let weight = placed.weight();
                 for id in &ids {
                     self.raise(id, weight);
                 }
-                if weight > Weight::Minor && !is_expected {
+                if weight > Weight::Minor && !is_expected && !repeats_outage {
                     self.signs.push(Sign { ids, weight, source: Source::Objection(placed) });
                 }
             }
