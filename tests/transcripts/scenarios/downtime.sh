@@ -26,7 +26,7 @@ callboard run s.toml --estate replica-pair.toml | grep 'back within'
 #> Problem      Sales should be back within 50 s, but is Online, but not working (s.toml:16)
 echo "unknown = ['synchronization-state']" >> unread.toml
 callboard run s.toml --estate unread.toml | grep -E '^[A-Z]{4}|^Unknown|exit'
-#> UNKNOWN  The cluster survives if N1 loses power: 2 of 3 expectations not met
+#> UNKNOWN  The cluster survives if N1 loses power: 3 of 4 expectations not met
 #> Unknown      the state of the replicas of "Sales AG"
 #> [exit 1]
 

@@ -33,7 +33,7 @@ callboard plan moved.toml --change dr-test --scenarios s.toml | labelled Problem
 ## A failover to the present owner does not count
 pair; callboard what-if pair.toml failover Sales to N2 --save-scenario s.toml > /dev/null
 callboard run s.toml --estate moved.toml --fail-on warning | labelled Verdict Warning Exit
-#> PASS  You can fail over Sales to N2: 3 of 3 expectations met
+#> PASS  You can fail over Sales to N2: 4 of 4 expectations met
 
 ## A role that stays down on its new node fails the test, with the fix of `what-if`
 pair; sed -i 's/AUTOMATIC/MANUAL/' pair.toml moved.toml

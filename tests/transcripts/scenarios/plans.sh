@@ -31,7 +31,7 @@ callboard what-if shipped:tutorial/before.json lose SQL1 --save-scenario s.toml 
 echo "by = [{ object = 'Sales', state = 'Online', within = '5s' }]" >> s.toml
 callboard plan shipped:tutorial/before.json --change fix --scenarios s.toml | labelled Result Warning
 #> Result   your scenario fails today, and passes after the change
-#> Warning  s.toml:23: `by: Sales is Online within 5s` is met although `Sales` is not working from 0 s to 33.6 s (EXP002); to limit an outage, expect `downtime = [{ object = "Sales", at-most = "60s" }]`; if you test this state on purpose, add `tolerate = ["EXP002"]`.
+#> Warning  s.toml:25: `by: Sales is Online within 5s` is met although `Sales` is not working from 0 s to 33.6 s (EXP002); to limit an outage, expect `downtime = [{ object = "Sales", at-most = "60s" }]`; if you test this state on purpose, add `tolerate = ["EXP002"]`.
 
 ## The plan file stands alone, its hash covers the scenarios, and `gate` uses the facts of the export
 take scenarios/estates/replica-pair.toml; sed 's/^name = "Sales"$/&\npriority = 3000/' replica-pair.toml > new.toml

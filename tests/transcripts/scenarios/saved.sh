@@ -41,14 +41,24 @@ callboard run s.toml | labelled Problem Cause
 #> Problem  Sales should be back within 5 min, but stays down (s.toml:16)
 #>          role Sales stays offline until you act, but the test expects the verdict yes (s.toml:14)
 #> Cause    replica SQL2 is set to manual failover
+callboard run s.toml -v | grep -o 'Sales_SALESLSN works.*'
+#> Sales_SALESLSN works at the end; found: it stays down (s.toml:19)
 callboard run s.toml --estate shipped:tutorial/after.json --fail-on warning | head -1
-#> PASS  The cluster survives if SQL1 loses power: 3 of 3 expectations met
+#> PASS  The cluster survives if SQL1 loses power: 4 of 4 expectations met
+
+## A saved test does not pass without its listener
+callboard what-if shipped:replica-pair lose N1 --save-scenario s.toml > /dev/null; grep '^works' s.toml
+#> works = ["SALESLSN"]
+take scenarios/estates/replica-pair.toml; sed '/name = "SALESLSN"/,/^$/d; /\["SALESLSN"\]/d' replica-pair.toml | uniq > bare.toml
+callboard run s.toml --estate bare.toml | grep -E '^(PASS|FAIL|error )'
+#> FAIL  1 scenario: 0 passed, 0 failed, 1 not simulated
+#> error   s.toml:19: no role or resource is named `SALESLSN` (SYN006)
 
 ## A role that has moved away is tested on its old node too
 callboard what-if shipped:replica-pair lose N1 --save-scenario s.toml > /dev/null
 take scenarios/estates/replica-pair.toml; sed 's/owner-node = "N1"/owner-node = "N2"/' replica-pair.toml > moved.toml
 callboard run s.toml --estate moved.toml | grep -E '^PASS|written'
-#> PASS  The cluster survives if N1 loses power: 3 of 3 expectations met
+#> PASS  The cluster survives if N1 loses power: 4 of 4 expectations met
 #>              this is the run with Sales on N1, as when the test was written; with today's owner nodes, its roles survive too
 sed -i 's/AUTOMATIC/MANUAL/' moved.toml; callboard run s.toml --estate moved.toml | grep -E 'back within|written'
 #> Problem  Sales should be back within 50 s, but stays down, starting with Sales on N1 (s.toml:16)

@@ -176,6 +176,7 @@ callboard plan stopped.toml started.toml | labelled Verdict Table
 #> target = "witness"
 #> [expect]
 #> verdict = "yes"  # the answer of `what-if`
+#> works = ["SALESLSN"]
 #> data-loss = "none"
 #> YES  you can start the SQL Server of "Sales AG"; however, "Sales AG" of role Sales is already offline
 #> READY  leaves out 1 setting; 1 step, no outage from the steps, takes about 6 s, can be rolled back; however, "Sales AG" of role Sales is already offline

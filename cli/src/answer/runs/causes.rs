@@ -2,6 +2,7 @@
 
 use callboard_sim::judge::Judgement;
 use callboard_sim::model::estate::Estate;
+use callboard_sim::model::expectation::{ImpactCheck, Workload};
 use callboard_sim::model::ids::GroupId;
 use callboard_sim::model::scenario::Scenario;
 use callboard_sim::model::time::Millis;
@@ -30,6 +31,8 @@ pub(crate) struct Failure {
     pub(super) finding: Option<usize>,
     /// The place and the word of an expected verdict, as a clause that can follow the harm of the run.
     pub(super) expected_verdict: Option<String>,
+    /// Whether it says of a resource what another failure says of the whole role.
+    pub(super) repeats_role: bool,
 }
 
 /// Returns whether a result is that of a finding which the scenario does not mention. Nobody wrote that expectation.
@@ -47,6 +50,7 @@ pub(crate) fn describe_failures(outcome: &Outcome) -> Vec<Failure> {
         Some(Relocation::Present(_)) => ", with the roles on their new nodes".to_owned(),
         Some(Relocation::Impossible { .. }) | None => String::new(),
     };
+    let of_whole_roles = find_repeats_of_roles(outcome);
     let describe = |(number, judgement): (usize, Judgement)| {
         let line = outcome.line_of_expectation(number).map_or(String::new(), |line| format!(":{line}"));
         let finding = find_unexpected(&outcome.report, &judgement);
@@ -71,6 +75,7 @@ pub(crate) fn describe_failures(outcome: &Outcome) -> Vec<Failure> {
             finding,
             expected_verdict: verdict
                 .map(|(_, word)| format!("the test expects the verdict {word} ({}{line})", outcome.path)),
+            repeats_role: of_whole_roles.contains(&number),
             cause: outcome.context.causes.get(&number).cloned(),
             is_undecided: outcome.context.undecided.contains(&number),
         }
@@ -80,6 +85,27 @@ pub(crate) fn describe_failures(outcome: &Outcome) -> Vec<Failure> {
     let mut failures = Vec::from_iter(numbered.into_iter().filter(|(_, one)| !one.held).map(describe));
     failures.sort_by_key(|failure| failure.is_undecided);
     failures
+}
+
+/// Returns the numbers of the expectations that a resource misses in the same way as its role.
+fn find_repeats_of_roles(outcome: &Outcome) -> Vec<usize> {
+    let SimulationResult::Played(simulated) = &outcome.course else { return Vec::new() };
+    let Scenario { estate, expect, .. } = &simulated.rehearsal.scenario;
+    let judgements = outcome.judgements();
+
+    let of_run = judgements.iter().enumerate().skip(outcome.on_findings.len()).zip(&expect.impact);
+    let unmet = Vec::from_iter(of_run.filter_map(|((number, judgement), expected)| match expected.check {
+        ImpactCheck::Downtime { of, .. } => {
+            (!judgement.held).then(|| (number, of, judgement.observed_state()))
+        }
+        ImpactCheck::Access(_) | ImpactCheck::Verdict { .. } => None,
+    }));
+
+    let repeats = unmet.iter().filter(|(_, of, found)| {
+        let role = Workload::Role(of.role(estate));
+        *of != role && unmet.iter().any(|(_, other, same)| *other == role && same == found)
+    });
+    repeats.map(|(number, ..)| *number).collect()
 }
 
 fn find_unexpected(report: &Report, judgement: &Judgement) -> Option<usize> {
@@ -143,6 +169,7 @@ pub(crate) fn first_failure(outcome: &Outcome) -> Failure {
         is_undecided: true,
         finding: None,
         expected_verdict: None,
+        repeats_role: false,
     })
 }
 

@@ -150,6 +150,9 @@ fn add_failures(answer: &mut Answer, outcome: &Outcome, mut failures: Vec<Failur
     let findings =
         Vec::from_iter(unexpected.filter_map(|failure| outcome.report.findings.get(failure.finding?)));
 
+    // What only `-v` shows must not take the place of another failure.
+    failures.sort_by_key(|failure| failure.repeats_role);
+
     let labels = [LabelV1::Problem, LabelV1::Cause, LabelV1::Outage, LabelV1::Data];
     let is_explained = answer.has_label(LabelV1::Problem);
     let mut said = BTreeSet::from_iter(labels.iter().flat_map(|label| answer.clauses(*label)).cloned());
@@ -158,9 +161,9 @@ fn add_failures(answer: &mut Answer, outcome: &Outcome, mut failures: Vec<Failur
     let expected = failures.iter().find_map(|failure| failure.expected_verdict.as_ref());
     let is_joined = expected
         .is_some_and(|expected| answer.extend_first_line(LabelV1::Problem, &format!(", but {expected}")));
-    let state = |Failure { text, cause, is_undecided, expected_verdict, .. }: &Failure| {
-        let weight =
-            if is_joined && expected_verdict.is_some() { Prominence::Verbose } else { Prominence::First };
+    let state = |Failure { text, cause, is_undecided, expected_verdict, repeats_role, .. }: &Failure| {
+        let is_said = *repeats_role || is_joined && expected_verdict.is_some();
+        let weight = if is_said { Prominence::Verbose } else { Prominence::First };
         let cause =
             cause.iter().filter(|cause| !is_explained && !is_undecided && said.insert((*cause).clone()));
         let problem = Statement::verbatim(LabelV1::Problem, text).weighing(weight);

@@ -30,7 +30,7 @@ pub(super) struct SavedExpectations {
     /// Each role that is hit, with its owner node.
     pub(super) hit_roles: Vec<(String, String)>,
     pub(super) downtime: Vec<DowntimeLimit>,
-    /// These get no limit, because the same fault interrupts them once they run on another node.
+    /// These get no limit: the listeners, and what the same fault interrupts only once it runs on another node.
     pub(super) works: Vec<String>,
     pub(super) loses_no_data: bool,
     pub(super) clients: Vec<(String, Request)>,
@@ -67,6 +67,8 @@ impl SavedExpectations {
                 saved.hit_roles.push((role.name.clone(), estate.cluster.nodes[owner].name.clone()));
             }
         }
+        saved.add_listeners(estate, assessed);
+
         // Without replicas the loss is unknown at best.
         saved.loses_no_data = !estate.replicas.is_empty()
             && loaded.simulate_with(None, None).failovers.iter().all(|failover| {
@@ -93,6 +95,16 @@ impl SavedExpectations {
             self.works.push(object);
         }
         is_hit
+    }
+
+    /// Expects each listener that works today. A group counts as working without one, so its role does not cover it.
+    fn add_listeners(&mut self, estate: &Estate, assessed: &AssessedWhatIf) {
+        for of in estate.listeners.iter().map(|listener| Workload::Resource(listener.resource)) {
+            let works_today = assessed.worst_downtime(of) != Downtime::FromStart;
+            if works_today && can_expect(assessed, ImpactCheck::Downtime { of, at_most: None }) {
+                self.works.push(name_of(estate, of));
+            }
+        }
     }
 
     /// Expects that clients can still do what they can do before the first step.
