@@ -69,6 +69,8 @@ impl Case {
     fn has_one_next_step(&self) -> bool {
         let parts = &self.answer["parts"];
         let is_bad = parts["tone"] == "bad" || parts["tone"] == "unknown";
+        let shows_trouble = (self.text.iter().flat_map(|text| text.lines()))
+            .any(|line| ["Problem  ", "Error  ", "Warning  "].iter().any(|label| line.starts_with(label)));
         let count =
             self.text.as_ref().map(|text| text.lines().filter(|line| line.starts_with("Next  ")).count());
         // A step that has a line of its own is not pointed to.
@@ -77,7 +79,7 @@ impl Case {
             .iter()
             .any(|words| text.contains(words));
         count.is_none_or(|count| count == usize::from(!has_own_line))
-            && !(is_bad && parts["next"]["text"] == "nothing to do")
+            && !((is_bad || shows_trouble) && text == "nothing to do")
     }
 
     /// A command in running text could be wrapped, and a page could not offer it.

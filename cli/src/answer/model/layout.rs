@@ -122,6 +122,11 @@ impl Layout<'_> {
     /// Chooses the next step. Advice that becomes the next step loses its own line.
     fn take_next_step(&mut self) -> LineV1 {
         let has_unknown = self.groups.iter().any(|group| group[0].label == LabelV1::Unknown);
+        let shows =
+            |label| self.groups.iter().flatten().any(|one| one.label == label && one.weight.has_line());
+        let has_problem = shows(LabelV1::Problem) || shows(LabelV1::Error);
+        let has_warning = shows(LabelV1::Warning);
+
         let candidates = self.groups.iter_mut().flat_map(|group| {
             let is_alone = group.iter().filter(|one| one.weight.has_line()).count() == 1;
             group.iter_mut().filter(|one| one.weight.has_line()).filter_map(move |statement| {
@@ -143,6 +148,8 @@ impl Layout<'_> {
             // That callboard knows no step must not read as if all were well.
             None if self.headline.tone >= ToneV1::Unknown => PartsV1::SEE_VERBOSE,
             None if has_unknown => "check what is unknown above",
+            None if has_problem => "review the problems above",
+            None if has_warning => "review the warnings above",
             None => "nothing to do",
         };
         Statement::new(LabelV1::Next, pointer).to_line()
