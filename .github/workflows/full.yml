@@ -23,7 +23,7 @@ jobs:
       - run: >-
           apt-get update && apt-get install -y --no-install-recommends
           rustc-web cargo-web rust-web-src gcc-mingw-w64-x86-64-win32 nodejs npm
-          wine wine64 chromium firefox-esr fonts-liberation
+          wine wine64 wine64-preloader chromium firefox-esr fonts-liberation
       - name: Install PowerShell and Pester
         run: |
           curl -fsSL -o /tmp/microsoft.deb https://packages.microsoft.com/config/debian/12/packages-microsoft-prod.deb
