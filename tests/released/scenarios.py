@@ -19,6 +19,7 @@ RELEASES: dict[str, list[str]] = {
     ],
     "2f286231": [],
     "3ca6dbec": [],
+    "5ac4eea7": [],
 }
 
 
