@@ -7,6 +7,7 @@ use std::sync::{Arc, OnceLock};
 use callboard_sim::model::version::WindowsVersion;
 use callboard_validator::files::Files;
 
+pub use crate::clock::Clock;
 use crate::disk::{CachedInput, DiskFiles};
 use crate::notices::{Notice, NoticeKind, PendingNotices};
 use crate::progress::ProgressClock;
@@ -44,6 +45,8 @@ pub struct Io<'a> {
     pub shown: Arc<OnceLock<serde_json::Value>>,
     /// The file that gets that answer as a piece of HTML, for `callboard.html` (`CALLBOARD_ANSWER_HTML`).
     pub answer_file: Option<std::path::PathBuf>,
+    /// The source of the present time.
+    pub clock: Clock,
     /// The notices that wait for the answer. With `None`, each goes to standard error at once.
     #[doc(hidden)]
     pub notices: Option<PendingNotices>,
@@ -78,6 +81,7 @@ impl<'a> Io<'a> {
             is_redirected: false,
             shown: Arc::default(),
             answer_file: std::env::var_os("CALLBOARD_ANSWER_HTML").map(Into::into),
+            clock: Clock::System,
             notices: None,
             progress: ProgressClock::default(),
         }
@@ -103,6 +107,7 @@ impl<'a> Io<'a> {
             is_redirected: false,
             shown: Arc::default(),
             answer_file: None,
+            clock: Clock::System,
             notices: None,
             progress: ProgressClock::default(),
         }

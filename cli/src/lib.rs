@@ -64,6 +64,7 @@ mod analysis;
 mod reference;
 
 // Utilities that every layer may use.
+mod clock;
 mod cluster_exports;
 mod dashes;
 pub mod disk;

@@ -116,6 +116,7 @@ const CLI: &[&str] = &[
     "quotes",
     "workers",
     "io",
+    "clock",
     "progress",
     "notices",
     "library",

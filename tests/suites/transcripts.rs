@@ -50,6 +50,7 @@ fn output_of(script: &str) -> String {
         .env_clear()
         .envs([("PATH", "/usr/bin:/bin"), ("LC_ALL", "C.UTF-8"), ("PROGRAM", program())])
         .env("PROJECT", workspace())
+        .env("CALLBOARD_NOW", env!("CALLBOARD_NOW"))
         .stdin(Stdio::null())
         .output()
         .unwrap();

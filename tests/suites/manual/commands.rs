@@ -71,6 +71,7 @@ fn output_of(command: &str, folder: &Path) -> String {
         .args(["-c", &format!("exec 2>&1\ncallboard() {{ \"$PROGRAM\" \"$@\"; }}\n{command}")])
         .current_dir(folder)
         .env_clear()
+        .env("CALLBOARD_NOW", env!("CALLBOARD_NOW"))
         .envs([("PATH", "/usr/bin:/bin"), ("LC_ALL", "C.UTF-8"), ("PROGRAM", program())])
         .stdin(Stdio::null())
         .output()

@@ -16,9 +16,9 @@ use crate::text::phrases::truncate_chars;
 const POLL_INTERVAL: Duration = Duration::from_millis(20);
 
 /// Collects into a new folder below `parent`. Returns the export, or a clause that says why there is none.
-pub(super) fn collect(parent: &Path, options: &ScriptOptions) -> Result<PathBuf, String> {
-    let folder =
-        create_folder(parent).map_err(|why| format!("the collector has no folder to write to ({why})"))?;
+pub(super) fn collect(parent: &Path, options: &ScriptOptions, now: Timestamp) -> Result<PathBuf, String> {
+    let folder = create_folder(parent, now)
+        .map_err(|why| format!("the collector has no folder to write to ({why})"))?;
     let script = folder.join("collect.ps1");
     let log = folder.join("collect.out");
     let has_ended =
@@ -44,9 +44,9 @@ pub(super) fn collect(parent: &Path, options: &ScriptOptions) -> Result<PathBuf,
 }
 
 /// An earlier export must never pass for today's, so no folder is used twice.
-fn create_folder(parent: &Path) -> std::io::Result<PathBuf> {
+fn create_folder(parent: &Path, now: Timestamp) -> std::io::Result<PathBuf> {
     std::fs::create_dir_all(parent)?;
-    let name = Timestamp::now().strftime("export-%Y-%m-%dT%H%M%SZ").to_string();
+    let name = now.strftime("export-%Y-%m-%dT%H%M%SZ").to_string();
     let mut folder = parent.join(&name);
     for number in 2.. {
         if folder.symlink_metadata().is_err() {

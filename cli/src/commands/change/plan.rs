@@ -413,7 +413,7 @@ fn read_plan_inputs(args: &Args, io: &mut Io<'_>) -> Result<Option<PlanInputsV1>
             &current.without_unneeded_secrets(desired.as_ref().unwrap_or(&current)),
         ),
         since: (is_patch && args.update.is_none())
-            .then(|| format!("{:.0}", args.since.unwrap_or_else(Timestamp::now))),
+            .then(|| format!("{:.0}", args.since.unwrap_or_else(|| io.clock.now()))),
         desired: desired.map(|desired| {
             EmbeddedEstateV1::from_cluster_description(&desired.without_unneeded_secrets(&current))
         }),

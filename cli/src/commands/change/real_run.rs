@@ -103,7 +103,7 @@ impl RealRun<'_> {
             return Ok(Check { remarks: Vec::new(), decision: Decision::Go });
         }
         let progress = ProgressLine::start("collecting today's cluster", &io.progress);
-        let collected = collect(self.folder, self.options);
+        let collected = collect(self.folder, self.options, io.clock.now());
         drop(progress);
         let checked = collected.and_then(|export| {
             let mut check = self

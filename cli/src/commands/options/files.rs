@@ -57,6 +57,7 @@ impl FileOptions {
         command: &dyn Fn(&mut Io<'_>) -> Result<Exit, Error>,
         io: &mut Io<'_>,
     ) -> Result<Exit, Error> {
+        let clock = io.clock.or_from_environment()?;
         let output = self.output.as_deref().filter(|path| *path != Path::new(STANDARD_INPUT));
         let file = output.map(|path| prepare_output_file(path, io)).transpose()?;
         let folder = self.confine_to.as_deref().map(canonical_folder).transpose()?;
@@ -89,6 +90,7 @@ impl FileOptions {
             is_redirected: file.is_some(),
             shown: Arc::clone(&io.shown),
             answer_file: None,
+            clock,
             notices: None,
             progress: progress.clone(),
             windows: self.windows_server.or(io.windows),
