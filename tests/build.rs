@@ -5,7 +5,7 @@
 //! variable would reach `cargo run` too.
 
 fn main() {
-    println!("cargo::rustc-env=CALLBOARD_NOW=2026-01-01T00:00Z");
+    println!("cargo::rustc-env=CALLBOARD_NOW=2024-01-01T00:00Z");
     println!("cargo::rerun-if-env-changed=CALLBOARD_THOROUGH");
     if std::env::var_os("CALLBOARD_THOROUGH").is_some_and(|value| !value.is_empty()) {
         println!("cargo::rustc-cfg=thorough");

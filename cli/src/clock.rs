@@ -1,5 +1,6 @@
 //! The one clock of the program. `CALLBOARD_NOW` replaces it, so that a test or an audit gets the same answer on any day.
 
+use callboard_validator::source::today::Today;
 use jiff::Timestamp;
 use jiff::civil::Date;
 use jiff::tz::TimeZone;
@@ -37,8 +38,8 @@ impl Clock {
         }
     }
 
-    /// Returns the date in UTC, like that of an export.
-    pub(crate) fn today(self) -> Date {
-        self.now().to_zoned(TimeZone::UTC).date()
+    /// Returns the `stated` day, or else the date in UTC, like that of an export.
+    pub(crate) fn today(self, stated: Option<Date>) -> Today {
+        stated.map_or_else(|| Today::OfClock(self.now().to_zoned(TimeZone::UTC).date()), Today::Stated)
     }
 }

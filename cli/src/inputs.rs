@@ -7,6 +7,7 @@ use callboard_validator::files::{BUILT_IN_FILE_PREFIX, FileNameOrigin, Files, Op
 use callboard_validator::import::{self, ESTATE_FILE_NAME, FileCommand};
 use callboard_validator::source::input::FileFormat;
 use callboard_validator::source::text::decode;
+use callboard_validator::source::today::Today;
 
 use crate::cluster_exports;
 use crate::disk::write::{self, InterruptedWrite};
@@ -189,6 +190,10 @@ impl Files for FolderScanReader<'_> {
 
     fn open(&self, name: &str, _: FileNameOrigin) -> Result<OpenFile<'_>, String> {
         self.0.open(name, FileNameOrigin::Named)
+    }
+
+    fn today(&self) -> Option<Today> {
+        self.0.today()
     }
 }
 

@@ -6,6 +6,7 @@ use std::sync::LazyLock;
 
 use callboard_validator::files::{BUILT_IN_FILE_PREFIX, FileNameOrigin, Files, OpenFile, resolve};
 use callboard_validator::source::Sources;
+use callboard_validator::source::today::Today;
 use callboard_validator::syntax::nearest::{join_names, nearest};
 use callboard_validator::syntax::tree::{self, Node, Tree};
 
@@ -109,6 +110,10 @@ impl Files for BuiltInOverlayReader<'_> {
         } else {
             fall_back_to_renamed_file(name, self.0.open(name, origin))
         }
+    }
+
+    fn today(&self) -> Option<Today> {
+        self.0.today()
     }
 }
 

@@ -8,6 +8,7 @@ use std::sync::mpsc::{self, Sender};
 use std::thread;
 
 use callboard_validator::files::{FileNameOrigin, Files, OpenFile};
+use callboard_validator::source::today::Today;
 
 use crate::disk::read_to_end;
 
@@ -42,14 +43,15 @@ pub(crate) fn for_each<J: Sync, T: Send>(
         Some((at, jobs.get(at)?))
     };
     let threads = threads.min(jobs.len());
+    let today = files.today();
     if threads > 1 {
         thread::scope(|scope| {
             let (sender, requests) = mpsc::channel();
             for sender in vec![sender; threads] {
                 let worker = || {
-                    let remote = RemoteFiles(sender);
+                    let remote = RemoteFiles { requests: sender, today };
                     while let Some((at, job)) = take() {
-                        let _ = remote.0.send(Request::Done(at, work(job, &remote)));
+                        let _ = remote.requests.send(Request::Done(at, work(job, &remote)));
                     }
                 };
                 // Where no thread can start, as in a browser, the jobs are left for the loop below.
@@ -97,7 +99,10 @@ fn serve<T>(requests: impl Iterator<Item = Request<T>>, files: &dyn Files, done:
     }
 }
 
-struct RemoteFiles<T>(Sender<Request<T>>);
+struct RemoteFiles<T> {
+    requests: Sender<Request<T>>,
+    today: Option<Today>,
+}
 
 impl<T> Files for RemoteFiles<T> {
     fn read(&self, name: &str) -> Result<Vec<u8>, String> {
@@ -110,12 +115,16 @@ impl<T> Files for RemoteFiles<T> {
 
     fn open(&self, name: &str, origin: FileNameOrigin) -> Result<OpenFile<'_>, String> {
         let (reply, answer) = mpsc::channel();
-        let _ = self.0.send(Request::Open(name.to_owned(), origin, reply));
+        let _ = self.requests.send(Request::Open(name.to_owned(), origin, reply));
         let (number, size) = answer.recv().map_err(|_| ENDED)??;
         Ok(OpenFile {
-            bytes: Box::new(RemoteFile { requests: &self.0, number, chunk: Cursor::default() }),
+            bytes: Box::new(RemoteFile { requests: &self.requests, number, chunk: Cursor::default() }),
             size,
         })
+    }
+
+    fn today(&self) -> Option<Today> {
+        self.today
     }
 }
 
@@ -156,6 +165,10 @@ impl Files for BorrowedFiles<'_> {
 
     fn open(&self, name: &str, origin: FileNameOrigin) -> Result<OpenFile<'_>, String> {
         self.0.open(name, origin)
+    }
+
+    fn today(&self) -> Option<Today> {
+        self.0.today()
     }
 }
 

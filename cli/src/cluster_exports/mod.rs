@@ -15,6 +15,7 @@ use callboard_validator::files::{
 use callboard_validator::import::{
     self, ESTATE_FILE_NAME, ExportPart, ImportError, Imported, Options, PartCondition,
 };
+use callboard_validator::source::today::Today;
 
 use crate::disk::{DiskFiles, files_below, path_from_portable_name, portable_file_name, read_to_end};
 use crate::error::Error;
@@ -264,5 +265,9 @@ impl Files for ImportOverlayFiles<'_> {
 
     fn open(&self, name: &str, origin: FileNameOrigin) -> Result<OpenFile<'_>, String> {
         self.imported_files.open(name, origin).or_else(|_| self.fallback_reader.open(name, origin))
+    }
+
+    fn today(&self) -> Option<Today> {
+        self.fallback_reader.today()
     }
 }

@@ -38,7 +38,7 @@ impl Accepted {
         let has_mistakes = !file.mistakes.is_empty();
         let report = check::estate(files, estate);
         let model = report.estate.as_deref()?;
-        let acceptances = Acceptances::new(Some(file), model, None);
+        let acceptances = Acceptances::new(Some(file), model, Some(io.clock.today(None)));
         if acceptances.entries().next().is_none() && !has_mistakes {
             return None;
         }

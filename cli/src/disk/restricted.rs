@@ -4,6 +4,7 @@ use std::path::PathBuf;
 use std::sync::atomic::{AtomicBool, Ordering};
 
 use callboard_validator::files::{FileNameOrigin, Files, OpenFile};
+use callboard_validator::source::today::Today;
 
 use super::{path_from_portable_name, read_to_end};
 
@@ -17,6 +18,7 @@ pub(crate) struct RestrictedFiles<'a> {
     pub(crate) output_file: Option<PathBuf>,
     /// Whether the output file was opened for reading, which happens if it lies in an input folder.
     pub(crate) output_was_read: &'a AtomicBool,
+    pub(crate) today: Today,
 }
 
 impl Files for RestrictedFiles<'_> {
@@ -43,5 +45,9 @@ impl Files for RestrictedFiles<'_> {
             }
             _ => self.inner_reader.open(name, origin),
         }
+    }
+
+    fn today(&self) -> Option<Today> {
+        Some(self.today)
     }
 }

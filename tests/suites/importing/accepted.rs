@@ -157,10 +157,10 @@ fn an_accepted_login_is_reported_again_when_it_gets_worse() {
     assert_says(&report(&files, "@desired.toml"), 1, &["FIX NEEDED", "is missing or different now"]);
     assert_says(&report(&files, "@moved.toml"), 1, &["BROKEN NOW", "is doing harm now"]);
 
-    files.write(FILE, &files.read(FILE).replace("severity", "# severity"));
+    files.write(FILE, &files.read(FILE).replace("severity", "# severity").replace("until", "# until"));
     assert_says(&report(&files, "@moved.toml"), 1, &["needs an end date"]);
     files.write(FILE, &(files.read(FILE) + "until = 2030-01-31"));
-    assert_says(&files.run("report @current.toml -o @first.json"), 0, &["the expiry of accepted causes"]);
+    assert_says(&files.run("report @current.toml -o @first.json"), 0, &["until 2030-01-31"]);
     assert_says(&report(&files, "@current.toml --today 2030-02-01"), 1, &["expired"]);
     assert_says(&report(&files, "@moved.toml --since @first.json"), 1, &["WORSE", "BROKEN NOW"]);
 }

@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::finding::{Finding, Report, Severity};
 use crate::source::files::{FileNameOrigin, Files, OpenFile};
+use crate::source::today::Today;
 use crate::source::{SourceId, Sources};
 use crate::syntax::misspelled::Typo;
 
@@ -79,5 +80,9 @@ impl Files for CorrectedFiles<'_> {
         } else {
             self.others.open(name, origin)
         }
+    }
+
+    fn today(&self) -> Option<Today> {
+        self.others.today()
     }
 }

@@ -148,8 +148,8 @@ pub struct AcknowledgeDocument {
     pub rule: Field<String>,
     /// Why you accept the warning, printed with the finding. A missing reason gets a warning (SYN012).
     pub reason: Field<String>,
-    /// The expiry date as `YYYY-MM-DD`, printed with the reason and checked only with
-    /// `--today DATE`. An expired acknowledgment no longer applies, and gets a warning (SYN012).
+    /// The expiry date as `YYYY-MM-DD`, printed with the reason.
+    /// An expired acknowledgment no longer applies, and gets a warning (SYN012).
     pub until: Field<String>,
 }
 

@@ -19,6 +19,7 @@ use crate::finding::ledger::FindingCollector;
 use crate::finding::{Finding, NotChecked, Severity, codes};
 use crate::source::files::{FileNameOrigin, Files, MAX_FILE_SIZE};
 use crate::source::input::{self, FileFormat, ReadError};
+use crate::source::today::Today;
 use crate::source::{Place, SourceId, Sources};
 use crate::syntax::Complaint;
 use crate::syntax::decode::decode;
@@ -38,8 +39,7 @@ pub struct Reader<'a> {
     pub findings: FindingCollector,
     /// The validation rules that were skipped so far.
     pub not_checked: Vec<NotChecked>,
-    /// Today's date, if the user gave one. It decides whether the user's acknowledgement (suppression) of a
-    /// warning has expired.
+    /// The day that the user has named, in place of that of the files. It decides whether an acknowledgment has expired.
     pub today: Option<Date>,
     loaded_files: BTreeMap<String, Option<SourceId>>,
     registry_cache: BTreeMap<String, Option<RegistryValues>>,
@@ -69,6 +69,10 @@ impl<'a> Reader<'a> {
             tables_with_file_lists: BTreeSet::new(),
             ssis_configuration_cache: BTreeMap::new(),
         }
+    }
+
+    pub(crate) fn present_day(&self) -> Option<Today> {
+        self.today.map(Today::Stated).or(self.files.today())
     }
 
     /// Returns a copy for a trial whose findings are not to be kept.

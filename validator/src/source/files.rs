@@ -1,5 +1,6 @@
 //! The [`Files`] trait, through which this crate reads files without touching a disk itself.
 
+use super::today::Today;
 use std::collections::BTreeMap;
 use std::io::{Cursor, Read};
 
@@ -28,6 +29,13 @@ pub trait Files {
             FileNameOrigin::Named => self.read_named(name),
         }
         .map(OpenFile::from)
+    }
+
+    /// The day on which the files are read; `None` lets no acknowledgment expire, as within a stored plan. A reader that
+    /// wraps another passes its day on.
+    #[doc(hidden)]
+    fn today(&self) -> Option<Today> {
+        None
     }
 }
 

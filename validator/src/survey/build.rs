@@ -31,9 +31,12 @@ impl Survey {
     /// refers to. Errors are reported to `reader`.
     pub fn build(mut document: EstateDocument, source: SourceId, reader: &mut Reader<'_>) -> Survey {
         let place = Place::new(source, 0..0);
+        let of_nodes = document.node.iter().map(|node| &node.value.read_at);
+        let read_at = of_nodes.chain(document.replica.iter().map(|replica| &replica.value.read_at));
+        let today = reader.present_day().map(|today| today.for_estate(read_at.filter_map(Field::text)));
         let expired_acknowledgments = document
             .acknowledge
-            .extract_if(.., |entry| entry.value.last_day().is_some_and(|last| Some(last) < reader.today))
+            .extract_if(.., |entry| entry.value.last_day().is_some_and(|last| Some(last) < today))
             .collect();
         let mut survey = Survey {
             expired_acknowledgments,

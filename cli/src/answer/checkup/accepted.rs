@@ -139,13 +139,6 @@ pub(crate) fn add_causes(answer: &mut Answer, clusters: &[&AcceptancesV1]) {
         counts.into_iter().map(|(file, count)| format!("{} in {file}", count_with_noun(count, "cause")));
     add_verbatim(answer, LabelV1::Accepted, counts);
     add_verbatim(answer, LabelV1::Accepted, lines);
-
-    let mut undated = clusters.iter().filter(|one| one.checked_on.is_none()).flat_map(|one| &one.causes);
-    if undated.any(|cause| cause.accepted.until.is_some()) {
-        let clause =
-            "the expiry of accepted causes: the input has no collection date; `report --today` checks it";
-        answer.state(LabelV1::NotChecked, [clause.to_owned()]);
-    }
 }
 
 /// Adds a warning for each entry that fails to accept its cause, and a note for each unused one.

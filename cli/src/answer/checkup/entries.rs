@@ -1,8 +1,7 @@
 //! Writes the entries that a user can paste into `callboard-accepted.toml`.
 
 use callboard_sim::impact::cause::CauseId;
-use jiff::tz::TimeZone;
-use jiff::{Timestamp, ToSpan};
+use jiff::ToSpan;
 
 use super::accepted::describe_all_causes;
 use crate::analysis::checkup::Checkup;
@@ -29,10 +28,7 @@ pub(crate) fn offer(checkup: &Checkup, review: &Review) -> Vec<OfferedEntryV1> {
 pub(crate) fn write(cause: &ListedCause, acceptances: &Acceptances) -> Vec<String> {
     let is_broken = cause.level == Level::BrokenNow;
     let days = if is_broken { DAYS_WHILE_BROKEN } else { USUAL_DAYS };
-    // What is broken now needs an end date, so the clock stands in for the date that a typed estate lacks.
-    let today =
-        acceptances.today.or_else(|| is_broken.then(|| Timestamp::now().to_zoned(TimeZone::UTC).date()));
-    let until = today.map(|today| today.saturating_add(days.days()).to_string());
+    let until = acceptances.today.map(|today| today.saturating_add(days.days()).to_string());
 
     let CauseId { kind, object, server, item } = &cause.id;
     let parts = [("kind", kind.keyword()), ("object", object), ("server", server), ("item", item)];

@@ -8,10 +8,11 @@ use callboard_sim::model::server_object::{Difference, ServerObject};
 use callboard_validator::change::{ClusterDescription, LiveCluster};
 use callboard_validator::check;
 use callboard_validator::import::{ESTATE_FILE_NAME, files_as_imported};
+use callboard_validator::source::today::Today;
 use callboard_validator::words::names::folded;
 
 use super::stored::LoadedPlan;
-use crate::analysis::checkup::accepted::collection_date;
+use crate::analysis::checkup::accepted::day_of;
 use crate::answer::Statement;
 use crate::commands::accepted::Accepted;
 use crate::error::Error;
@@ -102,8 +103,9 @@ impl LoadedPlan {
     pub(super) fn apply_decisions(
         &self,
         export: LiveCluster,
+        today: Today,
     ) -> Result<(LiveCluster, Vec<Statement>), Error> {
-        let mut remarks = self.describe_acceptances(export.estate());
+        let mut remarks = self.describe_acceptances(export.estate(), today);
 
         let planned = self.rehearsed_plan.initial_cluster.estate();
         let unchanged = unchanged_objects_of_secondaries(planned, export.estate());
@@ -137,16 +139,16 @@ impl LoadedPlan {
     }
 
     /// Counts the causes that were accepted with the plan, and warns of each entry that has expired since.
-    fn describe_acceptances(&self, export: &Estate) -> Vec<Statement> {
+    fn describe_acceptances(&self, export: &Estate, today: Today) -> Vec<Statement> {
         let stored = self.regenerated_json.origin.decisions.acceptances.as_ref();
         let Some(stored) = stored.filter(|stored| !stored.causes.is_empty()) else { return Vec::new() };
         let count = count_with_noun(stored.causes.len(), "cause");
         let clause = format!("{count} in {}, as it was when the plan was made", stored.file);
         let mut remarks = vec![Statement::verbatim(LabelV1::Accepted, clause)];
 
-        let today = collection_date(export);
+        let today = day_of(export, today);
         for cause in &stored.causes {
-            if let Some(until) = cause.accepted.to_terms().until.filter(|until| Some(*until) < today) {
+            if let Some(until) = cause.accepted.to_terms().until.filter(|until| *until < today) {
                 let clause = format!("an acceptance expired on {until}: {}", cause.text);
                 remarks.push(Statement::verbatim(LabelV1::Warning, clause));
             }

@@ -8,6 +8,7 @@ use callboard_sim::model::call::short_host_name;
 use callboard_validator::document::keys::Key;
 use callboard_validator::files::{FileNameOrigin, Files, OpenFile, resolve};
 use callboard_validator::import::{self, ChainQuestion, ESTATE_FILE_NAME, ImportError, Options};
+use callboard_validator::source::today::Today;
 
 use crate::analysis::chains::questions::Reply;
 use crate::disk::{DiskFiles, portable_file_name};
@@ -156,5 +157,9 @@ impl Files for WithAnswers<'_> {
 
     fn open(&self, name: &str, origin: FileNameOrigin) -> Result<OpenFile<'_>, String> {
         if name == self.estate { self.read(name).map(OpenFile::from) } else { self.others.open(name, origin) }
+    }
+
+    fn today(&self) -> Option<Today> {
+        self.others.today()
     }
 }

@@ -234,7 +234,8 @@ fn report_on(name: String, options: Options, io: &mut Io<'_>) -> Result<(Row, Fu
     }
 
     let acceptances = lookup::has_folder(&name).then(|| {
-        let mut acceptances = Acceptances::new(lookup::read(&name, io), &estate, options.today);
+        let mut acceptances =
+            Acceptances::new(lookup::read(&name, io), &estate, Some(io.clock.today(options.today)));
         acceptances.cluster.is_ambiguous = options.has_namesake;
         acceptances
     });

@@ -57,7 +57,8 @@ fn read_acceptances(
 ) -> Result<Vec<Option<Acceptances>>, Error> {
     let read = |(estate, report): (&String, &Report)| {
         let model = report.estate.as_deref()?;
-        lookup::has_folder(estate).then(|| Acceptances::new(lookup::read(estate, io), model, today))
+        lookup::has_folder(estate)
+            .then(|| Acceptances::new(lookup::read(estate, io), model, Some(io.clock.today(today))))
     };
     let mut all = Vec::from_iter(estates.iter().zip(reports).map(read));
 

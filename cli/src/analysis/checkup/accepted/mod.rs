@@ -15,10 +15,9 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use callboard_sim::model::estate::Estate;
+use callboard_validator::source::today::Today;
 use callboard_validator::words::names::{folded, same_name};
-use jiff::Timestamp;
 use jiff::civil::Date;
-use jiff::tz::TimeZone;
 
 pub(crate) use self::file::{AcceptedFile, Entry, Level, Location};
 pub(crate) use self::listing::ListedCause;
@@ -80,17 +79,16 @@ pub(crate) struct Acceptances {
     /// `None` if no such file was found.
     pub(crate) file: Option<Arc<AcceptedFile>>,
     pub(crate) cluster: ClusterName,
-    /// The date with which `until` is compared; `None` if expiry cannot be checked.
+    /// The date with which `until` is compared; `None` for the entries that a plan holds.
     pub(crate) today: Option<Date>,
 }
 
 impl Acceptances {
-    /// Without `today`, the collection date counts. The clock never does, so the same files give the same answer.
-    pub(crate) fn new(file: Option<Arc<AcceptedFile>>, estate: &Estate, today: Option<Date>) -> Acceptances {
+    pub(crate) fn new(file: Option<Arc<AcceptedFile>>, estate: &Estate, today: Option<Today>) -> Acceptances {
         Acceptances {
             file,
             cluster: ClusterName::of(estate),
-            today: today.or_else(|| collection_date(estate)),
+            today: today.map(|today| day_of(estate, today)),
         }
     }
 
@@ -103,12 +101,11 @@ impl Acceptances {
     }
 }
 
-/// Returns the UTC date of the newest result in an estate.
-pub(crate) fn collection_date(estate: &Estate) -> Option<Date> {
+/// Returns the day with which the end of an acceptance is compared.
+pub(crate) fn day_of(estate: &Estate, today: Today) -> Date {
     let of_nodes = estate.cluster.nodes.iter().map(|node| &node.read_at);
     let times = of_nodes.chain(estate.replicas.iter().map(|replica| &replica.read_at));
-    let newest = times.flatten().filter_map(|time| time.parse::<Timestamp>().ok()).max()?;
-    Some(newest.to_zoned(TimeZone::UTC).date())
+    today.for_estate(times.filter_map(Option::as_deref))
 }
 
 /// Returns the positions of the clusters that share their name and their file with a cluster of other nodes.
