@@ -47,6 +47,12 @@ pub struct Io<'a> {
     pub answer_file: Option<std::path::PathBuf>,
     /// The source of the present time.
     pub clock: Clock,
+    /// Whether `--force` lets a result replace a file without a copy.
+    #[doc(hidden)]
+    pub is_forced: bool,
+    /// Set by a command whose result may hold a password, so that only its owner can read the file of `--output`.
+    #[doc(hidden)]
+    pub is_result_private: bool,
     /// The notices that wait for the answer. With `None`, each goes to standard error at once.
     #[doc(hidden)]
     pub notices: Option<PendingNotices>,
@@ -82,6 +88,8 @@ impl<'a> Io<'a> {
             shown: Arc::default(),
             answer_file: std::env::var_os("CALLBOARD_ANSWER_HTML").map(Into::into),
             clock: Clock::System,
+            is_forced: false,
+            is_result_private: false,
             notices: None,
             progress: ProgressClock::default(),
         }
@@ -108,6 +116,8 @@ impl<'a> Io<'a> {
             shown: Arc::default(),
             answer_file: None,
             clock: Clock::System,
+            is_forced: false,
+            is_result_private: false,
             notices: None,
             progress: ProgressClock::default(),
         }

@@ -53,12 +53,19 @@ function Test-EveryKill {
     }
 }
 
-# Runs the commands of the check list, forwards and back.
+# Runs the commands of the check list, forwards and back. It leaves those with a password to the plan file.
 function Test-Checklist {
     $forwards, $back = (Get-Content -Raw checklist.md) -split '(?m)^## Rollback steps'
+    $changes = @((Get-Content -Raw plan.json | ConvertFrom-Json).steps.changes | Where-Object { $_.sensitive })
+    $undo = @($changes | Where-Object { $_.undo_by_hand } | ForEach-Object { $_.undo_by_hand.command } | Where-Object { $_ })
+    [array]::Reverse($undo)
+    $secrets = @($changes | ForEach-Object { $_.by_hand.command } | Where-Object { $_ }) + $undo
     foreach ($way in @{ State = 'on-by-hand.state'; Text = $forwards }, @{ State = 'back-by-hand.state'; Text = $forwards + $back }) {
         Open-Cluster $way.State
-        foreach ($block in [regex]::Matches($way.Text, '(?sm)^```powershell\n(.*?)^```')) { $null = Invoke-Expression $block.Groups[1].Value }
+        $next = 0
+        foreach ($block in [regex]::Matches($way.Text, '(?sm)^```powershell\n(.*?)^```|only apply.ps1 and the plan file have it')) {
+            $null = Invoke-Expression $(if ($block.Groups[1].Success) { $block.Groups[1].Value } else { $secrets[$next++] })
+        }
     }
 }
 

@@ -7,6 +7,7 @@ use callboard_sim::sweep::counter_example::CounterExample;
 use callboard_validator::check;
 use callboard_validator::files::{BUILT_IN_FILE_PREFIX, Files};
 use callboard_validator::finding::Severity;
+use callboard_validator::source::today::Today;
 use callboard_validator::written;
 
 use crate::disk::portable_file_name;
@@ -66,6 +67,10 @@ impl Files for FilesWithOverlay<'_> {
     fn read_named(&self, name: &str) -> Result<Vec<u8>, String> {
         if name == self.overlay_name { self.read(name) } else { self.base_files.read_named(name) }
     }
+
+    fn today(&self) -> Option<Today> {
+        self.base_files.today()
+    }
 }
 
 /// Returns the path of `file` relative to `folder`, or an absolute path if that is not possible.
@@ -115,6 +120,7 @@ pub(crate) fn save_all_files(paths: &[PathBuf], texts: &[String], force: bool) -
             bytes: text.clone().into_bytes(),
             expected_old_content: replaces,
             is_named_by_user: true,
+            is_private: false,
         });
     }
     Ok(write_atomically(&files)?)

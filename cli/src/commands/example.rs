@@ -128,5 +128,5 @@ pub(super) fn prepare_new_file(path: PathBuf, bytes: Vec<u8>) -> Result<PendingW
         return Err(refused("it is there already; name another file with -o".to_owned()));
     }
     write::check_writable(&path, true).map_err(refused)?;
-    Ok(PendingWrite { path, bytes, expected_old_content: old, is_named_by_user: true })
+    Ok(PendingWrite { path, bytes, expected_old_content: old, is_named_by_user: true, is_private: false })
 }

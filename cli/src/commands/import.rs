@@ -147,6 +147,7 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
                 bytes: bytes.clone(),
                 expected_old_content: replaces,
                 is_named_by_user: false,
+                is_private: false,
             });
         }
     }

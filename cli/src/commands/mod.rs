@@ -151,11 +151,12 @@ fn read_description(name: String, io: &mut Io<'_>) -> Result<ClusterDescription,
     ClusterDescription::read(io.files.as_ref(), &name).ok_or(Error::NothingToPlay { name })
 }
 
-/// Writes all files into a folder, or none. `replaces` decides whether to overwrite an existing file that has
-/// different content.
+/// Writes all files into a folder, or none. `is_private` names those that may hold a password. `replaces` decides
+/// whether to overwrite an existing file that has different content.
 fn write_files_to_folder(
     folder: &Path,
     files: Vec<(String, Vec<u8>)>,
+    is_private: &dyn Fn(&str) -> bool,
     replaces: fn(&[u8], &[u8]) -> Result<bool, &'static str>,
     io: &mut Io<'_>,
 ) -> Result<(), Error> {
@@ -178,6 +179,7 @@ fn write_files_to_folder(
                 bytes,
                 expected_old_content: existing,
                 is_named_by_user: false,
+                is_private: is_private(&name),
             });
         }
     }

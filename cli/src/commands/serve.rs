@@ -49,7 +49,13 @@ pub(crate) struct Args {
 
 pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     if let Some(folder) = &args.module {
-        write_files_to_folder(folder, module::module_files(), module::may_overwrite_module_file, io)?;
+        write_files_to_folder(
+            folder,
+            module::module_files(),
+            &|_| false,
+            module::may_overwrite_module_file,
+            io,
+        )?;
         let path =
             quote_argument(&portable_file_name(&std::path::absolute(folder.join("FailoverClusters"))?));
         writeln!(
@@ -72,9 +78,11 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         args.state.as_deref(),
     )?;
     if let Some(folder) = &args.export {
+        let export = server.export();
         write_files_to_folder(
             folder,
-            server.export().files().0.into_iter().collect(),
+            export.files().0.into_iter().collect(),
+            &|_| export.may_hold_password(),
             |_, _| Err("an export never replaces an estate: name an empty folder"),
             io,
         )?;

@@ -331,7 +331,7 @@ fn save_scenario(draft: &Draft<'_>, io: &mut Io<'_>) -> Result<bool, Error> {
     let folder = draft.path.parent().unwrap_or(Path::new(""));
     let name = portable_file_name(Path::new(draft.path.file_name().unwrap_or_default()));
     let keep = |_: &[u8], _: &[u8]| Err("it exists already; delete it, or name another file");
-    write_files_to_folder(folder, vec![(name, saved.text.into_bytes())], keep, io)?;
+    write_files_to_folder(folder, vec![(name, saved.text.into_bytes())], &|_| false, keep, io)?;
     Ok(saved.passes)
 }
 

@@ -1,5 +1,6 @@
 //! Reads and writes files on disk, and reads standard input.
 
+pub(crate) mod copies;
 mod names;
 pub(crate) mod repository;
 pub(crate) mod restricted;
@@ -14,6 +15,7 @@ use std::path::{Path, PathBuf};
 use callboard_validator::files::{FileNameOrigin, Files, OpenFile};
 use callboard_validator::finding::ACCEPTED_FILE_NAME;
 use callboard_validator::source::input;
+use callboard_validator::source::today::Today;
 
 pub use names::portable_file_name;
 
@@ -110,6 +112,10 @@ impl Files for CachedInput<'_> {
             .or_insert_with(|| self.inner_reader.read(name))
             .clone()
             .map(OpenFile::from)
+    }
+
+    fn today(&self) -> Option<Today> {
+        self.inner_reader.today()
     }
 }
 

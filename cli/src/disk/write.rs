@@ -24,6 +24,8 @@ pub(crate) struct PendingWrite {
     pub(crate) expected_old_content: Option<Vec<u8>>,
     /// Whether the user named the file directly, as opposed to an estate referring to it.
     pub(crate) is_named_by_user: bool,
+    /// Whether the content may hold a password. On Unix only the owner can then read the file.
+    pub(crate) is_private: bool,
 }
 
 /// The error for a file that could not be written.
@@ -96,6 +98,14 @@ pub(crate) fn write_with_private_file(
     write_atomically(files).inspect_err(|_| drop(fs::remove_file(path)))
 }
 
+/// Creates a file with the owner and permissions of another.
+pub(super) fn create_like(path: &Path, bytes: &[u8], like: &Path) -> Result<(), WriteError> {
+    let write_error = |why| WriteError { path: path.to_owned(), reason: why };
+    let new =
+        write_temp_file(path, NEW_CONTENT_FILE_SUFFIX, bytes, Access::Like(like)).map_err(write_error)?;
+    create_file(new, path).map_err(|error| write_error(describe_io_error(path, &error)))
+}
+
 /// Checks that a file could be written, before expensive work starts. With `force`, the file may already
 /// exist.
 pub(crate) fn check_writable(path: &Path, force: bool) -> Result<(), String> {
@@ -133,13 +143,15 @@ struct CommittedWrite {
 impl StagedWrite {
     fn stage(file: &PendingWrite, needs_backup: bool) -> Result<StagedWrite, String> {
         let Some(before) = &file.expected_old_content else {
-            let new = write_temp_file(&file.path, NEW_CONTENT_FILE_SUFFIX, &file.bytes, None)?;
+            let access = if file.is_private { Access::Private } else { Access::ByUmask };
+            let new = write_temp_file(&file.path, NEW_CONTENT_FILE_SUFFIX, &file.bytes, access)?;
             return Ok(StagedWrite { target: file.path.clone(), new_content: new, backup: None });
         };
         let target = check_replaceable(&file.path, file.is_named_by_user)?;
-        let new = write_temp_file(&target, NEW_CONTENT_FILE_SUFFIX, &file.bytes, Some(&target))?;
+        let access = if file.is_private { Access::Private } else { Access::Like(&target) };
+        let new = write_temp_file(&target, NEW_CONTENT_FILE_SUFFIX, &file.bytes, access)?;
         let old = needs_backup
-            .then(|| write_temp_file(&target, BACKUP_SUFFIX, before, Some(&target)))
+            .then(|| write_temp_file(&target, BACKUP_SUFFIX, before, Access::Like(&target)))
             .transpose()?;
         Ok(StagedWrite { target, new_content: new, backup: old })
     }
@@ -219,21 +231,30 @@ fn read_bytes(path: &Path) -> Result<Vec<u8>, String> {
     fs::read(path).map_err(|error| describe_io_error(path, &error))
 }
 
-/// Creates a temporary file next to `path` with these bytes, and with the owner and permissions of `like`.
+/// Who may use a new file.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Access<'a> {
+    ByUmask,
+    Private,
+    /// It gets the owner and permissions of this file.
+    Like(&'a Path),
+}
+
+/// Creates a temporary file next to `path` with these bytes.
 fn write_temp_file(
     path: &Path,
     suffix: &str,
     bytes: &[u8],
-    like: Option<&Path>,
+    access: Access<'_>,
 ) -> Result<NamedTempFile, String> {
-    let mut file = create_temp_file(path, suffix, like.is_some())?;
+    let mut file = create_temp_file(path, suffix, access != Access::ByUmask)?;
     let write = |file: &mut NamedTempFile| {
         file.write_all(bytes)?;
         // Without the sync, a power failure after the rename can leave an empty file.
         file.as_file().sync_all()
     };
     write(&mut file).map_err(|error| error.to_string())?;
-    if let Some(like) = like {
+    if let Access::Like(like) = access {
         ownership::copy_owner_and_mode(like, file.as_file())?;
     }
     Ok(file)
@@ -487,6 +508,7 @@ mod tests {
             bytes: format!("new {name}").into_bytes(),
             expected_old_content: replaces.map(|text| text.as_bytes().to_vec()),
             is_named_by_user: true,
+            is_private: false,
         };
         let failed = write_atomically(&[new("a", Some("old a")), new("b", None), new("c", Some("old c"))])
             .unwrap_err();

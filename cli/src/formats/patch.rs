@@ -3,6 +3,7 @@
 use std::io::{self, Write};
 use std::path::Path;
 
+use callboard_validator::document::secrets;
 use callboard_validator::suggestion::Corrected;
 use similar::{Algorithm, DiffTag, TextDiff};
 
@@ -20,6 +21,8 @@ pub(crate) enum PatchKind {
     /// A git binary patch, preceded by a readable diff in comments. Used if the file's bytes are not
     /// printable UTF-8.
     Binary,
+    /// A diff with `*` in place of a value that may hold a password, so that it does not apply.
+    Masked,
 }
 
 /// Writes the patch for one corrected file, given the file's bytes before and after the correction.
@@ -30,18 +33,18 @@ pub(crate) fn write_patch(
 ) -> io::Result<PatchKind> {
     let name = repository::path_relative_to(Path::new("."), &file.name).unwrap_or_else(|| file.name.clone());
     if let (Ok(before), Ok(after)) = (str::from_utf8(before), str::from_utf8(after)) {
-        let hunks = unified_hunks(before, after);
+        let (hunks, kind) = unified_hunks(before, after);
         if is_printable(&hunks.replace("\r\n", "\n").replace('\u{feff}', "")) {
             // The `./` prefix works with both `-p0` and `-p1`. A tab terminates a name that contains spaces.
             let start = if Path::new(&name).is_absolute() { "" } else { "./" };
             let end = if name.contains(' ') { "\t" } else { "" };
             let name = quote_git_path(&format!("{start}{name}"));
             write!(out, "--- {name}{end}\n+++ {name}{end}\n{hunks}")?;
-            return Ok(PatchKind::Unified);
+            return Ok(kind);
         }
     }
     writeln!(out, "# {}", quote_git_path(&name))?;
-    for line in unified_hunks(&file.before, &file.after).lines() {
+    for line in unified_hunks(&file.before, &file.after).0.lines() {
         writeln!(out, "# {}", printable_lines(line))?;
     }
     // In a git patch, paths are relative to the repository root.
@@ -61,8 +64,17 @@ pub(crate) fn write_patch(
     Ok(PatchKind::Binary)
 }
 
-fn unified_hunks(before: &str, after: &str) -> String {
-    TextDiff::from_lines(before, after).unified_diff().context_radius(CONTEXT_LINES).to_string()
+/// Shows fewer lines of context if that keeps a password out, and masks it otherwise.
+fn unified_hunks(before: &str, after: &str) -> (String, PatchKind) {
+    let [masked_before, masked_after] = [before, after].map(secrets::mask);
+    let diffs = [TextDiff::from_lines(before, after), TextDiff::from_lines(&*masked_before, &*masked_after)];
+    let with_context =
+        |lines| diffs.each_ref().map(|diff| diff.unified_diff().context_radius(lines).to_string());
+
+    match (1..=CONTEXT_LINES).rev().map(with_context).find(|[plain, masked]| plain == masked) {
+        Some([plain, _]) => (plain, PatchKind::Unified),
+        None => (diffs[1].unified_diff().context_radius(CONTEXT_LINES).to_string(), PatchKind::Masked),
+    }
 }
 
 fn is_printable(text: &str) -> bool {

@@ -47,9 +47,9 @@ pub(crate) struct Action {
     /// The PowerShell, as a person would type it.
     pub(crate) command: Option<String>,
     pub(crate) statements: Vec<SqlActionV1>,
-    /// The command in place of `command`, if it may hold a password.
+    /// Whether `command` is left out, because it may hold a password.
     #[serde(skip)]
-    pub(crate) secret_command: Option<String>,
+    pub(crate) has_secret_command: bool,
     #[serde(skip)]
     pub(crate) menu: Option<String>,
     /// The queries that show the effect of the statements.
@@ -203,7 +203,7 @@ impl Action {
             values: Vec::from_iter((!change.values.is_empty()).then(|| change.describe(is_undo))),
             task: task.map(str::trim).filter(|task| !task.is_empty()).map(str::to_owned),
             command: by_hand.command.clone().filter(|_| !change.is_secret()),
-            secret_command: by_hand.command.clone().filter(|_| change.is_secret()),
+            has_secret_command: by_hand.command.is_some() && change.is_secret(),
             statements: by_hand.statements.clone(),
             menu: by_hand.menu.clone(),
             proofs: sql

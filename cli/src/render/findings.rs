@@ -4,6 +4,7 @@ use std::io::{self, Write};
 use std::ops::Range;
 
 use annotate_snippets::{Annotation, AnnotationKind, Group, Level, Origin, Renderer, Snippet};
+use callboard_validator::document::secrets;
 use callboard_validator::finding::{Finding, Report, Severity};
 use callboard_validator::rules::by_code;
 use callboard_validator::source::{Place, Source};
@@ -105,7 +106,7 @@ fn build_diagnostic<'a>(finding: &'a Finding, report: &'a Report, note: String, 
     let places = snippet_locations(finding);
     for place in places.iter().copied() {
         let source = report.sources.get(place.source);
-        group = match build_snippet(source, finding, &places, place) {
+        group = match build_snippet(source, source.quotable_text(secrets::mask), finding, &places, place) {
             Some(snippet) => group.element(snippet),
             None => group.element(position_without_snippet(source, place)),
         };
@@ -143,6 +144,7 @@ fn position_without_snippet<'a>(source: &'a Source, place: Place) -> Origin<'a> 
 /// Builds the annotated source snippet around `place`; `None` if its lines are empty or too long.
 fn build_snippet<'a>(
     source: &'a Source,
+    masked: &str,
     finding: &'a Finding,
     places: &[Place],
     place: Place,
@@ -159,7 +161,7 @@ fn build_snippet<'a>(
         spans.iter().map(|span| span.start).min()?,
         spans.iter().map(|span| span.end).max()?,
     );
-    let text = source.text.get(whole.clone())?;
+    let text = masked.get(whole.clone())?;
     if text.trim().is_empty() || text.lines().any(|line| line.len() > MAX_SNIPPET_LINE_BYTES) {
         return None;
     }

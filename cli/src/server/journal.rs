@@ -32,7 +32,11 @@ impl RequestJournal {
             .collect();
         let heading = format!("{}\n", json!({ "schema": "serve-state/1", "estate": sha256(&estates) }));
         let open = || {
-            let mut file = File::options().read(true).append(true).create(true).open(path)?;
+            let mut options = File::options();
+            // A request can set a command line with a password.
+            #[cfg(unix)]
+            std::os::unix::fs::OpenOptionsExt::mode(&mut options, 0o600);
+            let mut file = options.read(true).append(true).create(true).open(path)?;
             if !file.metadata()?.is_file() {
                 return Err(io::Error::other("it is not a regular file"));
             }

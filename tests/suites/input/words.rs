@@ -151,7 +151,7 @@ fn with(plain: &str, typed: &str, arguments: &[&str]) -> Said {
 fn one_mistake_is_one_error_with_its_own_cause() {
     const OWNER: &str = "owner-node = \"N1\"";
     for (plain, typed, cause) in [
-        (OWNER, "owner-node = N1", "`owner-node = 'N1'`"),
+        (OWNER, "owner-node = N1", "`owner-node = '...'`"),
         (OWNER, "preferred-owners = [N1, N2]", "each item in quotes"),
         (OWNER, "owner-node = “N1”", "typographic quotes"),
         (OWNER, "owner–node = \"N1\"", "typographic dash"),

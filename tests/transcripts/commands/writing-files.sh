@@ -8,6 +8,7 @@ callboard rules -o prod/last-import.state
 #> [exit 2]
 { seq 100; head -c 100 prod/last-import.state; } > report.txt
 callboard rules -o report.txt; head -1 report.txt
+#> Kept the earlier report.txt as report.txt.old.
 #> Wrote report.txt.
 #> SSIS001  warning  SSIS should run outside the cluster, as Microsoft recommends
 

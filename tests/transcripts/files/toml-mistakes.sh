@@ -28,7 +28,7 @@ advise 'node id = 2'
 #> Fix      join its words with hyphens; if it is a name, put it in quotes
 advise 'name = N1 # the “old” one'
 #> Error    SYN001 estate.toml:1: this value is not a number, so it needs quotes
-#> Fix      put it in quotes: `name = 'N1'`
+#> Fix      put it in quotes: `name = '...'`
 
 ## Lines that end with a carriage return alone are named as the cause
 printf "windows-server = '2019'\r[[node]]\rname = 'N1'\r" > estate.toml

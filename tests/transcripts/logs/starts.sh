@@ -109,10 +109,10 @@ echo '<html>mine</html>' > mine.html
 callboard explain logs -o logs/failover.txt 2>&1 | grep '^error:'
 callboard rules -o logs/failover.txt 2>&1 | grep '^error:'
 callboard import --query -o all-results.txt 2>&1 | grep '^error:'
-callboard explain logs -o mine.html 2>&1 | grep '^error:'
-cat mine.html
+callboard explain logs -o mine.html 2>&1 | grep '^Kept'
+cat mine.html.old
 #> error: cannot write `logs/failover.txt`: it is a log, and a result never replaces that: name another file
 #> error: cannot write `logs/failover.txt`: it is a log, and a result never replaces that: name another file
 #> error: cannot write `all-results.txt`: it is one of the exports, and a result never replaces that: name another file
-#> error: cannot write `mine.html`: it is a file that callboard did not write, and a result never replaces that: name another file
+#> Kept the earlier mine.html as mine.html.old.
 #> <html>mine</html>

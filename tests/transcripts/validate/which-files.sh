@@ -30,11 +30,14 @@ callboard run d | head -4
 ## A result replaces an earlier result or other text, but no estate or scenario, whatever its name
 write_over() { printf '%s\n' "$2" > "$1" && callboard rules --output "$1" | grep . || echo "$1 is replaced"; }
 write_over result.json '{ "estate": "e.toml" }'
+#> Kept the earlier result.json as result.json.old.
 #> Wrote result.json.
 write_over settings.txt "color = 'red'"
+#> Kept the earlier settings.txt as settings.txt.old.
 #> Wrote settings.txt.
 write_over notes.txt "node = 'N1'
 was lost at noon"
+#> Kept the earlier notes.txt as notes.txt.old.
 #> Wrote notes.txt.
 write_over scenario.bak "estate = 'e.toml'"
 #> error: cannot write `scenario.bak`: it describes a cluster, and a result never replaces that: name another file

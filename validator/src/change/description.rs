@@ -350,6 +350,15 @@ impl ClusterDescription {
         list_items(&self.get(Kind::Resource, resource)[Key::DependsOn]).iter().map(list_as_strings).collect()
     }
 
+    /// Whether a resource has a command line or startup parameters.
+    #[doc(hidden)]
+    pub fn may_hold_password(&self) -> bool {
+        let secret_keys = Vec::from_iter(Kind::Resource.keys().filter(|key| key.row().is_secret()));
+        let has_value =
+            |resource: &String| secret_keys.iter().any(|key| !self.value(resource, *key).is_null());
+        self.names(Kind::Resource).iter().any(has_value)
+    }
+
     /// Returns a copy without the possible secrets that a plan to reach the configuration `other` does not
     /// need: unchanged command lines, and registry keys that belong to neither SSIS nor a checkpoint.
     pub fn without_unneeded_secrets(&self, other: &ClusterDescription) -> ClusterDescription {

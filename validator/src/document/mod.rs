@@ -11,6 +11,8 @@ pub mod recorded;
 pub mod replica;
 pub mod scenario;
 #[doc(hidden)]
+pub mod secrets;
+#[doc(hidden)]
 pub mod space;
 pub(crate) mod spelling;
 pub mod values;

@@ -7,6 +7,8 @@ pub mod input;
 pub(crate) mod limits;
 pub mod text;
 #[doc(hidden)]
+pub mod today;
+#[doc(hidden)]
 pub mod xel;
 
 use std::ops::Range;
@@ -104,6 +106,7 @@ pub struct Source {
     pub encoding: Encoding,
     /// The byte offset of each line. Computed lazily, because most files have nothing to report.
     line_starts: OnceLock<Vec<usize>>,
+    quotable_text: OnceLock<String>,
 }
 
 /// A line and column for messages. Both count from 1.
@@ -116,6 +119,12 @@ pub struct Position {
 }
 
 impl Source {
+    /// Returns the text for excerpts, which `mask` makes once.
+    #[doc(hidden)]
+    pub fn quotable_text(&self, mask: fn(&str) -> std::borrow::Cow<'_, str>) -> &str {
+        self.quotable_text.get_or_init(|| mask(&self.text).into_owned())
+    }
+
     /// Converts a byte offset to a line and column. Offsets past the end are clamped.
     pub fn position(&self, byte: usize) -> Position {
         let byte = byte.min(self.text.len());
@@ -144,7 +153,13 @@ impl Sources {
     /// Adds a decoded file with its original encoding, and returns its id.
     pub fn add_decoded(&mut self, name: impl Into<String>, decoded: Decoded) -> SourceId {
         let Decoded { text, encoding } = decoded;
-        self.0.push(Source { name: name.into(), text, encoding, line_starts: OnceLock::new() });
+        self.0.push(Source {
+            name: name.into(),
+            text,
+            encoding,
+            line_starts: OnceLock::new(),
+            quotable_text: OnceLock::new(),
+        });
         SourceId(u32::try_from(self.0.len() - 1).expect("fewer than 2^32 files"))
     }
 

@@ -70,7 +70,8 @@ fn missing_quotes_help(key: &str, value: &str) -> Option<String> {
         None if value.chars().all(|c| c.is_ascii_digit() || c == ',') => {
             "write the number without commas".to_owned()
         }
-        None => format!("put it in quotes: `{key} = '{value}'`"),
+        // The value is not repeated, because it may hold a password.
+        None => format!("put it in quotes: `{key} = '...'`"),
     })
 }
 

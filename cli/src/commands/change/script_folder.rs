@@ -5,7 +5,7 @@ use std::path::Path;
 use super::stored::LoadedPlan;
 use crate::answer::Statement;
 use crate::commands::write_files_to_folder;
-use crate::disk::{portable_file_name, write};
+use crate::disk::{copies, portable_file_name, write};
 use crate::error::Error;
 use crate::inputs;
 use crate::io::Io;
@@ -47,14 +47,14 @@ pub(super) fn write_script(
         let is_free = |suffix: &String| {
             names.iter().all(|name| folder.join(format!("{name}.{suffix}")).symlink_metadata().is_err())
         };
-        let mut suffixes = ["old".to_owned()].into_iter().chain((2..).map(|number| format!("{number}.old")));
-        let suffix = suffixes.find(|one| !is_of_other_release || is_free(one)).unwrap_or_default();
+        let suffix = copies::suffixes().find(|one| !is_of_other_release || is_free(one)).unwrap_or_default();
         for (name, text) in &files {
             kept.extend(back_up_outdated_file(folder, name, &suffix, text, &plan.hash, io)?);
         }
     }
     let files = files.map(|(name, text)| (name.to_owned(), text.into_bytes()));
-    write_files_to_folder(folder, files.into(), check_existing_file_matches, io)?;
+    let is_private = |name: &str| name == CHANGE_SCRIPT_FILE && plan.changes_secret();
+    write_files_to_folder(folder, files.into(), &is_private, check_existing_file_matches, io)?;
     kept.extend(size_note);
     Ok(kept)
 }

@@ -6,11 +6,10 @@ use std::sync::Arc;
 use std::sync::atomic::AtomicBool;
 
 use callboard_sim::model::version::WindowsVersion;
-use callboard_validator::check;
 use callboard_validator::words::releases;
 
-use super::output_name::{format_named_by, save_result};
-use super::overwrite::describe_protected;
+use super::output_name::{format_named_by, save_scanned_result};
+use super::overwrite::{Protected, describes_cluster, is_binary_file};
 use crate::disk::restricted::RestrictedFiles;
 use crate::disk::write::{self, PendingWrite};
 use crate::disk::{STANDARD_INPUT, is_accepted_file, path_from_portable_name, portable_file_name};
@@ -27,6 +26,9 @@ pub(crate) struct FileOptions {
     /// Write the result to this file, as UTF-8; `>` of Windows PowerShell changes the encoding
     #[arg(long, short, global = true, value_name = "FILE")]
     output: Option<PathBuf>,
+    /// Let -o replace a file without keeping it as NAME.old, and `sweep` overwrite its scenarios
+    #[arg(long, global = true)]
+    force: bool,
     /// Begin the result with a byte order mark, which Excel needs to read a CSV file as UTF-8
     // The help of the CSV format names it.
     #[arg(long, global = true, hide = true)]
@@ -58,6 +60,7 @@ impl FileOptions {
         io: &mut Io<'_>,
     ) -> Result<Exit, Error> {
         let clock = io.clock.or_from_environment()?;
+        io.is_forced = self.force;
         let output = self.output.as_deref().filter(|path| *path != Path::new(STANDARD_INPUT));
         let file = output.map(|path| prepare_output_file(path, io)).transpose()?;
         let folder = self.confine_to.as_deref().map(canonical_folder).transpose()?;
@@ -66,7 +69,7 @@ impl FileOptions {
             inner_reader: io.files.as_ref(),
             allowed_folder: folder.clone(),
             output_was_read: &output_was_read,
-
+            today: clock.today(None),
             output_file: output.and_then(|path| path.canonicalize().ok()),
         };
         let mut result = Vec::new();
@@ -91,27 +94,23 @@ impl FileOptions {
             shown: Arc::clone(&io.shown),
             answer_file: None,
             clock,
+            is_forced: self.force,
+            is_result_private: false,
             notices: None,
             progress: progress.clone(),
             windows: self.windows_server.or(io.windows),
             asked: io.asked.as_mut().filter(|_| file.is_none()).map(|input| Box::new(input) as _),
         };
         let done = command(&mut command_io);
+        let is_private = command_io.is_result_private;
         drop(command_io);
         progress.stop();
         // If the command failed without output, an existing result file is kept.
         if let Some(file) =
             file.filter(|_| !matches!(done, Err(_) | Ok(Exit::CouldNot)) || result.len() > bom.len())
         {
-            let old = file.expected_old_content.as_deref().unwrap_or_default();
-            if let Some(what) = describe_protected(&file.path, old, &result, output_was_read.into_inner()) {
-                io.out.write_all(&result)?;
-                let why = format!("it is {what}, and a result never replaces that: name another file");
-                return Err(Error::Unwritable { name: portable_file_name(&file.path), why });
-            }
-
-            let file = PendingWrite { bytes: result, ..file };
-            if let Err(not_written) = save_result(&file, io) {
+            let file = PendingWrite { bytes: result, is_private, ..file };
+            if let Err(not_written) = save_scanned_result(&file, output_was_read.into_inner(), io) {
                 io.out.write_all(&file.bytes)?;
                 return Err(not_written);
             }
@@ -139,24 +138,20 @@ pub(crate) fn prepare_output_file(path: &Path, io: &mut Io<'_>) -> Result<Pendin
     }
     inputs::remove_stale_temp_files([path].into_iter(), io)?;
     write::check_writable(path, true).map_err(refused)?;
+    if !io.is_forced && is_binary_file(path) {
+        return Err(refused(Protected::Binary.describe()));
+    }
     let replaces = write::read_file_to_replace(path, false).map_err(refused)?;
-    if replaces.clone().is_some_and(|bytes| is_state_file(&bytes) || check::describes_cluster(&name, bytes)) {
-        return Err(refused(
-            "it describes a cluster, and a result never replaces that: name another file".to_owned(),
-        ));
+    if replaces.as_ref().is_some_and(|bytes| describes_cluster(path, bytes)) {
+        return Err(refused(Protected::Estate.describe()));
     }
     Ok(PendingWrite {
         path: path.to_owned(),
         bytes: Vec::new(),
         expected_old_content: replaces,
         is_named_by_user: false,
+        is_private: false,
     })
-}
-
-/// Returns true if the bytes are a state file of `serve` or `import`.
-fn is_state_file(bytes: &[u8]) -> bool {
-    let start = String::from_utf8_lossy(&bytes[..bytes.len().min(200)]);
-    [r#""schema":"serve-state/"#, r#""schema":"import-state/"#].iter().any(|sign| start.contains(sign))
 }
 
 fn parse_windows_release(written: &str) -> Result<WindowsVersion, String> {

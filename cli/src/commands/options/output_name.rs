@@ -2,8 +2,9 @@
 
 use std::path::{Path, PathBuf};
 
-use crate::disk::portable_file_name;
+use super::overwrite::Overwrite;
 use crate::disk::write::{self, PendingWrite};
+use crate::disk::{copies, portable_file_name};
 use crate::error::Error;
 use crate::inputs::has_extension;
 use crate::io::Io;
@@ -54,7 +55,13 @@ pub(crate) fn format_named_by(path: &Path) -> Option<&'static str> {
 
 /// Writes a result and says so, with a warning if its name promises another format.
 pub(crate) fn save_result(file: &PendingWrite, io: &mut Io<'_>) -> Result<(), Error> {
+    save_scanned_result(file, false, io)
+}
+
+/// Like [`save_result`]. `was_read` tells whether the command has opened the old file, in a folder of inputs.
+pub(super) fn save_scanned_result(file: &PendingWrite, was_read: bool, io: &mut Io<'_>) -> Result<(), Error> {
     const LONG_ENOUGH: usize = 200;
+    make_room(file, was_read, io)?;
     write::write_atomically(std::slice::from_ref(file))?;
     let name = portable_file_name(&file.path);
     let start = String::from_utf8_lossy(&file.bytes[..file.bytes.len().min(LONG_ENOUGH)]);
@@ -67,6 +74,20 @@ pub(crate) fn save_result(file: &PendingWrite, io: &mut Io<'_>) -> Result<(), Er
         io.notify(NoticeKind::Warning, format!("`{name}` is not {}; {}", kind.name, kind.advice))?;
     }
     Ok(())
+}
+
+/// Keeps a copy of the file that a result is about to replace, or refuses, unless nothing would be lost.
+pub(crate) fn make_room(file: &PendingWrite, was_read: bool, io: &mut Io<'_>) -> Result<(), Error> {
+    let name = portable_file_name(&file.path);
+    let old = file.expected_old_content.as_deref().unwrap_or_default();
+    match Overwrite::decide(&file.path, old, &file.bytes, was_read, io.is_forced) {
+        Overwrite::Replace => Ok(()),
+        Overwrite::Refuse(kind) => Err(Error::Unwritable { name, why: kind.describe() }),
+        Overwrite::KeepCopy => {
+            let copy = portable_file_name(&copies::keep(&file.path, old)?);
+            Ok(io.notify(NoticeKind::Status, format!("Kept the earlier {name} as {copy}."))?)
+        }
+    }
 }
 
 /// Says which files were written: a few by name, the most important first.

@@ -62,6 +62,7 @@ impl RedactionPaths {
             bytes,
             expected_old_content: None,
             is_named_by_user: false,
+            is_private: false,
         };
         let copy: Vec<PendingWrite> = redaction.files.0.into_iter().map(new).collect();
         Ok(write::write_with_private_file(&copy, &self.name_mapping_file, &list)?)

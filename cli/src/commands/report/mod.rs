@@ -19,7 +19,7 @@ use self::targets::Targets;
 use super::change::plan::list_remaining_problems;
 use super::change::stored::LoadedPlan;
 use super::options::files::prepare_output_file;
-use super::options::output_name::save_result;
+use super::options::output_name::{make_room, save_result};
 use super::{accepted, save_files, sweep};
 use crate::answer::fleet::{Earlier, Fleet};
 use crate::cluster_exports::access;
@@ -73,7 +73,8 @@ pub(crate) struct Args {
     /// Exit with 1 if a cluster has one of these
     #[arg(long, value_enum, value_delimiter = ',', value_name = "WHAT")]
     fail_on: Vec<ReportFailOn>,
-    /// Today's date, for the expiry of the entries in callboard-accepted.toml [default: the collection date] and of acknowledgments
+    /// Acknowledgments and accepted causes that ended before this day do not count [default: today, or the export's date
+    /// if that is later]
     #[arg(long, value_name = "YYYY-MM-DD")]
     today: Option<Date>,
     /// Number of threads; the result is the same (default: one per core)
@@ -298,7 +299,10 @@ fn write_report(
 
     let file = PendingWrite { bytes, ..file };
     match outputs.json {
-        Some(json) => save_files(&[file, json], io),
+        Some(json) => {
+            make_room(&file, false, io)?;
+            save_files(&[file, json], io)
+        }
         None => save_result(&file, io),
     }
 }

@@ -10,7 +10,7 @@ use callboard_validator::suggestion::{Corrected, corrected};
 use crate::disk::write::{self, CHANGED_SINCE_READ_ERROR, PendingWrite};
 use crate::disk::{STANDARD_INPUT, canonical_path, path_from_portable_name};
 use crate::error::Error;
-use crate::formats::patch;
+use crate::formats::patch::{self, PatchKind};
 use crate::inputs;
 use crate::io::Io;
 use crate::text::phrases::singular_or_plural;
@@ -54,14 +54,17 @@ pub fn run(reports: &[Report], write: bool, io: &mut Io<'_>) -> Result<(), Error
         } else {
             let before =
                 io.files.read_named(&file.name).unwrap_or_else(|_| encode(&file.before, file.encoding));
-            if patch::write_patch(file, [&before, &encode_like_original(&before, file)?], io.out)?
-                == patch::PatchKind::Binary
-            {
-                writeln!(
+            let name = printable(&file.name);
+            match patch::write_patch(file, [&before, &encode_like_original(&before, file)?], io.out)? {
+                PatchKind::Unified => {}
+                PatchKind::Binary => writeln!(
                     io.err,
-                    "`{}` is not plain UTF-8: `git apply` and `--write` can change it, `patch` can't",
-                    printable(&file.name)
-                )?;
+                    "`{name}` is not plain UTF-8: `git apply` and `--write` can change it, `patch` can't"
+                )?,
+                PatchKind::Masked => writeln!(
+                    io.err,
+                    "the patch masks a value of `{name}` that may hold a password, so only `--write` can apply it"
+                )?,
             }
         }
     }
@@ -107,6 +110,7 @@ fn prepare_corrected_write(file: &Corrected, is_user_named: bool) -> Result<Pend
         bytes: encode_like_original(&before, file)?,
         expected_old_content: Some(before),
         is_named_by_user: is_user_named,
+        is_private: false,
     })
 }
 

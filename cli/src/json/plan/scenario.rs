@@ -17,6 +17,9 @@ pub(crate) struct EmbeddedScenarioV1 {
     /// The owner node of each role in the scenario's own estate. Other roles count as at the start of the plan.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub(crate) owners: BTreeMap<String, String>,
+    /// The role of each listener in the scenario's own estate. Missing if they are those at the start of the plan.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) listeners: Option<BTreeMap<String, String>>,
 }
 
 /// The result of a scenario on the cluster as the plan leaves it.
@@ -45,6 +48,8 @@ pub(crate) struct PlanScenarioV1 {
 #[derive(Clone, Default)]
 pub(crate) struct Baseline {
     pub(crate) owners: BTreeMap<String, String>,
+    /// The listeners that must work, each with its role: before the change, and after it.
+    pub(crate) listeners: [BTreeMap<String, String>; 2],
     /// The objects of the steps that fail even then; `None` until the scenario has run there.
     pub(crate) failed_steps: Option<BTreeSet<String>>,
     /// The failure of the scenario, if one of its roles is down then.

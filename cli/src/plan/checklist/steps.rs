@@ -129,9 +129,13 @@ fn instructions(action: &Action) -> Vec<String> {
             text += &format!("\n{}", sql_block(statement));
         }
     }
-    if let Some(command) = action.command.as_ref().or(action.secret_command.as_ref()) {
+    if let Some(command) = &action.command {
         let lead = if action.menu.is_some() { "Or run" } else { "Run" };
         text += &format!("{separator}{lead}:\n```powershell\n{command}\n```");
+    } else if action.has_secret_command {
+        text += &format!(
+            "{separator}The command may hold a password, so only apply.ps1 and the plan file have it."
+        );
     }
     let proofs = action.proofs.iter().map(|fact| {
         let server = escape_markdown(fact.servers.first().map_or("the primary", String::as_str));

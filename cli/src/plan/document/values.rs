@@ -4,7 +4,7 @@ use std::fmt;
 
 use callboard_validator::change::{Setting, Value, describe_icacls_rights};
 
-use crate::json::plan::{PlanChangeV1, SettingChangeV1};
+use crate::json::plan::{PlanChangeV1, PlanV1, SettingChangeV1};
 
 const HIDDEN: &str = "not shown";
 /// A registry value whose name or text has one of these words is treated like a command line.
@@ -53,6 +53,13 @@ impl fmt::Display for SettingChangeV1 {
 impl SettingChangeV1 {
     pub(crate) fn reversed(&self) -> SettingChangeV1 {
         SettingChangeV1 { what: self.what.clone(), from: self.to.clone(), to: self.from.clone() }
+    }
+}
+
+impl PlanV1 {
+    /// Whether a step sets or restores a value that may hold a password.
+    pub(crate) fn changes_secret(&self) -> bool {
+        self.steps.iter().flat_map(|step| &step.changes).any(PlanChangeV1::is_secret)
     }
 }
 

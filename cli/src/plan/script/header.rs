@@ -150,9 +150,7 @@ fn instructions(action: &Action) -> Vec<String> {
         statements.filter_map(|one| Some(format!("On {}: {};", one.server, one.statement.as_ref()?))),
     );
     lines.extend(action.command.clone());
-    lines.extend(
-        action.secret_command.as_ref().map(|_| "not shown, because it may hold a password".to_owned()),
-    );
+    lines.extend(action.has_secret_command.then(|| "not shown, because it may hold a password".to_owned()));
     lines
 }
 
