@@ -19,6 +19,7 @@ fn assert_script_succeeds(script: &str) {
         .args(["-c", &format!("{START}{script}")])
         .current_dir(&folder)
         .env("CALLBOARD", env!("CARGO_BIN_EXE_callboard"))
+        .env("CALLBOARD_NOW", "2024-01-01T00:00Z")
         .env("ESTATES", concat!(env!("CARGO_MANIFEST_DIR"), "/../scenarios/estates"))
         .output()
         .unwrap();

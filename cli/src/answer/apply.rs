@@ -1,10 +1,13 @@
 //! The answers of `apply` and `gate`.
 
+use jiff::Timestamp;
+
 use super::phrases::plan_reasons::{describe_outages, script_command};
 use super::{Answer, Headline, Priority, Statement};
+use crate::clock::NOW_VARIABLE;
 use crate::json::parts::{CommandV1, LabelV1, PartsV1, StepV1, ToneV1};
 use crate::json::plan::PlanV1;
-use crate::plan::export_age::{ExportAge, Reading};
+use crate::plan::export_age::{ExportAge, Reading, Untimely};
 use crate::plan::script::RELEASE;
 use crate::plan::script::verify::Mismatch;
 use crate::text::count_with_noun;
@@ -25,6 +28,8 @@ pub(crate) enum Applied {
     /// `gate` finds that every step has been made.
     Completed,
     GateClosed,
+    /// The facts that the plan needs could not be read.
+    Unchecked,
     /// The cluster or callboard has changed since the plan was made.
     Stale,
 }
@@ -135,11 +140,15 @@ impl ApplyAnswer {
             Applied::Rehearsed => Headline::new(ToneV1::Good, "READY"),
             Applied::ScriptWritten => Headline::new(ToneV1::Good, "WRITTEN"),
             Applied::Allowed | Applied::Completed => Headline::new(ToneV1::Good, "GO"),
-            Applied::GateClosed => Headline::new(ToneV1::Bad, "REFUSED"),
+            Applied::GateClosed | Applied::Unchecked => Headline::new(ToneV1::Bad, "REFUSED"),
             Applied::Stale => Headline::new(ToneV1::Bad, "STALE"),
         };
         let usual_next_step = match self.applied {
-            Applied::Empty | Applied::Rehearsed | Applied::ScriptWritten | Applied::Completed => None,
+            Applied::Empty
+            | Applied::Rehearsed
+            | Applied::ScriptWritten
+            | Applied::Completed
+            | Applied::Unchecked => None,
             Applied::Allowed => Some("run the plan's script"),
             Applied::GateClosed => Some("fix the problem, and make a new plan"),
             Applied::Stale => Some("do not run it; review the differences, and make a new plan"),
@@ -220,6 +229,23 @@ pub(crate) fn state_export_age(age: &ExportAge<'_>) -> Statement {
         }
     };
     Statement::new(label, clause)
+}
+
+pub(crate) fn state_untimely_export(untimely: &Untimely<'_>) -> Statement {
+    let (reading, span, direction) = match *untimely {
+        Untimely::Old(reading, span) => (reading, span, "ago"),
+        Untimely::Ahead(reading, span) => (reading, span, "ahead of this computer's clock"),
+    };
+    let span = describe_span(span.as_secs().unsigned_abs());
+    Statement::new(LabelV1::Problem, format!("{}, {span} {direction}", describe_reading(reading)))
+}
+
+pub(crate) fn state_fixed_clock(now: Timestamp) -> Statement {
+    let time = now.strftime("%Y-%m-%d %H:%M UTC");
+    Statement::new(
+        LabelV1::Note,
+        format!("the export's age is counted up to {time}, which {NOW_VARIABLE} sets"),
+    )
 }
 
 fn describe_reading(Reading { server, time }: Reading<'_>) -> String {

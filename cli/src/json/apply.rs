@@ -4,6 +4,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::plan::{ClusterIdentityV1, PlanV1};
+use crate::exit::Exit;
 use crate::text::printable;
 
 /// The result of running the change script.
@@ -43,7 +44,7 @@ pub(crate) struct ApplyResultV1 {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(crate) checks: Vec<String>,
     /// The reason why `--backend powershell` started the script without checking today's cluster, such as a failed
-    /// collector. It does not change the exit code.
+    /// collector. That takes `--unchecked`, or a change that has begun.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     cluster_not_checked: Option<String>,
     /// The number of the plan's changes that the script found made when it started.
@@ -98,17 +99,21 @@ impl ApplyResultV1 {
     }
 
     /// Records why today's cluster was not checked, also in the first line, which may be all that a pipeline shows.
-    pub(crate) fn mark_unchecked(&mut self, why: &str) {
+    pub(crate) fn mark_unchecked(&mut self, why: &str, is_by_option: bool) {
         let why = printable(why);
         let end = self.message.find('\n').unwrap_or(self.message.len());
         let period = if self.message[..end].ends_with('.') { "" } else { "." };
-        self.message.insert_str(end, &format!("{period} Today's cluster was not checked: {why}."));
+        let option = if is_by_option { " (--unchecked)" } else { "" };
+        self.message.insert_str(end, &format!("{period} Today's cluster was not checked{option}: {why}."));
         self.cluster_not_checked = Some(why.into_owned());
     }
 
     /// Adds the `refusal` for which the script was told to stop.
     pub(crate) fn explain_stop(&mut self, refusal: ApplyResultV1, advice: Option<String>) {
         self.differences = refusal.differences;
+        if refusal.exit == u32::from(Exit::CouldNot.code()) {
+            self.exit = refusal.exit;
+        }
         for line in [refusal.message].into_iter().chain(advice) {
             self.message.extend(["\n", &line]);
         }

@@ -1,9 +1,14 @@
-//! Compares when an export was read with when the estate of a plan was. Only times that both record count, never
-//! the clock or the date of a file.
+//! Compares when an export was read with when the estate of a plan was, and with the present. Only the times that an
+//! export records count, never the date of a file.
 
 use callboard_sim::model::estate::Estate;
 use callboard_validator::words::names::same_name;
-use jiff::Timestamp;
+use jiff::{SignedDuration, Timestamp};
+
+use crate::clock::Clock;
+
+/// Clocks and time zones are often a little wrong.
+const MAX_TIME_AHEAD: SignedDuration = SignedDuration::from_hours(24);
 
 /// The time at which one server was read.
 #[derive(Clone, Copy)]
@@ -49,5 +54,27 @@ impl<'a> ExportAge<'a> {
 
     pub(crate) fn is_older_than_plan(&self) -> bool {
         matches!(self, ExportAge::Compared(_, ..0))
+    }
+}
+
+/// A part of an export that cannot show the cluster of today, with its distance from the present.
+pub(crate) enum Untimely<'a> {
+    Old(Reading<'a>, SignedDuration),
+    Ahead(Reading<'a>, SignedDuration),
+}
+
+impl<'a> Untimely<'a> {
+    /// A fixed clock may lie before the export on purpose.
+    pub(crate) fn find(export: &'a Estate, clock: Clock, max_age: SignedDuration) -> Option<Untimely<'a>> {
+        let now = clock.now();
+        let oldest = readings(export).min_by_key(|one| one.time)?;
+        let newest = readings(export).max_by_key(|one| one.time)?;
+        let (age, lead) = (now.duration_since(oldest.time), newest.time.duration_since(now));
+
+        if age > max_age {
+            Some(Untimely::Old(oldest, age))
+        } else {
+            (lead > MAX_TIME_AHEAD && clock == Clock::System).then_some(Untimely::Ahead(newest, lead))
+        }
     }
 }

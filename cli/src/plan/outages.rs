@@ -115,7 +115,7 @@ pub(crate) fn hold(
     let role = &export.groups[outage.role(export)?].name;
     let step = |number: usize| &plan.steps[number - 1].step;
     let (made, left): (Vec<usize>, Vec<usize>) =
-        held_steps(plan, document, StopCause::Scenario).into_iter().partition(|number| *number <= done);
+        held_steps(plan, document, StopCause::Unproved).into_iter().partition(|number| *number <= done);
 
     let has_disrupted_role = made.iter().map(|number| step(*number)).any(|step| {
         step.cluster_before().owner(role) != step.cluster_after().owner(role)

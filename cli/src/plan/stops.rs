@@ -10,8 +10,8 @@ use crate::json::plan::PlanV1;
 /// The reason to stop a run.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum StopCause {
-    /// Only a scenario fails.
-    Scenario,
+    /// Only a scenario fails, or the evidence does not suffice.
+    Unproved,
     /// The cluster has changed, or has a problem that affects the steps.
     Cluster,
 }
@@ -28,7 +28,7 @@ pub(crate) fn held_steps(plan: &Plan, document: &PlanV1, cause: StopCause) -> Ve
         let stops = changes().any(|one| sets_state(one, [&Value::OFFLINE, &Value::STOPPED]));
         let disrupts = stops || changes().any(moves_roles) || !restores && !step.interrupts.is_empty();
         let is_held = match cause {
-            StopCause::Scenario => disrupts && !step.is_on_way_back,
+            StopCause::Unproved => disrupts && !step.is_on_way_back,
             StopCause::Cluster => disrupts || !restores && !step.is_on_way_back,
         };
         // An outage that the plan has begun ends only if the plan goes on.

@@ -61,14 +61,12 @@ fn what_does_not_affect_the_plan_lets_it_go() {
 }
 
 #[test]
-fn a_new_warning_and_a_fact_that_the_export_lacks_are_shown_with_the_go() {
+fn a_new_warning_is_shown_with_the_go_and_a_fact_that_the_export_lacks_is_refused() {
     let change = failover("", "");
-    for (keys, words) in
-        [("lacks-clr = ['Orders']", "CLR is disabled on N2"), ("compared = []", "Not checked")]
-    {
-        let said = gate(&change, "", &flaws::group(keys, ""));
-        assert!(said.code == 0 && said.out.contains(words), "{said:?}");
-    }
+    let said = gate(&change, "", &flaws::group("lacks-clr = ['Orders']", ""));
+    assert!(said.code == 0 && said.out.contains("CLR is disabled on N2"), "{said:?}");
+    let said = gate(&change, "", &flaws::group("compared = []", ""));
+    assert!(said.code == 2 && said.err.contains("whether Orders still works on N2"), "{said:?}");
 }
 
 #[test]

@@ -100,8 +100,10 @@ fn the_gate_takes_only_the_script_of_the_plan_with_or_without_a_signature() {
             "{}",
             refused.err
         );
-        let warned = gate("");
-        assert!(warned.code == 0 && warned.out.contains(why), "{}", warned.out);
+        let beside = gate("");
+        let is_edit = ["was edited", "states no release"].contains(&why);
+        let (code, text) = if is_edit { (2, &beside.err) } else { (0, &beside.out) };
+        assert!(beside.code == code && text.contains(why), "{beside:?}");
         change.run("apply @plan.json --backend script");
         assert_eq!(change.read("apply.ps1") == script, is_replaced, "{why}");
     }

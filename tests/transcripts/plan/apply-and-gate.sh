@@ -130,18 +130,27 @@ callboard plan shipped:m2w --change patch --update KB1 -o plan.json > /dev/null
 printf '%s\n' '#!/bin/sh' 'case "$*" in *" -All "*) echo "Access is denied." ;; *) echo "started with $*" >&2 ;; esac' > powershell
 chmod +x powershell
 run() { callboard apply plan.json --backend powershell --powershell ./powershell "$@"; }
-run
+run --yes; ls apply.ps1
+#> REFUSED  today's cluster could not be checked
+#>
+#> Problem  the collector failed (Access is denied.)
+#>
+#> Next     run collect.ps1 yourself, signed if this server requires that, and pass its file with --current; to go on without a check, add --unchecked
+#> The plan was simulated again; your cluster was not touched.
+#> [exit 2]
+#> ls: cannot access 'apply.ps1': No such file or directory
+run --unchecked
 #> Warning: the collector failed (Access is denied.), so today's cluster was not checked.
-#> To check it, run collect.ps1 -All yourself, signed if this server requires that, and pass its file with --current.
+#> To check it, run collect.ps1 yourself, signed if this server requires that, and pass its file with --current.
 #> Wrote apply.ps1, checklist.md and ansible.yml.
 #> error: nothing was changed: nobody is here to agree; add --yes, or preview with --what-if
 #> [exit 2]
-run --yes --step
+run --yes --step --unchecked
 #> Warning: the collector failed (Access is denied.), so today's cluster was not checked.
-#> To check it, run collect.ps1 -All yourself, signed if this server requires that, and pass its file with --current.
-#> PowerShell ended (exit status: 0) without a result for this plan, so it is unknown what was changed. Today's cluster was not checked: the collector failed (Access is denied.).
+#> To check it, run collect.ps1 yourself, signed if this server requires that, and pass its file with --current.
+#> PowerShell ended (exit status: 0) without a result for this plan, so it is unknown what was changed. Today's cluster was not checked (--unchecked): the collector failed (Access is denied.).
 #> Run the same command with --what-if: it shows how far the plan has come.
-#> started with -NoProfile -NonInteractive -File FOLDER/apply.ps1 -Json -Step
+#> started with -NoProfile -NonInteractive -File FOLDER/apply.ps1 -Json -Step -Unchecked
 #> [exit 1]
 run --what-if --undo | grep started
 #> started with -NoProfile -NonInteractive -File FOLDER/apply.ps1 -Json -WhatIf -Undo
@@ -151,7 +160,7 @@ callboard plan shipped:m2w --change patch --update KB1 -o plan.json > /dev/null
 callboard apply plan.json --format json > rehearsed.json
 printf '%s\n' '#!/bin/sh' 'cat result.json' > powershell
 chmod +x powershell
-run() { callboard apply plan.json --backend powershell --powershell ./powershell --format json "$@"; }
+run() { callboard apply plan.json --backend powershell --powershell ./powershell --unchecked --format json "$@"; }
 sed 's/"plan": "/&0/' rehearsed.json > result.json
 run --yes | grep -m 3 -E '"(exit|changed|outcome)"'
 #>   "exit": 1,
@@ -168,11 +177,11 @@ callboard apply plan.json --format json |
     sed -E 's/"message": .*/"message": "Nothing was changed.",/; 0,/"after": \[\]/s//"after": ["Node N2: Paused"]/' > result.json
 printf '%s\n' '#!/bin/sh' 'case "$*" in *-Json*) cat result.json ;; esac' > powershell
 chmod +x powershell
-callboard apply plan.json --backend powershell --powershell ./powershell --what-if
+callboard apply plan.json --backend powershell --powershell ./powershell --unchecked --what-if
 #> Warning: the collector failed without a message, so today's cluster was not checked.
-#> To check it, run collect.ps1 -All yourself, signed if this server requires that, and pass its file with --current.
+#> To check it, run collect.ps1 yourself, signed if this server requires that, and pass its file with --current.
 #> Wrote apply.ps1, checklist.md and ansible.yml.
-#> Nothing was changed. Today's cluster was not checked: the collector failed without a message.
+#> Nothing was changed. Today's cluster was not checked (--unchecked): the collector failed without a message.
 #> Step 1, preview: Drain N2
 #>   Node N2: Up -> Paused
 

@@ -4,7 +4,12 @@
 pair; callboard what-if pair.toml lose N1 --save-scenario s.toml > /dev/null
 callboard plan pair.toml moved.toml --scenarios s.toml -o plan.json > /dev/null
 printf '%s\n' '#!/bin/sh' 'case "$*" in *" -All "*) exec tail -f /dev/null ;; *) touch started ;; esac' > powershell; chmod +x powershell
-callboard apply plan.json --backend powershell --powershell ./powershell --collect-timeout 1 --yes --format json | grep scenario; ls started
+callboard apply plan.json --backend powershell --powershell ./powershell --collect-timeout 1 --yes | labelled Verdict Problem Exit; ls started
+#> REFUSED  today's cluster could not be checked
+#> Problem  the collector timed out after 1 s (--collect-timeout)
+#> [exit 2]
+#> ls: cannot access 'started': No such file or directory
+callboard apply plan.json --backend powershell --powershell ./powershell --collect-timeout 1 --yes --unchecked --format json | grep scenario; ls started
 #> Warning: the collector timed out after 1 s (--collect-timeout), so today's cluster was not checked, and the plan's scenarios did not run on it.
 #>     "Warning: the collector timed out after 1 s (--collect-timeout), so today's cluster was not checked, and the plan's scenarios did not run on it.",
 #> started

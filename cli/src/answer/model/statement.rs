@@ -363,6 +363,10 @@ impl Statement {
     pub(super) fn repeats(&self, earlier: &Statement) -> bool {
         self.subject != Subject::Question && self.label == earlier.label && self.subject == earlier.subject
     }
+
+    pub(crate) fn with_label(self, label: LabelV1) -> Statement {
+        Statement { label, ..self }
+    }
 }
 
 impl StepV1 {

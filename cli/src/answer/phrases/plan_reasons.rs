@@ -2,6 +2,8 @@
 
 use std::collections::BTreeSet;
 
+use callboard_validator::change::{Key, Setting};
+
 use crate::answer::{Halves, Statement, Subject};
 use crate::json::checkup::ProblemV1;
 use crate::json::parts::{CommandV1, LabelV1};
@@ -13,6 +15,10 @@ use crate::text::phrases::{quote_argument, rough_duration, singular_or_plural};
 impl SafetyCheckProblemV1 {
     pub(crate) fn is_about_scenario(&self) -> bool {
         self.kind.starts_with("scenario")
+    }
+
+    pub(crate) fn is_about_unread_replicas(&self) -> bool {
+        self.kind == "unread" && self.objects == [Setting::from_key("", Key::Replicas).to_string()]
     }
 
     /// Returns the reason against a plan as a problem, with its cause on a line of its own if it has one.

@@ -4,6 +4,7 @@ use std::path::{Path, PathBuf};
 
 use clap::ValueEnum;
 
+use super::evidence::EvidenceOptions;
 use super::powershell;
 use super::real_run::RealRun;
 use super::script_folder::{CHANGE_SCRIPT_FILE, suggest_free_folder, write_script};
@@ -42,6 +43,8 @@ pub(crate) struct Args {
     /// First rehearse the remaining steps from this fresh export. Without it, `--backend powershell` collects one
     #[arg(long, value_name = "EXPORT")]
     current: Option<PathBuf>,
+    #[command(flatten)]
+    evidence: EvidenceOptions,
     /// Output format
     #[arg(long, value_enum, default_value_t)]
     format: Format,
@@ -91,6 +94,7 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
             stored: &mut stored,
             folder: args.folder(),
             current: args.current.as_deref(),
+            evidence: args.evidence,
             options: &args.switches,
         }
         .run(io)?
@@ -153,11 +157,12 @@ fn run_offline(
     io: &mut Io<'_>,
 ) -> Result<(ApplyResultV1, Option<ApplyAnswer>), Error> {
     let plan = &stored.regenerated_json;
-    let Progress { done, unseen, remarks, reservation } =
-        match stored.check_runnable(args.current.as_deref(), io)? {
-            Ok(progress) => progress,
-            Err(refusal) => return Ok((refusal.to_json(plan), Some(refusal.answer))),
-        };
+    let Progress { done, unseen, remarks, reservation, .. } = match stored
+        .check_runnable(args.current.as_deref().map(|export| args.evidence.for_given(export)), io)?
+    {
+        Ok(progress) => progress,
+        Err(refusal) => return Ok((refusal.to_json(plan), Some(refusal.answer))),
+    };
     let answer = if plan.steps.is_empty() {
         ApplyAnswer::new(Applied::Empty, "nothing to do: the plan has no steps")
     } else if args.backend == ApplyBackend::Rehearse {

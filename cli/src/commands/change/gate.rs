@@ -2,6 +2,7 @@
 
 use std::path::PathBuf;
 
+use super::evidence::{EvidenceOptions, Lack};
 use super::script_folder::CHANGE_SCRIPT_FILE;
 use super::stored::{LoadedPlan, Progress};
 use crate::answer::apply::{Applied, ApplyAnswer, describe_script_mismatch};
@@ -12,7 +13,8 @@ use crate::error::Error;
 use crate::exit::Exit;
 use crate::io::Io;
 use crate::json::parts::LabelV1;
-use crate::plan::script::{render_script, verify};
+use crate::plan::script::render_script;
+use crate::plan::script::verify::{self, Mismatch};
 use crate::render::layout::LayoutWriter;
 use crate::render::parts::Detail;
 use crate::text::{printable, printable_lines, sha256};
@@ -35,39 +37,62 @@ pub(crate) struct Args {
     /// A fresh export of the cluster, taken before, during or after the change
     #[arg(long, value_name = "EXPORT")]
     current: PathBuf,
-    /// Refuse unless this is the plan's apply.ps1, unedited. It may be signed
+    /// Refuse unless this is the plan's apply.ps1, byte for byte. It may be signed [default: refuse an edited
+    /// apply.ps1 beside the plan]
     #[arg(long, value_name = "FILE")]
     script: Option<PathBuf>,
+    #[command(flatten)]
+    evidence: EvidenceOptions,
 }
 
-/// Checks the script of `--script`, or else the one beside the plan. Returns a remark, or the reason to refuse.
-fn check_script(args: &Args, stored: &LoadedPlan, io: &Io<'_>) -> Result<Option<Statement>, ApplyAnswer> {
+/// Checks the script of `--script`, or else the one beside the plan. Returns remarks, or the reason to refuse.
+fn check_script(
+    args: &Args,
+    stored: &LoadedPlan,
+    done: usize,
+    io: &Io<'_>,
+) -> Result<Vec<Statement>, ApplyAnswer> {
     let is_required = args.script.is_some();
     let beside = args.plan.with_file_name(CHANGE_SCRIPT_FILE);
     if !is_required && !beside.is_file() {
-        return Ok(None);
+        return Ok(Vec::new());
     }
     let name = portable_file_name(args.script.as_ref().unwrap_or(&beside));
     let script = render_script(&stored.regenerated_json);
-    let checked = inputs::read_file_bytes(&name, io).map_err(|error| error.to_string()).and_then(|file| {
-        verify::compare(&file, &script)
-            .map_err(|why| describe_script_mismatch(&why, &name, &stored.file_name))
-    });
-    match checked {
-        Ok(()) => Ok(is_required.then(|| {
-            let checksum = sha256(script.as_bytes());
-            Statement::new(
-                LabelV1::Note,
-                format!("the script {name} matches the plan; unsigned, its SHA-256 is {checksum}"),
-            )
-        })),
-        Err(why) if is_required => {
-            Err(ApplyAnswer::new(Applied::GateClosed, "the script is not the approved one").with([
-                Statement::new(LabelV1::Problem, why),
-                Statement::next(Priority::Proceed, "write the script again, and repeat this test"),
-            ]))
-        }
-        Err(why) => Ok(Some(Statement::new(LabelV1::Warning, why))),
+    let (why, is_edited) =
+        match inputs::read_file_bytes(&name, io).map(|file| verify::compare(&file, &script)) {
+            Ok(Ok(())) => {
+                let checksum = sha256(script.as_bytes());
+                let note = format!("the script {name} matches the plan; unsigned, its SHA-256 is {checksum}");
+                return Ok(Vec::from_iter(is_required.then(|| Statement::new(LabelV1::Note, note))));
+            }
+            Ok(Err(mismatch)) => {
+                (describe_script_mismatch(&mismatch, &name, &stored.file_name), is_edit(&mismatch, stored))
+            }
+            Err(unreadable) => (unreadable.to_string(), true),
+        };
+
+    let lack = Lack {
+        applied: Applied::GateClosed,
+        clause: "the script is not the approved one",
+        problems: vec![Statement::new(LabelV1::Problem, &why)],
+        advice: Statement::next(Priority::Proceed, "write the script again, and repeat this test"),
+    };
+    if is_required {
+        Err(ApplyAnswer::new(lack.applied, lack.clause).with(lack.problems).with([lack.advice]))
+    } else if is_edited {
+        stored.hold_for(lack, done).map_err(|refusal| refusal.answer)
+    } else {
+        Ok(vec![Statement::new(LabelV1::Warning, why)])
+    }
+}
+
+fn is_edit(mismatch: &Mismatch, stored: &LoadedPlan) -> bool {
+    match mismatch {
+        Mismatch::Edited { .. } | Mismatch::Commented { .. } => true,
+        // A script is never older than its plan.
+        Mismatch::OtherRelease(None) => !stored.is_from_other_version(),
+        Mismatch::OtherRelease(Some(_)) | Mismatch::OtherPlan | Mismatch::Reencoded => false,
     }
 }
 
@@ -75,7 +100,9 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let stored = LoadedPlan::load(&args.plan, io)?;
     // The error does not reveal the right hash, which must come from the approver.
     let verdict = match args.approved.trim().eq_ignore_ascii_case(&stored.regenerated_json.hash) {
-        true => stored.check_runnable(Some(&args.current), io)?.map_err(|refusal| refusal.answer),
+        true => stored
+            .check_runnable(Some(args.evidence.for_given(&args.current)), io)?
+            .map_err(|refusal| refusal.answer),
         false => Err(ApplyAnswer::new(Applied::GateClosed, "the approved hash does not match this plan")
             .with([
                 Statement::new(
@@ -85,14 +112,14 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
                 Statement::next(Priority::Proceed, "use the approved plan, or have this one reviewed"),
             ])),
     };
-    match verdict.and_then(|progress| Ok((progress, check_script(args, &stored, io)?))) {
-        Ok((Progress { done, unseen, remarks, reservation }, script_remark)) => {
+    match verdict.and_then(|progress| Ok((check_script(args, &stored, progress.done, io)?, progress))) {
+        Ok((script_remarks, Progress { done, unseen, remarks, reservation, .. })) => {
             let has_steps_left = done < stored.regenerated_json.steps.len();
             let applied = if has_steps_left { Applied::Allowed } else { Applied::Completed };
             let answer =
                 ApplyAnswer::new(applied, describe_position(&stored.regenerated_json, done, &unseen))
                     .with_reservation(&reservation)
-                    .with(script_remark)
+                    .with(script_remarks)
                     .with(remarks)
                     .with(stored.describe_new_risks());
             let parts = answer.to_parts(&stored.regenerated_json);

@@ -5,6 +5,7 @@
 pub(crate) mod apply;
 mod collector;
 mod decisions;
+mod evidence;
 pub(crate) mod gate;
 mod outages;
 pub(crate) mod plan;

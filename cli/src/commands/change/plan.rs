@@ -34,7 +34,7 @@ use crate::json::answer::{AnswerV1, WithAnswer};
 use crate::json::parts::PartsV1;
 use crate::json::plan::PlanV1;
 use crate::json::plan::decisions::DecisionsV1;
-use crate::json::plan::{DrTestV1, EmbeddedEstateV1, PlanInputsV1, SsisChangeV1};
+use crate::json::plan::{DrTestV1, EmbeddedEstateV1, PlanInputsV1, ScenarioResultV1, SsisChangeV1};
 use crate::json::write_json;
 use crate::plan::checklist::render_checklist;
 use crate::plan::outcome::split_by_blocking;
@@ -98,6 +98,9 @@ pub(crate) struct Args {
     /// every output
     #[arg(long = "override", value_name = "REASON", value_parser = parse_override_reason)]
     overridden: Option<String>,
+    /// Allow a patch although the replicas of an availability group were not collected
+    #[arg(long)]
+    unchecked: bool,
     /// Output format [default: text; for -o NAME.html, html; for -o NAME.json, the plan in the file and text
     /// on the screen]
     #[arg(long, value_enum)]
@@ -178,6 +181,10 @@ impl Args {
             && self.change != Some(PredefinedChange::Patch)
         {
             "--update and --since go with --change patch"
+        } else if self.unchecked
+            && (self.desired.is_some() || self.change.is_some_and(|one| one != PredefinedChange::Patch))
+        {
+            "--unchecked goes with --change patch"
         } else if (self.to.is_some() || !self.roles.is_empty())
             && self.change != Some(PredefinedChange::DrTest)
         {
@@ -216,6 +223,7 @@ impl Args {
         for (option, value) in options {
             words.extend(value.into_iter().flat_map(|value| [option.to_owned(), value]));
         }
+        words.extend(self.unchecked.then(|| "--unchecked".to_owned()));
         Vec::from_iter(words.iter().map(|word| quote_argument(word))).join(" ")
     }
 
@@ -254,10 +262,17 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     };
     // A stored plan keeps its own, unless others are given.
     if !args.scenarios.is_empty() {
-        origin.scenarios = guard::embed(&args.scenarios, io)?;
+        origin.scenarios = guard::embed(&args.scenarios, &origin.current, io)?;
     }
     let progress = ProgressLine::start("rehearsing", &io.progress);
     let plan = guard::build_guarded_plan(&origin)?;
+    let results = &plan.safety_gate.scenarios;
+    if !args.scenarios.is_empty() && results.iter().all(|one| one.result == ScenarioResultV1::Untested) {
+        return Err(Error::NothingFound {
+            name: portable_file_name(&args.scenarios[0]),
+            what: "expectation",
+        });
+    }
     let mut document = PlanV1::from_plan(&plan, origin, PLAN_WORDING);
     let estate_name =
         (args.change.is_some() || args.desired.is_some()).then(|| portable_file_name(&args.current));
@@ -293,12 +308,16 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
             io,
         )
     };
+    let is_private = document.changes_secret() || document.origin.quotes_secret();
     if let Some(PlanFormat::Checklist | PlanFormat::Html) = args.format {
         render::parts::announce_verdict(&answer.parts, io)?;
     }
     match args.format.unwrap_or(PlanFormat::Text) {
         PlanFormat::Text => show(AnswerFormat::Text, io)?,
-        PlanFormat::Json => show(AnswerFormat::Json, io)?,
+        PlanFormat::Json => {
+            io.is_result_private = is_private;
+            show(AnswerFormat::Json, io)?;
+        }
         PlanFormat::Brief => show(AnswerFormat::Brief, io)?,
         PlanFormat::Checklist => io.out.write_all(render_checklist(&document).as_bytes())?,
         PlanFormat::Html => {
@@ -310,7 +329,7 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         // No hash covers the parts, so the file that people approve must not have them.
         let answer = AnswerV1 { parts: PartsV1::default(), ..answer };
         write_json(&WithAnswer { answer: Some(&answer), result: &document }, &mut file.bytes)?;
-        save_result(&file, io)?;
+        save_result(&PendingWrite { is_private, ..file }, io)?;
     }
     Ok(if document.gate.open { Exit::Ok } else { Exit::Failed })
 }
@@ -369,7 +388,7 @@ pub(in crate::commands) fn list_remaining_problems(
 /// Reviews a checkup with the entries that a plan holds. They had not expired when the plan was made.
 fn review_with(decisions: &DecisionsV1, checkup: &Checkup) -> Review {
     let file = decisions.acceptances.as_ref().map(|stored| Arc::new(stored.to_file()));
-    Review::new(checkup, Acceptances { today: None, ..Acceptances::new(file, &checkup.exam.estate, None) })
+    Review::new(checkup, Acceptances::new(file, &checkup.exam.estate, None))
 }
 
 /// The cluster that a plan starts from.
@@ -420,6 +439,7 @@ fn read_plan_inputs(args: &Args, io: &mut Io<'_>) -> Result<Option<PlanInputsV1>
         renames: args.renames.clone(),
         update: args.update.clone(),
         overridden: args.overridden.clone(),
+        unchecked: args.unchecked,
         problems: None,
         sets_modes_by_node: is_patch,
         orders_groups_by_work: GroupOrder::for_new_plan(&current) == GroupOrder::ByWork,
@@ -450,7 +470,8 @@ fn find_cures(args: &Args, io: &mut Io<'_>) -> Result<PlanInputsV1, Error> {
         Checkup::new(&estate, &report.findings, Known::default(), || Some(current.clone()), &io.stop);
 
     // The search for cures can uncover further causes, which `report` has offered to accept too.
-    let review = Review::new(&checkup, Acceptances::new(lookup::read(&name, io), &estate, None));
+    let acceptances = Acceptances::new(lookup::read(&name, io), &estate, Some(io.clock.today(None)));
+    let review = Review::new(&checkup, acceptances);
     decisions.acceptances =
         decisions.acceptances.and_then(|_| answer::checkup::accepted::describe(&checkup, &review));
     let checkup = review.to_fix(checkup, &current, &io.stop);
@@ -525,6 +546,7 @@ fn read_stored_plan_inputs(args: &Args, io: &mut Io<'_>) -> Result<PlanInputsV1,
     match stored {
         Ok((_, Ok(file))) => Ok(PlanInputsV1 {
             overridden: args.overridden.clone(),
+            unchecked: args.unchecked && file.origin.desired.is_none(),
             has_defaults_of_2022: file.origin.desired.is_some(),
             keeps_unread: file.origin.desired.is_some(),
             copies_packages: file.origin.desires_ssis(),

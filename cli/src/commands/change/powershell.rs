@@ -40,7 +40,7 @@ pub(super) struct ScriptOptions {
     /// The PowerShell program to start
     #[arg(long, value_name = "PROGRAM", default_value = "powershell.exe")]
     powershell: PathBuf,
-    /// How long to wait for the collector, before going on without an export
+    /// How long to wait for the collector before giving up
     #[arg(long, value_name = "SECONDS", default_value_t = 600, value_parser = clap::value_parser!(u64).range(1..))]
     pub(super) collect_timeout: u64,
 }
@@ -81,9 +81,10 @@ pub(super) fn run_change_script(
     plan: &PlanV1,
     switches: &ScriptOptions,
     held: &[usize],
+    is_unchecked: bool,
 ) -> Result<ApplyResultV1, Error> {
     let mut command = switches.command_for(script)?;
-    command.arg("-Json").args(switches.script_switches());
+    command.arg("-Json").args(switches.script_switches()).args(is_unchecked.then_some("-Unchecked"));
     if !held.is_empty() {
         command.arg("-StopBefore").arg(Vec::from_iter(held.iter().map(usize::to_string)).join(","));
     }

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use callboard_sim::impact::cause::{CauseId, CauseKind};
 use callboard_validator::change::{LiveCluster, Setting, Value};
 
+use super::evidence::{Evidence, Lack};
 use super::stored::{LoadedPlan, PASSWORD_PLACEHOLDER, Progress, Refusal};
 use crate::answer::apply::{Applied, ApplyAnswer};
 use crate::answer::phrases::origin::new_import_warnings;
@@ -29,6 +30,7 @@ impl LoadedPlan {
         &self,
         export: &LiveCluster,
         pending_restarts: &[String],
+        evidence: Evidence<'_>,
     ) -> Result<Result<Progress, Refusal>, Error> {
         let plan = &self.rehearsed_plan;
         let position = position::locate(plan, export);
@@ -40,7 +42,7 @@ impl LoadedPlan {
             let next = Statement::next(Priority::Proceed, format!("restart {node}, and export again"));
             Refusal::stale(format!("the plan relies on {node}, which has a restart pending"), [next])
         } else {
-            return self.rehearse_rest(&position, export);
+            return self.rehearse_rest(&position, export, evidence);
         };
         // Whoever mends that should not learn of the next problem only from the next export.
         let told = BTreeSet::from_iter(position.mismatches.iter().flat_map(causes_of_mismatch));
@@ -52,6 +54,7 @@ impl LoadedPlan {
         &self,
         position: &Position<'_>,
         export: &LiveCluster,
+        evidence: Evidence<'_>,
     ) -> Result<Result<Progress, Refusal>, Error> {
         let done = position.done;
         let recheck = Recheck::of(&self.rehearsed_plan, position, export)?;
@@ -73,10 +76,11 @@ impl LoadedPlan {
             let unseen = UnseenWork::find(&self.rehearsed_plan, position, export);
             remarks.extend(state_unseen_work(&self.regenerated_json, done, &unseen));
             remarks.extend(tests.remarks);
-            remarks.extend(
-                texts.unchecked.into_iter().map(|phrase| Statement::new(LabelV1::NotChecked, phrase)),
-            );
-            return Ok(Ok(Progress { done, unseen, remarks, reservation: outages.reservation }));
+            let mut progress =
+                Progress { done, unseen, remarks, reservation: outages.reservation, is_unchecked: false };
+            return Ok(self
+                .add_unchecked_moves(&mut progress, texts.unchecked, texts.unread, evidence)
+                .map(|()| progress));
         }
         let clause = match self.regenerated_json.gate.overridden {
             Some(_) => "the export shows a new problem, which the override does not cover",
@@ -87,6 +91,39 @@ impl LoadedPlan {
             "fix it and export again, or make a new plan from this export",
         ));
         Ok(Err(Refusal::stale(clause, remarks)))
+    }
+
+    /// Lists what the export does not show of the remaining moves. It should have shown those that are `unread`.
+    fn add_unchecked_moves(
+        &self,
+        progress: &mut Progress,
+        unchecked: Vec<String>,
+        unread: Vec<String>,
+        evidence: Evidence<'_>,
+    ) -> Result<(), Refusal> {
+        let state = |phrases: Vec<String>| {
+            phrases.into_iter().map(|phrase| Statement::new(LabelV1::NotChecked, phrase))
+        };
+        if !unread.is_empty() && evidence.allows_unchecked {
+            progress.is_unchecked = true;
+            progress.reservation += "; --unchecked allows moves that were not checked";
+        } else if !unread.is_empty() {
+            let advice = "collect again with an account that can read every node and instance; to go on without these facts, add --unchecked";
+            let lack = Lack {
+                applied: Applied::Unchecked,
+                clause: "the export lacks facts that a remaining move needs",
+                problems: unread
+                    .iter()
+                    .map(|phrase| Statement::new(LabelV1::Problem, format!("it is unknown {phrase}")))
+                    .collect(),
+                advice: Statement::next(Priority::Proceed, advice),
+            };
+            self.hold_for(lack, progress.done)?;
+        } else if evidence.allows_unchecked {
+            progress.remarks.push(Statement::new(LabelV1::Note, "--unchecked was not needed"));
+        }
+        progress.remarks.extend(state(unread).chain(state(unchecked)));
+        Ok(())
     }
 
     fn refuse_stale_plan(&self, all: &[SettingMismatch], export: &LiveCluster) -> Refusal {

@@ -8,11 +8,12 @@ use std::path::Path;
 
 use callboard_validator::change::ClusterDescription;
 
+use super::evidence::advise_harmless_steps;
 use super::script_folder::records_work;
 use super::stored::LoadedPlan;
 use crate::answer::Statement;
 use crate::answer::phrases::plan_reasons::summarize_scenarios;
-use crate::json::parts::{CommandV1, LabelV1};
+use crate::json::parts::LabelV1;
 use crate::json::plan::{PlanScenarioV1, PlanV1};
 use crate::plan::stops::{StopCause, held_steps, restores_failover};
 use crate::scenarios::guard;
@@ -22,7 +23,7 @@ use crate::scenarios::guard;
 pub(super) enum RunState {
     Unrecorded,
     Begun,
-    /// Scenarios cannot stop this run, for example because it is a rollback.
+    /// Neither scenarios nor a lack of evidence can stop this run, for example because it is a rollback.
     Unguarded,
 }
 
@@ -70,7 +71,7 @@ impl LoadedPlan {
         };
 
         if !worse.is_empty() && self.has_begun(done) && done < steps.len() {
-            let held = held_steps(&self.rehearsed_plan, &self.regenerated_json, StopCause::Scenario);
+            let held = held_steps(&self.rehearsed_plan, &self.regenerated_json, StopCause::Unproved);
             match held.into_iter().find(|step| *step > done) {
                 None => {
                     retest.stops_plan = false;
@@ -80,12 +81,7 @@ impl LoadedPlan {
                         "the change has begun, and the remaining steps only finish it",
                     ));
                 }
-                Some(step) if step > done + 1 => retest.problems.push(
-                    Statement::to_do(format!(
-                        "the steps before step {step} interrupt nothing, and may still run"
-                    ))
-                    .with_commands([CommandV1::on_server(format!(r".\apply.ps1 -StopBefore {step}"))]),
-                ),
+                Some(step) if step > done + 1 => retest.problems.push(advise_harmless_steps(step)),
                 Some(_) => {}
             }
         }

@@ -7,6 +7,7 @@ use callboard_validator::change::{ClusterDescription, LiveCluster, PlanRules};
 use callboard_validator::files::FileNameOrigin;
 use callboard_validator::import::ESTATE_FILE_NAME;
 
+use super::evidence::Evidence;
 use super::retest::{RunState, state_scenarios};
 use crate::answer::apply::{Applied, ApplyAnswer, state_export_age};
 use crate::answer::simulation::harms::PLAN_WORDING;
@@ -52,8 +53,10 @@ pub(super) struct Progress {
     pub(super) done: usize,
     pub(super) unseen: UnseenWork,
     pub(super) remarks: Vec<Statement>,
-    /// The words about present outages that end line 1; empty if there is none.
+    /// The words about present outages and unchecked moves that end line 1; empty if there is none.
     pub(super) reservation: String,
+    /// Whether it may run only because of `--unchecked`.
+    pub(super) is_unchecked: bool,
 }
 
 /// The reason why a plan may not run.
@@ -71,7 +74,11 @@ impl Refusal {
     }
 
     pub(super) fn to_json(&self, plan: &PlanV1) -> ApplyResultV1 {
-        let exit = if matches!(self.answer.applied, Applied::Stale) { Exit::Stale } else { Exit::Failed };
+        let exit = match self.answer.applied {
+            Applied::Stale => Exit::Stale,
+            Applied::Unchecked => Exit::CouldNot,
+            _ => Exit::Failed,
+        };
         let mut result =
             ApplyResultV1::without_changes(plan, &[], exit.code().into(), &self.answer.sentences());
         result.differences.clone_from(&self.differences);
@@ -152,28 +159,33 @@ impl LoadedPlan {
     /// rest from there.
     pub(super) fn check_runnable(
         &self,
-        export: Option<&Path>,
+        evidence: Option<Evidence<'_>>,
         io: &mut Io<'_>,
     ) -> Result<Result<Progress, Refusal>, Error> {
         if let Some(refusal) = self.check_approval() {
             return Ok(Err(refusal));
         }
-        let mut result = match export {
-            Some(export) => self.check_export(export, io)?,
+        let mut result = match evidence {
+            Some(evidence) => self.check_export(evidence, io)?,
             None => Ok(Progress {
                 done: 0,
                 unseen: UnseenWork::default(),
                 remarks: state_scenarios(&self.regenerated_json.scenarios),
                 reservation: self.describe_approved_outages(),
+                is_unchecked: false,
             }),
         };
-        let corrected = self.stored_plan.gate.find_unapproved(&self.regenerated_json.gate);
+        let mut corrected = self.stored_plan.gate.find_unapproved(&self.regenerated_json.gate);
+        // With an export, the remaining moves were judged by the replicas that it has or lacks.
+        corrected.retain(|reason| evidence.is_none() || !reason.is_about_unread_replicas());
         if let Ok(progress) = &mut result
             && !corrected.is_empty()
         {
             let state = |label| corrected.iter().map(move |reason| reason.to_statement(label));
             let cause = if corrected.iter().all(|reason| reason.is_about_scenario()) {
                 "a scenario passed wrongly when this plan was made"
+            } else if corrected.iter().all(|reason| reason.is_about_unread_replicas()) {
+                "this plan was made without the replicas"
             } else {
                 "a step does harm that was not reported when this plan was made"
             };
@@ -199,9 +211,12 @@ impl LoadedPlan {
         let unapproved = self.stored_plan.gate.find_unapproved(&self.regenerated_json.gate);
         if self.stored_plan.gate.open
             && !unapproved.is_empty()
-            && unapproved
-                .iter()
-                .all(|one| one.is_about_scenario() || one.is_about_edit() || one.is_violation())
+            && unapproved.iter().all(|one| {
+                one.is_about_scenario()
+                    || one.is_about_edit()
+                    || one.is_violation()
+                    || one.is_about_unread_replicas()
+            })
         {
             return None;
         }
@@ -219,7 +234,12 @@ impl LoadedPlan {
         })
     }
 
-    fn check_export(&self, export: &Path, io: &mut Io<'_>) -> Result<Result<Progress, Refusal>, Error> {
+    fn check_export(
+        &self,
+        evidence: Evidence<'_>,
+        io: &mut Io<'_>,
+    ) -> Result<Result<Progress, Refusal>, Error> {
+        let export = evidence.export;
         let _progress = ProgressLine::start("checking the export", &io.progress);
         let mut pending_restarts = Vec::new();
         let paths = inputs::expand_path_arguments(&[export.to_owned()]);
@@ -256,7 +276,7 @@ impl LoadedPlan {
         let export = LiveCluster::new(export, ClusterDescription::default())?;
         let planned = [&self.rehearsed_plan.initial_cluster, &self.rehearsed_plan.final_cluster];
         let export = other_source::with_names_of(export, planned);
-        let (export, decisions) = self.apply_decisions(export)?;
+        let (export, decisions) = self.apply_decisions(export, io.clock.today(None))?;
         let age = ExportAge::of(export.estate(), self.rehearsed_plan.initial_cluster.estate());
         if age.is_older_than_plan() {
             let statements = [
@@ -268,13 +288,14 @@ impl LoadedPlan {
                 statements,
             )));
         }
-        let mut result = self.judge_export(&export, &pending_restarts)?;
+        let mut result = self.judge_export(&export, &pending_restarts, evidence)?;
         let is_halfway = |progress: &Progress| {
             self.has_begun(progress.done) && progress.done < self.regenerated_json.steps.len()
         };
         if result.as_ref().map_or(true, is_halfway)
             && let Some((later, behind)) = caught_up(&export, planned[0])
-            && let Some(mut progress) = self.judge_export(&later, &pending_restarts)?.ok().filter(is_halfway)
+            && let Some(mut progress) =
+                self.judge_export(&later, &pending_restarts, evidence)?.ok().filter(is_halfway)
         {
             let warning = format!(
                 "synchronization or redo is behind on {}; these results hold once it has caught up",
@@ -283,11 +304,25 @@ impl LoadedPlan {
             progress.remarks.insert(0, Statement::new(LabelV1::Warning, warning));
             result = Ok(progress);
         }
+        let clock_note = evidence.note_clock(export.estate(), io.clock);
+        // What an old export shows is no reason to plan again, so its age comes before any other refusal.
+        let undated = evidence.check_date(export.estate(), planned[0].estate());
+        if let Some(lack) = evidence.check_age(export.estate(), io.clock).or(undated) {
+            match self.hold_for(lack, result.as_ref().map_or(0, |progress| progress.done)) {
+                Ok(warnings) => {
+                    result.iter_mut().for_each(|progress| progress.remarks.extend(warnings.clone()))
+                }
+                Err(refusal) => {
+                    return Ok(Err(Refusal { answer: refusal.answer.with(clock_note), ..refusal }));
+                }
+            }
+        }
         if let Ok(progress) = &mut result {
             let unshown = other_source::describe_unshown(&export, planned[0]);
             progress.remarks.extend(unshown.map(|phrase| Statement::new(LabelV1::NotChecked, phrase)));
             progress.remarks.extend(decisions);
             progress.remarks.push(state_export_age(&age));
+            progress.remarks.extend(clock_note);
         }
         Ok(result)
     }

@@ -232,6 +232,9 @@ pub(crate) struct PlanInterruptionV1 {
     /// Whether it also lasts while the script copies packages.
     #[serde(skip)]
     pub(crate) waits_for_copy: bool,
+    /// The port that a listener or instance gives up. It stays online, but clients that use this port cannot connect.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) closed_port: Option<u16>,
     /// The separate outages, between which the resource or service is online.
     #[schemars(default)]
     pub(crate) outages: Vec<PlanOutageV1>,
@@ -355,6 +358,9 @@ pub(crate) struct PlanInputsV1 {
     pub(crate) since: Option<String>,
     #[serde(rename = "override")]
     pub(crate) overridden: Option<String>,
+    /// Whether `--unchecked` allows a patch although the replicas were not collected.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) unchecked: bool,
     /// With `--change fix`: what is wrong with the current cluster. The desired estate has each remedy of the
     /// kind `change`.
     #[serde(default, skip_serializing_if = "Option::is_none")]

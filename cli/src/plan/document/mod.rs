@@ -226,7 +226,9 @@ impl PlanInterruptionV1 {
     /// Describes how long a plan interrupts a resource or service, such as "offline for 30 s".
     pub(crate) fn describe_duration(&self, format_time: fn(Millis) -> String) -> String {
         if let Some(last) = self.outages.last().filter(|_| self.for_good) {
-            return format!("offline from step {} on", last.from_step);
+            let state =
+                self.closed_port.map_or("offline".to_owned(), |port| format!("unreachable on port {port}"));
+            return format!("{state} from step {} on", last.from_step);
         }
         let time = match self.waits_for_person {
             true if self.waits_for_updates => "as long as the updates take".to_owned(),
@@ -380,6 +382,7 @@ fn interruptions_to_json(plan: &Plan, steps: &[SimulatedPlanStepV1]) -> Vec<Plan
         .map(|(name, outages)| PlanInterruptionV1 {
             of: name.clone(),
             has_databases: has_databases(name),
+            closed_port: outages.iter().find_map(|outage| outage.closed_port),
             waits_for_copy: outages
                 .iter()
                 .flat_map(|outage| outage.time_per_step.keys())

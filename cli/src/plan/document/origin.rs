@@ -3,6 +3,7 @@
 
 use callboard_validator::change::{ClusterDescription, ESTATE_FILE, PlanRules, Refusal};
 use callboard_validator::check;
+use callboard_validator::document::secrets;
 use callboard_validator::files::MemoryFiles;
 use callboard_validator::import::is_from_answers;
 use callboard_validator::source::text::{Encoding, decode, encode};
@@ -74,6 +75,7 @@ impl PlanInputsV1 {
             update: None,
             since: None,
             overridden: None,
+            unchecked: false,
             problems: None,
             sets_modes_by_node: true,
             orders_groups_by_work: GroupOrder::for_new_plan(current) == GroupOrder::ByWork,
@@ -142,10 +144,19 @@ impl PlanInputsV1 {
             (None, None) => PlanGoal::PatchNodes {
                 can_be_removed: self.update.is_some(),
                 sets_modes_by_node: self.sets_modes_by_node,
+                needs_replicas: !self.unchecked,
             },
         };
         let order = if self.orders_groups_by_work { GroupOrder::ByWork } else { GroupOrder::OneByOne };
         planner::build_plan(self.describe(&self.current)?, &goal, order)
+    }
+
+    /// Whether one of the embedded files has a value that may hold a password.
+    pub(crate) fn quotes_secret(&self) -> bool {
+        let scenarios = self.scenarios.iter().map(|one| &one.files);
+        let all = [&self.current].into_iter().chain(&self.desired).chain(scenarios);
+        let mut files = all.flat_map(|one| one.to_memory_files().0.into_values());
+        files.any(|bytes| decode(bytes).is_ok_and(|file| secrets::mask(&file.text) != file.text))
     }
 
     fn describe(&self, estate: &EmbeddedEstateV1) -> Result<ClusterDescription, Refusal> {

@@ -6,7 +6,7 @@ use super::{Objectives, Wording, join_with_and, reasons};
 use crate::json::plan::SafetyCheckProblemV1;
 use crate::plan::planner::Plan;
 use crate::plan::planner::gate::reasons::DecidingFact;
-use crate::plan::planner::recheck::{Recheck, UncheckedTarget};
+use crate::plan::planner::recheck::{Recheck, UncheckedCause, UncheckedTarget};
 use crate::text::like_groups::Groups;
 use crate::text::line::{GROUP, Line};
 
@@ -18,6 +18,8 @@ pub(crate) struct RecheckTexts {
     pub(crate) warnings: Vec<SafetyCheckProblemV1>,
     /// Phrases that follow "not checked".
     pub(crate) unchecked: Vec<String>,
+    /// Like `unchecked`, for the facts that a complete export would have.
+    pub(crate) unread: Vec<String>,
 }
 
 impl RecheckTexts {
@@ -28,10 +30,16 @@ impl RecheckTexts {
             .chain(warnings.into_iter().map(|warning| warning.reason));
         let blockers = reasons::safety_gate_to_json(&recheck.news, None, &objectives, wording).reasons;
         let groups = Groups::of(plan.initial_cluster.estate());
+        let describe_all = |is_unread: bool| {
+            groups.fold(
+                recheck.unchecked.iter().filter(|one| one.is_unread() == is_unread).map(describe_unchecked),
+            )
+        };
         RecheckTexts {
             blockers: SafetyCheckProblemV1::fold(&blockers, &groups),
             warnings: SafetyCheckProblemV1::fold(&Vec::from_iter(warnings), &groups),
-            unchecked: groups.fold(recheck.unchecked.iter().map(describe_unchecked)),
+            unchecked: describe_all(false),
+            unread: describe_all(true),
         }
     }
 }
@@ -53,10 +61,14 @@ fn describe_unchecked(target: &UncheckedTarget) -> Line {
         TakeoverCondition::ClientsConnect => "is reachable",
         TakeoverCondition::StaysProtected => "stays protected",
     });
+    let facts = match target.cause {
+        UncheckedCause::NoReplicas => "its replicas",
+        UncheckedCause::Unread | UncheckedCause::YetToCome => "facts that the plan had",
+    };
     Line::sentence(
         &target.role,
         format!(
-            "whether {GROUP} still {} on {}: the export lacks facts that the plan had",
+            "whether {GROUP} still {} on {}: the export lacks {facts}",
             join_with_and(predicates),
             target.node
         ),

@@ -83,7 +83,8 @@ fn step_to_json(
         true => Some("the old value was not collected".to_owned()),
         false => failures.undo_outage_times.as_ref().err().map(ToString::to_string),
     };
-    let is_timed = !step.is_open_ended() && !step.copies_packages();
+    let closes_port = step_outages().any(|(outage, _)| outage.closed_port.is_some());
+    let is_timed = !step.is_open_ended() && !step.copies_packages() && !closes_port;
     let describe = |interrupted: &BTreeMap<String, Millis>| match !is_timed && !interrupted.is_empty() {
         true => format!("{} (no fixed time)", join_with_and(interrupted.keys())),
         false => describe_outages(interrupted),

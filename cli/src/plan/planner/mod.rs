@@ -80,7 +80,7 @@ pub(crate) enum PlanGoal {
         copies_packages: bool,
     },
     /// Update and restart each node. The update can be removed again only if `--update` names it.
-    PatchNodes { can_be_removed: bool, sets_modes_by_node: bool },
+    PatchNodes { can_be_removed: bool, sets_modes_by_node: bool, needs_replicas: bool },
     /// Fail some roles over and back. The options are those of [`DrTest::choose`].
     TestDr { to: Option<String>, roles: Vec<String> },
 }
@@ -220,6 +220,9 @@ pub(crate) fn build_plan(
     if let PlanKind::DrTest(test) = &kind {
         safety_gate.check_dr_test(test, &start, &order.steps, &rehearsal);
     }
+    if matches!(goal, PlanGoal::PatchNodes { needs_replicas: true, .. }) {
+        safety_gate.require_replicas_of_moves();
+    }
 
     let is_edited = matches!(goal, PlanGoal::ReachDesiredEstate { is_edited: true, .. });
     let leftovers = if is_edited { Leftovers::find(&differences, &order) } else { Leftovers::default() };
@@ -227,7 +230,8 @@ pub(crate) fn build_plan(
     if matches!(kind, PlanKind::Change) && order.blocked.is_none() {
         manual_preparations.extend(safety_gate.check_package_stores(&differences, &rehearsal.end, is_edited));
     }
-    let outages = order.workloads.outages(&order.steps);
+    let mut outages = order.workloads.outages(&order.steps);
+    gate::ports::add_closed_ports(&mut outages, &order.steps);
     let steps =
         order.steps.into_iter().zip(rehearsal.checks).zip(rehearsal.failures).zip(rehearsal.conditions);
     Ok(Plan {

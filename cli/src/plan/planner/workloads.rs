@@ -42,6 +42,8 @@ pub(crate) struct WorkloadOutage {
     pub(crate) is_permanent: bool,
     /// Whether it is the cluster's own name, which the same step brings online on another node.
     pub(crate) is_move_of_cluster_name: bool,
+    /// The port on which its clients no longer reach it, if it is online on another one.
+    pub(crate) closed_port: Option<u16>,
 }
 
 impl WorkloadOutage {
@@ -211,6 +213,7 @@ impl WorkloadIndex {
                         time_per_step: BTreeMap::new(),
                         is_permanent: false,
                         is_move_of_cluster_name: false,
+                        closed_port: None,
                     });
                 }
                 all[at].time_per_step.insert(number, time);

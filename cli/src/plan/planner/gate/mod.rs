@@ -10,7 +10,7 @@ pub(crate) mod held_logs;
 mod moves;
 mod names;
 mod package_stores;
-mod ports;
+pub(super) mod ports;
 mod readers;
 pub(crate) mod reasons;
 pub(crate) mod releases;
@@ -152,6 +152,15 @@ impl SafetyGate {
         gate.check_clients(differences);
         gate.check_harms_of_moves(start, &rehearsal.moves);
         gate
+    }
+
+    /// Blocks a plan that moves an availability group whose replicas were not collected.
+    pub(super) fn require_replicas_of_moves(&mut self) {
+        let is_about_replicas =
+            |one: &mut PlanUncertainty| matches!(one, PlanUncertainty::UnknownReplicas(_));
+        if self.uncertainties.extract_if(.., is_about_replicas).count() > 0 {
+            self.settings_with_unknown_value.push(Setting::from_key("", Key::Replicas));
+        }
     }
 
     pub(crate) fn allows_plan_to_run(&self, is_overridden: bool) -> bool {

@@ -1,16 +1,22 @@
 //! Checks the TCP ports that a plan changes: whether they are free, and whether clients must follow.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
-use callboard_sim::model::resource::Resource;
+use callboard_sim::model::resource::{Resource, ResourceKind};
+use callboard_sim::model::time::Millis;
 use callboard_validator::change::LiveCluster;
+use callboard_validator::words::names::folded;
 use callboard_validator::words::resource_types::ResourceType;
 
 use super::SafetyGate;
 use super::reasons::{OverridableBlocker, PlanWarning};
 use crate::plan::planner::cloud::{PortUse, sql_server_ports, stated_port};
 use crate::plan::planner::differences::Differences;
-use crate::plan::planner::services::{DEFAULT_SQL_INSTANCE, sql_instance_name};
+use crate::plan::planner::services::{
+    DEFAULT_SQL_INSTANCE, availability_group_name, availability_groups, sql_instance_name,
+};
+use crate::plan::planner::step::PlanStep;
+use crate::plan::planner::workloads::WorkloadOutage;
 
 const DEFAULT_INSTANCE_PORT: u16 = 1433;
 
@@ -41,6 +47,42 @@ fn instance_port(cluster: &LiveCluster, resource: &Resource) -> Option<u16> {
     let is_default = sql_instance_name(cluster, &resource.name)
         .is_some_and(|name| name.eq_ignore_ascii_case(DEFAULT_SQL_INSTANCE));
     stated_port(resource).or(is_default.then_some(DEFAULT_INSTANCE_PORT))
+}
+
+/// Lists the resource and the fixed port of each listener and instance, by the name that tells it apart.
+fn client_ports(cluster: &LiveCluster) -> BTreeMap<String, (String, u16)> {
+    let groups = availability_groups(cluster).map(availability_group_name);
+    let listeners = groups.flat_map(|group| cluster.listeners(group));
+    let listeners = listeners.map(|one| (folded(&one.spec.name), (one.resource, one.spec.port)));
+    let instances =
+        cluster.estate().resources.iter().filter(|one| matches!(one.kind, ResourceKind::SqlServer { .. }));
+    let instances = instances
+        .filter_map(|one| Some((folded(&one.name), (one.name.clone(), instance_port(cluster, one)?))));
+    listeners.chain(instances).filter(|(_, (_, port))| *port != 0).collect()
+}
+
+/// Adds a lasting outage for each listener or instance that gets another port. It stays online, but not for its clients.
+pub(in crate::plan::planner) fn add_closed_ports(outages: &mut Vec<WorkloadOutage>, steps: &[PlanStep]) {
+    let Some((first, last)) = steps.first().zip(steps.last()) else { return };
+    let end = client_ports(last.cluster_after());
+    for (key, (name, port)) in client_ports(first.cluster_before()) {
+        if end.get(&key).is_none_or(|(_, new)| *new == port) {
+            continue;
+        }
+        let is_open = |step: &PlanStep| {
+            client_ports(step.cluster_after()).get(&key).is_some_and(|(_, now)| *now == port)
+        };
+        let step = steps.partition_point(is_open) + 1;
+
+        outages.retain(|one| one.name != name || one.last_step() < step);
+        outages.push(WorkloadOutage {
+            name,
+            time_per_step: [(step, Millis::ZERO)].into(),
+            is_permanent: true,
+            is_move_of_cluster_name: false,
+            closed_port: Some(port),
+        });
+    }
 }
 
 impl SafetyGate {

@@ -42,11 +42,27 @@ pub(crate) struct Recheck {
     pub(crate) ends: Option<[ClusterDescription; 2]>,
 }
 
-/// A target for which the plan had facts that the export lacks.
+/// A target of a move that the export does not show well enough.
 pub(crate) struct UncheckedTarget {
     pub(crate) role: String,
     pub(crate) node: String,
     pub(crate) conditions: Vec<TakeoverCondition>,
+    pub(crate) cause: UncheckedCause,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum UncheckedCause {
+    /// The node, the role or its facts come with a remaining step, so no export can show them yet.
+    YetToCome,
+    Unread,
+    /// The role has an availability group, of which no replica was read.
+    NoReplicas,
+}
+
+impl UncheckedTarget {
+    pub(crate) fn is_unread(&self) -> bool {
+        self.cause != UncheckedCause::YetToCome
+    }
 }
 
 impl Recheck {
@@ -256,6 +272,7 @@ fn find_unchecked_targets(approved: &[SimulatedStep], export: &LiveCluster) -> V
         let (role, node) = (cluster.role(role).ok()?, cluster.node(node).ok()?);
         Some(Readiness::of(cluster.estate(), cluster.simulation().world(), role, node))
     };
+    let Some(start) = approved.first().map(|first| first.step.cluster_before()) else { return Vec::new() };
     let mut targets: Vec<UncheckedTarget> = Vec::new();
     for SimulatedStep { step, .. } in approved {
         let before = step.cluster_before();
@@ -265,19 +282,44 @@ fn find_unchecked_targets(approved: &[SimulatedStep], export: &LiveCluster) -> V
             let Some(then) = judge(before, role, node) else { continue };
             let now = judge(export, role, node);
             let mut conditions = TakeoverCondition::ALL.to_vec();
-            conditions.retain(|condition| {
-                let is_unread = |now: &Readiness| {
-                    matches!(now.state(*condition), ConditionState::NotChecked | ConditionState::Unknown)
-                };
-                matches!(then.state(*condition), ConditionState::Passed | ConditionState::Limited)
-                    && now.as_ref().is_none_or(is_unread)
-            });
+            conditions
+                .retain(|one| is_met(&then, *one) && now.as_ref().is_none_or(|now| is_unread(now, *one)));
+
+            let at_start = judge(start, role, node);
+            let cause = if lacks_replicas(export, role) {
+                conditions = vec![TakeoverCondition::HasData];
+                UncheckedCause::NoReplicas
+            } else if at_start.is_some_and(|known| conditions.iter().any(|one| is_met(&known, *one))) {
+                UncheckedCause::Unread
+            } else {
+                UncheckedCause::YetToCome
+            };
             if !conditions.is_empty()
                 && !targets.iter().any(|known| known.role == *role && known.node == node)
             {
-                targets.push(UncheckedTarget { role: role.clone(), node: node.to_owned(), conditions });
+                targets.push(UncheckedTarget {
+                    role: role.clone(),
+                    node: node.to_owned(),
+                    conditions,
+                    cause,
+                });
             }
         }
     }
     targets
+}
+
+fn is_met(readiness: &Readiness, condition: TakeoverCondition) -> bool {
+    matches!(readiness.state(condition), ConditionState::Passed | ConditionState::Limited)
+}
+
+fn is_unread(readiness: &Readiness, condition: TakeoverCondition) -> bool {
+    matches!(readiness.state(condition), ConditionState::NotChecked | ConditionState::Unknown)
+}
+
+fn lacks_replicas(cluster: &LiveCluster, role: &str) -> bool {
+    let estate = cluster.estate();
+    let mut resources = cluster.role(role).into_iter().flat_map(|role| &estate.groups[role].resources);
+    resources
+        .any(|id| estate.resources[*id].is_availability_group() && estate.availability_group(*id).is_none())
 }
