@@ -133,8 +133,7 @@ fn names_from_before_the_files_were_moved_still_find_them() {
         let runs: Value = serde_json::from_str(&said.out).unwrap_or_else(|_| panic!("{name}: {}", said.err));
         assert_eq!((said.code, runs["runs"].as_array().unwrap().len()), (0, count), "{name}");
     }
-    let scenario =
-        "title = \"mine\"\nestate = \"../callboard/scenarios/conformance/estates/m3w.toml\"\n[expect]\n";
+    let scenario = "title = \"mine\"\nestate = \"../callboard/scenarios/conformance/estates/m3w.toml\"\n[expect]\nverdict = \"yes\"\n";
     let folder = with_files("former", &[("s.toml", scenario)]);
     assert_eq!(callboard(&["run", folder.join("s.toml").to_str().unwrap()]).code, 0);
 }
@@ -169,7 +168,7 @@ fn a_shipped_file_is_never_written_to() {
 #[test]
 fn files_of_other_programs_are_skipped_and_counted() {
     let cargo = "[package]\nname = \"mine\"\nversion = \"1.0.0\"\n[dependencies]\nserde = \"1\"\n";
-    let scenario = "title = \"mine\"\nestate = \"shipped:k2\"\n[expect]\n";
+    let scenario = "title = \"mine\"\nestate = \"shipped:k2\"\n[expect]\nworks = [\"SQLG\"]\n";
     let folder = with_files(
         "mixed",
         &[("Cargo.toml", cargo), ("pom.xml", "<project><name>mine</name></project>"), ("s.toml", scenario)],

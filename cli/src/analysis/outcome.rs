@@ -54,10 +54,21 @@ pub struct OutcomeContext {
     pub(crate) starts_broken: bool,
     /// A clause for each step that fails unexpectedly, by the name of its object.
     pub(crate) failed_steps: BTreeMap<String, String>,
+    /// The listeners of the scenario's own estate that this one lacks.
+    pub(crate) lost_listeners: Vec<LostListener>,
     /// The probable mistakes in the test that no rule reports.
     pub(crate) doubts: Vec<String>,
     /// The cluster of the run, if that fails and the scenario has no `[change]`.
     pub(crate) faulty: Option<FaultyEstate>,
+}
+
+/// A listener that the clients of a tested role can no longer use.
+#[derive(Debug)]
+pub(crate) struct LostListener {
+    pub(crate) name: String,
+    pub(crate) role: String,
+    /// Whether it exists, but stays offline.
+    pub(crate) is_offline: bool,
 }
 
 /// The files of the estate on which a scenario fails.
@@ -157,7 +168,12 @@ impl Outcome {
     pub fn judgements(&self) -> Vec<Judgement> {
         let refusal = match &self.course {
             SimulationResult::Played(simulated) => {
-                return simulated.run.judgements.iter().cloned().chain(self.unplaced_roles()).collect();
+                let implied = self
+                    .refused_steps()
+                    .into_iter()
+                    .chain(self.unplaced_roles())
+                    .chain(self.lost_listeners());
+                return simulated.run.judgements.iter().cloned().chain(implied).collect();
             }
             SimulationResult::Refused(refusal) => refusal,
         };
@@ -178,6 +194,37 @@ impl Outcome {
             held: false,
             at: None,
             detail: why.clone(),
+        })
+    }
+
+    /// Expectations that are met because nothing happened prove nothing. If one is unmet, it tells more.
+    fn refused_steps(&self) -> Option<Judgement> {
+        let SimulationResult::Played(simulated) = &self.course else { return None };
+        if simulated.run.judgements.iter().any(|one| !one.held) {
+            return None;
+        }
+
+        self.warnings().find(|finding| finding.is_refused_step())?;
+        let detail = "a step is not carried out".to_owned();
+        let text = "script: every step is carried out".to_owned();
+        Some(Judgement { text, held: false, at: None, detail })
+    }
+
+    /// Records why the first such step is not carried out.
+    pub(crate) fn explain_refused_step(&mut self) {
+        let SimulationResult::Played(simulated) = &self.course else { return };
+        let finding = self.refused_steps().and(self.warnings().find(|finding| finding.is_refused_step()));
+        let cause =
+            finding.map(|one| self.context.failed_steps.get(&one.object).unwrap_or(&one.message).clone());
+        self.context.causes.extend(cause.map(|cause| (simulated.run.judgements.len(), cause)));
+    }
+
+    fn lost_listeners(&self) -> impl Iterator<Item = Judgement> {
+        self.context.lost_listeners.iter().map(|LostListener { name, role, is_offline }| Judgement {
+            text: format!("listener: {role} keeps its listener {name}"),
+            held: false,
+            at: None,
+            detail: if *is_offline { "it is offline" } else { "it is gone" }.to_owned(),
         })
     }
 

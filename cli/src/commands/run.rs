@@ -23,14 +23,15 @@ use crate::json::runs::RunsV1;
 use crate::render;
 use crate::report::runs::render_runs_page;
 use crate::scenarios::files::{EstateResolver, TypedOnly, find_scenarios};
-use crate::scenarios::relocation::Placement;
+use crate::scenarios::relocation::OwnEstate;
 use crate::scenarios::runner::Job;
 use crate::text::phrases::quote_argument;
 
 /// Run scenarios: repeatable failover tests of your cluster
 ///
 /// A scenario is a file with faults or commands and the results that you expect. `what-if --save-scenario` writes
-/// one, and `plan --scenarios` runs them before a change. The exit code is 1 if one fails, and 2 if one has errors.
+/// one, and `plan --scenarios` runs them before a change. The exit code is 1 if one fails, 2 if one has errors,
+/// and 4 if none expects anything.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "Examples:
   callboard what-if shipped:tutorial/after.json lose SQL1 --save-scenario tests/lose-sql1.toml
@@ -82,9 +83,9 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let mut estates = Vec::new();
     for (name, origin) in &names {
         estates.push(if given.is_some() {
-            (given.clone(), resolver.own_placement(name, *origin, io)?)
+            (given.clone(), resolver.own_estate(name, *origin, io)?)
         } else {
-            (resolver.resolve(name, io)?, Placement::new())
+            (resolver.resolve(name, io)?, OwnEstate::default())
         });
     }
     let (progress, all) = (ProgressLine::start("simulating scenarios", &io.progress), names.len() as u64);
@@ -92,7 +93,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let mut outcomes = Vec::new();
     let mut unreadable = Vec::new();
     let mut accepted_by_estate = BTreeMap::new();
-    for (((name, origin), (estate, written)), done) in names.into_iter().zip(estates).zip(0..) {
+    for (((name, origin), (estate, own)), done) in names.into_iter().zip(estates).zip(0..) {
         progress.set_position(done, all);
         let is_typed = origin == FileNameOrigin::Typed;
         let files =
@@ -105,7 +106,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
                 .or_insert_with_key(|file| Accepted::read_from(&files, file, io))
         });
         let job = Job { accepted: accepted.and_then(Option::as_ref).map(|one| &one.review), ..job };
-        match job.run(&written) {
+        match job.run(&own) {
             Ok(outcome) => outcomes.push(outcome),
             Err(report) => {
                 if let Some(error) = Error::unreadable(&report, &name).filter(|_| is_typed) {
@@ -137,6 +138,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     }
     Ok(match (unreadable.is_empty(), outcomes.iter().all(Outcome::passed)) {
         (false, _) => Exit::CouldNot,
+        (true, true) if outcomes.iter().all(Outcome::is_untested) => Exit::NothingMatched,
         (true, true) => Exit::Ok,
         (true, false) => Exit::Failed,
     })

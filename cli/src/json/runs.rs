@@ -47,7 +47,7 @@ pub struct RunV1<'a> {
     pub title: String,
     /// The path of the scenario file.
     pub path: String,
-    /// The overall result: `pass`, `fail` or `unknown`.
+    /// The overall result: `pass`, `fail`, `unknown`, or `untested` if the scenario expects nothing.
     pub verdict: &'static str,
     /// Whether the scenario was simulated. False if Windows would reject the cluster, or if `findings` says
     /// why the file can't be read.
@@ -234,12 +234,12 @@ pub const NOT_MODELLED: [&str; 4] = [
 impl<'a> RunsV1<'a> {
     /// Converts the outcomes of all scenarios to JSON.
     pub fn of(outcomes: &'a [Outcome]) -> Self {
-        let passed = outcomes.iter().filter(|one| one.passed()).count();
+        let passed = outcomes.iter().filter(|one| one.passed() && !one.is_untested()).count();
         RunsV1 {
             schema: "runs/1",
             runs: outcomes.iter().map(outcome_to_json).collect(),
             passed,
-            failed: outcomes.len() - passed,
+            failed: outcomes.iter().filter(|one| !one.passed()).count(),
             note: None,
         }
     }
@@ -262,7 +262,7 @@ fn outcome_to_json(outcome: &Outcome) -> RunV1<'_> {
     let run = RunV1 {
         title: outcome.title().to_owned(),
         path: outcome.path.clone(),
-        verdict: outcome.verdict(),
+        verdict: if outcome.is_untested() { "untested" } else { outcome.verdict() },
         id: outcome.id(),
         lesson: outcome.lesson(),
         played: matches!(outcome.course, SimulationResult::Played(_)),

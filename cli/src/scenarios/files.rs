@@ -5,8 +5,9 @@ use std::path::{Path, PathBuf};
 
 use callboard_validator::check::{self, ScenarioReferences};
 use callboard_validator::files::{BUILT_IN_FILE_PREFIX, FileNameOrigin, Files, MemoryFiles, OpenFile};
+use callboard_validator::source::today::Today;
 
-use super::relocation::{Placement, read_placement};
+use super::relocation::{OwnEstate, read_start};
 use super::skipped::warn_of_skipped;
 use crate::cluster_exports;
 use crate::disk::{STANDARD_INPUT, path_from_portable_name, portable_file_name, read_to_end, wildcards};
@@ -72,14 +73,14 @@ impl EstateResolver {
         Ok(self.0[&named].clone())
     }
 
-    /// Returns where the roles run in the scenario's own estate, for a run on another; nothing if it names none.
-    pub(crate) fn own_placement(
+    /// Reads the scenario's own estate, for a run on another; nothing if it names none.
+    pub(crate) fn own_estate(
         &mut self,
         scenario: &str,
         origin: FileNameOrigin,
         io: &mut Io<'_>,
-    ) -> Result<Placement, Error> {
-        let Some(named) = named_estate(scenario, io) else { return Ok(Placement::new()) };
+    ) -> Result<OwnEstate, Error> {
+        let Some(named) = named_estate(scenario, io) else { return Ok(OwnEstate::default()) };
         if !inputs::has_extension(&named, &["toml"]) && !self.0.contains_key(&named) {
             // The faults of an old export are no news about the cluster that is tested.
             let pending = io.notices.replace(PendingNotices::default());
@@ -88,11 +89,11 @@ impl EstateResolver {
         }
         let estate = self.0.get(&named).and_then(Option::as_ref).unwrap_or(&named);
         let typed = [(origin == FileNameOrigin::Typed).then_some(scenario), None];
-        let placement = read_placement(&TypedOnly { files: io.files.as_ref(), typed }, scenario, estate);
-        if placement.is_empty() {
+        let own = read_start(&TypedOnly { files: io.files.as_ref(), typed }, scenario, estate);
+        if own.owners.is_empty() {
             io.notify(NoticeKind::Note, format!("`{named}` cannot be read, so it does not show where the roles ran when its tests were written"))?;
         }
-        Ok(placement)
+        Ok(own)
     }
 }
 
@@ -159,6 +160,10 @@ impl Files for WithEstate<'_> {
     fn open(&self, name: &str, origin: FileNameOrigin) -> Result<OpenFile<'_>, String> {
         self.own.open(name, origin).or_else(|_| self.others.open(name, origin))
     }
+
+    fn today(&self) -> Option<Today> {
+        self.others.today()
+    }
 }
 
 /// A file reader that opens only the `typed` names as such, so that `--confine-to` holds for all others.
@@ -178,5 +183,9 @@ impl Files for TypedOnly<'_> {
 
     fn open(&self, name: &str, origin: FileNameOrigin) -> Result<OpenFile<'_>, String> {
         self.files.open(name, if self.typed.contains(&Some(name)) { origin } else { FileNameOrigin::Named })
+    }
+
+    fn today(&self) -> Option<Today> {
+        self.files.today()
     }
 }

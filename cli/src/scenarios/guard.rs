@@ -9,7 +9,8 @@ use callboard_validator::check::{self, ScenarioReferences};
 use callboard_validator::files::MemoryFiles;
 
 use super::files::{EstateResolver, WithEstate, find_scenarios};
-use super::relocation::read_placement;
+use super::listeners::{Listeners, follow_renames};
+use super::relocation::{OwnEstate, read_start};
 use super::runner::Job;
 use crate::analysis::outcome::Outcome;
 use crate::answer::runs::causes::{
@@ -24,9 +25,14 @@ use crate::json::plan::{
 use crate::plan::planner::Plan;
 
 /// Reads scenarios with the files that they name, so that the plan file stands alone.
-pub(crate) fn embed(paths: &[PathBuf], io: &mut Io<'_>) -> Result<Vec<EmbeddedScenarioV1>, Error> {
+pub(crate) fn embed(
+    paths: &[PathBuf],
+    current: &EmbeddedEstateV1,
+    io: &mut Io<'_>,
+) -> Result<Vec<EmbeddedScenarioV1>, Error> {
     let mut seen = BTreeSet::new();
     let mut resolver = EstateResolver::default();
+    let current = current.to_memory_files();
     let mut all = Vec::new();
     for (path, origin) in find_scenarios(paths, io)?.into_iter().filter(|(path, _)| seen.insert(path.clone()))
     {
@@ -44,8 +50,11 @@ pub(crate) fn embed(paths: &[PathBuf], io: &mut Io<'_>) -> Result<Vec<EmbeddedSc
                 .filter(|bytes| check::describes_cluster(&name, bytes.clone()));
             files.0.extend(bytes.map(|bytes| (name, bytes)));
         }
-        let owners = resolver.own_placement(&path, origin, io)?;
-        all.push(EmbeddedScenarioV1 { path, owners, files: EmbeddedEstateV1::from_files(files) });
+        let OwnEstate { owners, listeners } = resolver.own_estate(&path, origin, io)?;
+        let is_other =
+            |own: &Listeners| !owners.is_empty() && *own != start_on(&files, &path, &current).listeners;
+        let listeners = Some(listeners).filter(is_other);
+        all.push(EmbeddedScenarioV1 { path, owners, listeners, files: EmbeddedEstateV1::from_files(files) });
     }
     Ok(all)
 }
@@ -86,37 +95,58 @@ pub(crate) fn run_all(
     let today = today.files();
     let end = end.map(ClusterDescription::files);
     let compare = |(number, scenario): (usize, &EmbeddedScenarioV1)| {
-        let baseline =
-            approved.get(number).map_or_else(|| find_baseline(scenario, &today), |one| one.baseline.clone());
+        let baseline = approved
+            .get(number)
+            .map_or_else(|| find_baseline(scenario, &today, end.as_ref()), |one| one.baseline.clone());
         let PlanScenarioV1 { path, title, result, baseline, .. } =
-            run_one(scenario, baseline, "today", &today);
+            run_one(scenario, baseline, Moment::Today, &today);
         let after =
-            end.as_ref().map(|end| run_one(scenario, baseline, "after the change", end)).unwrap_or_default();
+            end.as_ref().map(|end| run_one(scenario, baseline, Moment::AfterChange, end)).unwrap_or_default();
         let title = [&after.title, &title].into_iter().find(|one| !one.is_empty()).unwrap_or(&path).clone();
         PlanScenarioV1 { path, title, today: result, ..after }
     };
     scenarios.iter().enumerate().map(compare).collect()
 }
 
-fn find_baseline(scenario: &EmbeddedScenarioV1, start: &MemoryFiles) -> Baseline {
+fn start_on(own: &MemoryFiles, scenario: &str, estate: &MemoryFiles) -> OwnEstate {
+    let files = WithEstate::new(own, "today", estate);
+    read_start(&files, scenario, &files.estate)
+}
+
+fn find_baseline(scenario: &EmbeddedScenarioV1, start: &MemoryFiles, end: Option<&MemoryFiles>) -> Baseline {
     let own = scenario.files.to_memory_files();
-    let files = WithEstate::new(&own, "today", start);
-    let mut owners = read_placement(&files, &scenario.path, &files.estate);
+    let OwnEstate { mut owners, listeners: at_start } = start_on(&own, &scenario.path, start);
     owners.extend(scenario.owners.clone());
-    Baseline { owners, ..Baseline::default() }
+
+    let required = scenario.listeners.as_ref().unwrap_or(&at_start);
+    let at_end =
+        end.filter(|_| !required.is_empty()).map(|end| start_on(&own, &scenario.path, end).listeners);
+    let listeners_after = follow_renames(required, &at_start, &at_end.unwrap_or_default());
+    Baseline { owners, listeners: [required.clone(), listeners_after], ..Baseline::default() }
+}
+
+/// The cluster on which a scenario of a plan runs.
+#[derive(Clone, Copy)]
+enum Moment {
+    Today,
+    AfterChange,
 }
 
 fn run_one(
     scenario: &EmbeddedScenarioV1,
     mut baseline: Baseline,
-    label: &str,
+    moment: Moment,
     estate: &MemoryFiles,
 ) -> PlanScenarioV1 {
     let own = scenario.files.to_memory_files();
+    let (label, listeners) = match moment {
+        Moment::Today => ("today", &baseline.listeners[0]),
+        Moment::AfterChange => ("after the change", &baseline.listeners[1]),
+    };
+    let written = OwnEstate { owners: baseline.owners.clone(), listeners: listeners.clone() };
     let files = WithEstate::new(&own, label, estate);
     let path = &scenario.path;
-    let outcome =
-        Job { is_for_plan: true, ..Job::new(&files, path, Some(&files.estate)) }.run(&baseline.owners);
+    let outcome = Job { is_for_plan: true, ..Job::new(&files, path, Some(&files.estate)) }.run(&written);
     let failed_steps = outcome.as_ref().map(|one| one.context.failed_steps.clone()).unwrap_or_default();
     if baseline.failed_steps.is_none() {
         let broken = outcome.as_ref().ok().filter(|one| one.context.starts_broken);

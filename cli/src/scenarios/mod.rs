@@ -6,6 +6,7 @@
 
 pub(crate) mod files;
 pub(crate) mod guard;
+pub(crate) mod listeners;
 pub(crate) mod patch_night;
 pub(crate) mod relocation;
 pub(crate) mod runner;

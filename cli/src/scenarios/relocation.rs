@@ -11,14 +11,22 @@ use callboard_validator::check::{self, LoadedScenario, ScenarioLoadResult, load_
 use callboard_validator::files::{Files, MemoryFiles};
 use callboard_validator::words::names::same_name;
 
+use super::listeners::{Listeners, online_at_start};
 use super::subjects::{is_aimed_at, tested_roles};
 use crate::text::phrases::join_list;
 
 /// The owner node of each role, by the role's name in lower case.
 pub(crate) type Placement = BTreeMap<String, String>;
 
-/// Returns where the roles run when the scenario at `path` starts on an estate; nothing if that has errors.
-pub(super) fn read_placement(files: &dyn Files, path: &str, estate: &str) -> Placement {
+/// What a scenario takes for granted of the estate for which it was written.
+#[derive(Default)]
+pub(crate) struct OwnEstate {
+    pub(crate) owners: Placement,
+    pub(crate) listeners: Listeners,
+}
+
+/// Reads how the scenario at `path` starts on an estate; nothing if that has errors.
+pub(super) fn read_start(files: &dyn Files, path: &str, estate: &str) -> OwnEstate {
     let scenario = match load_scenario_on(files, path, Some(estate)).1 {
         ScenarioLoadResult::Ready(loaded) => Some(loaded.scenario),
         // It may name an object that a plan has yet to add.
@@ -26,11 +34,13 @@ pub(super) fn read_placement(files: &dyn Files, path: &str, estate: &str) -> Pla
             check::estate(files, estate).estate.map(|estate| Scenario::without_script(*estate))
         }
     };
-    let Some(scenario) = scenario else { return Placement::new() };
+    let Some(scenario) = scenario else { return OwnEstate::default() };
     let start = World::new(&scenario);
     let nodes = &scenario.estate.cluster.nodes;
     let roles = scenario.estate.groups.pairs();
-    roles.map(|(id, role)| (role.name.to_lowercase(), nodes[start.groups[id].owner].name.clone())).collect()
+    let owners =
+        roles.map(|(id, role)| (role.name.to_lowercase(), nodes[start.groups[id].owner].name.clone()));
+    OwnEstate { owners: owners.collect(), listeners: online_at_start(&scenario) }
 }
 
 struct Move {

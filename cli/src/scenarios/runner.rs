@@ -14,8 +14,8 @@ use callboard_validator::finding::{Finding, Report, Severity};
 
 use super::files::WithEstate;
 use super::patch_night::plan_patch;
-use super::relocation::{Moves, Placement};
-use super::second_run;
+use super::relocation::{Moves, OwnEstate, Placement};
+use super::{listeners, second_run};
 use crate::analysis::blind_spots::find_blind_spots;
 use crate::analysis::checkup::accepted::Review;
 use crate::analysis::outcome::{
@@ -39,7 +39,7 @@ impl Outcome {
         estate: Option<&str>,
         options: RunOptions,
     ) -> Result<Outcome, Report> {
-        Job { options, ..Job::new(files, path, estate) }.run(&Placement::new())
+        Job { options, ..Job::new(files, path, estate) }.run(&OwnEstate::default())
     }
 }
 
@@ -61,8 +61,8 @@ impl<'a> Job<'a> {
         Job { files, path, estate, options: RunOptions::default(), is_for_plan: false, accepted: None }
     }
 
-    /// Judges the scenario with the roles where they ran when it was `written`, and then where they are.
-    pub(crate) fn run(self, written: &Placement) -> Result<Outcome, Report> {
+    /// Judges the scenario with the roles where they run in its `own` estate, and then where they are.
+    pub(crate) fn run(self, own: &OwnEstate) -> Result<Outcome, Report> {
         let (mut report, stage) = load_scenario_on(self.files, self.path, self.estate);
         for finding in &mut report.findings {
             finding.accepted = self.accepted.and_then(|review| review.acceptance_of(finding));
@@ -84,8 +84,13 @@ impl<'a> Job<'a> {
                     OutcomeContext::default(),
                 )
             }
-            ScenarioLoadResult::Ready(loaded) => self.judge_placements(report, *loaded, written),
+            ScenarioLoadResult::Ready(loaded) => self.judge_placements(report, *loaded, &own.owners),
         };
+        if let SimulationResult::Played(simulated) = &outcome.course
+            && outcome.passed()
+        {
+            outcome.context.lost_listeners = listeners::find_lost(&own.listeners, simulated);
+        }
         outcome.context.estate = self.estate.map(str::to_owned);
         if let Some(faulty) = &mut outcome.context.faulty {
             faulty.path = self.estate_file();
@@ -173,9 +178,10 @@ impl<'a> Job<'a> {
             add_caveat(&mut context, describe_slip(&place, slip.value));
         }
         let can_be_fixed = !loaded.changes_estate && !self.is_for_plan;
-        let course = SimulationResult::Played(Box::new(self.simulate(loaded, &mut context)));
+        let course = SimulationResult::Played(Box::new(self.simulate(loaded, &report, &mut context)));
         let mut outcome = self.to_outcome(report, course, &judged, context);
         add_summary_of_run(&mut outcome, self.options.seed);
+        outcome.explain_refused_step();
         if can_be_fixed && !outcome.passed() {
             let path = self.estate_file();
             let description = ClusterDescription::read(self.files, &path);
@@ -184,13 +190,20 @@ impl<'a> Job<'a> {
         outcome
     }
 
-    fn simulate(self, mut rehearsal: LoadedScenario, context: &mut OutcomeContext) -> SimulatedScenario {
+    fn simulate(
+        self,
+        mut rehearsal: LoadedScenario,
+        report: &Report,
+        context: &mut OutcomeContext,
+    ) -> SimulatedScenario {
         let seed = self.options.seed;
         if let Some(seed) = seed {
             rehearsal.pace_for_seed(seed);
         }
-        let mut assessed =
-            (self.is_for_plan || rehearsal.expects_impact()).then(|| rehearsal.assess(seed)).flatten();
+        let needs_assessment = self.is_for_plan
+            || rehearsal.expects_impact()
+            || report.findings.iter().any(Finding::is_refused_step);
+        let mut assessed = needs_assessment.then(|| rehearsal.assess(seed)).flatten();
         if let Some(assessed) = &mut assessed {
             let of_plan = rehearsal.is_patch_night.then(|| self.ask_patch_plan(assessed)).flatten();
             explain_shortfalls(&rehearsal, assessed, of_plan.as_deref(), context);

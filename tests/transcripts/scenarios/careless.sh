@@ -14,7 +14,11 @@ callboard run tests --estate tests/pair.toml | grep skipped
 ## A plan does not count a scenario without expectations
 scenario s.toml "{ do = 'lose', target = 'N1' }"
 callboard plan shipped:replica-pair --change dr-test --scenarios s.toml | labelled Result Exit
-#> Result   no scenario passes after the change; 1 expects nothing
+#> error: no expectation in `s.toml`
+#> [exit 4]
+scenario t.toml "{ do = 'lose', target = 'N1' }" "expect.works = ['Sales']"
+callboard plan shipped:replica-pair --change dr-test --scenarios s.toml --scenarios t.toml | labelled Result Exit
+#> Result       1 of 2 scenarios passes after the change; 1 expects nothing
 
 ## Probable mistakes are pointed out, and fail nothing
 try() { scenario s.toml "$1" "expect.$2" "$3"; callboard run s.toml --estate shipped:k2 | grep -e 's.toml.* ' -e exit | grep -v '^Simulated' | tr -s ' '; }

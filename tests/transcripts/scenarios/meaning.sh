@@ -13,9 +13,9 @@ for way in "validate = ['EXP003']" "tolerate = ['EXP003']" "verdict = 'no'"; do 
 #> PASS  Test: 2 of 2 expectations met
 try "expect.final.Sales = 'Online'"
 callboard plan pair.toml async.toml --scenarios s.toml | labelled Problem Cause Exit
-#> PASS  Test: 1 of 1 expectation met
+#> FAIL  a step is not carried out; 1 of 2 expectations not met in `Test`
 #> Problem  scenario `Test` fails after the change; it passes today
-#> Cause    s.toml has a step that is no longer possible
+#> Cause    a step is not carried out (s.toml)
 #>          SQL Server refuses (41142): N2 is asynchronous, so it is never synchronized; Sales stays online on N1
 #> [exit 1]
 

@@ -80,7 +80,7 @@ scenario shipped:k2 "change.node = [{ name = 'N2', registry = 'default.reg' }]" 
     "do = 'checkpoint-remove', target = 'SQL Server', key = '$ENTRY'" \
     "do = 'move', target = 'SQLG'")"
 callboard run s.toml | head -1
-#> PASS  A test: 1 of 1 expectation met
+#> FAIL  a step is not carried out; 1 of 2 expectations not met in `A test`
 callboard what-if shipped:k2 checkpoint-remove SSIS "key=$ENTRY\\Old" then checkpoint-add 'SQL Server' "key=$ENTRY" \
     then checkpoint-add SSIS "key=$SSIS_KEY" then checkpoint-remove SSIS "key=$ENTRY" --format lines | grep -i checkpoint
 #> t=0 checkpoint="SOFTWARE\\Microsoft\\Microsoft SQL Server\\130\\SSIS\\ServiceConfigFile\\Old" node=N1 action=refused verb=checkpoint-remove rule=wsfc:W-CHK-01

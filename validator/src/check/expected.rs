@@ -202,6 +202,12 @@ impl Finding {
         self.code.starts_with("EXP")
     }
 
+    /// Whether it says that a step of the scenario is not carried out.
+    #[doc(hidden)]
+    pub fn is_refused_step(&self) -> bool {
+        self.code == "EXP003"
+    }
+
     /// Whether it is about a key that the simulation ignores, because its resource has another type.
     #[doc(hidden)]
     pub fn is_misplaced_key(&self) -> bool {

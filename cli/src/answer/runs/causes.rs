@@ -128,6 +128,8 @@ fn describe_miss(judgement: &Judgement, condition: &str) -> String {
         Some(("final", state)) => state
             .rsplit_once(" is ")
             .map(|(name, state)| (format!("{name} should be {state} at the end"), format!("is {found}"))),
+        Some(("script", _)) => return format!("{found}{condition}"),
+        Some(("listener", state)) => Some((format!("the test expects that {state}"), found.to_owned())),
         Some(_) | None => None,
     };
 
@@ -209,6 +211,8 @@ pub(super) fn describe_event(outcome: &Outcome, harm: Option<String>) -> Option<
             (Some(("by", state)), _) => spell_out_states(&format!("it does not happen that {state}")),
             (Some(("promise", _)), _) => spell_out_states(&format!("a recovery objective is {found}")),
             (Some(("data-loss", _)), _) => format!("the data loss is {found}"),
+            (Some(("script", _)), _) => "a step is not carried out".to_owned(),
+            (Some(("listener", _)), _) => "a listener no longer works".to_owned(),
             _ => spell_out_states(&format!(
                 "expected {}, but found {found}",
                 describe_expectation(&of_run[at])

@@ -106,7 +106,7 @@ fn count_expectations(outcome: &Outcome) -> Option<String> {
 }
 
 impl Outcome {
-    /// The result as people read it. For programs, a scenario without expectations passes.
+    /// The verdict, with a word of its own for a scenario without expectations.
     pub(crate) fn result_word(&self) -> &'static str {
         if self.is_untested() { "untested" } else { self.verdict() }
     }
