@@ -43,8 +43,7 @@ const OUTPUT_SECTIONS: &[&str] = &["settings", "differences"];
 /// Show what gets better or worse between two estates, or two runs
 ///
 /// Estates are compared by their settings, in normal operation and after each single fault. Runs are
-/// scenarios, or the JSON output of `run` or `what-if`; they are paired by title or file name. The exit code
-/// is 0 whatever differs.
+/// scenarios, or the JSON output of `run` or `what-if`; they are paired by title or file name.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "Examples:
   callboard diff shipped:ssis-same-role shipped:ssis-own-role
@@ -55,11 +54,21 @@ pub struct Args {
     a: PathBuf,
     /// The input after the change, of the same kind as the first
     b: PathBuf,
+    /// Exit with 1 on this result
+    #[arg(long, value_enum, value_delimiter = ',', value_name = "WHAT")]
+    fail_on: Vec<DiffFailOn>,
     /// Output format
     #[arg(long, value_enum, default_value_t)]
     format: AnswerFormat,
     #[command(flatten)]
     view: VerbosityOptions,
+}
+
+/// The results that `--fail-on` turns into exit code 1.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, clap::ValueEnum)]
+enum DiffFailOn {
+    /// Something is worse, or may be: a check that cannot tell is no pass.
+    Worse,
 }
 
 /// The parsed content of one input file of `diff`.
@@ -168,7 +177,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let verdict =
         DiffVerdict::of(&summary, causes.as_ref(), result.chains.iter().any(|chain| chain.is_worse));
     let answer = answer::diff::diff_answer(&result, verdict, &summary, causes.as_ref());
-    write_diff(args, &answer, &result, io)
+    write_diff(args, &answer, &result, verdict, io)
 }
 
 /// Compares the settings and the chains of calls of two estates. No faults are simulated, because at least
@@ -198,10 +207,22 @@ fn compare_unclustered_estates(
         result.chains.iter().any(|chain| chain.is_worse),
     );
     let [old, new] = [&result.a, &result.b].map(|name| check::estate(io.files.as_ref(), name).findings);
-    write_diff(args, &answer::diff::unclustered_diff_answer(&result, verdict, [&old, &new]), &result, io)
+    write_diff(
+        args,
+        &answer::diff::unclustered_diff_answer(&result, verdict, [&old, &new]),
+        &result,
+        verdict,
+        io,
+    )
 }
 
-fn write_diff(args: &Args, answer: &AnswerV1, result: &DiffV1, io: &mut Io<'_>) -> Result<Exit, Error> {
+fn write_diff(
+    args: &Args,
+    answer: &AnswerV1,
+    result: &DiffV1,
+    verdict: DiffVerdict,
+    io: &mut Io<'_>,
+) -> Result<Exit, Error> {
     args.view.write_answer(
         args.format,
         answer,
@@ -214,7 +235,8 @@ fn write_diff(args: &Args, answer: &AnswerV1, result: &DiffV1, io: &mut Io<'_>) 
         }),
         io,
     )?;
-    Ok(Exit::Ok)
+    let passes = matches!(verdict, DiffVerdict::Better | DiffVerdict::Neither);
+    Ok(if !passes && args.fail_on.contains(&DiffFailOn::Worse) { Exit::Failed } else { Exit::Ok })
 }
 
 fn read_diff_input(name: &str, io: &mut Io<'_>) -> Result<DiffInput, Error> {

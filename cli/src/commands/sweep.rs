@@ -66,14 +66,13 @@ pub struct Args {
     /// Save a scenario that misses the objective to this file; more are saved next to it
     #[arg(long, value_name = "FILE")]
     counterexample: Option<PathBuf>,
-    /// Overwrite existing files
-    #[arg(long, requires = "counterexample")]
+    #[arg(from_global)]
     force: bool,
     /// Maximum number of states to check; the result says what was skipped. A higher value also raises the
     /// limits on memory and work
     #[arg(long, value_name = "N", default_value_t = DEFAULT_MAX_STATES)]
     max_states: usize,
-    /// Also end with exit code 1 on this result, and not only on a missed objective
+    /// Also end with exit code 1 on this result, and not only on an objective that is missed or not fully tested
     #[arg(long, value_enum, value_delimiter = ',', value_name = "WHAT")]
     fail_on: Vec<SweepFailOn>,
     /// Number of threads; the result is the same (default: one per core)
@@ -112,7 +111,7 @@ impl ValueEnum for FaultClassOption {
 /// A result that makes `sweep` fail, in addition to a broken promise.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
 enum SweepFailOn {
-    /// Some faults were skipped, or an objective could not be fully tested.
+    /// Some faults were skipped.
     Incomplete,
 }
 
@@ -198,9 +197,10 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     }
     // The search was expensive, so its result is printed before a failure to save is reported.
     saved?;
-    let is_incomplete = !result.complete || result.promises.iter().any(|promise| promise.held.is_none());
-    let fails =
-        !sweep.found.broken.is_empty() || is_incomplete && args.fail_on.contains(&SweepFailOn::Incomplete);
+    let has_open_objective = result.promises.iter().any(|promise| promise.held.is_none());
+    let fails = !sweep.found.broken.is_empty()
+        || has_open_objective
+        || !result.complete && args.fail_on.contains(&SweepFailOn::Incomplete);
     Ok(if fails { Exit::Failed } else { Exit::Ok })
 }
 

@@ -114,7 +114,7 @@ fn junit_has_a_case_for_every_rule_that_was_judged() {
         let failed = cases.filter(|case| matches!(case.status, TestCaseStatus::NonSuccess { .. }));
         failed.map(|case| case.name.to_string()).collect()
     };
-    assert_eq!(failed(scenario), ["SSIS018 registry-copies-disagree"]);
+    assert_eq!(failed(scenario), ["SSIS018 registry-copies-disagree", "PROBLEM"]);
     assert_eq!(failed(file), ["SSIS021 unreadable-configuration"]);
     let few =
         callboard(&["validate", SOME[1], "--format", "junit", "--only", "CLU", "--fail-on", "info"]).out;

@@ -54,7 +54,7 @@ fn what_if_and_sweep_agree_that_a_site_takes_its_witness_share_with_it() {
         assert_eq!(sweep["promises"][0]["held"], json!(survives), "{share_site:?}");
         let codes = ["", " --fail-on incomplete"]
             .map(|flag| said(&[&estate], &format!("sweep a.toml --only sites{flag}")).code);
-        assert_eq!(codes, [survives == Some(false), survives != Some(true)].map(u8::from));
+        assert_eq!(codes, [u8::from(survives != Some(true)); 2]);
     }
 }
 

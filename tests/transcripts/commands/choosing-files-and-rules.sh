@@ -82,6 +82,7 @@ callboard validate estate.toml --only CLU007 --show SOURCES | sed -n '/^warning\
 #>   |
 #>   = help: add a witness
 #>   = note: documented: wsfc:W-Q-01, wsfc:W-Q-09, wsfc:W-Q-13; `callboard explain CLU007`
+#> [exit 1]
 
 ## Two places of a finding are drawn together up to 16 KiB apart, and each by itself beyond that
 estate() {

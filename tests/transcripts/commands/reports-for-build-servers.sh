@@ -28,8 +28,8 @@ node = [{ name = 'N1' }]
 END
 callboard validate estate.toml --format junit --only CLU009,CLU011
 #> <?xml version="1.0" encoding="UTF-8"?>
-#> <testsuites name="callboard validate" tests="3" skipped="0" failures="0" errors="0">
-#>     <testsuite name="estate.toml" tests="3" skipped="0" errors="0" failures="0">
+#> <testsuites name="callboard validate" tests="3" skipped="0" failures="1" errors="0">
+#>     <testsuite name="estate.toml" tests="3" skipped="0" errors="0" failures="1">
 #>         <testcase name="CLU009 one-node-cluster" classname="estate.toml" file="estate.toml" line="2">
 #>             <system-out>warning[CLU009]: `N1` is the only node, so nothing can fail over
 #>   --&gt; estate.toml:2:18
@@ -37,11 +37,12 @@ callboard validate estate.toml --format junit --only CLU009,CLU011
 #>         </testcase>
 #>         <testcase name="CLU011 ambiguous-name" classname="estate.toml" file="estate.toml"/>
 #>         <testcase name="PROBLEM" classname="estate.toml" file="estate.toml">
-#>             <system-out>warning[PROBLEM]: the whole cluster can stop if N1 fails, because it has no other server
-#>   help: Add a server, so that quorum survives any single failure (not simulated).</system-out>
+#>             <failure message="the whole cluster can stop if N1 fails, because it has no other server" type="error">error[PROBLEM]: the whole cluster can stop if N1 fails, because it has no other server
+#>   help: Add a server, so that quorum survives any single failure (not simulated).</failure>
 #>         </testcase>
 #>     </testsuite>
 #> </testsuites>
+#> [exit 1]
 callboard validate estate.toml --format junit --only CLU009 --fail-on warning | grep -e '<failure' -e system-out -e exit
 #>             <failure message="`N1` is the only node, so nothing can fail over" type="warning">warning[CLU009]: `N1` is the only node, so nothing can fail over
 #>             <system-out>warning[PROBLEM]: the whole cluster can stop if N1 fails, because it has no other server
@@ -90,7 +91,8 @@ callboard validate . --only CLU009 --format sarif | grep -e '"ruleId"' -e occurr
 #>           "occurrenceCount": 1,
 callboard validate . --only CLU009 --format github
 #> ::warning file=estate.toml,line=2,col=18,title=CLU009 one-node-cluster::`N1` is the only node, so nothing can fail over%0Ahelp: add a second node, or accept it in callboard-accepted.toml
-#> ::warning file=estate.toml,title=PROBLEM::the whole cluster can stop if N1 fails, because it has no other server%0Ahelp: Add a server, so that quorum survives any single failure (not simulated).
+#> ::error file=estate.toml,title=PROBLEM::the whole cluster can stop if N1 fails, because it has no other server%0Ahelp: Add a server, so that quorum survives any single failure (not simulated).
+#> [exit 1]
 
 ## SARIF describes only the rules that it mentions, and makes a notification of what was not checked
 cat > estate.toml <<'END'
@@ -157,7 +159,8 @@ callboard validate estate.toml --only CLU013 --format csv | cut -d, -f1-5
 #> CLU,Misspelled,CLU013 pending-timeout-is-capped,Cluster,Warning
 #> CLU,,CLU013 pending-timeout-is-capped,Cluster,Warning
 #> CLU,,CLU013 pending-timeout-is-capped,Cluster,Warning
-#> CLU,,PROBLEM,Cluster,Warning
+#> CLU,,PROBLEM,Cluster,Fail
+#> [exit 1]
 
 ## JUnit of a suite has a case for each expectation, and an error for a scenario that can't be simulated
 cat > failover.toml <<'END'

@@ -148,7 +148,7 @@ callboard import cluster.txt N2_cluster.log | grep -o 'callboard run .*'
 grep object imported/failover-*.toml
 #>     { object = "Disk", state = "Online@N2", at = "2000ms", tolerance = "1000ms" },
 callboard run imported/failover-*.toml | grep -e ^FAIL -e exit
-#> FAIL  it does not happen that Disk is Online on N2 at 2s, give or take 1s; 1 of 1 expectation not met in `Nightly loads of the warehouse for Europe and Africa goes from N1 to N2 as on 2026-03-14 09:15`
+#> FAIL  a step for Nightly loads of the warehouse for Europe and Africa is not carried out; 1 of 1 expectation not met in `Nightly loads of the warehouse for Europe and Africa goes from N1 to N2 as on 2026-03-14 09:15`
 #> [exit 1]
 
 ## Roles with similar names that move in the same second get a scenario each, and a move in two logs gets one

@@ -103,9 +103,10 @@ resource = [
 client = [{ name = 'C1' }]
 promise = [{ client = 'C1', can = 'list-msdb', after = 'any-one-loss' }]
 END
-callboard sweep estate.toml --only resources --show outages | tail -2
+callboard sweep estate.toml --only resources --show outages | tail -3
 #> outages by fault, longest first
 #>   1.5 s                    Blue site        after fail Blue site, and 2 like it [wsfc:W-HP-05]
+#> [exit 1]
 
 ## A role that has been hit no longer stands for one that has not
 cat > estate.toml <<'END'

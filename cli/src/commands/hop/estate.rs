@@ -80,7 +80,7 @@ pub struct Args {
     #[command(flatten)]
     change: DomainChange,
     /// End with exit code 1 if a chain, or a client's SSIS request, has this result in any placement of the
-    /// roles
+    /// roles, and with 4 if there is none to check
     #[arg(long, value_enum, value_name = "RESULT", value_delimiter = ',')]
     fail_on: Vec<HopFailOn>,
     /// Output format; `-o NAME.html` and `-o NAME.json` choose it too
@@ -309,17 +309,18 @@ fn exit_code(args: &Args, examined: &Examined, io: &mut Io<'_>) -> Result<Exit, 
     let requests =
         Vec::from_iter(rows.iter().zip(&hops.hops).filter(|(row, _)| is_checked(row)).map(|(_, hop)| hop));
     if hops.chains.is_empty() && requests.is_empty() && !args.fail_on.is_empty() {
-        match estate.clients.iter().find(|client| client.is_assumed) {
-            Some(client) => writeln!(
+        let Some(client) = estate.clients.iter().find(|client| client.is_assumed && examined.has_ssis) else {
+            writeln!(
                 io.err,
-                "warning: --fail-on checks the double hop and the rights of the assumed workstation only with --client {}",
-                client.name
-            )?,
-            None => writeln!(
-                io.err,
-                "warning: --fail-on found no chain of calls and no SSIS request of a [[client]] to check"
-            )?,
-        }
+                "error: --fail-on found no chain of calls and no SSIS request of a [[client]] to check"
+            )?;
+            return Ok(Exit::NothingMatched);
+        };
+        writeln!(
+            io.err,
+            "warning: --fail-on checks the double hop and the rights of the assumed workstation only with --client {}",
+            client.name
+        )?;
     }
     let request_failures = requests.into_iter().filter_map(HopFailOn::from_ssis_request);
     let mut results = hops.chains.iter().filter_map(HopFailOn::from_chain).chain(request_failures);

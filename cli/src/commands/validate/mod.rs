@@ -46,9 +46,10 @@ pub struct Args {
     #[arg(long, value_name = "CODE", conflicts_with_all = ["paths", "Selection"])]
     show_harm: Option<String>,
     /// Exit with 1 on findings of this severity or above, or on a problem; separate several with commas
-    #[arg(long, value_enum, value_delimiter = ',', default_value = "error")]
+    #[arg(long, value_enum, value_delimiter = ',', default_value = "problem")]
     fail_on: Vec<FailCondition>,
-    /// Today's date; acknowledgements and accepted causes that ended before it do not count
+    /// Acknowledgments and accepted causes that ended before this day do not count [default: today, or the export's date
+    /// if that is later]
     #[arg(long, value_name = "YYYY-MM-DD")]
     today: Option<Date>,
     /// Print a patch that fixes every finding with an automatic fix
