@@ -241,11 +241,11 @@ pub(crate) fn read_file_bytes(name: &str, io: &Io<'_>) -> Result<Vec<u8>, Error>
     io.files.read(name).map_err(|why| Error::Unreadable { name: name.to_owned(), why })
 }
 
-/// Reads a file as text, and detects its encoding.
+/// Reads a file as text.
 pub(crate) fn read_text(name: &str, origin: FileNameOrigin, io: &Io<'_>) -> Result<String, Error> {
     let unreadable = |why| Error::Unreadable { name: name.to_owned(), why };
     let bytes = read_to_end(io.files.as_ref(), name, origin).map_err(unreadable)?;
-    decode(bytes).map(|decoded| decoded.text).map_err(|why| unreadable(format!("{why}; save it as UTF-8")))
+    decode(bytes).map(|decoded| decoded.text).map_err(|why| unreadable(why.describe(name)))
 }
 
 /// Keeps the files that callboard can read. Prints how many others, such as a `Cargo.toml`, were skipped.

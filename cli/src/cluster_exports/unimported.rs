@@ -3,9 +3,10 @@
 use std::path::Path;
 
 use callboard_validator::import::{self, ESTATE_FILE_NAME, Options};
+use callboard_validator::source::text::decode;
 
 use super::list_possible_export_files;
-use crate::disk::portable_file_name;
+use crate::disk::{journal, portable_file_name};
 use crate::error::Error;
 use crate::io::Io;
 use crate::notices::NoticeKind;
@@ -22,7 +23,7 @@ pub(crate) fn list(folder: &Path, io: &Io<'_>) -> Vec<String> {
         return Vec::new();
     }
     let options = Options { windows: io.windows, ..Options::default() };
-    let parse = |bytes: &[u8]| String::from_utf8_lossy(bytes).parse::<toml::Table>().ok();
+    let parse = |bytes: &[u8]| decode(bytes.to_vec()).ok()?.text.parse::<toml::Table>().ok();
     let is_imported = import::import(files, &exports, &options, &|name| Ok(read(name))).is_ok_and(|merged| {
         merged.files.0.get(ESTATE_FILE_NAME).is_none_or(|merged| parse(merged) == parse(&estate))
     });
@@ -30,6 +31,13 @@ pub(crate) fn list(folder: &Path, io: &Io<'_>) -> Vec<String> {
 }
 
 pub(super) fn warn(folder: &Path, io: &mut Io<'_>) -> Result<(), Error> {
+    if journal::is_unfinished(folder) {
+        let name = portable_file_name(folder);
+        let text =
+            format!("an import into {name} was interrupted, so its files may not fit together; run it again");
+        io.notify(NoticeKind::Warning, text)?;
+    }
+
     let exports = list(folder, io);
     if !exports.is_empty() {
         let name = portable_file_name(folder);

@@ -10,9 +10,10 @@ use callboard_validator::import::{
     ESTATE_FILE_NAME, EXPORT_SCRIPT_TEXT, Options, REPLICA_QUERY, STATE_FILE_NAME, import,
 };
 
+use super::options::output_name::note_written;
 use super::options::view::{AnswerFormat, VerbosityOptions, set_show_values};
 use crate::disk::write::{self, PendingWrite};
-use crate::disk::{path_from_portable_name, portable_file_name};
+use crate::disk::{journal, path_from_portable_name, portable_file_name};
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::io::Io;
@@ -112,6 +113,7 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     for name in [ESTATE_FILE_NAME, STATE_FILE_NAME] {
         inputs::confined_output_path(&folder, name, io)?;
     }
+    finish_interrupted_import(&folder, io)?;
     let names = list_input_files(&args.paths, &folder, io)?;
     // A file is replaced only if it is still as it was read.
     let read = RefCell::new(BTreeMap::new());
@@ -151,11 +153,10 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         }
     }
     changed.sort_by_key(|file| !file.path.ends_with(ESTATE_FILE_NAME));
+    journal::write(&folder, &changed)?;
     // The labelled lines name the estate, and nothing may come before their verdict.
-    if args.format == AnswerFormat::Text && !io.prefers_sentences {
-        write::write_atomically(&changed)?;
-    } else {
-        super::save_files(&changed, io)?;
+    if args.format != AnswerFormat::Text || io.prefers_sentences {
+        note_written(&Vec::from_iter(changed.into_iter().map(|file| file.path)), io)?;
     }
     if let Some((first, _)) = names.first() {
         super::accepted::warn_if_left_behind(first, &portable_file_name(&folder), io)?;
@@ -169,6 +170,16 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         io,
     )?;
     Ok(if result.estate.is_some() && imported.is_recognized { Exit::Ok } else { Exit::CouldNot })
+}
+
+/// Makes the files of the folder fit together again, so that no value of a killed import passes for an edit.
+fn finish_interrupted_import(folder: &Path, io: &mut Io<'_>) -> Result<(), Error> {
+    let outcome = match journal::recover(folder, &|name| inputs::confined_output_path(folder, name, io))? {
+        None => return Ok(()),
+        Some(journal::Recovery::Finished) => "is now finished",
+        Some(journal::Recovery::Dropped) => "had changed nothing",
+    };
+    Ok(writeln!(io.err, "note: an earlier import was interrupted, and {outcome}")?)
 }
 
 /// Lists the input files, without those that an earlier import wrote into the output folder.

@@ -1,5 +1,6 @@
 //! Reads and writes files on disk, and reads standard input.
 
+pub(crate) mod journal;
 mod names;
 pub(crate) mod repository;
 pub(crate) mod restricted;

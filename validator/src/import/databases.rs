@@ -6,7 +6,7 @@ use callboard_sim::model::availability_group::{AvailabilityMode, Synchronization
 use callboard_sim::model::replica_health::UnusableState;
 
 use super::inventory::{Fact, FactValue};
-use super::keys::parse_number;
+use super::numbers::parse_number;
 use super::record::{ExportRecord, PropertyValue, lowercase_alphanumerics};
 use super::replicas::parse_keyword;
 use crate::words::names::folded;

@@ -11,7 +11,7 @@ use super::names::{NameIndexEntry, ObjectNameIndex};
 use super::notes::Notes;
 use super::record::ObjectKind;
 use super::warnings::FileWarning;
-use super::{answers, leftovers, update};
+use super::{answers, kept, leftovers, update};
 use crate::source::files::{Files, MemoryFiles, resolve};
 use crate::source::text::{decode, encode};
 use crate::words::names::same_name;
@@ -171,6 +171,23 @@ impl LastImport {
         read_output_file: OutputFolderReader<'_>,
         notes: &mut Notes,
     ) -> Result<(), String> {
+        let mut edited_files = BTreeMap::new();
+        for (name, new) in &files.0 {
+            let is_generated = |file: &Vec<u8>| {
+                kept::is_same_text(file, new) || kept::is_same_text(file, &self.generated_file(name))
+            };
+            let file = read_output_file(name)?.filter(|file| name == ESTATE_FILE_NAME || !is_generated(file));
+            edited_files.extend(file.map(|file| (name.clone(), file)));
+        }
+
+        let last_estate = self.generated_file(ESTATE_FILE_NAME);
+        let edited_estate = edited_files.remove(ESTATE_FILE_NAME).filter(|estate| *estate != last_estate);
+        let last_estate = String::from_utf8_lossy(&last_estate);
+        kept::record_files(edited_files.keys(), files, notes);
+        if let Some(estate) = &edited_estate {
+            kept::record_values(&last_estate, estate, files);
+        }
+
         let this = LastImport {
             schema: STATE_FILE_SCHEMA.to_owned(),
             things: inventory.to_objects(),
@@ -188,32 +205,20 @@ impl LastImport {
                 .map(|(name, bytes)| (name.clone(), bytes.iter().copied().map(char::from).collect()))
                 .collect(),
         };
-        let generated = files.clone();
-        for (name, new) in &mut files.0 {
-            let last: Vec<u8> = self
-                .files
-                .get(name)
-                .into_iter()
-                .flat_map(|text| text.chars())
-                .map(|byte| byte as u8)
-                .collect();
-            let Some(edited) = read_output_file(name)?.filter(|edited| *edited != last && edited != new)
-            else {
-                continue;
-            };
-            *new = if name == ESTATE_FILE_NAME {
-                merge_estate_file(&String::from_utf8_lossy(&last), edited, &generated, inventory, notes)
-                    .ok_or_else(|| format!("`{ESTATE_FILE_NAME}` is not valid TOML; correct it first"))?
-            } else {
-                notes.push_finding(
-                    name,
-                    "it was changed by hand and stays, but the export differs".to_owned(),
-                );
-                edited
-            };
+
+        if let Some(estate) = edited_estate.filter(|estate| Some(estate) != files.0.get(ESTATE_FILE_NAME)) {
+            let merged = merge_estate_file(&last_estate, estate, files, inventory, notes)
+                .ok_or_else(|| format!("`{ESTATE_FILE_NAME}` is not valid TOML; correct it first"))?;
+            files.0.insert(ESTATE_FILE_NAME.to_owned(), merged);
         }
+        files.0.extend(edited_files);
         files.0.insert(STATE_FILE_NAME.to_owned(), serde_json::to_vec(&this).expect("its keys are text"));
         Ok(())
+    }
+
+    /// Returns a file as the previous import generated it, which is empty if it did not.
+    fn generated_file(&self, name: &str) -> Vec<u8> {
+        self.files.get(name).into_iter().flat_map(|text| text.chars()).map(|byte| byte as u8).collect()
     }
 }
 
@@ -228,8 +233,12 @@ fn merge_estate_file(
 ) -> Option<Vec<u8>> {
     let file = decode(edited).ok()?;
     let edited = file.text.replace("\r\n", "\n");
-    let (mut text, disagreements) =
-        update::merge_three_way(last, &edited, &String::from_utf8_lossy(generated.0.get(ESTATE_FILE_NAME)?))?;
+    let new = String::from_utf8_lossy(generated.0.get(ESTATE_FILE_NAME)?);
+    let (mut text, disagreements) = if edited == last {
+        (new.into_owned(), Vec::new())
+    } else {
+        update::merge_three_way(last, &edited, &new)?
+    };
     leftovers::append_dropped_user_comments(last, &edited, &mut text);
     if inventory.cluster().is_some() && !inventory.has_only_accounts() {
         answers::update_header(&mut text);
@@ -237,7 +246,7 @@ fn merge_estate_file(
     let removals = leftovers::comment_out_dangling_references(generated, &edited, &mut text);
     let removed: BTreeSet<&String> =
         removals.iter().filter_map(|removal| removal.table_name.as_ref()).collect();
-    for update::MergeConflict { object_name: name, key, message: text } in disagreements {
+    for update::MergeConflict { object_name: name, key, message: text, .. } in disagreements {
         // A table that has become a comment does not stay after all.
         if removed.contains(&name) {
             continue;

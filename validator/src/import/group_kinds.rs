@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use super::keys::parse_number;
+use super::numbers::parse_number;
 use super::record::{ExportRecord, ParsedExport, lowercase_alphanumerics};
 use super::views::View;
 use crate::words::names::folded;

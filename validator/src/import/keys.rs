@@ -5,11 +5,10 @@ use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
 use super::inventory::{DUPLICATE_SPNS_PROPERTY, FactValue};
+use super::numbers::parse_number;
 use super::record::{ObjectKind, PropertyValue, lowercase_alphanumerics};
 use super::states::{self, EnumNamesAndNumbers};
-use crate::document::keys::{
-    self, DefaultValue, ExportSource, Key, KeyInfo, NOT_SET_SENTINEL, StringKind, TableKind,
-};
+use crate::document::keys::{self, DefaultValue, ExportSource, Key, KeyInfo, StringKind, TableKind};
 use crate::words::{keywords, names, resource_types};
 
 /// The syntax of a Windows property's value in an export.
@@ -143,6 +142,19 @@ pub(super) fn lookup_property(kind: ObjectKind, column: &str) -> Option<(&'stati
     PROPERTIES_BY_COLUMN.get(&(kind, column.to_owned())).copied()
 }
 
+impl ValueSyntax {
+    /// Whether the value is a flag, a count or a time, which no word can stand for.
+    pub(super) fn is_number(self) -> bool {
+        match self {
+            Number => true,
+            NumberOrKeyword(row) => {
+                !matches!(row.value_type, keys::ValueType::NumericEnum(_) | keys::ValueType::NamedEnum(_))
+            }
+            _ => false,
+        }
+    }
+}
+
 /// The error for a value that is not valid for its property.
 pub(super) struct InvalidPropertyValue;
 
@@ -243,26 +255,4 @@ fn parse_list_value(
         items.dedup();
     }
     Ok(FactValue::List(items))
-}
-
-pub(super) fn parse_number(text: &str) -> Option<i64> {
-    match text.trim().to_lowercase().as_str() {
-        "true" | "wahr" | "yes" => Some(1),
-        "false" | "falsch" | "no" => Some(0),
-        "-1" => Some(NOT_SET_SENTINEL.into()),
-        text => match text.strip_prefix("0x") {
-            Some(digits) => u32::from_str_radix(digits, 16),
-            None => strip_digit_grouping(text).parse(),
-        }
-        .ok()
-        .map(i64::from),
-    }
-}
-
-/// Removes the digit grouping and zero decimals of a spreadsheet: `900,000`, `900.000`, `6.0`. All properties
-/// are integers.
-fn strip_digit_grouping(text: &str) -> String {
-    let text = [".0", ",0", ".00", ",00"].iter().find_map(|zero| text.strip_suffix(zero)).unwrap_or(text);
-    let groups: Vec<&str> = text.split([',', '.', '\'', ' ', '\u{202f}']).collect();
-    if groups[1..].iter().all(|group| group.len() == 3) { groups.concat() } else { text.to_owned() }
 }

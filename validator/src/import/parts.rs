@@ -258,6 +258,7 @@ fn without_rows(export: &ParsedExport) -> ParsedExport {
         fully_listed_kinds: export.fully_listed_kinds.clone(),
         omits_default_values: export.omits_default_values,
         export_time: export.export_time,
+        lacks_utc_offset: export.lacks_utc_offset,
         findings: Vec::new(),
         skipped_items: Vec::new(),
         skipped_overflow_count: export.skipped_overflow_count,

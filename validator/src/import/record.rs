@@ -7,6 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use super::instances::fact::InstanceFact;
 use super::states::is_state_name;
+use super::times::StatedTime;
 
 /// The limit on the unreadable lines and values that are listed for each export file; further ones are only
 /// counted.
@@ -187,6 +188,10 @@ pub(super) struct ExportRecord {
     pub(super) listing_start_line: usize,
     pub(super) line: usize,
     pub(super) properties: Vec<RecordProperty>,
+    /// The last commit in a row about a replica, on the clock of the primary.
+    pub(super) last_commit: Option<StatedTime>,
+    /// The time at which the query returned such a row.
+    pub(super) read_at: Option<jiff::Timestamp>,
 }
 
 impl ExportRecord {
@@ -361,6 +366,8 @@ pub(super) struct ParsedExport {
     pub(super) omits_default_values: bool,
     /// The time of the export, if the file states it.
     pub(super) export_time: Option<jiff::Timestamp>,
+    /// Whether the file states that time without its offset, so that it is taken as UTC.
+    pub(super) lacks_utc_offset: bool,
     /// The findings about the export file, each with its line number.
     pub(super) findings: Vec<(usize, String)>,
     /// The lines and values of the export that could not be parsed, each as a line number and a message. The

@@ -7,15 +7,14 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 use callboard_sim::model::availability_group::{AvailabilityMode, FailoverMode, SynchronizationState};
-use jiff::civil::DateTime;
 
 use super::databases::{OtherDatabases, ReplicaHealth, ReplicaRows};
 use super::group_kinds::{GroupKind, ListedKinds, rejection};
 use super::instances::Links;
 use super::inventory::{Fact, FactValue, Inventory};
-use super::keys::parse_number;
 use super::listed_databases::ListedDatabases;
 use super::notes::Notes;
+use super::numbers::parse_number;
 use super::record::{ExportRecord, ObjectKind, ParsedExport, PropertyValue, lowercase_alphanumerics};
 use super::replica_states;
 use super::views::{ADDED_BY_SCRIPT, CREATOR_COLUMN, SCRIPT_MARKER, View};
@@ -128,7 +127,7 @@ impl<'a> ReplicaRow<'a> {
     }
 
     fn read_at(&self) -> Option<i64> {
-        Some(self.record.sql_value(&["readat"])?.parse::<jiff::Timestamp>().ok()?.as_second())
+        Some(self.record.read_at?.as_second())
     }
 
     fn database(&self) -> Option<&'a str> {
@@ -136,16 +135,8 @@ impl<'a> ReplicaRow<'a> {
     }
 
     fn last_commit(&self) -> Option<i64> {
-        last_commit_seconds(self.record)
+        Some(self.record.last_commit?.time.as_second())
     }
-}
-
-/// Returns the time of a row's last commit, in seconds since 1970 on the clock of the primary.
-pub(super) fn last_commit_seconds(record: &ExportRecord) -> Option<i64> {
-    const EPOCH: DateTime = DateTime::constant(1970, 1, 1, 0, 0, 0, 0);
-    // A spreadsheet rewrites the time, and drops its seconds.
-    let text = record.sql_value(&["lastcommit"]).filter(|text| text.len() >= "2000-01-01T00:00:00".len())?;
-    Some(text.parse::<DateTime>().ok()?.duration_since(EPOCH).as_secs())
 }
 
 impl<'a> InstanceQueryResult<'a> {
@@ -255,7 +246,11 @@ impl<'a> InstanceQueryResult<'a> {
                 Some(delay.filter(|_| has_arrived).map_or(lag, |delay| lag.min(delay)))
             })
             .collect();
-        lags?.into_iter().max()
+
+        // Without their seconds, two commits in neighboring minutes may be a moment or two minutes apart.
+        let is_exact =
+            primary.iter().chain(rows).filter_map(|row| row.record.last_commit).all(|time| time.has_seconds);
+        lags?.into_iter().max().filter(|lag| is_exact || *lag > 60)
     }
 
     /// Returns whether two results come from two primaries that do not see each other. Results from before and after a

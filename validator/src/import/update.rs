@@ -17,7 +17,7 @@ const IDENTIFYING_KEYS: [&str; 7] =
 
 const SERVER_OBJECT: &str = "server-object";
 const NEEDED: &str = "needed";
-const IMPORT_WARNING: &str = "import-warning";
+pub(super) const IMPORT_WARNING: &str = "import-warning";
 
 /// A conflict between a user's edit and the new exports.
 pub(super) struct MergeConflict {
@@ -25,14 +25,31 @@ pub(super) struct MergeConflict {
     pub(super) object_name: String,
     pub(super) key: String,
     pub(super) message: String,
+    pub(super) kind: ConflictKind,
+}
+
+/// The side on which a conflict began.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum ConflictKind {
+    /// The user has overruled what the exports still say.
+    Overruled,
+    /// The exports have changed since, so the edit hides something that the user has not seen.
+    ExportChanged,
+    /// The user has edited an `[[import-warning]]`, which is no fact about the cluster.
+    Warning,
 }
 
 impl MergeConflict {
-    fn new(table: &Table, key: &str, text: String) -> Self {
+    fn new(table: &Table, key: &str, kind: ConflictKind, text: String) -> Self {
         MergeConflict {
             object_name: table.get("name").and_then(Item::as_str).unwrap_or_default().to_owned(),
             key: key.to_owned(),
             message: text,
+            kind: if table.contains_key("source") && table.contains_key("text") {
+                ConflictKind::Warning
+            } else {
+                kind
+            },
         }
     }
 }
@@ -132,9 +149,11 @@ fn merge_tables(
                 continue;
             }
             if !eq_ignore_case(&now, &before) {
+                let has_changed = !last.is_empty() && !eq_ignore_case(&before, &after);
                 disagreements.push(MergeConflict::new(
                     new,
                     key,
+                    if has_changed { ConflictKind::ExportChanged } else { ConflictKind::Overruled },
                     format!("`{key}` of {table_label} stays {now}, but the export has {after}"),
                 ));
                 continue;
@@ -222,6 +241,7 @@ fn merge_table_arrays(
             (Some(_), None) => disagreements.push(MergeConflict::new(
                 &table,
                 "",
+                ConflictKind::ExportChanged,
                 format!(
                     "{table_label} stays because it was changed by hand, but the export does not have it"
                 ),
@@ -237,6 +257,7 @@ fn merge_table_arrays(
             true => disagreements.push(MergeConflict::new(
                 table,
                 "",
+                ConflictKind::Overruled,
                 format!("{kind} `{}` stays removed, but the export has it", name(table)),
             )),
             false => merged.push(clear_document_position(table.clone())),

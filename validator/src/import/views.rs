@@ -6,8 +6,8 @@ use std::net::{IpAddr, Ipv4Addr};
 
 use super::group_kinds::{GroupKind, ListedKinds, rejection};
 use super::inventory::{Fact, FactValue, Inventory};
-use super::keys::parse_number;
 use super::notes::Notes;
+use super::numbers::parse_number;
 use super::record::{ExportRecord, ObjectKind, ParsedExport, PropertyValue, lowercase_alphanumerics};
 use super::replicas::PRIMARY_REPLICA_PROPERTY;
 use crate::document::keys::Key;
@@ -348,9 +348,8 @@ fn add_server(row: Row<'_>, inventory: &mut Inventory) {
             row.text("productversion").map(FactValue::from_text),
         );
     }
-    // The query cuts five characters out of a sentence, and older builds have four digits.
-    let build = row.text("windowsbuild").map(|build| build.trim_end_matches([':', ')']));
-    let build = build.filter(|build| parse_windows_release(build).is_some()).map(FactValue::from_text);
+    let build = row.text("windowsbuild").filter(|build| parse_windows_release(build).is_some());
+    let build = build.map(FactValue::from_text);
     if let Some(node) =
         row.text("computername").filter(|node| inventory.get(ObjectKind::Node, &[node]).is_some())
     {

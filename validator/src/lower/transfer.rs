@@ -9,7 +9,7 @@ use super::Lowering;
 use crate::document::keys::Key;
 use crate::document::values::Quantity;
 use crate::syntax::field::Field;
-use crate::words::times::scale_decimal;
+use crate::words::times::scale_amount;
 
 const SIZE_UNITS: [(&str, u64); 4] = [("B", 1), ("KB", 1 << 10), ("MB", 1 << 20), ("GB", 1 << 30)];
 const SPEED_UNITS: [(&str, u64); 4] =
@@ -80,7 +80,7 @@ fn parse_number_with_unit(text: &str, units: &[(&str, u64)]) -> Option<u64> {
     let (number, unit) = text.split_at(digits);
     let unit = unit.to_lowercase().replace("bit/s", "bps").replace("bit", "bps");
     let (_, factor) = units.iter().find(|(name, _)| name.eq_ignore_ascii_case(unit.trim()))?;
-    scale_decimal(number, *factor)
+    scale_amount(number, *factor)
 }
 
 #[cfg(test)]

@@ -171,7 +171,7 @@ impl<'a> Reader<'a> {
             Err(undecodable) => {
                 let message =
                     format!("`{name}` is not text at byte {}: {}", undecodable.offset, undecodable.reason);
-                let help = "save it as UTF-8, or export it again";
+                let help = undecodable.advice(name);
                 self.report("SYN004", name, asked_at, message).help(help);
                 None
             }

@@ -135,7 +135,7 @@ pub fn decode_stream<R: Read>(mut bytes: R) -> io::Result<impl BufRead + use<R>>
     let mut start = Vec::new();
     bytes.by_ref().take(text::FORMAT_DETECTION_LEN as u64).read_to_end(&mut start)?;
     let mut decoder = DecodeReaderBytesBuilder::new();
-    decoder.encoding(Some(text::detect_unicode_encoding(&start)));
+    decoder.encoding(Some(text::stated_encoding(&start).0));
     Ok(BufReader::new(decoder.build(Cursor::new(start).chain(bytes))))
 }
 

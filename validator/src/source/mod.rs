@@ -2,6 +2,8 @@
 //!
 //! Files are read and decoded here. `xel` parses the binary format of Extended Events files.
 
+#[doc(hidden)]
+pub mod conversion;
 pub mod files;
 pub mod input;
 pub(crate) mod limits;

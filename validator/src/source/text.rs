@@ -1,11 +1,12 @@
-//! Detects the encoding of a file and decodes its bytes to text.
+//! Decodes the bytes of a file to text: as UTF-8, unless the file states another encoding.
 
 use std::fmt;
 use std::ops::Range;
 
-use encoding_rs::{UTF_8, UTF_16BE, UTF_16LE, WINDOWS_1252};
+use encoding_rs::{DecoderResult, UTF_8, UTF_16BE, UTF_16LE, WINDOWS_1252};
 use memchr::{memchr, memmem};
 
+use super::conversion::{Conversion, Shell};
 use super::input::FileFormat;
 
 /// The number of leading bytes from which the format and encoding of a file are detected.
@@ -31,7 +32,7 @@ pub enum Encoding {
     Utf16Le,
     /// UTF-16, high byte first.
     Utf16Be,
-    /// The code page that an XML declaration names, or else Windows-1252 ("ANSI" on a western Windows).
+    /// The code page that an XML declaration names, or else Windows-1252, as after `REGEDIT4`.
     CodePage,
 }
 
@@ -42,6 +43,34 @@ pub struct Undecodable {
     pub reason: String,
     /// The offset in the file of the first invalid byte.
     pub offset: usize,
+    /// The conversion that makes text of the bytes, if their encoding is all that is wrong.
+    #[doc(hidden)]
+    pub conversion: Option<Conversion>,
+}
+
+impl Undecodable {
+    fn new(reason: impl Into<String>, offset: usize) -> Undecodable {
+        Undecodable { reason: reason.into(), offset, conversion: None }
+    }
+
+    pub(crate) fn is_code_page(&self) -> bool {
+        self.conversion == Some(Conversion::FromCodePage)
+    }
+
+    /// Says how to make the file with this name readable.
+    #[doc(hidden)]
+    pub fn advice(&self, name: &str) -> String {
+        match self.conversion {
+            Some(conversion) => conversion.advice(name, Shell::OF_SYSTEM),
+            None => "save it as UTF-8, or export it again".to_owned(),
+        }
+    }
+
+    /// Gives the reason and the advice.
+    #[doc(hidden)]
+    pub fn describe(&self, name: &str) -> String {
+        format!("{}; {}", self.reason, self.advice(name))
+    }
 }
 
 impl fmt::Display for Undecodable {
@@ -67,24 +96,65 @@ pub fn encode(text: &str, encoding: Encoding) -> Vec<u8> {
     }
 }
 
-/// Decodes a file. The encoding is detected from the byte order mark or the first bytes. XML files and
-/// registry exports may also use a code page.
+/// Decodes a file in the encoding that it states, or else as UTF-8.
+///
+/// An XML file that is not the UTF-8 that it claims to be comes as [`Encoding::CodePage`], with one character for each
+/// byte. SSIS021 then reports that .NET rejects it, and a plan can replace it.
+#[expect(clippy::needless_pass_by_value, reason = "the signature is released")]
 pub fn decode(bytes: Vec<u8>) -> Result<Decoded, Undecodable> {
-    if let Some(reason) = binary_format_name(&bytes) {
-        return Err(Undecodable { reason: reason.to_owned(), offset: 0 });
+    match decode_as_stated(&bytes) {
+        Err(error)
+            if error.is_code_page() && FileFormat::of("", &decode_header(&bytes)) == FileFormat::Xml =>
+        {
+            let text = WINDOWS_1252.decode_without_bom_handling(&bytes).0.into_owned();
+            Ok(Decoded { text, encoding: Encoding::CodePage })
+        }
+        result => result,
     }
-    let (encoding, bom_len) = detect_encoding(&bytes);
-    if encoding == Encoding::Utf8
-        && let Some(text) = decode_code_page(&bytes)
+}
+
+/// Decodes a file like [`decode`], without the exception for XML.
+pub(crate) fn decode_as_stated(bytes: &[u8]) -> Result<Decoded, Undecodable> {
+    if let Some(reason) = binary_format_name(bytes) {
+        return Err(Undecodable::new(reason, 0));
+    }
+
+    let (stated, mark_len) = stated_encoding(bytes);
+    let encoding = match stated {
+        _ if stated == UTF_16LE => Encoding::Utf16Le,
+        _ if stated == UTF_16BE => Encoding::Utf16Be,
+        _ if mark_len > 0 => Encoding::Utf8Bom,
+        _ if stated == UTF_8 || bytes.is_ascii() => Encoding::Utf8,
+        _ => Encoding::CodePage,
+    };
+    // The bytes are shifted from there on, and may still be valid characters.
+    if matches!(encoding, Encoding::Utf16Le | Encoding::Utf16Be)
+        && let Some(offset) = memmem::find(bytes, b"\0\r\n\0")
     {
-        return Ok(Decoded { text, encoding: Encoding::CodePage });
+        let reason =
+            "UTF-16 damaged by a conversion of line endings (in .gitattributes, mark such files as `binary`)";
+        return Err(Undecodable::new(reason, offset));
     }
-    let text = match encoding {
-        Encoding::Utf8 | Encoding::Utf8Bom | Encoding::CodePage => decode_utf8(bytes, bom_len),
-        Encoding::Utf16Le => decode_utf16(&bytes, bom_len, u16::from_le_bytes),
-        Encoding::Utf16Be => decode_utf16(&bytes, bom_len, u16::from_be_bytes),
-    }?;
-    Ok(Decoded { text, encoding })
+
+    match stated.decode_without_bom_handling_and_without_replacement(&bytes[mark_len..]) {
+        Some(text) if !text.contains('\0') => Ok(Decoded { text: text.into_owned(), encoding }),
+        _ if stated == UTF_16LE || stated == UTF_16BE => Err(explain_utf16(bytes, stated, mark_len)),
+        _ => Err(explain_bytes(bytes, stated, mark_len)),
+    }
+}
+
+/// Returns the encoding that the first bytes of a file state, with the length of its byte order mark.
+pub(super) fn stated_encoding(bytes: &[u8]) -> (&'static encoding_rs::Encoding, usize) {
+    encoding_rs::Encoding::for_bom(bytes).unwrap_or_else(|| {
+        let stated = match bytes {
+            // XML 1.0, appendix F.
+            [b'<', 0, _, 0, ..] => UTF_16LE,
+            [0, b'<', 0, _, ..] => UTF_16BE,
+            _ if bytes.starts_with(b"REGEDIT4") => WINDOWS_1252,
+            _ => declared_code_page(&String::from_utf8_lossy(header(bytes))).unwrap_or(UTF_8),
+        };
+        (stated, 0)
+    })
 }
 
 /// Names a binary format that users often pass by mistake, if the first bytes match one.
@@ -100,21 +170,6 @@ fn binary_format_name(bytes: &[u8]) -> Option<&'static str> {
     }
 }
 
-/// Decodes a registry export or XML file that uses a legacy code page such as Windows-1252. XML that wrongly
-/// declares UTF-8 is decoded too, so that validation can report how the SSIS service would treat it.
-fn decode_code_page(bytes: &[u8]) -> Option<String> {
-    if bytes.is_ascii() || memchr(0, bytes).is_some() {
-        return None;
-    }
-    let start = decode_header(bytes);
-    let is_ansi = || {
-        matches!(FileFormat::of("", &start), FileFormat::Xml | FileFormat::Registry)
-            && str::from_utf8(bytes).is_err()
-    };
-    let page = declared_code_page(&start).or_else(|| is_ansi().then_some(WINDOWS_1252))?;
-    page.decode_without_bom_handling_and_without_replacement(bytes).map(Into::into)
-}
-
 /// Returns the byte range of the encoding name in an XML declaration.
 pub(crate) fn declared_encoding_span(text: &str) -> Option<Range<usize>> {
     let declaration = text.starts_with("<?xml").then(|| text.split('>').next())??;
@@ -128,83 +183,72 @@ fn declared_code_page(text: &str) -> Option<&'static encoding_rs::Encoding> {
     (declared.output_encoding() != UTF_8).then_some(declared)
 }
 
+fn header(bytes: &[u8]) -> &[u8] {
+    &bytes[..bytes.len().min(FORMAT_DETECTION_LEN)]
+}
+
 /// Decodes the first bytes of a file, replacing invalid ones.
 pub(crate) fn decode_header(bytes: &[u8]) -> String {
-    detect_unicode_encoding(bytes).decode(&bytes[..bytes.len().min(FORMAT_DETECTION_LEN)]).0.into_owned()
+    stated_encoding(bytes).0.decode(header(bytes)).0.into_owned()
 }
 
-pub(super) fn detect_unicode_encoding(bytes: &[u8]) -> &'static encoding_rs::Encoding {
-    match detect_encoding(bytes).0 {
-        Encoding::Utf16Le => UTF_16LE,
-        Encoding::Utf16Be => UTF_16BE,
-        Encoding::Utf8 | Encoding::Utf8Bom | Encoding::CodePage => UTF_8,
-    }
-}
-
-/// Detects the encoding, and returns it with the length of the byte order mark.
-fn detect_encoding(bytes: &[u8]) -> (Encoding, usize) {
-    // Without a byte order mark, two ASCII characters reveal UTF-16: supported files start with `<?`, `Wi` or
-    // `RE`.
-    let plain = |byte: u8| byte.is_ascii_graphic() || byte.is_ascii_whitespace();
-    match *bytes {
-        [0xef, 0xbb, 0xbf, ..] => (Encoding::Utf8Bom, 3),
-        [0xff, 0xfe, ..] => (Encoding::Utf16Le, 2),
-        [0xfe, 0xff, ..] => (Encoding::Utf16Be, 2),
-        [first, 0, second, 0, ..] if plain(first) && plain(second) => (Encoding::Utf16Le, 0),
-        [0, first, 0, second, ..] if plain(first) && plain(second) => (Encoding::Utf16Be, 0),
-        _ => (Encoding::Utf8, 0),
-    }
-}
-
-fn decode_utf8(mut bytes: Vec<u8>, bom_len: usize) -> Result<String, Undecodable> {
-    let nul = memchr(0, &bytes);
-    bytes.drain(..bom_len);
-    let text = String::from_utf8(bytes);
-    let invalid = text.as_ref().err().map(|error| bom_len + error.utf8_error().valid_up_to());
-    if let Some(nul) = nul.filter(|nul| invalid.is_none_or(|invalid| *nul < invalid)) {
-        let reason = "a NUL byte: this is not a text file, or UTF-16 was appended to it, as `>>` of Windows PowerShell does";
-        return Err(Undecodable { reason: reason.into(), offset: nul });
-    }
-    text.map_err(|error| {
-        let offset = error.utf8_error().valid_up_to();
-        let line = memchr::memchr_iter(b'\n', &error.as_bytes()[..offset]).count() + 1;
-        let reason = format!("byte 0x{:02x} in line {line} is not UTF-8", error.as_bytes()[offset]);
-        Undecodable { reason, offset: bom_len + offset }
-    })
-}
-
-fn decode_utf16(bytes: &[u8], bom_len: usize, unit: fn([u8; 2]) -> u16) -> Result<String, Undecodable> {
-    if let Some(offset) = memmem::find(bytes, b"\0\r\n\0") {
-        let reason =
-            "UTF-16 damaged by a conversion of line endings (in .gitattributes, mark such files as `binary`)";
-        return Err(Undecodable { reason: reason.into(), offset });
-    }
-    let units = bytes[bom_len..].chunks_exact(2);
-    if !units.remainder().is_empty() {
-        let reason = "the UTF-16 text is cut in the middle of a character".into();
-        return Err(Undecodable { reason, offset: bytes.len() - 1 });
-    }
-    let mut text = String::with_capacity(bytes.len() / 2);
-    let mut offset = bom_len;
-    for decoded in char::decode_utf16(units.map(|pair| unit([pair[0], pair[1]]))) {
-        match decoded {
-            Ok('\0') => {
-                return Err(Undecodable {
-                    reason: "a NUL character, so this is not a text file".into(),
-                    offset,
-                });
-            }
-            Ok(character) => {
-                offset += 2 * character.len_utf16();
-                text.push(character);
-            }
-            Err(error) => {
-                let reason = format!("unpaired UTF-16 surrogate 0x{:04x}", error.unpaired_surrogate());
-                return Err(Undecodable { reason, offset });
-            }
+/// Returns the offset of the first bytes that are invalid in an encoding.
+fn find_invalid(bytes: &[u8], encoding: &'static encoding_rs::Encoding, mark_len: usize) -> Option<usize> {
+    let mut decoder = encoding.new_decoder_without_bom_handling();
+    let mut offset = mark_len;
+    loop {
+        let (result, read, _) =
+            decoder.decode_to_utf8_without_replacement(&bytes[offset..], &mut [0; 4096], true);
+        offset += read;
+        match result {
+            DecoderResult::Malformed(bad, after) => return Some(offset - usize::from(bad + after)),
+            DecoderResult::InputEmpty => return None,
+            DecoderResult::OutputFull => {}
         }
     }
-    Ok(text)
+}
+
+/// Says why a file is not text in UTF-8, or in the code page that it states.
+fn explain_bytes(bytes: &[u8], stated: &'static encoding_rs::Encoding, mark_len: usize) -> Undecodable {
+    let is_plain = |byte: u8| byte.is_ascii_graphic() || byte.is_ascii_whitespace();
+    let unmarked = match *bytes {
+        [first, 0, second, 0, ..] if is_plain(first) && is_plain(second) => Some(Conversion::FromUtf16Le),
+        [0, first, 0, second, ..] if is_plain(first) && is_plain(second) => Some(Conversion::FromUtf16Be),
+        _ => None,
+    };
+    if unmarked.is_some() {
+        let reason = "line 1 is UTF-16 without a byte order mark";
+        return Undecodable { conversion: unmarked, ..Undecodable::new(reason, 0) };
+    }
+
+    let nul = memchr(0, bytes);
+    let invalid = find_invalid(bytes, stated, mark_len);
+    let Some(offset) = invalid.filter(|invalid| nul.is_none_or(|nul| *invalid < nul)) else {
+        let reason = "a NUL byte: this is not a text file, or UTF-16 was appended to it, as `>>` of Windows PowerShell does";
+        return Undecodable::new(reason, nul.unwrap_or_default());
+    };
+
+    let line = memchr::memchr_iter(b'\n', &bytes[..offset]).count() + 1;
+    let reason = format!("byte 0x{:02x} in line {line} is not {}", bytes[offset], stated.name());
+    let is_unstated = stated == UTF_8 && mark_len == 0 && nul.is_none();
+    Undecodable {
+        conversion: is_unstated.then_some(Conversion::FromCodePage),
+        ..Undecodable::new(reason, offset)
+    }
+}
+
+/// Says why a file is not the UTF-16 that it states.
+fn explain_utf16(bytes: &[u8], stated: &'static encoding_rs::Encoding, mark_len: usize) -> Undecodable {
+    if bytes.len() % 2 == 1 {
+        return Undecodable::new("the UTF-16 text is cut in the middle of a character", bytes.len() - 1);
+    }
+    match find_invalid(bytes, stated, mark_len) {
+        Some(offset) => Undecodable::new("an unpaired UTF-16 surrogate", offset),
+        None => {
+            let nul = bytes.chunks(2).position(|unit| unit == [0, 0]).unwrap_or_default();
+            Undecodable::new("a NUL character, so this is not a text file", 2 * nul)
+        }
+    }
 }
 
 #[cfg(test)]
@@ -237,12 +281,18 @@ mod tests {
     }
 
     #[test]
-    fn utf16_without_a_mark_is_recognised() {
-        for text in ["Windows Registry Editor Version 5.00\r\n", "<?xml?>", "REGEDIT4\r\n", "\r\n<a/>"] {
-            assert_eq!(decoded(&utf16_le(text)), (text.into(), Encoding::Utf16Le));
-            assert_eq!(decoded(&utf16_be(text)), (text.into(), Encoding::Utf16Be));
-        }
-        assert_eq!(decoded(b"REGEDIT4\r\n").1, Encoding::Utf8);
+    fn only_xml_states_utf16_without_a_mark() {
+        assert_eq!(decoded(&utf16_le("<?xml?>")), ("<?xml?>".into(), Encoding::Utf16Le));
+        assert_eq!(decoded(&utf16_be("<?xml?>")), ("<?xml?>".into(), Encoding::Utf16Be));
+        let conversion = |bytes| decode(bytes).unwrap_err().conversion;
+        assert_eq!(conversion(utf16_le("Windows Registry Editor")), Some(Conversion::FromUtf16Le));
+        assert_eq!(conversion(utf16_be("name = 'N1'")), Some(Conversion::FromUtf16Be));
+    }
+
+    #[test]
+    fn only_the_old_registry_format_is_windows_1252() {
+        assert_eq!(decoded(b"REGEDIT4\r\n\x8a"), ("REGEDIT4\r\nŠ".into(), Encoding::CodePage));
+        assert!(decode(b"Windows Registry Editor Version 5.00\r\n\x8a".to_vec()).unwrap_err().is_code_page());
     }
 
     #[test]

@@ -125,20 +125,20 @@ impl ErrorContext<'_> {
                     "a fraction needs a unit and quotes, such as `\"{number}s\"` or `\"{number}h\"`"
                 ))
             }
+            (_, Some(NumericValue::Float(_)))
+                if ["i64", "u16", "u32"].iter().any(|whole| message.ends_with(whole)) =>
+            {
+                Some("write only digits, without a decimal point or a thousands separator".to_owned())
+            }
             _ => None,
         }
     }
 }
 
 impl<'a> TreeDeserializer<'a> {
-    /// Converts `"5"` and `5.0` to the integer 5.
+    /// Converts `"5"` to the integer 5. A float stays one, because `245.000` can mean 245 or 245000.
     fn coerce_to_integer(&mut self) {
-        let number = match &self.tree.node {
-            Node::String(text) => keywords::number(text),
-            Node::Float(number) => keywords::number(&number.to_string()),
-            _ => None,
-        };
-        if let Some(number) = number {
+        if let Some(number) = self.tree.text().and_then(keywords::number) {
             self.tree.node = Node::Integer(number);
         }
     }

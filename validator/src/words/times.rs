@@ -29,7 +29,7 @@ pub fn parse_time(text: &str) -> Option<Millis> {
             after.split_at(after.find(|c: char| !c.is_ascii_alphabetic()).unwrap_or(after.len()));
         let (unit, _) =
             TIME_UNITS.iter().find(|(_, words)| words.iter().any(|word| word.eq_ignore_ascii_case(unit)))?;
-        total = total.checked_add(scale_decimal(number, *unit)?)?;
+        total = total.checked_add(scale_amount(number, *unit)?)?;
         rest = after.strip_prefix(", ").unwrap_or(after).trim_start();
         if rest.is_empty() {
             return Some(Millis(total));
@@ -72,9 +72,17 @@ pub fn time_of_day(text: &str) -> Option<Millis> {
     Some(Millis(hours * 3_600_000 + parse_minutes_and_seconds(minutes, seconds)?))
 }
 
+/// Multiplies the number before a unit, like [`scale_decimal`]. It leaves out `30.000`, whose dot would say nothing as
+/// a decimal point, and so may separate thousands.
+pub(crate) fn scale_amount(number: &str, unit: u64) -> Option<u64> {
+    let could_be_thousands =
+        number.strip_suffix(".000").is_some_and(|whole| whole.len() <= 3 && whole != "0");
+    scale_decimal(number, unit).filter(|_| !could_be_thousands)
+}
+
 /// Multiplies a decimal number by `unit`, if the result is an exact integer. A comma is a decimal point
 /// unless it could separate thousands.
-pub(crate) fn scale_decimal(number: &str, unit: u64) -> Option<u64> {
+fn scale_decimal(number: &str, unit: u64) -> Option<u64> {
     let (whole, fraction) = number.split_once(['.', ',']).unwrap_or((number, "0"));
     if fraction.len() > 9 || number.contains(',') && fraction.len() == 3 {
         return None;

@@ -113,7 +113,7 @@ fn prepare_corrected_write(file: &Corrected, is_user_named: bool) -> Result<Pend
 /// Encodes the corrected text in the original file's encoding.
 fn encode_like_original(before: &[u8], file: &Corrected) -> Result<Vec<u8>, Error> {
     let mut bytes = encode(&file.after, file.encoding);
-    // The encoder always writes a UTF-16 byte order mark, but the original may not have had one.
+    // The encoder always writes a UTF-16 byte order mark, but XML need not have one.
     const BYTE_ORDER_MARKS: [[u8; 2]; 2] = [[0xff, 0xfe], [0xfe, 0xff]];
     if BYTE_ORDER_MARKS.iter().any(|mark| bytes.starts_with(mark) && !before.starts_with(mark)) {
         bytes.drain(..2);

@@ -40,9 +40,11 @@ impl EmbeddedEstateV1 {
     }
 
     pub(crate) fn to_memory_files(&self) -> MemoryFiles {
-        let bytes = |text: &str| {
-            text.strip_prefix(UTF_16_MARKER)
-                .map_or_else(|| text.into(), |text| encode(text, Encoding::Utf16Le))
+        let bytes = |text: &str| match text.strip_prefix(UTF_16_MARKER) {
+            Some(text) => encode(text, Encoding::Utf16Le),
+            // Without a mark, this format is Windows-1252.
+            None if text.starts_with("REGEDIT4") && !text.is_ascii() => encode(text, Encoding::Utf8Bom),
+            None => text.into(),
         };
         MemoryFiles(self.0.iter().map(|(name, text)| (name.clone(), bytes(text))).collect())
     }

@@ -185,7 +185,7 @@ fn merge_description(
         None => text.clone().into_bytes(),
         Some(bytes) => {
             let last = read_output_file(CHAIN_STATE_FILE_NAME)?.unwrap_or_default();
-            let last = String::from_utf8_lossy(&last);
+            let last = String::from_utf8_lossy(&last).replace("\r\n", "\n");
             let merge = |present: &str| {
                 let (merged, conflicts) = update::merge_three_way(&last, present, &text)
                     .ok_or_else(|| format!("`{ESTATE_FILE_NAME}` is not valid TOML; correct it first"))?;

@@ -142,6 +142,15 @@ impl Subject {
         KEYWORDS.iter().find(|(known, _)| *known == keyword).map(|(_, subject)| *subject)
     }
 
+    /// Returns its word in the column `fact`; `None` for a row of dbatools.
+    pub(in crate::import) fn keyword(self) -> Option<&'static str> {
+        KEYWORDS.iter().find(|(_, subject)| *subject == self).map(|(keyword, _)| *keyword)
+    }
+
+    pub(in crate::import) fn ends_part(self) -> bool {
+        self.part().is_none()
+    }
+
     /// Returns whether its cells are lists of numbers, which show by themselves whether they are whole.
     pub(super) fn has_number_lists(self) -> bool {
         matches!(self, Subject::File | Subject::Volume | Subject::LogUse | Subject::LogRate)

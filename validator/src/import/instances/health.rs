@@ -14,8 +14,8 @@ use super::{Group, Replica, settings};
 use crate::change::SUSPENDED_BY_USER;
 use crate::import::databases::WARNING_PROPERTIES;
 use crate::import::inventory::{Fact, FactValue, Inventory};
-use crate::import::keys::parse_number;
 use crate::import::notes::{Note, Notes};
+use crate::import::numbers::parse_whole;
 use crate::import::record::ObjectKind;
 use crate::words::names::{folded, same_name};
 
@@ -135,8 +135,7 @@ impl<'a> Writer<'a> {
         self.set("endpoint-fault", fault.map(FactValue::from_text));
         let is_stopped = self.rows(Subject::Endpoint).iter().any(|row| row.state != "STARTED");
         self.set("endpoint-stopped", is_stopped.then_some(FactValue::Flag(true)));
-        let minutes =
-            self.rows(Subject::Certificate).iter().filter_map(|row| row.detail.parse::<i64>().ok()).min();
+        let minutes = self.rows(Subject::Certificate).iter().filter_map(|row| parse_whole(&row.detail)).min();
         let state = minutes.map(|minutes| match minutes {
             ..=0 => "expired",
             1..=EXPIRY_NOTICE => "expiring",
@@ -200,7 +199,7 @@ impl<'a> Writer<'a> {
         self.set("log-reuse-waits", list(waits.map(|row| &row.state)).filter(|_| is_primary));
         let open = self.rows_of_databases(Subject::Transaction).into_iter();
         let long =
-            open.filter(|row| row.detail.parse::<i64>().is_ok_and(|minutes| minutes >= LONG_TRANSACTION));
+            open.filter(|row| parse_whole(&row.detail).is_some_and(|minutes| minutes >= LONG_TRANSACTION));
         self.set("long-transactions", list(long.map(|row| &row.name)).filter(|_| is_primary));
         let others = self.rows(Subject::Object(ServerObjectKind::Database)).into_iter();
         self.set("other-databases", list(others.map(|row| &row.name)));
@@ -219,7 +218,7 @@ impl<'a> Writer<'a> {
     fn add_causes(&mut self) {
         self.set("suspend-reason", self.cause(Subject::SuspendReason).map(FactValue::from_text));
         self.set("connect-error", self.cause(Subject::ConnectError).map(FactValue::from_text));
-        self.set("send-queue", self.cause(Subject::SendQueue).and_then(parse_number).map(FactValue::Number));
+        self.set("send-queue", self.cause(Subject::SendQueue).and_then(parse_whole).map(FactValue::Number));
     }
 
     fn add_checked(&mut self) {

@@ -14,6 +14,7 @@ use crate::document::keys::Key;
 use crate::import::group_kinds::GroupKind;
 use crate::import::inventory::{Fact, FactValue, Inventory};
 use crate::import::notes::Notes;
+use crate::import::numbers::parse_whole;
 use crate::import::record::{ExportRecord, ObjectKind, ParsedExport};
 use crate::import::results::{self, is_primary, replica_name};
 use crate::words::names::{folded, same_name};
@@ -87,11 +88,11 @@ impl LinkRows {
             .filter(|row| same_name(&row.name, &self.name) || receives && is_forwarded(row));
         Backlog {
             send_queue: unsent
-                .filter_map(|row| row.name.parse::<u64>().ok())
+                .filter_map(|row| u64::try_from(parse_whole(&row.name)?).ok())
                 .max()
                 .map(|size| u32::try_from(size).unwrap_or(u32::MAX)),
             redo_time: redo
-                .filter_map(|row| row.detail.parse::<u32>().ok())
+                .filter_map(|row| u32::try_from(parse_whole(&row.detail)?).ok())
                 .max()
                 .map(|time| Millis::seconds(time.into())),
             ..Backlog::default()

@@ -7,8 +7,8 @@ use super::listing::Listing;
 use super::part::Part;
 use super::{Group, Replica};
 use crate::import::inventory::{Fact, FactValue, Inventory};
-use crate::import::keys::parse_number;
 use crate::import::notes::Notes;
+use crate::import::numbers::parse_whole;
 use crate::import::record::ObjectKind;
 use crate::import::replica_states::{COMMIT_LAG_PROPERTY, MOVING_LAG};
 use crate::syntax::nearest::join_names;
@@ -32,7 +32,7 @@ fn about<'a>(
 fn routing_list<'a>(routes: impl Iterator<Item = &'a InstanceFact>) -> Vec<Vec<String>> {
     let mut by_priority: BTreeMap<i64, BTreeSet<&str>> = BTreeMap::new();
     for (priority, target) in routes.filter_map(|route| route.detail.split_once(':')) {
-        by_priority.entry(parse_number(priority).unwrap_or_default()).or_default().insert(target);
+        by_priority.entry(parse_whole(priority).unwrap_or_default()).or_default().insert(target);
     }
     by_priority.into_values().map(|balanced| balanced.into_iter().map(str::to_owned).collect()).collect()
 }
@@ -72,7 +72,7 @@ pub(super) fn add_redo_times(group: &Group<'_>, inventory: &mut Inventory) {
             replica.instance.into_iter().chain(primary).filter_map(|one| one.complete(Part::Sessions));
         let Some(listing) = listings.next() else { continue };
         let times = about(listing, Subject::Redo, &group.name, &replica.name)
-            .filter_map(|fact| parse_number(&fact.detail));
+            .filter_map(|fact| parse_whole(&fact.detail));
         let value = match times.max() {
             Some(seconds) if seconds >= MIN_REDO_SECONDS && !replica.is_primary => FactValue::Number(seconds),
             _ => FactValue::LeftOut,
@@ -275,9 +275,7 @@ pub(super) fn add_log_backups(group: &Group<'_>, inventory: &mut Inventory, note
 
 fn recent_backups(listing: &Listing) -> BTreeSet<String> {
     // The age is negative for an hour after the clocks went back.
-    let is_recent = |backup: &&InstanceFact| {
-        backup.detail.parse::<i64>().is_ok_and(i64::is_negative)
-            || parse_number(&backup.detail).is_some_and(|age| age <= MAX_BACKUP_AGE)
-    };
+    let is_recent =
+        |backup: &&InstanceFact| parse_whole(&backup.detail).is_some_and(|age| age <= MAX_BACKUP_AGE);
     listing.rows(Subject::LogBackup).filter(is_recent).map(|backup| folded(&backup.name)).collect()
 }

@@ -35,6 +35,9 @@ pub(super) fn merge_exports(
         export.skipped_items.iter().for_each(|(line, text)| {
             notes.push_skipped_input(&format!("{}:{line}", export.name), text.clone());
         });
+        if export.lacks_utc_offset {
+            notes.push_assumption(format!("a `Time` without an offset in {} is UTC", export.name));
+        }
         if export.skipped_overflow_count > 0 {
             notes.push_skipped_input(
                 &export.name,

@@ -1,6 +1,7 @@
 //! Stores the properties of an export's record with the imported cluster object that the record describes.
 
 use super::{FileMerger, TRUNCATION_ADVICE};
+use crate::import::cells::{CellError, UnreadColumn};
 use crate::import::inventory::{
     ALL_SERVICES_KNOWN_PROPERTY, COLLECTION_TIME_PROPERTY, DEFAULTS_OMITTED_PROPERTY, Fact, FactValue,
     REGISTRY_FULLY_KNOWN_PROPERTY, SHARED_VOLUME_MARKER_PROPERTY,
@@ -129,6 +130,10 @@ impl FileMerger<'_> {
                     self.add_referenced_object(referenced_kind, other, *line);
                 }
                 self.set_fact(kind, names, key, setting, *line);
+            }
+            // The collector writes every number whole, so the file was changed. An earlier import may have left a value.
+            Err(_) if form.is_number() && self.parsed_export.skipped_parts.is_some() => {
+                self.report_once(*line, UnreadColumn::new(name, CellError::Number).to_string());
             }
             Err(_) if *value == PropertyValue::Unreadable => {
                 if key == "group" {

@@ -3,9 +3,12 @@
 use super::installations;
 use super::{objects, security};
 use crate::artefact::registry_values::relative_to_hklm;
+use crate::import::cells::{CellError, UnreadColumn};
 use crate::import::collector_parts::{UnreadPart, skipped_parts};
+use crate::import::numbers::parse_whole;
 use crate::import::record::{ExportRecord, LineIndex, ObjectKind, ParsedExport, PropertyValue};
 use crate::import::script_errors::{ErrorSource, ScriptError};
+use crate::import::times::DateOrders;
 use crate::syntax::tree::{Node, Tree};
 
 pub(super) fn read_collected_json(tree: &Tree, lines: &LineIndex, export: &mut ParsedExport) {
@@ -20,8 +23,8 @@ pub(super) fn read_collected_json(tree: &Tree, lines: &LineIndex, export: &mut P
     };
     let (computer, gaps) = (records("computer").pop().unwrap_or_default(), records("not_read"));
     let node = computer.get_text("name").unwrap_or_default();
-    export.export_time = computer.get_text("time").and_then(|time| time.parse().ok());
-    let build = computer.get_text("buildnumber").and_then(|build| build.parse().ok());
+    read_export_time(&computer, export);
+    let build = computer.get_text("buildnumber").and_then(|build| parse_whole(build)?.try_into().ok());
     export.skipped_parts = Some(skipped_parts(
         |part| tree.get(part).is_some() || gaps.iter().any(|gap| gap.get_text("part") == Some(part)),
         build,
@@ -91,6 +94,7 @@ pub(super) fn read_collected_json(tree: &Tree, lines: &LineIndex, export: &mut P
                     if kind == ObjectKind::File && gaps.iter().any(|gap| may_hide_file(gap, &record)) {
                         continue;
                     }
+                    rewrite_numbers(&mut record, export);
                     if kind == ObjectKind::Account {
                         record = installations::with_logon_state(record, export.export_time);
                     }
@@ -101,6 +105,36 @@ pub(super) fn read_collected_json(tree: &Tree, lines: &LineIndex, export: &mut P
                 }
             }
             (other, None) => export.push_skipped_item(line, format!("the part `{other}`")),
+        }
+    }
+}
+
+fn read_export_time(computer: &ExportRecord, export: &mut ParsedExport) {
+    let Some(text) = computer.get_text("time") else { return };
+    match DateOrders::default().read(text) {
+        Ok(stated) => {
+            export.export_time = Some(stated.time);
+            export.lacks_utc_offset = !stated.has_offset;
+        }
+        Err(error) => {
+            export
+                .findings
+                .push((computer.line, UnreadColumn::new("Time", CellError::Time(error)).to_string()));
+        }
+    }
+}
+
+/// Rewrites as plain digits the numbers that are no setting. The merge reads all others.
+fn rewrite_numbers(record: &mut ExportRecord, export: &mut ParsedExport) {
+    const COLUMNS: [&str; 3] = ["buildnumber", "accountexpires", "msdsuseraccountcontrolcomputed"];
+    for property in record.properties.iter_mut().filter(|one| COLUMNS.contains(&one.normalized_name.as_str()))
+    {
+        let PropertyValue::Text(text) = &mut property.value else { continue };
+        if let Some(number) = parse_whole(text) {
+            *text = number.to_string();
+        } else if !text.is_empty() {
+            let column = UnreadColumn::new(&property.name, CellError::Number);
+            export.findings.push((property.line, column.to_string()));
         }
     }
 }

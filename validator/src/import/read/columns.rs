@@ -2,7 +2,9 @@
 
 use std::net::IpAddr;
 
-use crate::import::record::{is_guid, lowercase_alphanumerics, normalize_property_name};
+use crate::import::numbers::{parse_number, parse_whole};
+use crate::import::record::{is_guid, normalize_property_name};
+use crate::import::times::is_time;
 
 /// The values that a column can have, besides NULL.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -17,7 +19,7 @@ pub(super) enum Form {
     StatedFlag,
     Guid,
     Address,
-    /// A date and time, which a blank may separate.
+    /// A date and time, which blanks may separate.
     Time,
     /// A product version, such as `16.0.1000.6`.
     Version,
@@ -41,7 +43,7 @@ const FORMS: [(Form, &str); 16] = [
     (Form::StatedFlag, "is_database_joined"),
     (Form::Guid, "group_id resource_id resource_group_id"),
     (Form::Address, "network_subnet_ip network_subnet_ipv4_mask ip_address ip_subnet_mask"),
-    (Form::Time, "last_commit last_commit_time"),
+    (Form::Time, "last_commit last_commit_time read_at"),
     (Form::Version, "product_version"),
     (Form::Keyword(&["SYNCHRONOUS_COMMIT", "CONFIGURATION_ONLY"]), "availability_mode_desc"),
     (Form::Keyword(&["AUTOMATIC", "MANUAL", "EXTERNAL"]), "failover_mode_desc"),
@@ -77,7 +79,8 @@ impl Form {
     pub(super) fn most_cells(self) -> usize {
         match self {
             Form::Name => usize::MAX,
-            Form::Time | Form::State(SYNCHRONIZATION_STATES) => 2,
+            Form::Time => "Tuesday, January 5, 2027 10:43:36 AM".split(' ').count(),
+            Form::State(SYNCHRONIZATION_STATES) => 2,
             _ => 1,
         }
     }
@@ -92,8 +95,7 @@ impl Form {
             let word = text.strip_prefix("NOT ").unwrap_or(text);
             !word.contains(' ') && words.iter().any(|known| word.to_ascii_uppercase().contains(known))
         };
-        let is_flag =
-            || ["0", "1", "true", "false", "wahr", "falsch"].contains(&&*lowercase_alphanumerics(text));
+        let is_flag = || matches!(parse_number(text), Some(0 | 1));
         let is_made_of = |marks: &str| text.chars().all(|c| c.is_ascii_digit() || marks.contains(c));
         match self {
             Form::Keyword(words) => is_among(words),
@@ -102,11 +104,11 @@ impl Form {
             _ if text.is_empty() || text == "NULL" => true,
             Form::Name => true,
             Form::Word => !text.contains(' '),
-            Form::Number => is_made_of(".,"),
+            Form::Number => is_made_of(".,") || parse_whole(text).is_some(),
             Form::Flag => is_flag(),
             Form::Guid => is_guid(text),
             Form::Address => text.parse::<IpAddr>().is_ok(),
-            Form::Time => is_made_of("-./:T APM") && text.contains(':'),
+            Form::Time => is_made_of("-./:TZ#") && text.contains([':', '#', '-']) || is_time(text),
             Form::State(words) => is_among(words),
         }
     }

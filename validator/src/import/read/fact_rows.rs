@@ -6,6 +6,7 @@
 
 use crate::import::instances::fact::{InstanceFact, Subject, strip_ellipsis};
 use crate::import::record::ParsedExport;
+use crate::import::times::is_time;
 
 const SEPARATORS: [char; 4] = ['\t', ',', ';', '|'];
 
@@ -82,11 +83,26 @@ fn parse_row(number: usize, line: &str) -> Option<InstanceFact> {
     let separator = rest.chars().next().filter(|c| SEPARATORS.contains(c)).unwrap_or(' ');
     let mut rest = rest.strip_prefix(separator).unwrap_or(rest);
     let mut word = || {
-        let (cell, after) = skip_blanks(rest).split_once(separator)?;
-        rest = after;
-        Some(cell.trim().trim_matches('"'))
+        let start = skip_blanks(rest);
+        // A spreadsheet quotes `1,440` between commas.
+        let quoted = start.strip_prefix('"').and_then(|inner| inner.find('"')).unwrap_or_default();
+        let end = quoted + start[quoted..].find(separator)?;
+        rest = &start[end + 1..];
+        Some(start[..end].trim().trim_matches('"'))
     };
-    let cells = [word(), word()];
+    let state = word();
+    let detail = word();
+    // Between blanks, a local time has several words. The name of the part has one.
+    if subject == Subject::WasRead
+        && separator == ' '
+        && let Some((first, (others, part))) = detail.zip(rest.trim().rsplit_once(' '))
+    {
+        let time = format!("{first} {}", others.trim());
+        if is_time(&time) {
+            return Some(InstanceFact::new(number, server, subject, [state, Some(&time), Some(part)]));
+        }
+    }
+    let cells = [state, detail];
     let name = if cells[1].is_some() {
         unquote(skip_blanks(rest).trim_end_matches(separator).trim())
     } else {

@@ -289,7 +289,9 @@ fn has_objects(export: &ParsedExport) -> bool {
 /// Whether the first lines of a file look like an export of cluster settings, rather than an estate, saved
 /// callboard output, or a node's registry export or configuration file.
 pub(in crate::import) fn looks_like_export(start: &str) -> bool {
-    let file = FileStart::new(start);
+    // An export in UTF-16 without its mark counts too, so that the import refuses it and no command passes it over.
+    let start = start.replace('\0', "");
+    let file = FileStart::new(&start);
     !is_estate(&file) && file.format(|format| (format.is_export)(&file)).is_some()
 }
 

@@ -33,7 +33,9 @@ mod table;
 mod words;
 mod wrap;
 
-use std::io::Read;
+use std::io::{BufReader, Read};
+
+use encoding_rs_io::DecodeReaderBytesBuilder;
 
 use super::chain::read::printed::PrintedChecks;
 use super::record::ParsedExport;
@@ -81,7 +83,10 @@ fn read_whole_file(
         Err(error @ ReadError::TooLarge(FileFormat::Toml))
             if query::looks_like_row(start) || start.contains("HAS_") =>
         {
-            padded::read_without_padding(input::stream_utf8(files, name, origin)?)?.ok_or(error)
+            // Invalid bytes pass, so that the file is refused like a smaller one.
+            let file = files.open(name, origin).map_err(ReadError::Unreadable)?;
+            let text = DecodeReaderBytesBuilder::new().utf8_passthru(true).strip_bom(true).build(file.bytes);
+            padded::read_without_padding(BufReader::new(text))?.ok_or(error)
         }
         result => result,
     }
@@ -144,7 +149,7 @@ pub(super) fn read_export(
         }
         _ => {}
     }
-    let (text, is_unicode) = decode_console_text(whole_file()?)?;
+    let ConsoleText { text, refusal } = ConsoleText::decode(name, whole_file()?)?;
     // Color codes, and the line that PowerShell prints before CLIXML, hide the syntax of the raw text.
     file.syntax = FileFormat::of("", text.trim_start_matches("#< CLIXML"));
     if let Some(InputFormat { reader: Reader::Text(read), .. }) =
@@ -154,9 +159,10 @@ pub(super) fn read_export(
     }
     directory::normalize_accounts(&mut export);
     super::instances::take_facts(&mut export);
+    super::cells::read(&mut export);
     export.checks = PrintedChecks::read(&text, &export);
     if export.chain.is_some() {
-        return Ok(export);
+        return refusal.map_or(Ok(export), Err);
     }
     if export.records.is_empty() && !export.instance_facts.is_empty() {
         export.format = "listings of logins and jobs";
@@ -177,36 +183,43 @@ pub(super) fn read_export(
         }
     } else if export.has_failed_query && export.records.is_empty() && !has_facts {
         export.has_known_format = false;
-    } else if !is_unicode {
-        let text = if export.format == query::FORMAT_NAME {
-            "it is not Unicode, so its code page was guessed; check names with accents, or run sqlcmd with -u"
-        } else {
-            "it is not Unicode and was read as Windows-1252; check names with accents, or export with -Encoding UTF8"
-        };
-        export.findings.insert(0, (1, text.to_owned()));
     }
-    Ok(export)
+
+    // A note that lies beside the exports, or the error of a failed query, gives no name that could be garbled.
+    refusal.filter(|_| export.has_known_format || export.checks.is_some()).map_or(Ok(export), Err)
 }
 
-/// Decodes a file and removes color codes. Also returns whether it was Unicode: otherwise Windows-1252 is
-/// assumed, because consoles and spreadsheets don't name their code page.
-fn decode_console_text(mut bytes: Vec<u8>) -> Result<(String, bool), String> {
-    // A file that is cut off can end inside a character.
-    if let Err(error) = str::from_utf8(&bytes)
-        && error.error_len().is_none()
-        && !bytes[..error.valid_up_to()].is_ascii()
-    {
-        bytes.truncate(error.valid_up_to());
+/// The text of an export, without color codes.
+struct ConsoleText {
+    text: String,
+    /// The reason why no fact may be taken from the file. Its text then serves only to tell what it is.
+    refusal: Option<String>,
+}
+
+impl ConsoleText {
+    fn decode(name: &str, mut bytes: Vec<u8>) -> Result<ConsoleText, String> {
+        // A file that is cut off can end inside a character.
+        if let Err(error) = str::from_utf8(&bytes)
+            && error.error_len().is_none()
+            && !bytes[..error.valid_up_to()].is_ascii()
+        {
+            bytes.truncate(error.valid_up_to());
+        }
+
+        let (text, refusal) = match text::decode_as_stated(&bytes) {
+            Ok(decoded) => (decoded.text, None),
+            Err(error) if error.is_code_page() => {
+                (String::from_utf8_lossy(&bytes).into_owned(), Some(error.describe(name)))
+            }
+            Err(error) => return Err(error.describe(name)),
+        };
+        Ok(ConsoleText { text: with_line_feeds(without_colors(&text).trim_end_matches('\u{1a}')), refusal })
     }
-    let is_unicode = memchr::memchr(0, &bytes).is_some() || str::from_utf8(&bytes).is_ok();
-    let text = if is_unicode {
-        text::decode(bytes).map_err(|why| why.to_string())?.text
-    } else {
-        decode_oem_result(&bytes).unwrap_or_else(|| encoding_rs::WINDOWS_1252.decode(&bytes).0.into_owned())
-    };
-    // PowerShell 7 colors its headings, also in a transcript.
-    let text: String = text
-        .split("\u{1b}[")
+}
+
+/// Removes the colors that PowerShell 7 gives its headings, also in a transcript.
+fn without_colors(text: &str) -> String {
+    text.split("\u{1b}[")
         .enumerate()
         .map(|(at, part)| {
             part.trim_start_matches(|c: char| c.is_ascii_digit() || c == ';')
@@ -214,21 +227,5 @@ fn decode_console_text(mut bytes: Vec<u8>) -> Result<(String, bool), String> {
                 .filter(|_| at > 0)
                 .unwrap_or(part)
         })
-        .collect();
-    let text = text.trim_end_matches(['\u{1a}', '\0']);
-    Ok((with_line_feeds(text), is_unicode))
-}
-
-/// Decodes a result that sqlcmd has written in the code page of a western console, 437 or 850. Their letters
-/// lie where Windows-1252 has punctuation, so a file that has no other characters is one of them.
-fn decode_oem_result(bytes: &[u8]) -> Option<String> {
-    const LETTERS_FROM_128: &str = "ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜø£Ø×ƒáíóúñÑ";
-    const SHARP_S: u8 = 0xE1;
-    memchr::memmem::find(bytes, b"_name").filter(|_| bytes.iter().any(|byte| (0x80..0xC0).contains(byte)))?;
-    let decode = |byte: &u8| match *byte {
-        SHARP_S => Some('ß'),
-        byte @ 0x80.. => LETTERS_FROM_128.chars().nth(usize::from(byte - 0x80)),
-        byte => Some(char::from(byte)),
-    };
-    bytes.iter().map(decode).collect()
+        .collect()
 }

@@ -272,9 +272,13 @@ impl Splitter<'_> {
         // Where the heading and the row have as many cells, only a keyword can show that it is no row.
         let is_exact =
             table.separator != b' ' && table.has_heading && self.cells.len() == table.columns.len();
-        (1..=form.most_cells().min(rest.len())).find_map(|count| {
+        let most = if form == Form::Name || table.separator == b' ' { form.most_cells() } else { 1 };
+        let most = most.min(rest.len());
+        (1..=most).find_map(|count| {
+            // A time is one without its `PM` too, so the longest counts.
+            let count = if form == Form::Time { most + 1 - count } else { count };
             let text = table.join(&rest[..count]);
-            let fits = form.allows(&text) && (count == 1 || form == Form::Name || table.separator == b' ');
+            let fits = form.allows(&text);
             if !(fits || is_exact && count == 1 && (!form.is_distinctive() || text.is_empty())) {
                 return None;
             }

@@ -9,7 +9,6 @@ pub(super) use self::renamed::correct_server_names;
 pub(super) use self::superseded::drop_superseded;
 use super::origin::Origin;
 use super::record::{ExportRecord, ParsedExport, PropertyValue};
-use super::replicas::last_commit_seconds;
 use super::views::{SCRIPT_MARKER, View};
 use crate::words::names::{folded, same_name};
 
@@ -41,16 +40,17 @@ impl QueryResult {
 
     fn new(records: Vec<usize>, export: &ParsedExport) -> QueryResult {
         let rows = || records.iter().map(|at| &export.records[*at]);
-        let stated = rows().find_map(|row| row.sql_value(&["readat"])?.parse().ok());
+        let stated = rows().find_map(|row| row.read_at);
         let mut origin = Origin {
             file: export.name.clone(),
             time: stated.or(export.export_time).map(|time| time.as_second()),
             ..Origin::default()
         };
         for row in rows() {
-            if let (Some(group), Some(replica), Some(time)) =
-                (row.sql_value(&["name"]), replica_name(row), last_commit_seconds(row))
+            if let (Some(group), Some(replica), Some(commit)) =
+                (row.sql_value(&["name"]), replica_name(row), row.last_commit)
             {
+                let time = commit.time.as_second();
                 let known = origin.commits.entry(folded(&format!("{replica} {group}"))).or_insert(time);
                 *known = time.max(*known);
             }

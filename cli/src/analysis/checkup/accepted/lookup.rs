@@ -21,7 +21,7 @@ pub(crate) fn has_folder(input: &str) -> bool {
 pub(crate) fn read(input: &str, io: &Io<'_>) -> Option<Arc<AcceptedFile>> {
     let name = find(input, io)?;
     let bytes = read_to_end(io.files.as_ref(), &name, FileNameOrigin::Named);
-    let decoded = bytes.and_then(|bytes| decode(bytes).map_err(|why| format!("{why}; save it as UTF-8")));
+    let decoded = bytes.and_then(|bytes| decode(bytes).map_err(|why| why.describe(&name)));
     Some(Arc::new(match decoded {
         Ok(decoded) => AcceptedFile::parse(name, decoded.text),
         Err(why) => AcceptedFile::unreadable(name, &why),
