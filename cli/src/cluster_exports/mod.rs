@@ -221,6 +221,9 @@ pub(crate) fn add_estate_to_file_reader(
 ) -> Result<(String, import::Notes), Error> {
     let incomplete = |why: &str| Err(Error::Unreadable { name: name.to_owned(), why: why.to_owned() });
     if imported.counts[0] == 0 || imported.files.0.is_empty() {
+        if let Some(file) = imported.notes.unread_files.first() {
+            return Err(Error::Unreadable { name: file.place.clone(), why: file.text.clone() });
+        }
         return incomplete(if failures::is_refused(&imported) {
             failures::LACKS_RIGHT
         } else if imported.notes.instances.has_isolated {

@@ -6,6 +6,7 @@ use callboard_tests::fresh::read;
 use callboard_tests::json::parse_output;
 use callboard_tests::{Overlay, Said, callboard, callboard_on};
 use callboard_validator::files::{FileNameOrigin, Files, OpenFile};
+use callboard_validator::source::conversion::{Conversion, Shell};
 use callboard_validator::source::input::{self, FileFormat, ReadError};
 use callboard_validator::source::text::{Encoding, decode, encode};
 use serde_json::Value;
@@ -60,10 +61,11 @@ fn a_configuration_file_is_read_as_dotnet_reads_it() {
 #[test]
 fn an_export_is_read_as_an_import_reads_it() {
     let export = text(REG);
+    let old_format = export.replace("Windows Registry Editor Version 5.00", "REGEDIT4");
     for (text, saved) in [
         (export.replace("@=", "\"Note\"=\"one \\\"\r\n[two]\\\\\"\r\n@="), Encoding::Utf16Le),
         (export.replace("@=", "\"Bytes\"=hex:01,02,\r\n@="), Encoding::Utf8),
-        (export.replace("@=", "\"Büro\"=\"ä\"\r\n@="), Encoding::CodePage),
+        (old_format.replace("@=", "\"Büro\"=\"ä\"\r\n@="), Encoding::CodePage),
         (export.replace("ServiceConfigFile]", "ServiceConfigFile\\]"), Encoding::Utf8),
         (format!("{export}\u{feff}{export}\u{1a}"), Encoding::Utf16Le),
     ] {
@@ -91,6 +93,26 @@ fn what_cannot_be_read_is_refused_with_its_cause() {
     ] {
         let said = with(name, bytes, &["validate", K2]);
         assert!(said.code > 0 && format!("{}{}", said.out, said.err).contains(cause), "{cause}: {said:?}");
+    }
+}
+
+#[test]
+fn the_advised_powershell_command_converts_a_file() {
+    let folder = tempfile::tempdir().unwrap();
+    let name = "N1's [1].txt";
+    for (conversion, bytes) in [
+        (Conversion::FromCodePage, &encode("Škoda", Encoding::CodePage)[..]),
+        (Conversion::FromUtf16Le, &encode("Škoda", Encoding::Utf16Le)[2..]),
+    ] {
+        let Some(mut shell) = callboard_tests::powershell::or_skip("the conversion of a file") else {
+            return;
+        };
+        std::fs::write(folder.path().join(name), bytes).unwrap();
+        let advice = conversion.advice(name, Shell::PowerShell);
+        let command = advice.split('`').nth(1).unwrap();
+
+        assert!(shell.current_dir(folder.path()).args(["-Command", command]).status().unwrap().success());
+        assert_eq!(std::fs::read_to_string(folder.path().join(name)).unwrap(), "Škoda");
     }
 }
 
@@ -147,7 +169,7 @@ fn each_format_has_its_limit() {
 fn pieces_give_the_text_of_the_whole() {
     let text = "a line with ü and 😀\r\n".repeat(2_000);
     let utf16 = encode(&text, Encoding::Utf16Le);
-    for bytes in [&utf16, &utf16[2..], &encode(&text, Encoding::Utf16Be), &encode(&text, Encoding::Utf8Bom)] {
+    for bytes in [&utf16, &encode(&text, Encoding::Utf16Be), &encode(&text, Encoding::Utf8Bom)] {
         let mut read = String::new();
         input::stream_utf8(&|_: &str| Ok(bytes.to_vec()), "x", FileNameOrigin::Named)
             .unwrap()

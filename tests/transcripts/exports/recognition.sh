@@ -43,15 +43,17 @@ notes_of nodes.txt
 #>   nodes.txt:1: a command failed here, so its output is missing
 #> [exit 2]
 
-## A file that is not Unicode is read as Windows-1252, with a finding
+## A file in a code page is refused, and a note in one is passed over
 printf 'Name,OwnerNode\nB\374ro,N1\n' > roles.csv
-import roles.csv
-#>   roles.csv: CSV
-#> findings
-#>   roles.csv:1: it is not Unicode and was read as Windows-1252; check names with accents, or export with -Encoding UTF8
-#> [[node]]  name = "N1"
-#> [[group]]  name = "Büro"  owner-node = "N1"
-#> [[import-warning]]  source = "roles.csv:1"  text = "it is not Unicode and was read as Windows-1252; check names with accents, or export with -Encoding UTF8"
+notes_of roles.csv
+#> error: cannot read `roles.csv`: byte 0xfc in line 2 is not UTF-8; convert it to UTF-8 from its code page (for sqlcmd without -u, write that of the console, such as CP850): `iconv -f CP1252 -t UTF-8 'roles.csv' > 'roles.csv'.utf8 && mv 'roles.csv'.utf8 'roles.csv'`
+#> [exit 2]
+mkdir exports; nodes > exports/nodes.csv; printf 'Gr\374\337e\n' > exports/note.txt
+notes_of exports
+#>   exports/nodes.csv: CSV
+#>   exports/note.txt: no known export
+#> not understood
+#>   exports/note.txt:1: a line outside any table or list
 
 ## UTF-16 is no code page
 printf 'Name,OwnerNode\nBüro,N1\n' | as_powershell_saves > roles.csv

@@ -257,11 +257,21 @@ quorum Arbiter Majority
 #> Note     assumed: the witness `Arbiter` is a file share; the output of Get-ClusterResource tells
 #> [[resource]]  name = "Arbiter"  type = "File Share Witness"  group = "Cluster Group"
 
-## sqlcmd without -u writes the code page of the console
+## A result that does not state its encoding is refused with a command that converts it
 take tests/fixtures/replicas/all-results.txt
-sed 's/Old bills/Bücher/' all-results.txt | iconv -f UTF-8 -t CP850 > oem.txt
-import oem.txt | grep -o -e 'oem.txt:.*' -e 'databases = [^]]*]'
-#> oem.txt: the query for replicas
-#> oem.txt:1: it is not Unicode, so its code page was guessed; check names with accents, or run sqlcmd with -u
-#> databases = ["Bücher", "Orders"]
-#> oem.txt:1"  text = "it is not Unicode, so its code page was guessed; check names with accents, or run sqlcmd with -u"
+mkdir results
+for encoding in CP1252 UTF-16LE UTF-16BE; do
+    sed 's/Old bills/Škoda/' all-results.txt | iconv -f UTF-8 -t $encoding > "results/N1's.txt"
+    callboard report results | tee refusal | head -3
+    sh -c "$(grep -om 1 'iconv [^`]*' refusal)"
+    import results | grep -o 'databases = [^]]*]'
+done
+#> error: cannot read `results`: it lists no nodes; put it into a folder with the output of Get-ClusterNode, and name the folder
+#> [exit 2]
+#> sed: can't read imported/estate.toml: No such file or directory
+#> error: cannot read `results`: it lists no nodes; put it into a folder with the output of Get-ClusterNode, and name the folder
+#> [exit 2]
+#> sed: can't read imported/estate.toml: No such file or directory
+#> error: cannot read `results`: it lists no nodes; put it into a folder with the output of Get-ClusterNode, and name the folder
+#> [exit 2]
+#> sed: can't read imported/estate.toml: No such file or directory

@@ -22,7 +22,7 @@ printf 'REGEDIT4\n[HKEY_LOCAL_MACHINE\\SOFTWARE\\Caf\351]\n' > ansi.reg
 { printf '\357\273\277'; cat ansi.reg; } > marked.reg
 for file in ansi appended marked; do callboard validate $file.reg | head -1; done
 #> NO ERRORS  in ansi.reg, and 1 note
-#> error: cannot read `appended.reg`: it is not text at byte 41: byte 0xe9 in line 2 is not UTF-8; save it as UTF-8, or export it again
+#> error: cannot read `appended.reg`: it is not text at byte 45: a NUL byte: this is not a text file, or UTF-16 was appended to it, as `>>` of Windows PowerShell does; save it as UTF-8, or export it again
 #> error: cannot read `marked.reg`: it is not text at byte 44: byte 0xe9 in line 2 is not UTF-8; save it as UTF-8, or export it again
 
 ## A configuration file is read in the encoding that it declares, if .NET knows that name
@@ -103,5 +103,21 @@ callboard what-if n1.reg node-power-off N1
 ## A file that is no text is named once
 printf "name = 'Z\374rich'\n" > estate.toml
 callboard validate estate.toml
-#> error: cannot read `estate.toml`: it is not text at byte 9: byte 0xfc in line 1 is not UTF-8; save it as UTF-8, or export it again
+#> error: cannot read `estate.toml`: it is not text at byte 9: byte 0xfc in line 1 is not UTF-8; convert it to UTF-8 from its code page (for sqlcmd without -u, write that of the console, such as CP850): `iconv -f CP1252 -t UTF-8 'estate.toml' > 'estate.toml'.utf8 && mv 'estate.toml'.utf8 'estate.toml'`
 #> [exit 2]
+
+## A dot in a whole number or before three zeros could separate thousands, and is refused
+cat > estate.toml <<'END'
+windows-server = '2019'
+node = [{ name = 'N1', node-id = 1.000 }, { name = 'N2', node-id = 2e0 }]
+[cluster]
+same-subnet-threshold = 20.0
+same-subnet-delay = '1.000 s'
+END
+callboard validate estate.toml --format github | grep -o 'SYN003.*'
+#> line=2,col=34,title=SYN003 wrong-value::expected a whole number from 0 to 65535, found the number `1.0`%0Ahelp: write only digits, without a decimal point or a thousands separator
+#> line=2,col=68,title=SYN003 wrong-value::expected a whole number from 0 to 65535, found the number `2.0`%0Ahelp: write only digits, without a decimal point or a thousands separator
+#> line=4,col=25,title=SYN003 wrong-value::expected a whole number from 0 to 4294967295, found the number `20.0`%0Ahelp: write only digits, without a decimal point or a thousands separator
+#> line=5,col=21,title=SYN003 wrong-value::`1.000 s` is not a duration%0Ahelp: 250 to 2000 milliseconds, or a text with a unit such as "15min"
+#> ::debug::estate.toml: not checked: SSIS001 clustered-ssis-service: ssis: no resource runs the SSIS service (not-applicable)
+#> [exit 1]

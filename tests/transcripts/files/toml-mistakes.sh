@@ -111,8 +111,9 @@ callboard validate estate.toml | labelled Error Fix
 #>          SYN003 estate.toml:6: expected a whole number (0 or more), or text, found the number `1.5`
 #> Fix      a fraction needs a unit and quotes, such as `"1.5s"` or `"1.5h"`
 #> Error    SYN003 estate.toml:7: expected a whole number from 0 to 4294967295, found the number `1.5`
-#>          SYN003 estate.toml:9: expected a duration, or one of { fixed = t }, { uniform = [low, high] }, { exponential = mean }, found the number `1.5`
-#> Fix      the same as above
+#> Fix      write only digits, without a decimal point or a thousands separator
+#> Error    SYN003 estate.toml:9: expected a duration, or one of { fixed = t }, { uniform = [low, high] }, { exponential = mean }, found the number `1.5`
+#> Fix      a fraction needs a unit and quotes, such as `"1.5s"` or `"1.5h"`
 
 ## The keys of something that is no table are not also reported as missing
 printf "windows-server = '2019'\nnode = [{ name = 'N1' }]\nshare = ['//FS1/ssis']\nacknowledge = ['CLU009']\n" > estate.toml

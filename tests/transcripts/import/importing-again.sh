@@ -221,7 +221,7 @@ again april
 #> <april/>
 echo '<may/>' > imported/files/of-n1.ini.xml
 again april
-#> Warning  files/of-n1.ini.xml: it was changed by hand and stays, but the export differs
+#> Warning  files/of-n1.ini.xml: `files/of-n1.ini.xml` was changed by hand and stays, but the export differs (checksum e2a371b1); to use the export, delete the file and import again
 #> <may/>
 # The change has been made on the node, too.
 again may

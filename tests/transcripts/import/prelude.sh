@@ -24,3 +24,10 @@ compare() {
     callboard import "$@" -o prod | labelled Warning Exit
     sed -n '/^\[\[server-object/,/^$/p' prod/estate.toml | grep -E '^(name|needed|unknown|[a-z]+-on) ' || echo 'no difference'
 }
+
+# Puts the result of a primary into the folder `respelled`. N3 is 40 minutes behind. The argument is the new spelling of
+# `last_commit`, with \1 to \6 for the year to the second.
+respelled() {
+    mkdir -p respelled
+    sed -E "s/([0-9]{4})-([0-9]{2})-([0-9]{2})T([0-9]{2}):([0-9]{2}):([0-9]{2})\t/$1\t/" "$PROJECT/tests/fixtures/replicas/late-n1.txt" > respelled/n1.txt
+}

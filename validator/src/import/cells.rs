@@ -123,7 +123,7 @@ fn is_query_row(record: &ExportRecord) -> bool {
 }
 
 fn is_named(cell: &RecordProperty, column: &str) -> bool {
-    cell.name.trim().eq_ignore_ascii_case(column)
+    cell.normalized_name.bytes().eq(column.bytes().filter(|byte| *byte != b'_'))
 }
 
 fn is_null(text: &str) -> bool {

@@ -217,7 +217,7 @@ fn read_exports(
                 .and_then(|entry| read::read_export(entry, name, FileNameOrigin::Named, history))
             {
                 Ok(export) => exports.push(export),
-                Err(why) => notes.push_unreliable_data_finding(name, format!("it was not read: {why}")),
+                Err(why) => notes.push_unread_file(name, why),
             })
         } else {
             read::read_export(files, name, *origin, history).map(|export| exports.push(export))
@@ -229,7 +229,7 @@ fn read_exports(
             }
             Err(why) => {
                 exports.truncate(count);
-                notes.push_unreliable_data_finding(name, format!("it was not read: {why}"));
+                notes.push_unread_file(name, why);
             }
         }
     }

@@ -55,6 +55,9 @@ pub struct Notes {
     /// What was left out on purpose, or is open and decides no verdict.
     #[doc(hidden)]
     pub exclusions: Vec<Note>,
+    /// The files of a folder or archive that could not be read, each with the reason.
+    #[doc(hidden)]
+    pub unread_files: Vec<Note>,
 }
 
 impl Notes {
@@ -91,6 +94,11 @@ impl Notes {
     pub(super) fn push_unreliable_data_finding(&mut self, place: &str, text: String) {
         self.push_finding(place, text);
         self.doubts.extend(self.findings.last().cloned());
+    }
+
+    pub(super) fn push_unread_file(&mut self, name: &str, why: String) {
+        self.push_unreliable_data_finding(name, format!("it was not read: {why}"));
+        self.unread_files.push(Note { place: name.to_owned(), text: why });
     }
 
     pub(super) fn push_assumption(&mut self, text: String) {

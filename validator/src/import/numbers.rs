@@ -30,11 +30,19 @@ pub(super) fn parse_whole(text: &str) -> Option<i64> {
     }
 
     let (sign, digits) = text.strip_prefix(['-', '\u{2212}']).map_or((1, text), |digits| (-1, digits));
-    let number = parse_grouped(digits).or_else(|| {
+    let number = parse_grouped(digits).or_else(|| parse_scientific(digits)).or_else(|| {
         let mark = digits.chars().rfind(|mark| DECIMAL_MARKS.contains(mark))?;
         parse_grouped(strip_zero_decimals(digits, mark)?)
     })?;
     Some(sign * number)
+}
+
+/// Parses `1.433E+03`, if it shows every digit of the number.
+fn parse_scientific(text: &str) -> Option<i64> {
+    let (mantissa, exponent) = text.split_once(['e', 'E'])?;
+    let (first, decimals) = mantissa.split_once(DECIMAL_MARKS).unwrap_or((mantissa, ""));
+    let (whole, fraction) = decimals.split_at_checked(exponent.parse().ok()?)?;
+    format!("{first}{whole}").parse().ok().filter(|_| fraction.bytes().all(|digit| digit == b'0'))
 }
 
 /// Returns the decimal mark of a number such as `0.000` or `30000.000`, whose last digits can be no group. In its
@@ -87,6 +95,7 @@ mod tests {
             "525600.000",
             "525,600.00",
             "525.600,000",
+            "5,256000E+05",
         ] {
             assert_eq!(parse_whole(text), Some(525_600), "{text}");
         }

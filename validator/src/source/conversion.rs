@@ -36,16 +36,13 @@ impl Conversion {
             _ => ("", name),
         };
 
-        let assumption = match (self, shell) {
-            (Conversion::FromCodePage, Shell::Posix) => {
-                " from its code page (for sqlcmd without -u, write that of the console, such as CP850)"
+        let assumption = match self {
+            Conversion::FromCodePage => {
+                "; replace 1252 for another code page, such as 850 of sqlcmd without -u"
             }
-            (Conversion::FromCodePage, Shell::PowerShell) => {
-                " from its code page (for sqlcmd without -u, write that of the console, such as 850)"
-            }
-            _ => "",
+            Conversion::FromUtf16Le | Conversion::FromUtf16Be => "",
         };
-        format!("{first}convert it to UTF-8{assumption}: `{}`", self.command(file, shell))
+        format!("{first}convert it with `{}`{assumption}", self.command(file, shell))
     }
 
     fn command(self, file: &str, shell: Shell) -> String {
