@@ -175,7 +175,7 @@ callboard validate --show-harm SSIS010 | sed -n '1,3p;/^Problem/p;/^Cause/p;/^be
 ## A file in another encoding is refused with the way to save it
 printf "name = 'Z\374rich'\n" > estate.toml
 callboard validate estate.toml | sed 's/.* is not text/... is not text/'
-#> ... is not text at byte 9: byte 0xfc in line 1 is not UTF-8; save it as UTF-8, or export it again
+#> ... is not text at byte 9: byte 0xfc in line 1 is not UTF-8; convert it with `iconv -f CP1252 -t UTF-8 'estate.toml' > 'estate.toml'.utf8 && mv 'estate.toml'.utf8 'estate.toml'`; replace 1252 for another code page, such as 850 of sqlcmd without -u
 #> [exit 2]
 
 ## An estate can come from standard input

@@ -46,7 +46,7 @@ notes_of nodes.txt
 ## A file in a code page is refused, and a note in one is passed over
 printf 'Name,OwnerNode\nB\374ro,N1\n' > roles.csv
 notes_of roles.csv
-#> error: cannot read `roles.csv`: byte 0xfc in line 2 is not UTF-8; convert it to UTF-8 from its code page (for sqlcmd without -u, write that of the console, such as CP850): `iconv -f CP1252 -t UTF-8 'roles.csv' > 'roles.csv'.utf8 && mv 'roles.csv'.utf8 'roles.csv'`
+#> error: cannot read `roles.csv`: byte 0xfc in line 2 is not UTF-8; convert it with `iconv -f CP1252 -t UTF-8 'roles.csv' > 'roles.csv'.utf8 && mv 'roles.csv'.utf8 'roles.csv'`; replace 1252 for another code page, such as 850 of sqlcmd without -u
 #> [exit 2]
 mkdir exports; nodes > exports/nodes.csv; printf 'Gr\374\337e\n' > exports/note.txt
 notes_of exports

@@ -266,12 +266,12 @@ for encoding in CP1252 UTF-16LE UTF-16BE; do
     sh -c "$(grep -om 1 'iconv [^`]*' refusal)"
     import results | grep -o 'databases = [^]]*]'
 done
-#> error: cannot read `results`: it lists no nodes; put it into a folder with the output of Get-ClusterNode, and name the folder
+#> error: cannot read `results/N1's.txt`: byte 0x8a in line 4 is not UTF-8; convert it with `iconv -f CP1252 -t UTF-8 'results/N1'\''s.txt' > 'results/N1'\''s.txt'.utf8 && mv 'results/N1'\''s.txt'.utf8 'results/N1'\''s.txt'`; replace 1252 for another code page, such as 850 of sqlcmd without -u
 #> [exit 2]
-#> sed: can't read imported/estate.toml: No such file or directory
-#> error: cannot read `results`: it lists no nodes; put it into a folder with the output of Get-ClusterNode, and name the folder
+#> databases = ["Orders", "Škoda"]
+#> error: cannot read `results/N1's.txt`: line 1 is UTF-16 without a byte order mark; convert it with `iconv -f UTF-16LE -t UTF-8 'results/N1'\''s.txt' > 'results/N1'\''s.txt'.utf8 && mv 'results/N1'\''s.txt'.utf8 'results/N1'\''s.txt'`
 #> [exit 2]
-#> sed: can't read imported/estate.toml: No such file or directory
-#> error: cannot read `results`: it lists no nodes; put it into a folder with the output of Get-ClusterNode, and name the folder
+#> databases = ["Orders", "Škoda"]
+#> error: cannot read `results/N1's.txt`: line 1 is UTF-16 without a byte order mark; convert it with `iconv -f UTF-16BE -t UTF-8 'results/N1'\''s.txt' > 'results/N1'\''s.txt'.utf8 && mv 'results/N1'\''s.txt'.utf8 'results/N1'\''s.txt'`
 #> [exit 2]
-#> sed: can't read imported/estate.toml: No such file or directory
+#> databases = ["Orders", "Škoda"]

@@ -103,7 +103,7 @@ callboard what-if n1.reg node-power-off N1
 ## A file that is no text is named once
 printf "name = 'Z\374rich'\n" > estate.toml
 callboard validate estate.toml
-#> error: cannot read `estate.toml`: it is not text at byte 9: byte 0xfc in line 1 is not UTF-8; convert it to UTF-8 from its code page (for sqlcmd without -u, write that of the console, such as CP850): `iconv -f CP1252 -t UTF-8 'estate.toml' > 'estate.toml'.utf8 && mv 'estate.toml'.utf8 'estate.toml'`
+#> error: cannot read `estate.toml`: it is not text at byte 9: byte 0xfc in line 1 is not UTF-8; convert it with `iconv -f CP1252 -t UTF-8 'estate.toml' > 'estate.toml'.utf8 && mv 'estate.toml'.utf8 'estate.toml'`; replace 1252 for another code page, such as 850 of sqlcmd without -u
 #> [exit 2]
 
 ## A dot in a whole number or before three zeros could separate thousands, and is refused
@@ -115,9 +115,7 @@ same-subnet-threshold = 20.0
 same-subnet-delay = '1.000 s'
 END
 callboard validate estate.toml --format github | grep -o 'SYN003.*'
-#> line=2,col=34,title=SYN003 wrong-value::expected a whole number from 0 to 65535, found the number `1.0`%0Ahelp: write only digits, without a decimal point or a thousands separator
-#> line=2,col=68,title=SYN003 wrong-value::expected a whole number from 0 to 65535, found the number `2.0`%0Ahelp: write only digits, without a decimal point or a thousands separator
-#> line=4,col=25,title=SYN003 wrong-value::expected a whole number from 0 to 4294967295, found the number `20.0`%0Ahelp: write only digits, without a decimal point or a thousands separator
-#> line=5,col=21,title=SYN003 wrong-value::`1.000 s` is not a duration%0Ahelp: 250 to 2000 milliseconds, or a text with a unit such as "15min"
-#> ::debug::estate.toml: not checked: SSIS001 clustered-ssis-service: ssis: no resource runs the SSIS service (not-applicable)
-#> [exit 1]
+#> SYN003 wrong-value::expected a whole number from 0 to 65535, found the number `1.0`%0Ahelp: write only digits, without a decimal point or a thousands separator
+#> SYN003 wrong-value::expected a whole number from 0 to 65535, found the number `2.0`%0Ahelp: write only digits, without a decimal point or a thousands separator
+#> SYN003 wrong-value::expected a whole number from 0 to 4294967295, found the number `20.0`%0Ahelp: write only digits, without a decimal point or a thousands separator
+#> SYN003 wrong-value::`1.000 s` is not a duration%0Ahelp: 250 to 2000 milliseconds, or a text with a unit such as "15min"

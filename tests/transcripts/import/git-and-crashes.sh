@@ -33,6 +33,7 @@ delay 1200
 #> none
 sed -i 's/= 1200/= 1500/' prod/estate.toml
 delay 1200
+#> could-decide = false
 #> text = "in estate.toml, `same-subnet-delay` of [cluster] stays 1500, but the export has 1200"
 delay 2000
 #> text = "in estate.toml, `same-subnet-delay` of [cluster] stays 1500, but the export has 2000"

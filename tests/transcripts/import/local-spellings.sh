@@ -25,6 +25,7 @@ grep -E '^(estimated-data-loss|read-at)' prod/estate.toml
 respelled '\5:\6.0'
 callboard report respelled --fail-on unknown | grep -E '^UNKNOWN|last_commit|^\[exit'
 #> UNKNOWN  no problem found in CLU9, but some facts are missing
+#> Caution      import warning at respelled/n1.txt:2: `last_commit` was not read, because a value in it is no whole date and time; import the file as it was first written, with whole columns
 #> [exit 1]
 respelled '01\/05\/\1 \4:\5:\6'
 sed -i -E 's/[0-9]{4}-[0-9]{2}-[0-9]{2}T([0-9:]{8})Z/01\/05\/2027 \1/' respelled/*
@@ -52,10 +53,9 @@ with_transaction() {
     rm -rf prod; callboard import respelled -o prod | labelled Warning; grep ^long-transactions prod/estate.toml
 }
 with_transaction '"1,440"'
-#> Warning  respelled/n1.txt:68: the open transactions of `N1` are truncated, so they were not fully checked; run the query there again, and save all of its output with `sqlcmd -W -u -o FILE`
+#> long-transactions = ["Orders"]
 with_transaction 1.4E+03
 #> Warning  respelled/n1.txt:68: `fact_detail` of HAS_TRANSACTION was not read, because a number in it is damaged; import the file as it was first written, with whole columns
-#>          respelled/n1.txt:68: the open transactions of `N1` are truncated, so they were not fully checked; run the query there again, and save all of its output with `sqlcmd -W -u -o FILE`
 
 ## The time and the numbers of the collector are read or named too
 node() {
