@@ -287,7 +287,11 @@ fn assert_damage_is_not_checked(stride: usize) {
     for (fact, column, cell) in cases.into_iter().step_by(stride) {
         // The warning rests on the backups, and so outlasts damage to the counter.
         let export = if (fact, column) == ("HAS_LOG_USE", "fact_detail") { usual() } else { sound.clone() };
-        let out = export.set(fact, column, &cell).reports(&[], &[]);
+        let out = export.set(fact, column, &cell).says("report @all.json -o @page.html", &[]);
+        let is_named = out.contains(&format!("`{column}` of {fact} was not read"));
+        assert!(is_named || cell.is_empty() || cell.ends_with(':'), "{fact} {cell}\n{out}");
+        assert!(out.starts_with(if is_named { "UNKNOWN" } else { "NOTHING TO FIX" }), "{out}");
+        assert_eq!(labelled(&out, &["Warning"]), "");
         assert!(
             ["free space was not checked", "the time was not checked", "some log sizes"]
                 .iter()

@@ -181,16 +181,15 @@ fn encoding_and_line_endings_stay() {
     let (file, export) = (folder.path().join("k2.toml"), folder.path().join("k2/n2.reg"));
     let text = fs::read_to_string(&file).unwrap().replace('\n', "\r\n");
     fs::write(&file, format!("\u{feff}{text}")).unwrap();
-    let unmarked = fs::read(&export).unwrap()[2..].to_vec();
-    fs::write(&export, &unmarked).unwrap();
+    let before = fs::read(&export).unwrap();
     let said = correct(&file);
     assert!(said.out.contains("n2.reg"), "{}{}", said.out, said.err);
     let text = fs::read_to_string(&file).unwrap();
     assert!(text.starts_with('\u{feff}') && is_corrected(&file));
     assert_eq!(text.matches('\n').count(), text.matches("\r\n").count());
     let after = fs::read(&export).unwrap();
-    assert_eq!(after[..8], unmarked[..8], "no byte order mark was there, so none is added");
-    assert_ne!(after, unmarked);
+    assert_eq!(after[..8], before[..8], "it is still UTF-16");
+    assert_ne!(after, before);
 }
 
 /// The disk as it was before somebody saved the estate again.

@@ -106,12 +106,12 @@ callboard validate estate.toml
 #> error: cannot read `estate.toml`: it is not text at byte 9: byte 0xfc in line 1 is not UTF-8; convert it with `iconv -f CP1252 -t UTF-8 'estate.toml' > 'estate.toml'.utf8 && mv 'estate.toml'.utf8 'estate.toml'`; replace 1252 for another code page, such as 850 of sqlcmd without -u
 #> [exit 2]
 
-## A dot in a whole number or before three zeros could separate thousands, and is refused
+## A dot before three zeros could separate thousands, and is refused
 cat > estate.toml <<'END'
 windows-server = '2019'
-node = [{ name = 'N1', node-id = 1.000 }, { name = 'N2', node-id = 2e0 }]
+node = [{ name = 'N1', node-id = 1.000 }, { name = 'N2', node-id = 2.0 }]
 [cluster]
-same-subnet-threshold = 20.0
+same-subnet-threshold = 20.000
 same-subnet-delay = '1.000 s'
 END
 callboard validate estate.toml --format github | grep -o 'SYN003.*'

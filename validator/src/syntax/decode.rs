@@ -136,9 +136,19 @@ impl ErrorContext<'_> {
 }
 
 impl<'a> TreeDeserializer<'a> {
-    /// Converts `"5"` to the integer 5. A float stays one, because `245.000` can mean 245 or 245000.
+    /// Converts `"5"` and `5.0` to the integer 5. It leaves out `245.000`, which can mean 245 or 245000.
     fn coerce_to_integer(&mut self) {
-        if let Some(number) = self.tree.text().and_then(keywords::number) {
+        let number = match &self.tree.node {
+            Node::String(text) => keywords::number(text),
+            Node::Float(number) => {
+                // The tree keeps no spelling, but the length of the value shows three decimals.
+                let digits = number.to_string();
+                let has_group = self.tree.place.span().len() >= digits.len() + ".000".len();
+                keywords::number(&digits).filter(|_| !has_group)
+            }
+            _ => None,
+        };
+        if let Some(number) = number {
             self.tree.node = Node::Integer(number);
         }
     }

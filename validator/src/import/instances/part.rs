@@ -71,7 +71,7 @@ impl Part {
     pub(super) const JOBS: Part = Part::Objects(ServerObjectKind::Job);
     pub(super) const DATABASES: Part = Part::Objects(ServerObjectKind::Database);
 
-    /// Returns whether it serves only an estimate, so that a gap in it changes no verdict and no exit code.
+    /// Returns whether it serves only an estimate, so that its absence changes no verdict and no exit code.
     pub(super) fn is_optional(self) -> bool {
         matches!(self, Part::Space | Part::LogRates)
     }
