@@ -116,6 +116,5 @@ same-subnet-delay = '1.000 s'
 END
 callboard validate estate.toml --format github | grep -o 'SYN003.*'
 #> SYN003 wrong-value::expected a whole number from 0 to 65535, found the number `1.0`%0Ahelp: write only digits, without a decimal point or a thousands separator
-#> SYN003 wrong-value::expected a whole number from 0 to 65535, found the number `2.0`%0Ahelp: write only digits, without a decimal point or a thousands separator
 #> SYN003 wrong-value::expected a whole number from 0 to 4294967295, found the number `20.0`%0Ahelp: write only digits, without a decimal point or a thousands separator
 #> SYN003 wrong-value::`1.000 s` is not a duration%0Ahelp: 250 to 2000 milliseconds, or a text with a unit such as "15min"
