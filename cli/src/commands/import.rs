@@ -136,6 +136,9 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     .map(cluster_exports::failures::explain)?;
     drop(progress);
     cluster_exports::access::print_advice(&imported.notes.denials, io)?;
+    if let ([file], []) = (&imported.notes.unread_files[..], &imported.formats[..]) {
+        return Err(Error::Unreadable { name: file.place.clone(), why: file.text.clone() });
+    }
     let unwritable = |why: String| Error::Unwritable { name: portable_file_name(&folder), why };
     let mut changed = Vec::new();
     for (name, bytes) in &imported.files.0 {

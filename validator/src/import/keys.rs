@@ -143,13 +143,19 @@ pub(super) fn lookup_property(kind: ObjectKind, column: &str) -> Option<(&'stati
 }
 
 impl ValueSyntax {
-    /// Whether the value is a flag, a count or a time, which no word can stand for.
-    pub(super) fn is_number(self) -> bool {
+    /// Whether an invalid value was meant as a number. An enumeration can also have a word that is not known here.
+    pub(super) fn takes_as_number(self, value: &PropertyValue) -> bool {
+        let has_digit = matches!(value, PropertyValue::Text(text) if text.contains(char::is_numeric));
         match self {
             Number => true,
             NumberOrKeyword(row) => {
-                !matches!(row.value_type, keys::ValueType::NumericEnum(_) | keys::ValueType::NamedEnum(_))
+                has_digit
+                    || !matches!(
+                        row.value_type,
+                        keys::ValueType::NumericEnum(_) | keys::ValueType::NamedEnum(_)
+                    )
             }
+            EnumMember(_) => has_digit,
             _ => false,
         }
     }

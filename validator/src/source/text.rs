@@ -100,7 +100,7 @@ pub fn encode(text: &str, encoding: Encoding) -> Vec<u8> {
 ///
 /// An XML file that is not the UTF-8 that it claims to be comes as [`Encoding::CodePage`], with one character for each
 /// byte. SSIS021 then reports that .NET rejects it, and a plan can replace it.
-#[expect(clippy::needless_pass_by_value, reason = "the signature is released")]
+#[allow(clippy::needless_pass_by_value, reason = "the signature is released")]
 pub fn decode(bytes: Vec<u8>) -> Result<Decoded, Undecodable> {
     match decode_as_stated(&bytes) {
         Err(error)

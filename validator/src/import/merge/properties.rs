@@ -132,7 +132,7 @@ impl FileMerger<'_> {
                 self.set_fact(kind, names, key, setting, *line);
             }
             // The collector writes every number whole, so the file was changed. An earlier import may have left a value.
-            Err(_) if form.is_number() && self.parsed_export.skipped_parts.is_some() => {
+            Err(_) if form.takes_as_number(value) && self.parsed_export.skipped_parts.is_some() => {
                 self.report_once(*line, UnreadColumn::new(name, CellError::Number).to_string());
             }
             Err(_) if *value == PropertyValue::Unreadable => {

@@ -79,7 +79,8 @@ impl Form {
     pub(super) fn most_cells(self) -> usize {
         match self {
             Form::Name => usize::MAX,
-            Form::Time => "Tuesday, January 5, 2027 10:43:36 AM".split(' ').count(),
+            // As in `Tuesday, January 5, 2027 10:43:36 AM`.
+            Form::Time => 6,
             Form::State(SYNCHRONIZATION_STATES) => 2,
             _ => 1,
         }
