@@ -37,7 +37,7 @@ callboard import file.zip | labelled Warning Exit
 cp "$PROJECT/tests/fixtures/fuzzed/export_zip/declares-4500-mib" all.zip
 notes_of all.zip
 
-#> Warning  file.zip/a.log: it was not read: it unpacks to more than 512 MiB; unpack the files that you need, and name their folder
+#> error: cannot read `file.zip/a.log`: it unpacks to more than 512 MiB; unpack the files that you need, and name their folder
 #> [exit 2]
 #> error: cannot read `all.zip`: the ZIP archive unpacks to more than 4096 MiB; unpack the files that you need, and name their folder
 #> [exit 2]

@@ -72,7 +72,7 @@ read_node '05.01.2027 11:00:00' 1 17763
 #> read-at = "2027-01-05T11:00:00Z"
 echo '{ "schema": "collected/1", "groups": [{ "Name": "Sales", "Priority": "2.0.0" }] }' > roles.json
 callboard import roles.json | labelled Warning
-#>
+#> Warning  roles.json:1: `Priority` was not read, because a number in it is damaged; import the file as it was first written, with whole columns
 read_node '01/05/2027 11:00:00' 0,5 1.8E+04
 #> Warning  n1.json:1: `Time` was not read, because its day and month could be swapped; import the file as it was first written, with whole columns
 #>          n1.json:2: `BuildNumber` was not read, because a number in it is damaged; import the file as it was first written, with whole columns; likewise for `NodeWeight`
