@@ -1,6 +1,7 @@
 //! Reads and writes files on disk, and reads standard input.
 
 pub(crate) mod copies;
+pub(crate) mod journal;
 mod names;
 pub(crate) mod repository;
 pub(crate) mod restricted;

@@ -8,6 +8,7 @@
 
 mod answers;
 mod archive;
+mod cells;
 mod chain;
 mod clusters;
 mod collector_parts;
@@ -22,12 +23,14 @@ mod hosts;
 mod implied;
 mod instances;
 mod inventory;
+mod kept;
 mod keys;
 mod leftovers;
 mod listed_databases;
 mod merge;
 mod names;
 mod notes;
+mod numbers;
 mod origin;
 mod parts;
 mod read;
@@ -39,6 +42,7 @@ mod report;
 mod results;
 mod script_errors;
 mod states;
+mod times;
 mod update;
 mod views;
 mod warnings;
@@ -213,7 +217,7 @@ fn read_exports(
                 .and_then(|entry| read::read_export(entry, name, FileNameOrigin::Named, history))
             {
                 Ok(export) => exports.push(export),
-                Err(why) => notes.push_unreliable_data_finding(name, format!("it was not read: {why}")),
+                Err(why) => notes.push_unread_file(name, why),
             })
         } else {
             read::read_export(files, name, *origin, history).map(|export| exports.push(export))
@@ -225,7 +229,7 @@ fn read_exports(
             }
             Err(why) => {
                 exports.truncate(count);
-                notes.push_unreliable_data_finding(name, format!("it was not read: {why}"));
+                notes.push_unread_file(name, why);
             }
         }
     }
@@ -288,7 +292,8 @@ fn import_cluster(
     exports.sort_by_key(|export| Reverse(export.export_time));
     let mut last = LastImport::load(read_output_file).map_err(ImportError::Refused)?;
     let present = read_output_file(ESTATE_FILE_NAME).map_err(ImportError::Refused)?;
-    let present = present.and_then(|bytes| decode(bytes).ok()).map(|file| file.text).unwrap_or_default();
+    let present = present.and_then(|bytes| decode(bytes).ok()).map(|file| file.text.replace("\r\n", "\n"));
+    let present = present.unwrap_or_default();
     let domains = trusts::of_text(&present);
     let own_domain = domains.domain_names().next();
     let name_index = names::ObjectNameIndex::new(&exports, &last.names, own_domain);

@@ -125,17 +125,27 @@ impl ErrorContext<'_> {
                     "a fraction needs a unit and quotes, such as `\"{number}s\"` or `\"{number}h\"`"
                 ))
             }
+            (_, Some(NumericValue::Float(_)))
+                if ["i64", "u16", "u32"].iter().any(|whole| message.ends_with(whole)) =>
+            {
+                Some("write only digits, without a decimal point or a thousands separator".to_owned())
+            }
             _ => None,
         }
     }
 }
 
 impl<'a> TreeDeserializer<'a> {
-    /// Converts `"5"` and `5.0` to the integer 5.
+    /// Converts `"5"` and `5.0` to the integer 5. It leaves out `245.000`, which can mean 245 or 245000.
     fn coerce_to_integer(&mut self) {
         let number = match &self.tree.node {
             Node::String(text) => keywords::number(text),
-            Node::Float(number) => keywords::number(&number.to_string()),
+            Node::Float(number) => {
+                // The tree keeps no spelling, but the length of the value shows three decimals.
+                let digits = number.to_string();
+                let has_group = self.tree.place.span().len() >= digits.len() + ".000".len();
+                keywords::number(&digits).filter(|_| !has_group)
+            }
             _ => None,
         };
         if let Some(number) = number {
