@@ -15,7 +15,9 @@ param(
     # Repeat a DR test that has finished. The script prints the number to give.
     [int]$TestRun,
     # Start none of these steps, such as 3,5.
-    [string[]]$StopBefore
+    [string[]]$StopBefore,
+    # Set by callboard apply --unchecked. It is only logged.
+    [switch]$Unchecked
 )
 
 function Text([string]$Escaped) {
@@ -92,6 +94,7 @@ foreach ($s in $Steps) {
 
 function Invoke-Plan {
     Write-Log "Started: $File $Switches (callboard $($Plan.Release), plan $($Plan.Id))"
+    if ($Unchecked) { Say "callboard started this run with --unchecked, without having checked today's cluster." }
     if ($Plan.Refusal) { throw $Plan.Refusal }
     Read-Log
     if ($ExecutionContext.SessionState.LanguageMode -ne 'FullLanguage') {
