@@ -11,6 +11,10 @@ function Get-Number([scriptblock] $Command) {
 
 $builder = New-Object System.Data.SqlClient.SqlConnectionStringBuilder
 $builder['Data Source'] = 'N2'; $builder['Initial Catalog'] = 'master'; $builder['Integrated Security'] = 'SSPI'
+Assert-Refused { (New-Object Data.SqlClient.SqlConnection $builder.ConnectionString).Open() } 'requires Encrypt=True'
+$builder['Encrypt'] = $true
+Assert-Refused { (New-Object Data.SqlClient.SqlConnection $builder.ConnectionString).Open() } 'authority that is not trusted'
+$builder['TrustServerCertificate'] = $true
 $connection = New-Object System.Data.SqlClient.SqlConnection $builder.ConnectionString
 Assert-Same $connection.GetType().Namespace 'Microsoft.FailoverClusters.PowerShell'
 $connection.Open()
@@ -34,6 +38,7 @@ $sql.CommandText = 'ALTER AVAILABILITY GROUP [Orders AG] SET (DB_FAILOVER = ON)'
 Assert-Same (Get-Number { $sql.ExecuteNonQuery() }) 35251
 $sql.CommandText = "SELECT 1;`nGO"
 Assert-Refused { $sql.ExecuteNonQuery() } 'does not support GO'
+$env:CALLBOARD_SQL_ENCRYPTION = ''
 Assert-Same (Get-Number { (New-Object Data.SqlClient.SqlConnection 'Server=N9').Open() }) 53
 Assert-Same $(try { (New-Object Data.SqlClient.SqlConnection 'Server=N9').Open() } catch { $_.Exception.GetBaseException().GetType().Name }) Win32Exception
 Assert-Same (Invoke-Command N2 { Get-Service MSSQLSERVER }).PSObject.TypeNames[0].StartsWith('Deserialized.') True

@@ -49,6 +49,8 @@ function Invoke-Query([string]$Server, [string]$Text) {
     $builder = New-Object System.Data.SqlClient.SqlConnectionStringBuilder
     $builder['Data Source'] = $Server
     $builder['Initial Catalog'] = 'master'
+    $builder['Encrypt'] = $true
+    $builder['TrustServerCertificate'] = $true
     if ($Credential) { $builder['User ID'] = $Credential.UserName; $builder['Password'] = $Credential.GetNetworkCredential().Password }
     else { $builder['Integrated Security'] = $true }
     $connection = New-Object System.Data.SqlClient.SqlConnection $builder.ToString()

@@ -1,16 +1,21 @@
 #!/usr/bin/env python3
-"""Lets real SQL clients talk to `callboard serve`, on loopback only. It checks no password and does not encrypt.
+"""Lets real SQL clients talk to `callboard serve`, on loopback only. It checks no password.
+
+It has a self-signed certificate, like a new instance, and hangs up on a client that does not ask for encryption.
 
 Usage: tds_front.py CALLBOARD ESTATE NAME=ADDRESS:PORT... -- COMMAND...
 It runs the command, and ends with its exit code. The formats are those of [MS-TDS].
 """
 
+import contextlib
 import ipaddress
 import json
 import os
 import socketserver
+import ssl
 import subprocess
 import sys
+import tempfile
 import threading
 import time
 import uuid
@@ -31,7 +36,7 @@ HEADER_SIZE, PACKET_SIZE = 8, 4096
 COLLATION = bytes.fromhex("0904d00034")
 SERVER_VERSION = bytes([16, 0, 3, 232])
 TDS_VERSION = bytes.fromhex("74000004")
-NO_ENCRYPTION = 2
+ENCRYPTION_OPTION, ENCRYPT_ON = 1, 1
 SELECT = 0xC1
 
 
@@ -128,12 +133,34 @@ def accept_login() -> bytes:
     return database + collation + acknowledgment + packet_size + done()
 
 
+def self_signed_context() -> ssl.SSLContext:
+    context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+    # TDS 7 carries no later version.
+    context.maximum_version = ssl.TLSVersion.TLSv1_2
+    with tempfile.TemporaryDirectory() as folder:
+        request = "openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=mock -keyout key.pem -out certificate.pem"
+        subprocess.run(request.split(), cwd=folder, check=True, capture_output=True)
+        context.load_cert_chain(f"{folder}/certificate.pem", f"{folder}/key.pem")
+    return context
+
+
+def asks_for_encryption(prelogin: bytes) -> bool:
+    at = 0
+    while prelogin[at] != 255:
+        option, offset, _ = unpack(">BHH", prelogin[at : at + 5])
+        if option == ENCRYPTION_OPTION:
+            return bool(prelogin[offset] == ENCRYPT_ON)
+        at += 5
+    return False
+
+
 class Listener(socketserver.ThreadingTCPServer):
     daemon_threads = True
     allow_reuse_address = True
 
-    def __init__(self, cluster: Cluster, entry: str) -> None:
+    def __init__(self, cluster: Cluster, tls: ssl.SSLContext, entry: str) -> None:
         self.cluster = cluster
+        self.tls = tls
         self.name, address = entry.split("=")
         host, port = address.split(":")
         if not ipaddress.ip_address(host).is_loopback:
@@ -141,9 +168,6 @@ class Listener(socketserver.ThreadingTCPServer):
         super().__init__((host, int(port)), Connection)
 
     def answer(self, kind: int, body: bytes) -> bytes:
-        if kind == PRELOGIN:
-            # The offset and length of two options, the end of that list, and their values.
-            return pack(">BHHBHHB", 0, 11, 6, 1, 17, 1, 255) + SERVER_VERSION + bytes([0, 0, NO_ENCRYPTION])
         if kind == LOGIN:
             refusal = self.cluster.ask(self.name, "").get("error")
             return error(self.name, refusal) if refusal else accept_login()
@@ -157,34 +181,83 @@ class Listener(socketserver.ThreadingTCPServer):
         return b"".join(map(table, result["tables"])) + end
 
 
-class Connection(socketserver.StreamRequestHandler):
+class Connection(socketserver.BaseRequestHandler):
     server: Listener
 
+    def setup(self) -> None:
+        self.incoming, self.outgoing = ssl.MemoryBIO(), ssl.MemoryBIO()
+        self.tls = self.server.tls.wrap_bio(self.incoming, self.outgoing, server_side=True)
+        self.is_encrypted = False
+
     def handle(self) -> None:
+        with contextlib.suppress(EOFError, ConnectionError):
+            if not asks_for_encryption(self.receive()[1]):
+                return
+            # The offset and length of two options, the end of that list, and their values.
+            options = pack(">BHHBHHB", 0, 11, 6, ENCRYPTION_OPTION, 17, 1, 255)
+            self.send(RESPONSE, options + SERVER_VERSION + bytes([0, 0, ENCRYPT_ON]))
+            self.shake_hands()
+            while True:
+                self.send(RESPONSE, self.server.answer(*self.receive()))
+
+    def shake_hands(self) -> None:
+        """The handshake travels in packets. After it, the packets travel in TLS."""
+        is_done = False
+        while not is_done:
+            self.incoming.write(self.receive()[1])
+            with contextlib.suppress(ssl.SSLWantReadError):
+                self.tls.do_handshake()
+                is_done = True
+            self.send(PRELOGIN, self.outgoing.read())
+        self.is_encrypted = True
+
+    def read_some(self, most: int) -> bytes:
+        if not self.is_encrypted:
+            return bytes(self.request.recv(most))
+        while True:
+            with contextlib.suppress(ssl.SSLWantReadError):
+                return self.tls.read(most)
+            if not (record := self.request.recv(PACKET_SIZE)):
+                return b""
+            self.incoming.write(record)
+
+    def read(self, size: int) -> bytes:
+        data = b""
+        while len(data) < size:
+            if not (more := self.read_some(size - len(data))):
+                raise EOFError
+            data += more
+        return data
+
+    def receive(self) -> tuple[int, bytes]:
         body = b""
-        while len(header := self.rfile.read(HEADER_SIZE)) == HEADER_SIZE:
-            kind, status, size = unpack(">BBH", header[:4])
-            body += self.rfile.read(size - HEADER_SIZE)
+        while True:
+            kind, status, size = unpack(">BBH", self.read(HEADER_SIZE)[:4])
+            body += self.read(size - HEADER_SIZE)
             is_last = status & 1
             if is_last:
-                self.send(self.server.answer(kind, body))
-                body = b""
+                return kind, body
 
-    def send(self, message: bytes) -> None:
+    def send(self, kind: int, message: bytes) -> None:
         room = PACKET_SIZE - HEADER_SIZE
         for at in range(0, len(message), room):
             part = message[at : at + room]
             is_last = at + room >= len(message)
-            self.wfile.write(pack(">BBHHBB", RESPONSE, is_last, HEADER_SIZE + len(part), 51, 1, 0) + part)
+            packet = pack(">BBHHBB", kind, is_last, HEADER_SIZE + len(part), 51, 1, 0) + part
+            if self.is_encrypted:
+                self.tls.write(packet)
+                packet = self.outgoing.read()
+            self.request.sendall(packet)
 
 
 def main() -> int:
     split = sys.argv.index("--")
     program, estate, *entries = sys.argv[1:split]
+    tls = self_signed_context()
     cluster = Cluster(program, estate)
     with cluster.process:
         for entry in entries:
-            threading.Thread(target=Listener(cluster, entry).serve_forever, daemon=True).start()
+            threading.Thread(target=Listener(cluster, tls, entry).serve_forever, daemon=True).start()
         return subprocess.run(sys.argv[split + 1 :]).returncode
 
 

@@ -22,6 +22,7 @@ pub fn session_or_skip(change: &TestFolder) -> Option<Command> {
         ("PSModulePath", change.path("modules").as_str()),
         ("CALLBOARD_PROGRAM", crate::program()),
         ("CALLBOARD_CLUSTER", "current.toml"),
+        ("CALLBOARD_SQL_ENCRYPTION", "required"),
         ("XDG_CACHE_HOME", workspace().join("target/tmp").to_str().unwrap()),
         ("TESTS", powershell::file("").to_str().unwrap()),
         ("NO_COLOR", "1"),

@@ -19,6 +19,8 @@ function Invoke-Sql([string]$Server, [string]$Text, [switch]$IsStatement) {
     $builder['Data Source'] = $Server
     $builder['Initial Catalog'] = 'master'      # A statement about an availability group runs nowhere else.
     $builder['Integrated Security'] = $true
+    $builder['Encrypt'] = $true
+    $builder['TrustServerCertificate'] = $true  # An instance has a self-signed certificate by default.
     $builder['Pooling'] = $false                # A failover would break a kept connection.
     $builder['Application Name'] = 'callboard apply.ps1'
     if ($Plan.Instances | Where-Object { $_.Clustered -and (Test-Same $_.Name $Server) }) { $builder['MultiSubnetFailover'] = $true }

@@ -6,6 +6,7 @@
 #   CALLBOARD_PROGRAM   callboard, if it is neither on the PATH nor where it was when it wrote this module
 #   CALLBOARD_CATCH_UP  the seconds in which a replica catches up
 #   CALLBOARD_SQL_DELAY  the seconds in which a replica connects after JOIN, and a database recovers after a failover
+#   CALLBOARD_SQL_ENCRYPTION  "required" refuses a SqlConnection without Encrypt and TrustServerCertificate
 #   CALLBOARD_SQL_FAULTS  faults of instances, such as "N2=stays-stopped,N3=no-login"
 #   COMPUTERNAME        the node on which scripts run
 $assembly = & "$PSScriptRoot/Build.ps1"

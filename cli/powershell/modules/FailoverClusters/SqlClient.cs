@@ -44,9 +44,20 @@ public class SqlConnection(string connectionString) : IDisposable
     public void Open()
     {
         if (State == ConnectionState.Open) throw new InvalidOperationException("The connection is already open.");
+        if (Paths.Same(Environment.GetEnvironmentVariable("CALLBOARD_SQL_ENCRYPTION") ?? "", "required")) RequireEncryption();
         Send("");
         State = ConnectionState.Open;
     }
+
+    /// Refuses a connection in clear text, and one that a self-signed certificate would fail.
+    private void RequireEncryption()
+    {
+        if (!IsOn("Encrypt")) throw new InvalidOperationException("CALLBOARD_SQL_ENCRYPTION requires Encrypt=True.");
+        if (!IsOn("TrustServerCertificate", "Trust Server Certificate"))
+            throw new SqlException(-2146893019, "The certificate chain was issued by an authority that is not trusted.", DataSource);
+    }
+
+    private bool IsOn(params string[] keys) => Setting(keys).ToLowerInvariant() is "true" or "yes";
 
     public void Close() => (State, database) = (ConnectionState.Closed, null);
     public void Dispose() => Close();

@@ -36,7 +36,8 @@ foreach ($e in $protected.Entries) { "protected: $($e.Attributes.samaccountname[
 const READ_NAME: &str = r#""typed: $typed"; $name = $typed -replace '^(\w+://|tcp:|\\\\)' -replace '[\\/,:].*'
 try { if ($name) { 'dns: ' + [Net.Dns]::GetHostEntry($name).HostName } } catch { "error: $_" }"#;
 
-const DEFINE_QUERY: &str = r#"function Query($server, $sql) { $t = [Data.DataTable]::new(); $to = "Server=$server;Integrated Security=true"
+const DEFINE_QUERY: &str = r#"function Query($server, $sql) { $t = [Data.DataTable]::new()
+  $to = "Server=$server;Integrated Security=true;Encrypt=True;TrustServerCertificate=True"
   try { $null = [Data.SqlClient.SqlDataAdapter]::new($sql, $to).Fill($t); $t } catch { Write-Warning "$_" } }"#;
 
 const READ_CONNECTION: &str = r#"$sql = "SELECT CONNECTIONPROPERTY('local_tcp_port') port, CONNECTIONPROPERTY('auth_scheme') scheme"
