@@ -21,18 +21,18 @@ PERMISSIONS       It logs on to each instance as the account that runs it, and o
                   groups' databases, and ALTER ANY LINKED SERVER. A run names what is missing, with the statements.
 WHAT IT COPIES    Availability groups, databases, server settings, logins and their SIDs, server roles, permissions,
                   database users, names of jobs, linked servers, the identities of credentials, and the logins and hosts
-                  that are connected. The results are confidential. It does not ask for an encrypted connection.
+                  that are connected. The results are confidential. The connection is encrypted, with any certificate.
                   It also copies the sizes of files and log backups, log counters, and volumes with their free space.
 WHAT IT WRITES    Beside itself: DATE.html, DATE.json, the folder DATE with the results, replicas.csv and history.txt.
                   If those belong to another list of servers, a run with -Server writes to checks\SERVER instead.
-EXIT CODE         0: nothing new.  1: a new problem, or an instance that was not read.  2: no report.
+EXIT CODE         1: something is new, BROKEN NOW and not accepted, or not read.  2: no report.  0: none of these.
 RELEASE           callboard #RELEASE#
 #>
 param(
     # In place of the servers in servers.txt.
     [string[]]$Server,
-    # As in callboard report --fail-on: new, problem, unknown.
-    [string[]]$FailOn = 'new',
+    # As in callboard report --fail-on: new, broken, problem, unread, unknown.
+    [string[]]$FailOn = ('new', 'broken', 'unread'),
     # The path of callboard.exe.
     [string]$Program
 )
@@ -354,7 +354,7 @@ try {
 
     $report = Invoke-Report $callboard $results $today $file.Retired
     $report.Lines
-    $exit = $report.Exit
+    if ($report.Exit -in 0, 1) { $exit = $report.Exit }
     if ($subfolder) { "The files of this run are in $($PWD.ProviderPath)" }
     if ($found.Missing) {
         "No result from $($found.Missing -join '; ' -replace '\p{C}', '?')."

@@ -20,7 +20,7 @@ function Invoke-Job([string] $Folder) {
 function Get-LastReport([string] $Folder) { Get-Item "$Folder/2*.json" | Select-Object -Last 1 | Get-Content -Raw | ConvertFrom-Json }
 
 function Get-CollectedReport([string] $Folder) {
-    $null = ./collect.ps1 -All -Folder (New-Item -ItemType Directory $Folder).Name
+    $null = ./collect.ps1 -Folder (New-Item -ItemType Directory $Folder).Name
     & $env:CALLBOARD_PROGRAM report $Folder --format json 2>$null | ConvertFrom-Json
 }
 

@@ -1,4 +1,4 @@
-# The weekly script against the mock. current.toml is sound, and desired.toml has a fault on N2.
+# The weekly script against the mock. current.toml is sound, desired.toml has a fault on N2, and in broken.toml N2 gets no data.
 function Invoke-Week([int] $Week, [string] $Estate, [string] $Faults) {
     Open-Week $Week $Estate
     $env:CALLBOARD_SQL_FAULTS = $Faults
@@ -21,6 +21,12 @@ Assert-Said (Invoke-Week 3 current 'N1=unreachable') '^1 Not read: N1.*Read: N2 
 Assert-Said (Invoke-Week 3 current '' -Server N1, N2, 1433) '^0 Read: N1 Read: N2,1433 Read: N3 (?!Read)'
 Assert-Said (Invoke-Week 4 current '' -Server 'N1;Database=x', '$(New-Item made)', '..\up') '^2 Not read: N1;Database=x. That is not the name'
 Assert-Same (Test-Path made, up*) 'False False'
+
+# What is broken fails the job every week, and not only while it is new.
+Remove-Item 2* -Recurse
+Assert-Said (Invoke-Week 1 broken '') '^1 .*BROKEN NOW'
+Assert-Said (Invoke-Week 2 broken '') '^1 .*SAME.*BROKEN NOW'
+Assert-Said (Invoke-Week 2 broken '' -FailOn new) '^0 .*SAME.*BROKEN NOW'
 
 # A listed server that has lost quorum lists only itself.
 Open-Week 4

@@ -128,11 +128,13 @@ fn each_missing_permission_of_the_listed_server_is_named() {
 
 #[test]
 #[ignore = "slow: in .ci/run"]
-fn slow_the_job_fails_for_what_is_new_and_while_a_server_is_missing() {
+fn slow_the_job_fails_for_what_is_new_or_broken_and_while_a_server_is_missing() {
     let change = TestFolder::between(
         &cluster_with_replicas(3, "kind = 'job'", ""),
         &cluster_with_replicas(3, "kind = 'job'", REVOKED),
     );
+    let no_data = "synchronization-state = 'NOT SYNCHRONIZING',";
+    change.write("broken.toml", &cluster_with_replicas(3, "kind = 'job'", no_data));
     run_jobs(&change, ". $env:TESTS/weekly/weeks.ps1");
 }
 
@@ -144,6 +146,20 @@ fn slow_no_run_loses_the_results_of_another() {
         &TestFolder::between(&Layout(SECOND_INSTANCE).estate(), &other),
         ". $env:TESTS/weekly/history.ps1",
     );
+}
+
+#[test]
+fn a_server_without_a_result_counts_as_unread_every_week() {
+    let change = TestFolder::between(&sound_pair(), "");
+    let report = |week: i64, servers: &[&str], options: &str| {
+        save_results(&change, &format!("w{week}"), servers, "", 7 * week, FORMATS[0].1);
+        change.run(&format!("report @w{week} -o @{week}.json {options}")).code
+    };
+
+    assert_eq!(report(1, &["N1", "N2"], "--fail-on new,broken,unread"), 0);
+    assert_eq!(report(2, &["N1"], "--since @1.json --fail-on new"), 1);
+    assert_eq!(report(3, &["N1"], "--since @2.json --fail-on new,broken"), 0);
+    assert_eq!(report(4, &["N1"], "--since @3.json --fail-on unread"), 1);
 }
 
 #[test]

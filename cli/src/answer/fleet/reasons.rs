@@ -74,6 +74,11 @@ pub(crate) fn is_undecided(reason: &ClusterCauseV1) -> bool {
     reason.key.starts_with(UNDECIDED)
 }
 
+/// Returns whether a reason is about a server or file that was not read, and not about a fact that none supplies.
+pub(crate) fn is_unread(reason: &ClusterCauseV1) -> bool {
+    reason.key != UNDECIDED
+}
+
 /// Returns the part and the folded server of a reason that [`missing`] has made.
 pub(crate) fn missing_part(reason: &ClusterCauseV1) -> Option<(&str, &str)> {
     reason.key.strip_prefix("missing/")?.split_once('/')

@@ -21,7 +21,7 @@ use super::change::stored::LoadedPlan;
 use super::options::files::prepare_output_file;
 use super::options::output_name::save_result;
 use super::{accepted, save_files, sweep};
-use crate::answer::fleet::{Earlier, Fleet};
+use crate::answer::fleet::{Earlier, Fleet, reasons};
 use crate::cluster_exports::access;
 use crate::disk::write::{PendingWrite, write_atomically};
 use crate::disk::{STANDARD_INPUT, portable_file_name};
@@ -100,8 +100,12 @@ enum ReportFormat {
 enum ReportFailOn {
     /// A problem or an unknown result that the report of --since did not have.
     New,
+    /// Anything that is broken now, however long ago it began.
+    Broken,
     /// Anything that is broken now or needs a fix.
     Problem,
+    /// A server or file whose result is missing, stale or unreadable.
+    Unread,
     /// A result that is missing, stale or unreadable, or that lacks facts.
     Unknown,
 }
@@ -110,7 +114,9 @@ impl ReportFailOn {
     fn applies_to(self, cluster: &ClusterRowV1) -> bool {
         match self {
             ReportFailOn::New => cluster.is_worse(),
+            ReportFailOn::Broken => cluster.status == StatusV1::BrokenNow,
             ReportFailOn::Problem => cluster.has_problem(),
+            ReportFailOn::Unread => cluster.unknown.iter().any(reasons::is_unread),
             ReportFailOn::Unknown => !cluster.unknown.is_empty(),
         }
     }
