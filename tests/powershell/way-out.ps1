@@ -75,13 +75,15 @@ function Test-WayOut([hashtable] $Trial, $NextStep, [string[]] $OriginalModes) {
         if ($stops -ge 3 -or $turns -ge 12) { throw "The advice goes in a circle: $($result.message)" }
         $now = @(Get-Working)
         foreach ($lost in $working | Where-Object { $now -notcontains $_ }) { throw "It has taken down ${lost}: $($result.message)" }
-        if ($result.exit -eq 3010) { $null = Invoke-Person $result; $result = Invoke-Printed $result 'To continue'; continue }
+        $isUnfinished = $result.message -cmatch '^NOT FULLY'
+        if ($isUnfinished) { Assert-Same $result.exit 3010 }
+        elseif ($result.exit -eq 3010) { $null = Invoke-Person $result; $result = Invoke-Printed $result 'To continue'; continue }
 
         $inMaintenance = @(Get-ClusterNode | Where-Object { $_.State -eq 'Paused' -or ($_.State -eq 'Down' -and $paused -contains $_.Name) }).Name
         # The commands that follow a printed resume are written for a node that is up.
         $inMaintenance = @($inMaintenance | Where-Object { $result.message -notmatch "(?m)^  Resume-ClusterNode -Name '$_'" })
         Assert-Named $result $OriginalModes $inMaintenance
-        if (-not $result.exit -or $result.message -notmatch '(?m)^(To roll back|To go forward): +\.') { break }
+        if (-not $result.exit -or $isUnfinished -or $result.message -notmatch '(?m)^(To roll back|To go forward): +\.') { break }
         $stops++
         $result = Invoke-Printed $result $Matches[1]
     }
@@ -148,7 +150,7 @@ function Test-NodeReturns {
 
     Stop-Node N3
     $result = Invoke-Printed (Invoke-Once) 'To roll back'
-    Assert-End $result 0 '^NOT FULLY ROLLED BACK'
+    Assert-End $result 3010 '^NOT FULLY ROLLED BACK'
     Assert-Same (Get-Automatic) 'N1 N2'
     Start-Node N3
     Assert-End (Invoke-Printed $result 'To finish') 0 '^UNDONE\.'
@@ -247,6 +249,14 @@ function Test-FaultAfterLastRestart {
     Assert-Same $result.problems 'the tempdb folder T:\TempDB is missing on N1'
     Assert-Same (Invoke-Advice $result.message) 1
     Assert-End (Invoke-Once) 0 '^DONE\. This plan had already finished at \d{4}-'
+}
+
+function Test-OfflineAtTheEnd {
+    Open-Trip
+    Assert-End (Invoke-Trip -RunSql) 0 '^DONE\.'
+    $null = Get-Role | Stop-ClusterGroup
+    Assert-End (Invoke-Once) 1 '^DONE, but .* is offline'
+    Assert-Same "$LASTEXITCODE $((Get-Content apply-*.log)[-1] -replace '.* ')" '1 1.'
 }
 
 function Test-FinishedWithoutProgressFile {

@@ -142,7 +142,10 @@ function Add-Readiness {
         if ($lostNames -contains $target.Node -or (Test-Same (Find-Role $target.Role).OwnerNode.Name $target.Node)) { continue }
         $faults += @(Find-Fault $target | ForEach-Object { $_ + @{ Name = $target.Node } })
     }
-    $outages = @(Find-Outage | ForEach-Object { "$($_.Resource) is offline" })
+    $offline = @(Find-Outage)
+    # A rollback has not failed if what was offline before the plan is offline again.
+    if ($offline | Where-Object { -not ($Undo -and $_.WasOffline) }) { $Run.Exit = 1 }
+    $outages = @($offline | ForEach-Object { "$($_.Resource) is offline" })
     if (-not $faults -and -not $outages) { return }
 
     $names = @($faults.Name | Select-Object -Unique)

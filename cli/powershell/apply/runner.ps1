@@ -77,6 +77,7 @@ $Run = @{
     HasHistory  = $false        # true if the log shows changes that were not rolled back
     Ended       = ''            # when an earlier run finished the plan
     Caveat      = ''            # the clause after DONE, if the cluster cannot fail over
+    Exit        = 0             # the exit code of a run that reaches its end
 }
 
 $Result = [ordered]@{
@@ -206,8 +207,14 @@ function Invoke-Step($s, $Due) {
     $Run.Standing = if ($Undo) { $s.Id - 1 } else { $s.Id }
 }
 
+function Format-Value($Change, [string]$Value) {
+    if ($Plan.HasSecrets) { return Hide-Value $Change.What $Value }
+    $Value
+}
+
 function Invoke-Change($Change, $Way, $Report) {
-    $text = Format-Plain $(if ($Way.Shows) { $Way.Shows } elseif ($Way.From) { "$($Change.What): $($Way.From) -> $($Way.To)" } else { "$($Change.What): $($Way.To)" })
+    $from, $to = (Format-Value $Change $Way.From), (Format-Value $Change $Way.To)
+    $text = Format-Plain $(if ($Way.Shows) { $Way.Shows } elseif ($from) { "$($Change.What): $from -> $to" } else { "$($Change.What): $to" })
     $how = Format-Command $Change $Way.Command $Way.Work
     if ($Preview) {
         Say "  What if: $text"
@@ -222,8 +229,8 @@ function Invoke-Change($Change, $Way, $Report) {
         Write-Log "Done: $text"
     }
     $Result.changed = $true         # with -WhatIf: would change
-    $Report.before += "$($Change.What): $($Way.From)"
-    $Report.after += "$($Change.What): $($Way.To)"
+    $Report.before += "$($Change.What): $from"
+    $Report.after += "$($Change.What): $to"
 }
 
 function Register-Command {
@@ -241,7 +248,7 @@ function Set-Setting($Change, $Way) {
     $now = Read-Setting $Change
     if ((Test-Same $now $Way.To) -and -not $Change.Pins) { return }
     if ($Way.From -and -not (Test-Same $now $Way.From) -and -not (Test-DrainFailed $now)) {
-        throw "$($Change.What) was $($Way.From), but has just changed to $now."
+        throw "$($Change.What) was $(Format-Value $Change $Way.From), but has just changed to $(Format-Value $Change $now)."
     }
     $sent = $Run.Sent
     Register-Command
@@ -252,12 +259,14 @@ function Set-Setting($Change, $Way) {
         # With this code, it only asked for a manual step.
         if ($Result.exit -eq 3010) { $Run.Sent = $sent; $Run.IsWithin = $false; $Result.restart_required = [bool]$Change.Restarts }
         if ($Result.exit) { throw }
-        $answer = "The command reported: $($_.Exception.Message)"
+        $answer = $_.Exception.Message
+        if ($Plan.HasSecrets -and $Change.IsSecret) { $answer = Hide-Quote $answer }
+        $answer = "The command reported: $answer"
     }
-    if (-not $Change.IsSecret) { Write-Log $answer }
+    Write-Log $answer
     # The cluster decides whether it worked: an answer can get lost after the change was made.
     $now = Read-Setting $Change
-    if (-not (Test-Same $now $Way.To)) { throw "$($Change.What) should be $($Way.To), but it is $now. $answer" }
+    if (-not (Test-Same $now $Way.To)) { throw "$($Change.What) should be $(Format-Value $Change $Way.To), but it is $(Format-Value $Change $now). $answer" }
     if ($Plan.HasStages) { Assert-SideEffect $Change $answer }
 }
 
@@ -396,6 +405,7 @@ function Write-Stop([string]$Why) {
     $lines = @($Why) + @($Run.Details | Where-Object { $_ })
     $first = if ($isTurn) { 'do this' } elseif ($Result.stopped_before) { 'make sure that the step may run' } else { 'fix the cause above' }
     $next = @("To continue:      $first, then run: $(Format-Call -IsUndo:$Undo -IsRepeat)")
+    if ($Plan.HasSecrets) { Hide-Difference }
     foreach ($d in $Result.differences) {
         $expected = "should be '$($d.expected)'"
         if (Test-OldFault $d) { $expected = "was '$($d.expected)' when the plan was made"; $next = @('Make a new plan.') }
@@ -473,10 +483,8 @@ function Write-End([string[]]$Lines) {
     if ($Plan.HasWork) { $Lines += @(Get-SqlNote) }
     if ($Plan.HasWayOut -and -not $Result.statements) { $Lines = Remove-RepeatedCommand $Lines }
     if ($Plan.Override) { $Lines += "The plan was blocked, and that was overridden: $($Plan.Override)" }
-    Say ''
-    # A reason can quote the value of a setting, so a plan with a secret logs only the first line.
-    Say $Lines[0]
-    $Lines | Select-Object -Skip 1 | ForEach-Object { Say $_ -NoLog:($Changes.IsSecret -contains $true) }
+    @('') + $Lines | ForEach-Object { Say $_ }
+    if (-not $Result.exit) { $Result.exit = $Run.Exit }
     Write-Log "Ended with exit code $($Result.exit)."
     $Result.message = $Lines -join "`n"
 }
@@ -531,11 +539,12 @@ function Write-Log([string]$Line) {
 }
 
 #SETTINGS#
-try { Invoke-Plan }
+try { if (Lock-Folder) { Invoke-Plan } else { Write-Busy } }
 catch {
     if ($Result.exit -eq 0) { $Result.exit = if ($Run.Began) { 1 } else { 2 } }
     Write-Stop $_.Exception.Message
 }
+finally { if ($Run.Lock) { $Run.Lock.Dispose() } }
 if ($Json) {
     # In ASCII, which no code page changes.
     -join (($Result | ConvertTo-Json -Depth 4 -Compress) -csplit '([^ -"$-~])' | ForEach-Object {

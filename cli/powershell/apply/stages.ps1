@@ -126,7 +126,7 @@ function Assert-Reversible([hashtable]$s) {
 function Assert-SideEffect([hashtable]$Change, [string]$Answer) {
     foreach ($also in $Change.Also | Where-Object { $_ -and -not $Undo }) {
         $now = Read-Setting $also.Setting
-        if (-not (Test-Same $now $also.To)) { throw "$($also.What) should be $($also.To), but it is $now. $Answer" }
+        if (-not (Test-Same $now $also.To)) { throw "$($also.What) should be $(Format-Value $also $also.To), but it is $(Format-Value $also $now). $Answer" }
     }
 }
 

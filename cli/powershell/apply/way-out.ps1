@@ -170,6 +170,7 @@ function Complete-Rollback {
     Read-Outage $false
     $changed = @(Find-Changed | Where-Object { $_.IsLeftOut })
     $lines = @('NOT FULLY ROLLED BACK. The steps of a node that is down were left out.') + (Get-Summary) + @(Format-Changed $changed)
+    $Run.Exit = 3010
     $lines += "To finish:        once that node is back, run: $(Format-Call -IsUndo)"
     Write-End ($lines + @(Get-WayOut $changed) + $Run.Kept)
     $true

@@ -15,8 +15,8 @@ pub(crate) struct ApplyResultV1 {
     /// The hash of the plan.
     pub(crate) plan: String,
     lineage: ClusterIdentityV1,
-    /// The script's exit code: 0 done; 1 failed; 2 started in the wrong place; 3 another cluster or a stale
-    /// plan; 3010 waiting for a manual step.
+    /// The script's exit code: 0 done; 1 failed, or ended with a role offline; 2 started in the wrong place, or during
+    /// another run; 3 another cluster or a stale plan; 3010 waiting for a manual step, or for a node that a rollback needs.
     pub(crate) exit: u32,
     pub(crate) message: String,
     /// Whether the script changed the cluster; in a preview, whether it would.
@@ -35,8 +35,8 @@ pub(crate) struct ApplyResultV1 {
     /// The steps and conditions that the script could not read, and has to take a person's word for.
     #[serde(default)]
     unverified: Vec<String>,
-    /// The faults that keep the cluster from failing over after the plan or its rollback has finished. They do not
-    /// change the exit code.
+    /// The faults that keep the cluster from failing over after the plan or its rollback has finished. Only a
+    /// resource that is offline changes the exit code.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     problems: Vec<String>,
     /// The results, warnings and unread facts of the test that `--backend powershell` makes before the script.

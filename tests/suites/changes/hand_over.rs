@@ -107,13 +107,23 @@ fn the_gate_takes_only_the_script_of_the_plan_with_or_without_a_signature() {
     }
 }
 
-#[test]
-#[cfg_attr(not(thorough), ignore = "in .ci/run")]
-fn each_run_is_logged_without_secrets_and_needs_no_log() {
+fn changing_a_password() -> TestFolder {
     let job = "resource = [{ name = 'Job', type = 'Generic Application', group = 'G', command-line = 'a -p hunter1' }]";
     let desired =
         "resource = [{ name = 'Job', command-line = 'a -p hunter2' }, { name = 'App', restart-delay = 100 }]";
-    let change = TestFolder::of("m2w", job, desired).handed_over("");
+    TestFolder::of("m2w", job, desired).handed_over("")
+}
+
+#[test]
+#[cfg_attr(not(thorough), ignore = "in .ci/run")]
+fn no_output_of_the_script_shows_a_command_line() {
+    run_script_or_skip(&changing_a_password(), ". $env:TESTS/secrets.ps1");
+}
+
+#[test]
+#[cfg_attr(not(thorough), ignore = "in .ci/run")]
+fn each_run_is_logged_without_secrets_and_needs_no_log() {
+    let change = changing_a_password();
     assert!(!header(&change.read("apply.ps1")).contains("hunter"));
     run_script_or_skip(
         &change,
@@ -123,7 +133,7 @@ fn each_run_is_logged_without_secrets_and_needs_no_log() {
         $preview = ./apply.ps1 -WhatIf 6>&1 | Out-String -Width 999
         Assert-Same ($preview -match '(?s)desired estate.*RestartDelay of App: 500 -> 100.*Rollback: .*-Value 500') True
         Invoke-Apply 0 '^DONE'; Invoke-Apply 0 '^UNDONE' -Undo
-        Get-ClusterResource Job | Set-ClusterParameter CommandLine 'a -p hunter3'; Invoke-Apply 3 'hunter3'
+        Get-ClusterResource Job | Set-ClusterParameter CommandLine 'a -p hunter3'; Invoke-Apply 3 'CommandLine of Job'
         $file = (Get-Item apply-*.log).FullName; $log = Get-Content $file
         Assert-Same ($log -notmatch "^\d{4}-\S+  .*\\$([Environment]::UserName)  N1  \S") ''
         Assert-Same ($log -match 'Ended with' -replace '.* ') '0. 0. 0. 3.'

@@ -13,6 +13,7 @@ mod key_laws;
 mod many_groups;
 mod moved_roles_laws;
 mod omitted_functions;
+mod one_run;
 mod plan;
 mod plan_cloud;
 mod plan_group_laws;

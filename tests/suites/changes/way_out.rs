@@ -170,6 +170,7 @@ fn the_result_names_new_faults_and_earlier_runs_whatever_the_clock_does() {
     let moved = TestFolder::between(&Instance.with(&[]), &Instance.with(&[&Instance.moved_to("N2")]));
     assert_cases(&[
         ("Test-FaultAfterLastRestart", &instance_patch()),
+        ("Test-OfflineAtTheEnd", &instance_patch()),
         ("Test-FinishedWithoutProgressFile", &moved.handed_over("")),
         ("Test-ClockSetBack", &of_group(DR_TEST)),
     ]);

@@ -85,6 +85,8 @@ const OPTIONAL_FUNCTIONS: &[&str] = &[
     include_str!("../../../powershell/apply/properties.ps1"),
     include_str!("../../../powershell/apply/spellings.ps1"),
     include_str!("../../../powershell/apply/person.ps1"),
+    include_str!("../../../powershell/apply/secrets.ps1"),
+    include_str!("../../../powershell/apply/lock.ps1"),
 ];
 const ANSIBLE_TASK: &str = include_str!("../../../powershell/apply/ansible.yml");
 
@@ -103,11 +105,13 @@ pub(crate) fn render_script(plan: &PlanV1) -> String {
     if (SIZE_LIMIT..2 * SIZE_LIMIT).contains(&full.len()) {
         let bare = without_headings(&body);
         let live = without_dead_lines(&bare, &plan_to_powershell(plan, &summary).join("\n"));
+        let terse = without_inner_comments(&live);
         let forms = [
             (Detail::Values, &body),
             (Detail::Titles, &body),
             (Detail::Titles, &bare),
             (Detail::Titles, &live),
+            (Detail::Titles, &terse),
         ];
         let mut shorter = forms.into_iter().map(|(detail, body)| with_header(detail, body));
         return shorter.find(|script| script.len() < SIZE_LIMIT).unwrap_or(full);
@@ -121,6 +125,13 @@ fn without_headings(body: &str) -> String {
     let is_mark = |line: &str| line.contains(" THE PLAN") || line.contains(" THE RUNNER");
     let code: String = body.split_inclusive('\n').filter(|line| !is_comment(line) || is_mark(line)).collect();
     code.replace("\n\nfunction ", "\nfunction ")
+}
+
+/// Drops the comment lines within the functions. Those of the parameters stay, because they are the script's help.
+fn without_inner_comments(body: &str) -> String {
+    let (top, functions) = body.split_at(body.find("\n# END OF THE PLAN").unwrap_or(body.len()));
+    let is_comment = |line: &str| line.starts_with(' ') && line.trim_start().starts_with("# ");
+    [top].into_iter().chain(functions.split_inclusive('\n').filter(|line| !is_comment(line))).collect()
 }
 
 /// Returns whether only its size keeps a script from running in Configuration Manager. A plan with T-SQL or
@@ -274,6 +285,8 @@ fn plan_to_powershell(plan: &PlanV1, summary: &ChangeSummary<'_>) -> Vec<String>
     let guards = || plan.safeguards.steps.iter().flat_map(|step| [&step.forward, &step.undo]);
     lines.extend(guards().any(|one| !one.moves.is_empty()).then(|| "    HasMoves  = $true".to_owned()));
     lines.extend(guards().any(|one| !one.hazards.is_empty()).then(|| "    HasHazards = $true".to_owned()));
+    let has_secrets = plan.steps.iter().flat_map(|step| &step.changes).any(PlanChangeV1::is_secret);
+    lines.extend(has_secrets.then(|| "    HasSecrets = $true".to_owned()));
     let is_dr_test = plan.origin.dr_test.is_some();
     lines.extend(is_dr_test.then(|| "    IsDrTest  = $true".to_owned()));
     if plan.origin.problems.is_some() {
