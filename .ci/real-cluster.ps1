@@ -17,7 +17,7 @@ Add-ClusterResource -Name Worker -Group Work -ResourceType 'Generic Service' -Er
 Start-ClusterGroup -Name Work -ErrorAction Stop
 
 Invoke-Callboard import --collector -o collect.ps1
-.\collect.ps1 -All -Folder .
+.\collect.ps1 -Folder .
 $export = (Get-Item -Path callboard-*.json -ErrorAction Stop).Name
 $collected = Get-Content -Raw -Path $export | ConvertFrom-Json
 # The runner is in no domain.

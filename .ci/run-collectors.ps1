@@ -19,7 +19,7 @@ function Invoke-Collector([string]$Script, [hashtable]$Switches) {
 $folder = (New-Item -ItemType Directory -Path ([IO.Path]::GetTempPath()) -Name ([guid]::NewGuid())).FullName
 Invoke-Callboard 0 import --collector -o "$folder/collect.ps1"
 Invoke-Callboard 0 hop shipped:iis-to-sql-server --collector -o "$folder/collect-chain.ps1"
-$collected = (Invoke-Collector "$folder/collect.ps1" @{ All = $true }), (Invoke-Collector "$folder/collect-chain.ps1" @{ Only = 'Computer' })
+$collected = (Invoke-Collector "$folder/collect.ps1" @{}), (Invoke-Collector "$folder/collect-chain.ps1" @{ Only = 'Computer' })
 # Without a cluster there may be nothing to import, which callboard must say, not crash on.
 Invoke-Callboard (0, 1, 2) import $collected[0] -o "$folder/imported"
 Remove-Item $folder -Recurse

@@ -46,7 +46,7 @@ Set-StrictMode -Off
 $ErrorActionPreference = 'Continue'
 if ($env:PROCESSOR_ARCHITEW6432) {
     'Start this script in the 64-bit PowerShell. The 32-bit one cannot read all settings.'
-    return
+    exit 2
 }
 $Found = [ordered]@{ not_read = @() }
 $Computer = if ($env:COMPUTERNAME) { $env:COMPUTERNAME } else { [Environment]::MachineName }
@@ -461,7 +461,8 @@ $parts = foreach ($part in @($Found.Keys)) {
 }
 $text = "{`r`n  `"schema`": `"chain-facts/1`",`r`n  `"computer`": $(ConvertTo-Json -InputObject $about -Compress),`r`n$($parts -join ",`r`n")`r`n}`r`n"
 if ($Print) { return $text }
-$file = New-Item -ItemType File -Path (Join-Path -Path $Folder -ChildPath "callboard-chain-$Computer-$now.json") -Value $text -ErrorAction Stop
+$file = New-Item -ItemType File -Path (Join-Path -Path $Folder -ChildPath "callboard-chain-$Computer-$now.json") -Value $text
+if (-not $file) { 'No file was written. Name a folder that exists, and that you can write to: -Folder PATH'; exit 2 }
 foreach ($gap in $Found.not_read) { "Not read: $("$($gap.Part) $($gap.Subject)".Trim()): $($gap.Reason)" }
 "Wrote $($file.FullName)"
 "Next: callboard import $ChainFile $($file.Name) -o FOLDER"

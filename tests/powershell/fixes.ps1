@@ -6,7 +6,7 @@ function Invoke-Callboard {
     if ($LASTEXITCODE) { throw "callboard $args ends with ${LASTEXITCODE}: $said" }
 }
 
-function Export-Cluster([string] $Name) { $null = ./collect.ps1 -All -Folder (New-Item -ItemType Directory $Name).FullName }
+function Export-Cluster([string] $Name) { $null = ./collect.ps1 -Folder (New-Item -ItemType Directory $Name).FullName }
 
 function Read-Cause([string] $Name) {
     (& $env:CALLBOARD_PROGRAM report $Name --fail-on new --format json 2>$null | ConvertFrom-Json).clusters[0].causes

@@ -13,7 +13,7 @@ function Import-Cluster([string] $Name) {
     $exports, $here = (New-Item -ItemType Directory "$Name-exports").FullName, $env:COMPUTERNAME
     foreach ($node in (Get-ClusterNode).Name) {
         $env:COMPUTERNAME = $node
-        $said = & "$Root/collect.ps1" -Folder $exports
+        $said = & "$Root/collect.ps1" -ThisNode -Folder $exports
         if ($said -match '^Not read') { throw "$said $(Get-Content $exports/* | Select-String Reason)" }
     }
     $env:COMPUTERNAME = $here

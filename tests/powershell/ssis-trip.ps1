@@ -15,7 +15,7 @@ function Assert-Said([string] $Line, [string] $Pattern) {
 function Export-Cluster([string] $Folder) {
     Remove-Item -LiteralPath $Folder -Recurse -ErrorAction Ignore
     $null = New-Item -ItemType Directory $Folder
-    $null = ./collect.ps1 -All -Folder $Folder
+    $null = ./collect.ps1 -Folder $Folder
 }
 
 function Get-Plan { Get-Content -Raw plan.json | ConvertFrom-Json -AsHashtable }

@@ -1,6 +1,6 @@
 # Upgrades a failover cluster instance node by node, and asks the gate on the way. It needs round-trip.ps1.
 
-function Export-Cluster([string] $Name) { $null = ./collect.ps1 -All -Folder (New-Item -ItemType Directory $Name).FullName }
+function Export-Cluster([string] $Name) { $null = ./collect.ps1 -Folder (New-Item -ItemType Directory $Name).FullName }
 
 function Assert-Gate([string] $Name, [string] $Pattern) {
     $hash = (Get-Content -Raw plan.json | ConvertFrom-Json).hash

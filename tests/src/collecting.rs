@@ -12,11 +12,11 @@ pub fn query_output(change: &TestFolder, server: &str, faults: &str) -> String {
     saved_results::unpadded(&run_query(change, server, faults, 0))
 }
 
-/// A script that runs these commands, and then `collect.ps1 -All` into a new folder.
+/// A script that runs these commands, and then `collect.ps1` into a new folder.
 pub fn collector_script(change: &TestFolder, folder: &str, before: &str) -> String {
     format!(
         "Open-Cluster; {before}; $null = New-Item -ItemType Directory {folder}; $ProgressPreference = 'SilentlyContinue'
-         & '{}' -All -Folder {folder} | Set-Content {folder}.said\n",
+         & '{}' -Folder {folder} | Set-Content {folder}.said\n",
         change.path("collect.ps1")
     )
 }

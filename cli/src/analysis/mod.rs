@@ -5,6 +5,7 @@
 //! * `single_failures` finds the downtime (RTO) and data loss (RPO) of each single failure.
 //! * `recovery` and its neighbors find recoveries and workarounds.
 //! * `headroom` finds the time until a transaction log is full.
+//! * `skipped` finds the servers that the collector has left out.
 //! * `blind_spots` finds the scenarios that prove too little.
 //! * `difference` compares two estates, and `replay` simulates a failover that was found in a log.
 //! * `chains` looks for the causes of a failed chain of calls.
@@ -49,6 +50,7 @@ pub(crate) mod replay;
 pub(crate) mod reservations;
 pub(crate) mod sampling;
 pub(crate) mod single_failures;
+pub(crate) mod skipped;
 pub(crate) mod ssis_after_run;
 pub(crate) mod store_access;
 pub(crate) mod sweep;

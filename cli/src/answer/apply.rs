@@ -82,7 +82,7 @@ impl ApplyAnswer {
             ),
             StepV1::new(
                 "take a fresh export there, in Windows PowerShell",
-                [CommandV1::on_server(r".\collect.ps1 -All")],
+                [CommandV1::on_server(r".\collect.ps1")],
             ),
             StepV1::new("test that export, with the approved hash", [CommandV1::callboard(gate)]),
             StepV1::new(

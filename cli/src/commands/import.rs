@@ -74,7 +74,7 @@ impl Args {
             return Ok(());
         }
         let step = if self.collector {
-            "run it with -All on one node, as administrator. Then: callboard report FILE, with the file that it writes"
+            "run it on one node, as administrator. Then: callboard report FILE, with the file that it writes"
         } else if self.weekly {
             "run it with -Server NAME, or list one instance of each cluster in servers.txt beside it"
         } else {

@@ -13,7 +13,7 @@ use super::survival::Component;
 use crate::analysis::checkup::{Checkup, Exam};
 use crate::answer::checkup::{self, name_loss};
 use crate::answer::phrases::actions::describe_action;
-use crate::answer::phrases::unknown;
+use crate::answer::phrases::{origin, unknown};
 use crate::answer::{Answer, Headline, Priority, Statement};
 use crate::json::checkup::{ProblemsV1, StatusV1};
 use crate::json::parts::LabelV1;
@@ -88,7 +88,7 @@ impl DiagnosisV1 {
 
     /// Begins the answer about the cluster `name`, whose estate is at `path`.
     pub(super) fn to_answer(&self, name: &str, path: &str, checkup: &Checkup) -> Answer {
-        let mut answer = Answer::new(self.headline_of(name));
+        let mut answer = Answer::new(self.headline_of(name, &checkup.exam.estate));
         checkup::add_problems(&mut answer, path, &self.problems, checkup::Form::Full);
         answer.state(LabelV1::Risk, describe_exposure(&checkup.exam));
         checkup::add_reservations(&mut answer, checkup);
@@ -107,7 +107,8 @@ impl DiagnosisV1 {
         answer
     }
 
-    fn headline_of(&self, name: &str) -> Headline {
+    fn headline_of(&self, name: &str, estate: &Estate) -> Headline {
+        let skipped = origin::describe_skipped(estate);
         let Losses { survived, fatal, .. } = &self.losses;
         let list = |names: &[String]| join_list(names.iter().cloned(), "or");
         let clause = match self.status {
@@ -140,7 +141,16 @@ impl DiagnosisV1 {
             StatusV1::Mistakes => {
                 format!("{name} has {}", count_with_noun(self.problems.counts()[1], "problem"))
             }
-            StatusV1::Unknown => format!("no problem found in {name}, but some facts are missing"),
+            StatusV1::Unknown => {
+                format!(
+                    "no problem found in {name}, but {}",
+                    skipped.as_deref().unwrap_or("some facts are missing")
+                )
+            }
+        };
+        let clause = match skipped.filter(|_| self.status != StatusV1::Unknown) {
+            Some(skipped) => format!("{clause}; {skipped}"),
+            None => clause,
         };
         checkup::headline(self.status).saying(clause)
     }

@@ -195,7 +195,7 @@ impl EstateReportV1 {
                 &findings,
                 unknown.first().filter(|_| {
                     diagnosis.problems.undecided.len()
-                        > estate.import_warnings.iter().filter(|warning| warning.could_decide).count()
+                        > answer::phrases::origin::import_warnings(estate).count()
                 }),
                 &parts,
             ),

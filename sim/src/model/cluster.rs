@@ -267,7 +267,7 @@ pub struct Node {
     pub open_keys: Vec<String>,
     /// Whether each client has remote access to the SSIS DCOM application, indexed by client id.
     pub dcom: Vec<Access>,
-    /// The time at which facts were read on this node, as the estate writes it. It decides nothing.
+    /// The time at which facts were read on this node, as the estate writes it.
     pub read_at: Option<String>,
     /// The Windows Server release on the node.
     pub windows: WindowsVersion,

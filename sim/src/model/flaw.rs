@@ -133,7 +133,7 @@ flaws! { |subject, node|
         "import the certificate on {node}, unless it is in the store of the service account";
     NodeNotRead "node-not-read" Starts Doubt "start:T-06", "the node was not read",
         "the service {subject}, its tempdb folders and its certificate were not collected on {node}",
-        "run `collect.ps1 -All` again when {node} accepts PowerShell remoting";
+        "run `collect.ps1` without -ThisNode, when {node} accepts PowerShell remoting";
     SystemDiskNotRequired "system-disk-not-required" Starts Doubt "start:T-17",
         "a system database is on a disk that is not a dependency",
         "a system database is on the disk {subject}, which is not a dependency and may come online too late",

@@ -20,6 +20,7 @@ BeforeAll {
     . "$PSScriptRoot/../checker/compat.ps1"
     . "$PSScriptRoot/Alma.ps1"
     function Remove-Time([string]$Text) { $Text -replace '"Time":"[^"]*"' }
+    $Skipped = 'Skipped because of -ThisNode: the node ALMA1, the node ALMA3, SQL Server.'
     $ProgressPreference = 'SilentlyContinue'
     $Folder = "$($Alma.Disk)-result"
     $null = New-Item -ItemType Directory $Folder
@@ -27,12 +28,12 @@ BeforeAll {
     # Runs the script as a person does. Said: what the console shows. Text and Data: the file, held against the schema.
     function Start-Collecting([string]$With = $Script) {
         Remove-Item "$Folder/*"
-        $said = @(& $With -Folder $Folder)
+        $said = @(& $With -ThisNode -Folder $Folder)
         $file = Get-Item "$Folder/*.json"
-        if (-not $file) { return @{ Said = $said } }
+        if (-not $file) { return @{ Said = $said; Exit = $LASTEXITCODE } }
         $text = [IO.File]::ReadAllText($file)
         $text | Test-Json -Schema $Schema | Should -BeTrue
-        @{ Said = $said; File = $file; Text = $text; Data = $text | ConvertFrom-Json -DateKind String }
+        @{ Said = $said; Exit = $LASTEXITCODE; File = $file; Text = $text; Data = $text | ConvertFrom-Json -DateKind String }
     }
     function Start-Changed([string]$Text) { [IO.File]::WriteAllText("$Folder.ps1", $Text); Start-Collecting "$Folder.ps1" }
     function Get-Parts($Data) { $Data.PSObject.Properties.Name -join ' ' }
@@ -64,7 +65,7 @@ Describe 'The script changes nothing' {
     It 'and replaces no file when it runs twice' {
         $first = Start-Collecting
         [Threading.Thread]::Sleep(1100)
-        $null = & $Script -Folder $Folder
+        $null = & $Script -ThisNode -Folder $Folder
         (Get-Item "$Folder/*.json").Count | Should -Be 2
         [IO.File]::ReadAllText($first.File) | Should -BeExactly $first.Text
     }
@@ -81,22 +82,24 @@ Describe 'The script runs' {
 . '$PSScriptRoot/Alma.ps1'; Start-Alma ALMA2; `$ProgressPreference = 'SilentlyContinue'
 `$ExecutionContext.SessionState.LanguageMode = 'ConstrainedLanguage'
 try { [Math]::Abs(1) } catch { 'constrained' }
-& '$Script' -Folder '$Folder'
+& '$Script' -ThisNode -Folder '$Folder'
 "@)
         Remove-Item "$Folder/*"
         $said = & (Join-Path $PSHOME pwsh) -NoProfile -NonInteractive -File "$Folder.ps1"
-        $said[0], $said[2] | Should -Be 'constrained', 'Everything could be read.'
+        $said[0], $said[2] | Should -Be 'constrained', $Skipped
         Remove-Time ([IO.File]::ReadAllText((Get-Item "$Folder/*.json"))) | Should -BeExactly (Remove-Time $usual)
     }
     It 'in a session with strict mode that stops at errors' {
         Set-StrictMode -Version Latest
         $ErrorActionPreference = 'Stop'
-        (Start-Collecting).Said[1] | Should -Be 'Everything could be read.'
+        $run = Start-Collecting
+        $run.Exit, $run.Said[1], $run.Said[2].Split(',')[0] | Should -Be 0, $Skipped, 'Next'
     }
     It 'not in PowerShell 7 on Windows, nor in the 32-bit one, and says so' -ForEach 'OS', 'PROCESSOR_ARCHITEW6432' {
         Set-Item "env:$_" x
         try { $run = Start-Collecting } finally { Remove-Item "env:$_" }
         $run.File | Should -BeNullOrEmpty
+        $run.Exit | Should -Be 2
         $run.Said | Should -BeLike '*Windows PowerShell (64-bit)*'
     }
     It 'without the part <part>' -ForEach $blocks {
@@ -136,7 +139,7 @@ Describe 'The file' {
         $Alma.Accounts['ALMA1$'] = @{ useraccountcontrol = 4096 }
         try { $run = Start-Collecting } finally { Start-Alma ALMA2 }
         $run.Data.ssis_files.Exists | Should -Be 'False', 'False'
-        $run.Said[1] | Should -Be 'S:\SSIS\MsDtsSrvr.ini.xml is not on this node. Run the script on the node that owns SSIS, too.'
+        $run.Said[2] | Should -Be 'S:\SSIS\MsDtsSrvr.ini.xml is not on this node. Run the script on the node that owns SSIS, too.'
     }
     It 'reads the same when Windows PowerShell escapes it' {
         # ConvertTo-Json of Windows PowerShell writes these four characters as codes.
@@ -182,7 +185,8 @@ Describe 'What cannot be read is in the file with the reason' {
         Get-Parts $run.Data | Should -Be 'schema cluster computer services ssis_registry ssis_files ssis_dcom accounts not_read'
         "$($run.Data.not_read | Select-Object Part, Reason)" | Should -Be "@{Part=cluster; Reason=$why}"
         "$($run.Data.not_read.Type) $($run.Data.not_read.Line)" | Should -Match '^\w+ \d+$'
-        $run.Said[1] | Should -Be 'Not read: cluster. The last lines of the file say why.'
+        $run.Said[2, 3] | Should -Be 'Not read:', "  cluster: $why"
+        $run.Exit | Should -Be 1
     }
     It 'when the cluster cmdlets are not installed: WMI has a part' {
         $cmdlets = (Get-Command -Module FailoverClusters* -Name Get-Cluster*).Name
@@ -218,8 +222,13 @@ Describe 'What cannot be read is in the file with the reason' {
         $run.Data.accounts.samaccountname | Should -Be 'svc-ssis', 'ALMA2$'
     }
     It 'and without a place for the file it says so' {
-        $run = @(& $Script -Folder "$Folder/missing" 2>&1)
-        $run | Should -HaveCount 1
+        $run = @(& $Script -ThisNode -Folder "$Folder/missing" 2>&1)
+        $LASTEXITCODE | Should -Be 2
         $run[0].Exception | Should -Not -BeNullOrEmpty
+        $run[1] | Should -BeLike 'No file was written*'
+    }
+    It 'and it refuses switches that contradict each other' {
+        & $Script -ThisNode -All -Folder $Folder | Should -BeLike '*cannot be combined*'
+        $LASTEXITCODE | Should -Be 2
     }
 }

@@ -169,7 +169,7 @@ fn slow_no_check_strands_anybody_and_the_last_lines_are_true() {
 fn the_checklist_has_the_checks_of_the_script() {
     let patch = planned(Instance, &[], PATCH).read("checklist.md");
     let (start, steps) = patch.split_once("## Steps").unwrap();
-    for words in ["collect.ps1 -All", "callboard gate plan.json --approved", "Active Directory"] {
+    for words in ["collect.ps1", "callboard gate plan.json --approved", "Active Directory"] {
         assert!(start.contains(words), "{words}: {start}");
     }
     assert!(steps.contains(r"The tempdb folder T:\TempDB exists on N2"), "{steps}");

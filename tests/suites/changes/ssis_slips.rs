@@ -219,7 +219,7 @@ fn slow_the_guide_ends_with_a_passing_scenario() {
 fn assert_repaired_from_export(files: &TestFolder, last_steps: &str) {
     let script = format!(
         "{CALLBOARD}
-         function Export-Cluster($Folder) {{ $null = New-Item -ItemType Directory $Folder; ./collect.ps1 -All -Folder $Folder }}
+         function Export-Cluster($Folder) {{ $null = New-Item -ItemType Directory $Folder; ./collect.ps1 -Folder $Folder }}
          callboard import --collector -o collect.ps1
          Open-Cluster mock.state
          {last_steps}

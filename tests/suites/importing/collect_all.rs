@@ -1,4 +1,4 @@
-//! What the query and `collect.ps1 -All` read from a simulated cluster gives the verdicts of that cluster.
+//! What the query and `collect.ps1` read from a simulated cluster gives the verdicts of that cluster.
 
 use std::fmt::Write;
 

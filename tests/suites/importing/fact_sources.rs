@@ -48,7 +48,7 @@ fn describe(relevance: Relevance) -> &'static str {
 
 const INTRODUCTION: &str = "# What each check needs
 
-Look here to see whether [the replica query or the collector](../import.md) is enough for a check. `collect.ps1 -All` also runs the query.
+Look here to see whether [the replica query or the collector](../import.md) is enough for a check. `collect.ps1` also runs the query.
 A check marked *typed* needs something that you add to the estate, such as clients or objectives. This page is generated. For one check, run:
 
 ```sh

@@ -423,14 +423,17 @@ fn the_collector_runs_in_powershell_and_its_file_is_imported_and_redacted() {
     let scratch = callboard_tests::scratch::folder_in(env!("CARGO_TARGET_TMPDIR"));
     let path = |name: &str| scratch.path().join(name).to_str().unwrap().to_owned();
     assert_eq!(callboard(&["import", "--collector", "-o", &path("collect.ps1")]).code, 0);
-    let script = "$ProgressPreference = 'SilentlyContinue'; . $env:STAND_INS; Start-Alma ALMA2; & \"$env:HERE/collect.ps1\" -Folder $env:HERE";
+    let script = "$ProgressPreference = 'SilentlyContinue'; . $env:STAND_INS; Start-Alma ALMA2; & \"$env:HERE/collect.ps1\" -ThisNode -Folder $env:HERE";
     let output = shell
         .args(["-Command", script])
         .env("STAND_INS", powershell::file("collector/Alma.ps1"))
         .env("HERE", scratch.path())
         .output()
         .unwrap();
-    assert!(String::from_utf8_lossy(&output.stdout).contains("Everything could be read."), "{output:?}");
+    assert!(
+        output.status.success() && !String::from_utf8_lossy(&output.stdout).contains("Not read"),
+        "{output:?}"
+    );
     let said = callboard(&["import", &path(""), "-o", &path("prod")]);
     assert!(said.out.contains("ALMA: 3 nodes, 5 roles, 28 resources and 3 accounts"), "{said:?}");
     // The sample is of an earlier collector, which did not ask for these.

@@ -28,4 +28,5 @@ mod source_laws;
 mod source_pairs;
 mod ssis_sources;
 mod symptom_laws;
+mod this_node;
 mod weekly;

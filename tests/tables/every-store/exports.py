@@ -31,7 +31,7 @@ $ErrorActionPreference = 'Stop'
 foreach ($folder in Get-ChildItem -Directory row*) {
     $env:CALLBOARD_CLUSTER = "$folder/estate.toml"
     Import-Module ./modules/FailoverClusters -Force
-    ./collect.ps1 -All -Folder (New-Item -ItemType Directory "$folder/export").FullName
+    ./collect.ps1 -Folder (New-Item -ItemType Directory "$folder/export").FullName
 }"""
 
 

@@ -19,7 +19,7 @@ callboard import groups.txt
 #> Unknown  the settings that only the collector reads
 #>          to collect it, run the collector on any node and import its output:
 #>            callboard import --collector -o collect.ps1
-#>            .\collect.ps1 -All
+#>            .\collect.ps1
 #> Wrote    imported/estate.toml and 1 more file
 #>
 #> Next     no file names a node; import the output of this into the same folder:

@@ -214,10 +214,10 @@ callboard what-if estate.toml client-list C1 store=file-system | labelled Verdic
 #> Unknown  who has DCOM access on N2
 #> Next     to collect it, run the collector on N2 and import its output:
 #>            callboard import --collector -o collect.ps1
-#>            .\collect.ps1 -All
+#>            .\collect.ps1
 callboard what-if estate.toml client-list C1 store=file-system --format json | grep -i dcom
 #>         "detail": "dcom-access",
-#>       "who has DCOM access on N2 (`dcom-access`); run the collector on N2 and import its output: callboard import --collector -o collect.ps1; .\\collect.ps1 -All"
+#>       "who has DCOM access on N2 (`dcom-access`); run the collector on N2 and import its output: callboard import --collector -o collect.ps1; .\\collect.ps1"
 #>               "text": "who has DCOM access on N2"
 #>       "DCOM permissions on N2: not stated, so callboard assumes that every user has access"
 
@@ -228,7 +228,7 @@ callboard what-if estate.toml client-list C1 store=file-system | labelled Verdic
 #> Unknown  which configuration SSIS reads: file "P:\SSIS\MsDtsSrvr.ini.xml" was not collected
 #> Next     to collect it, run the collector on each node and import its output:
 #>            callboard import --collector -o collect.ps1
-#>            .\collect.ps1 -All
+#>            .\collect.ps1
 
 ## A lost access is told even when another role is lost as well
 callboard explain shipped:k2d | sed '0,/^dcom-access.*/s//dcom-access = []/' > estate.toml

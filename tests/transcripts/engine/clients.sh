@@ -69,7 +69,7 @@ callboard what-if k2d.toml move ISG | labelled Verdict Unknown Caution Next
 #> Unknown  which configuration SSIS reads: file "P:\SSIS\MsDtsSrvr.ini.xml" was not collected
 #> Next     to collect it, run the collector on each node and import its output:
 #>            callboard import --collector -o collect.ps1
-#>            .\collect.ps1 -All
+#>            .\collect.ps1
 callboard what-if k2d.toml move ISG --format lines | grep configuration-read
 #> t=17000 service=MsDtsServer130 node=N1 action=configuration-read to="P:\\SSIS\\MsDtsSrvr.ini.xml: no known folder" rule=wsfc:W-GS-02,tension:T14
 # `hop` asks about a store, whatever the file says.
@@ -91,7 +91,7 @@ callboard what-if k2.toml move SQLG | labelled Verdict Unknown Caution Next
 #> Unknown  which configuration SSIS reads: its checkpoint list was not collected
 #> Next     to collect it, run the collector on any node and import its output:
 #>            callboard import --collector -o collect.ps1
-#>            .\collect.ps1 -All
+#>            .\collect.ps1
 
 ## A checkpoint with a copy of its own is known without the registry of any node
 take scenarios/estates/k2.toml scenarios/estates/k2

@@ -145,6 +145,6 @@ callboard validate exports | labelled Verdict Warning Unknown
 #> Unknown  whether the cluster passes 1 more rule (--show skipped)
 #>          to collect it, run the collector on any node and import its output:
 #>            callboard import --collector -o collect.ps1
-#>            .\collect.ps1 -All
+#>            .\collect.ps1
 callboard validate exports --show skipped | grep CLU007
 #>   CLU007   unknown          : `quorum-resource` was not read

@@ -13,7 +13,7 @@ callboard import nodes.txt | labelled Verdict Warning Unknown Next
 #> Unknown  the settings that only the collector reads
 #>          to collect it, run the collector on any node and import its output:
 #>            callboard import --collector -o collect.ps1
-#>            .\collect.ps1 -All
+#>            .\collect.ps1
 #> Next     no file names the version of Windows Server; import again with it, as in --windows-server 2019
 cat imported/estate.toml
 #> # Written by `callboard import`. Correct it and add to it: the next import into this folder keeps your changes.

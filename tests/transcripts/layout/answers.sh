@@ -142,7 +142,7 @@ callboard import "$PROJECT/tests/fixtures/exports/alma.collected.json" -o prod
 #> Unknown  the possible owners, the services and the SSIS settings, at least in part
 #>          to collect it, run the collector on any node and import its output:
 #>            callboard import --collector -o collect.ps1
-#>            .\collect.ps1 -All
+#>            .\collect.ps1
 #> Note     the replicas of the availability group `Orders` are not known, and its owners are left out because SQL Server sets them at each failover; add the result of `callboard import --query`
 #> Wrote    prod/estate.toml and 3 more files
 #>

@@ -23,7 +23,7 @@ callboard explain . | labelled Verdict Impact
 #>
 #> Next     fix the error, then check that SQL Server can start on every node:
 #>            callboard import --collector -o collect.ps1
-#>            .\collect.ps1 -All
+#>            .\collect.ps1
 #>            callboard report callboard-NODE-TIME.json
 #> 1 INCIDENT  SQL Server failed to start on N2: the folder of tempdb does not exist on this node
 #> Impact   role SQLV1 came back on N1 and was down for at least 3 min

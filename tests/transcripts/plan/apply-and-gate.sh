@@ -94,7 +94,7 @@ grep -m 1 -F '[x]' checklist.md
 #>          1 write the collector, and copy it to a node with apply.ps1:
 #>              callboard import --collector -o collect.ps1
 #>          2 take a fresh export there, in Windows PowerShell:
-#>              .\collect.ps1 -All
+#>              .\collect.ps1
 #>          3 test that export, with the approved hash:
 #>              callboard gate plan.json --approved HASH --current EXPORT --script apply.ps1
 #>          4 after a GO, preview the script on the node:

@@ -78,7 +78,7 @@ callboard gate plan.json --approved "$(sed -n 's/^Hash to approve: //p' answer)"
 callboard apply plan.json --backend script
 #> The script is apply.ps1, with checklist.md and ansible.yml beside it.
 #> The page for the change board has the SHA-256 of this script: callboard report plan.json
-#> Right before the change, test the cluster as it is then. (1) Write the collector, and copy it to a node with apply.ps1: `callboard import --collector -o collect.ps1`. (2) Take a fresh export there, in Windows PowerShell: `.\collect.ps1 -All`. (3) Test that export, with the approved hash: `callboard gate plan.json --approved HASH --current EXPORT --script apply.ps1`. (4) After a GO, preview the script on the node: `.\apply.ps1 -WhatIf`.
+#> Right before the change, test the cluster as it is then. (1) Write the collector, and copy it to a node with apply.ps1: `callboard import --collector -o collect.ps1`. (2) Take a fresh export there, in Windows PowerShell: `.\collect.ps1`. (3) Test that export, with the approved hash: `callboard gate plan.json --approved HASH --current EXPORT --script apply.ps1`. (4) After a GO, preview the script on the node: `.\apply.ps1 -WhatIf`.
 #> Wrote apply.ps1, checklist.md and ansible.yml.
 
 ## An import names the files that it wrote
@@ -88,7 +88,7 @@ callboard import nodes.csv --windows-server 2019
 #> Warning: nodes.csv:3: node `N2` is Down
 #> Wrote: imported/estate.toml and 1 more file
 #> To do: See whether it would survive a failure: callboard report imported/estate.toml
-#> Unknown: some settings of the cluster, the quorum settings, the nodes, the networks, the resources and 4 more, at least in part (`checkpoint`, `cross-subnet-threshold`, `directory`, `network`, `node-weight` and 4 more); run the collector on any node and import its output: callboard import --collector -o collect.ps1; .\collect.ps1 -All
+#> Unknown: some settings of the cluster, the quorum settings, the nodes, the networks, the resources and 4 more, at least in part (`checkpoint`, `cross-subnet-threshold`, `directory`, `network`, `node-weight` and 4 more); run the collector on any node and import its output: callboard import --collector -o collect.ps1; .\collect.ps1
 #>
 #> FILE       READ AS
 #> nodes.csv  CSV

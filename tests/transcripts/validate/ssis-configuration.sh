@@ -69,13 +69,13 @@ END
 #> Unknown  whether the cluster passes 1 more rule (--show skipped)
 #>          to collect it, run the collector on any node and import its output:
 #>            callboard import --collector -o collect.ps1
-#>            .\collect.ps1 -All
+#>            .\collect.ps1
 findings s.toml --only SSIS002 --show skipped
 #> NO ERRORS
 #> Unknown  whether the cluster passes 1 more rule (--show skipped)
 #>          to collect it, run the collector on any node and import its output:
 #>            callboard import --collector -o collect.ps1
-#>            .\collect.ps1 -All
+#>            .\collect.ps1
 #> not checked:
 #>   SSIS002  unknown          N3: `service` was not read
 
@@ -122,7 +122,7 @@ check SSIS013 shipped:k2 "change.resource = [{ name = 'Disk T', type = 'Physical
 #> Unknown  whether the cluster passes 1 more rule (--show skipped)
 #>          to collect it, run the collector on any node and import its output:
 #>            callboard import --collector -o collect.ps1
-#>            .\collect.ps1 -All
+#>            .\collect.ps1
 configuration c.xml server=SQLV1 'store=T:\Packages' 'store=T:\Archive'
 findings s.toml --only SSIS007,SSIS016
 #> Error    SSIS007 shipped:k2: `SSIS` can start before `Disk T`, which holds its packages
@@ -146,7 +146,7 @@ END
 #> Unknown  whether the cluster passes 1 more rule (--show skipped)
 #>          to collect it, run the collector on any node and import its output:
 #>            callboard import --collector -o collect.ps1
-#>            .\collect.ps1 -All
+#>            .\collect.ps1
 findings s.toml --only SSIS016 --show skipped | tail -1
 #>   SSIS016  unknown          SSIS 2014: its configuration file is not in the estate
 
@@ -217,7 +217,7 @@ findings s.toml --only CLU001,SSIS006,SSIS007 --show skipped
 #> Unknown  whether the cluster passes 2 more rules (--show skipped)
 #>          to collect it, run the collector on any node and import its output:
 #>            callboard import --collector -o collect.ps1
-#>            .\collect.ps1 -All
+#>            .\collect.ps1
 #> not checked:
 #>   SSIS006  unknown          SSIS: its dependencies are invalid (CLU001)
 #>   SSIS007  unknown          SSIS: its dependencies are invalid (CLU001)

@@ -59,7 +59,7 @@ check SSIS015,SSIS017 shipped:k2 "$(steps "do = 'file-edit', target = 'S:\SSIS\M
 #> Unknown  whether the cluster passes 1 more rule (--show skipped)
 #>          to collect it, run the collector on any node and import its output:
 #>            callboard import --collector -o collect.ps1
-#>            .\collect.ps1 -All
+#>            .\collect.ps1
 
 ## An edit in a run changes the value and the file that it names, and no other
 configuration c.xml server=N1

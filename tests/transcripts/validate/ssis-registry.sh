@@ -15,7 +15,7 @@ findings s.toml --only SSIS002,SSIS009,SSIS010,SSIS022 --show skipped
 #> Unknown  whether the cluster passes 4 more rules (--show skipped)
 #>          to collect it, run the collector on any node and import its output:
 #>            callboard import --collector -o collect.ps1
-#>            .\collect.ps1 -All
+#>            .\collect.ps1
 #> not checked:
 #>   SSIS002  unknown          SSIS: the SQL Server release is not known
 #>   SSIS009  unknown          SSIS: the SQL Server release is not known

@@ -154,4 +154,4 @@ callboard what-if estate.toml lose N1 | labelled Unknown Next
 #> Unknown      NodeWeight of N2; the services of N2
 #> Next         to collect it, run the collector on N2 and import its output:
 #>                callboard import --collector -o collect.ps1
-#>                .\collect.ps1 -All
+#>                .\collect.ps1

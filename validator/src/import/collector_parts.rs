@@ -153,9 +153,9 @@ pub(super) fn harmless<'a>(
 }
 
 /// Lists the parts that a file lacks, although today's collector would have run them. Somebody has deleted their
-/// blocks, or the file is from an earlier version.
+/// blocks, or the file is from an earlier version. The estate itself shows what `-ThisNode` has left out.
 pub(super) fn skipped_parts(has: impl Fn(&str) -> bool, windows_build: Option<u32>) -> Vec<&'static str> {
-    const WITH_ALL: [&str; 4] = ["other_nodes", "sql_server", "sql_folders", "sql_installations"];
+    const NOT_WITH_THIS_NODE: [&str; 4] = ["other_nodes", "sql_server", "sql_folders", "sql_installations"];
     const WINDOWS_2016: u32 = 14393;
     const WINDOWS_2022: u32 = 20348;
     let is_due = |part: &str| match part {
@@ -164,7 +164,7 @@ pub(super) fn skipped_parts(has: impl Fn(&str) -> bool, windows_build: Option<u3
         _ if !has("schema") => false,
         "fault_domains" | "group_sets" => windows_build >= Some(WINDOWS_2016),
         "affinity_rules" => windows_build >= Some(WINDOWS_2022),
-        _ => !WITH_ALL.contains(&part) || WITH_ALL.into_iter().any(&has),
+        _ => !NOT_WITH_THIS_NODE.contains(&part) || NOT_WITH_THIS_NODE.into_iter().any(&has),
     };
     COLLECTOR_PARTS.iter().map(|part| part.name).filter(|part| is_due(part) && !has(part)).collect()
 }

@@ -88,8 +88,8 @@ use record::{ObjectKind, ParsedExport};
 /// The text of `collect.ps1`, the PowerShell script that exports the settings of a cluster.
 pub const EXPORT_SCRIPT_TEXT: &str = collector_text::TEXT;
 
-/// The name in [`Imported::formats`] of a file of `collect.ps1 -All`.
-pub const COLLECTED_ALL_FORMAT: &str = "collect.ps1 -All";
+/// The name in [`Imported::formats`] of a file of `collect.ps1` that includes SQL Server.
+pub const COLLECTED_ALL_FORMAT: &str = "collect.ps1 with SQL Server";
 
 /// The T-SQL query that lists availability groups with their replicas, and the cluster as SQL Server sees it.
 pub const REPLICA_QUERY: &str = include_str!("query.sql");

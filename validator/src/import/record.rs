@@ -375,7 +375,7 @@ pub(super) struct ParsedExport {
     /// Whether the file has an error or an empty result in place of a result of the query.
     pub(super) has_failed_query: bool,
     pub(super) errors: Vec<super::script_errors::ScriptError>,
-    /// The settings that `collect.ps1 -All` has read from other nodes, each as if it were a file of its own.
+    /// The settings that `collect.ps1` has read from other nodes, each as if it were a file of its own.
     pub(super) other_nodes: Vec<ParsedExport>,
     /// The parts of the collector that failed. Each has a finding too.
     pub(super) unread_parts: Vec<super::collector_parts::UnreadPart>,

@@ -36,7 +36,7 @@ pub(crate) struct WordedDoubt {
 /// Lists the reasons for doubt. `beside_problems` leaves out those that only restate a problem of the checkup.
 pub(crate) fn list_doubts(checkup: &Checkup, beside_problems: bool) -> Vec<WordedDoubt> {
     let exam = &checkup.exam;
-    let mut all = Vec::new();
+    let mut all = Vec::from_iter(origin::state_skipped(&exam.estate).map(|skipped| (None, skipped)));
     for warning in exam.estate.import_warnings.iter().filter(|warning| warning.could_decide) {
         let state = warning.state.as_ref().filter(|state| state.kind != WarningKind::Down);
         if !(beside_problems && state.is_some_and(|state| is_defect(exam, state))) {

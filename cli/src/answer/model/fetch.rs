@@ -54,7 +54,7 @@ impl Source {
     /// Returns a clause that says how to collect a fact, and its commands.
     pub(crate) fn instruction(&self) -> Option<(String, Vec<CommandV1>)> {
         let collect_on = |place: &str| {
-            let commands = vec![collector_command(), CommandV1::on_server(r".\collect.ps1 -All")];
+            let commands = vec![collector_command(), CommandV1::on_server(r".\collect.ps1")];
             (format!("run the collector on {place} and import its output"), commands)
         };
         Some(match self {

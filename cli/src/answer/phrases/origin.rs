@@ -11,19 +11,35 @@ use callboard_validator::words::resource_types::ResourceType;
 use jiff::tz::Offset;
 
 use super::links;
-use super::wording::simulation_disclaimer;
+use super::wording::{format_node, simulation_disclaimer};
+use crate::analysis::skipped::Skipped;
 use crate::answer::{Answer, Statement};
 use crate::json::parts::LabelV1;
 use crate::plan::export_age::readings;
 use crate::text::phrases::{display_host, join_list};
-use crate::text::printable;
+use crate::text::{count_with_noun, printable};
 
+/// States what the collector has skipped, and each import warning that could change a verdict.
 pub(crate) fn import_warnings(estate: &Estate) -> impl Iterator<Item = Statement> {
-    estate
-        .import_warnings
-        .iter()
-        .filter(|warning| warning.could_decide)
-        .map(|warning| state_import_warning(estate, warning))
+    let deciding = estate.import_warnings.iter().filter(|warning| warning.could_decide);
+    state_skipped(estate).into_iter().chain(deciding.map(|warning| state_import_warning(estate, warning)))
+}
+
+/// Names the servers that the collector has skipped, as a clause.
+pub(crate) fn describe_skipped(estate: &Estate) -> Option<String> {
+    const MAX_NAMED: usize = 3;
+    let Skipped { nodes, has_sql_server } = Skipped::find(estate)?;
+    let mut names = Vec::from_iter(nodes.iter().map(|node| format_node(estate, node)));
+    if names.len() > MAX_NAMED {
+        names = vec![count_with_noun(names.len(), "node")];
+    }
+    names.extend(has_sql_server.then(|| "SQL Server".to_owned()));
+    Some(format!("the collector skipped {}", join_list(names, "and")))
+}
+
+pub(crate) fn state_skipped(estate: &Estate) -> Option<Statement> {
+    let advice = "run the script of `callboard import --collector` again, without -ThisNode";
+    Some(Statement::new(LabelV1::Caution, format!("{}; {advice}", describe_skipped(estate)?)))
 }
 
 /// Names what an import could not read and no verdict needs, or has left out on purpose.

@@ -83,6 +83,6 @@ pub(crate) fn unchecked_starts(estate: &Estate, targets: impl Fn(GroupId) -> Nod
             "SQL Server's account, tempdb folders and certificate on {}",
             format_nodes(estate, nodes)
         );
-        Statement::new(LabelV1::NotChecked, clause).with_detail("`collect.ps1 -All` reads them")
+        Statement::new(LabelV1::NotChecked, clause).with_detail("`collect.ps1` reads them")
     })
 }

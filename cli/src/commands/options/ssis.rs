@@ -9,7 +9,7 @@ use crate::text::phrases::{join_list, quote_argument};
 
 /// The longest NetBIOS name.
 const MAX_NAME: usize = 15;
-const COLLECT_AGAIN: &str = "collect again with `collect.ps1 -All` from `callboard import --collector`";
+const COLLECT_AGAIN: &str = "collect again with `collect.ps1` from `callboard import --collector`";
 
 #[derive(Debug, Clone, Copy, PartialEq, ValueEnum)]
 pub(crate) enum LayoutOption {

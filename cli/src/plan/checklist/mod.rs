@@ -158,7 +158,7 @@ fn describe_manual_steps(plan: &PlanV1) -> &'static str {
 /// The script alone does not rehearse the plan on the cluster as it is on the day of the change.
 fn gate_lines(plan: &PlanV1) -> [String; 2] {
     [
-        r"Right before the change, make a fresh export on a node: .\collect.ps1 -All. The command callboard import --collector -o collect.ps1 writes that script.".to_owned(),
+        r"Right before the change, make a fresh export on a node: .\collect.ps1. The command callboard import --collector -o collect.ps1 writes that script.".to_owned(),
         format!(
             "Start apply.ps1 or the first step only if this says GO, with the names of your plan file and of that \
              export: callboard gate plan.json --approved {} --current EXPORT --script apply.ps1",

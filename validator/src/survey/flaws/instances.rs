@@ -120,7 +120,7 @@ impl<'a> FlawSearch<'a> {
             let Some((index, service)) = self.find_service(node, &name) else {
                 self.check_account(at, usual_account);
                 // An export that never looked at any node keeps its verdict.
-                let was_sought = document.tempdb_folders.value().is_some();
+                let was_sought = document.tempdb_folders.value().is_some() || survey.is_collected();
                 if was_sought && survey.is_unknown(EstateTableRef::Node(node), "service") {
                     self.add(at, FlawKind::NodeNotRead, &name, survey.nodes[node].name.place);
                 }

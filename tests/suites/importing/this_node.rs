@@ -1,0 +1,71 @@
+//! The collector reads everything unless it is told not to, and what it has skipped never passes for sound.
+
+use std::fs;
+
+use callboard_tests::answers::output_on_one_line;
+use callboard_tests::changes::{TestFolder, estate};
+use callboard_tests::collecting::query_output;
+use callboard_tests::replica_results::cluster_with_replicas;
+use callboard_tests::served::run_script_or_skip;
+use callboard_validator::import::EXPORT_SCRIPT_TEXT;
+
+/// Collects into `all` without a switch, and with `-ThisNode` into `one` on the first node and into `each` on all.
+fn collected(text: &str) -> Option<TestFolder> {
+    let change = TestFolder::between(text, "");
+    change.write("collect.ps1", EXPORT_SCRIPT_TEXT);
+    let script = "
+        Open-Cluster; $ProgressPreference = 'SilentlyContinue'; New-Item -ItemType Directory all, one, each
+        ./collect.ps1 -Folder all | Set-Content all.said
+        ./collect.ps1 -ThisNode -Folder one | Set-Content one.said
+        foreach ($node in (Get-ClusterNode).Name) { $env:COMPUTERNAME = $node; ./collect.ps1 -ThisNode -Folder each }";
+    run_script_or_skip(&change, script).then_some(change)
+}
+
+fn assert_report(change: &TestFolder, folder: &str, verdict: &str, skipped: Option<&str>) {
+    let said = change.run(&format!("report @{folder} -o @page.html")).out;
+    let first = said.lines().next().unwrap_or_default();
+    let named = first.split_once("the collector skipped ").map(|(_, names)| names);
+    assert!(first.starts_with(verdict) && named == skipped, "{folder}: {said}");
+}
+
+#[test]
+#[ignore = "slow: in .ci/run"]
+fn slow_a_broken_node_shows_by_default_and_a_skipped_one_is_unknown() {
+    let Some(change) = collected(&estate("second-node", &[])) else { return };
+    assert!(change.read("all.said").contains("Everything could be read."));
+    let said = change.read("one.said");
+    assert!(said.contains("-ThisNode: the node SQL2, SQL Server.") && !said.contains("Everything"), "{said}");
+
+    change.run("import @one -o @stored");
+    assert_report(&change, "all", "FIX NEEDED", None);
+    assert_report(&change, "one", "UNKNOWN", Some("SQL2 and SQL Server"));
+    assert_report(&change, "stored", "UNKNOWN", Some("SQL2 and SQL Server"));
+    assert_report(&change, "each", "UNKNOWN", Some("SQL Server"));
+
+    let patch =
+        |folder| output_on_one_line(&change, &format!("plan @{folder} --change patch --update KB5040001"));
+    assert!(patch("one").starts_with("UNKNOWN"), "{}", patch("one"));
+    assert!(patch("each").contains("the collector skipped SQL Server"), "{}", patch("each"));
+}
+
+#[test]
+#[ignore = "slow: in .ci/run"]
+fn slow_the_results_of_the_query_stand_in_for_what_was_skipped() {
+    let Some(change) = collected(&cluster_with_replicas(2, "kind = 'job'", "")) else { return };
+    assert_report(&change, "all", "NOTHING TO FIX", None);
+    assert_report(&change, "one", "UNKNOWN", Some("N2 and SQL Server"));
+
+    for server in ["N1", "N2"] {
+        fs::write(change.path(&format!("one/{server}.txt")), query_output(&change, server, "")).unwrap();
+    }
+    change.run("import @one -o @both");
+    assert_report(&change, "both", "NOTHING TO FIX", None);
+}
+
+#[test]
+#[ignore = "slow: in .ci/run"]
+fn slow_a_cluster_without_sql_server_needs_only_the_file_of_each_node() {
+    let Some(change) = collected(&estate("m2w", &[])) else { return };
+    assert_report(&change, "one", "UNKNOWN", Some("N2"));
+    assert_report(&change, "each", "NOTHING TO FIX", None);
+}
