@@ -1,9 +1,9 @@
-# Another process starts the script, forwards and back, while the first run is about to take SSIS offline.
+# Another process starts the script, forwards and back, while the first run is in the middle of the plan.
 Open-Cluster shared.state
 function Get-Trace { Get-Item apply-*.log, progress-*.txt, shared.state | Get-FileHash | ForEach-Object Hash }
 
 $seen = [Collections.Generic.List[string]]::new()
-function Stop-ClusterResource {
+function Add-ClusterCheckpoint {
     if (-not $seen.Count) {
         $before = "$(Get-Trace)"
         foreach ($switch in '-Step', '-Undo') {
@@ -12,7 +12,7 @@ function Stop-ClusterResource {
         }
         $seen.Add("$("$(Get-Trace)" -eq $before)")
     }
-    $input | FailoverClusters\Stop-ClusterResource @args
+    $input | FailoverClusters\Add-ClusterCheckpoint @args
 }
 Invoke-Apply 0 '^DONE'
 Assert-Same $seen '2 2 False True 2 2 False True True'

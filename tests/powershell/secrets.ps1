@@ -13,7 +13,7 @@ function Assert-Hidden([scriptblock] $Before, [int] $Exit, [string] $Says, [hash
 function Set-Password([string] $Word) { Get-ClusterResource Job | FailoverClusters\Set-ClusterParameter CommandLine "a -p $Word" }
 
 Assert-Hidden { } 0 'preview' @{ WhatIf = $true }
-Assert-Same ((Assert-Hidden { } 0 '^DONE').steps.after -match 'Job') 'CommandLine of Job: not shown'
+Assert-Same ((Assert-Hidden { } 0 '^DONE').steps.after -match 'CommandLine') 'CommandLine of Job: not shown'
 Assert-Hidden { ./apply.ps1 -Json } 0 '^UNDONE' @{ Undo = $true }
 Assert-Same (Assert-Hidden { Set-Password hunter3 } 3 'CommandLine of Job').differences.found 'not shown'
 

@@ -253,9 +253,9 @@ function Test-FaultAfterLastRestart {
 
 function Test-OfflineAtTheEnd {
     Open-Trip
-    Assert-End (Invoke-Trip -RunSql) 0 '^DONE\.'
-    $null = Get-Role | Stop-ClusterGroup
-    Assert-End (Invoke-Once) 1 '^DONE, but .* is offline'
+    Assert-End (Invoke-Once) 3010 '^YOUR TURN'
+    $null = Stop-ClusterResource SSIS
+    Assert-End (Invoke-Once -Undo) 1 '^UNDONE, but SSIS is offline'
     Assert-Same "$LASTEXITCODE $((Get-Content apply-*.log)[-1] -replace '.* ')" '1 1.'
 }
 

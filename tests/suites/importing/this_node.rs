@@ -1,7 +1,5 @@
 //! The collector reads everything unless it is told not to, and what it has skipped never passes for sound.
 
-use std::fs;
-
 use callboard_tests::answers::output_on_one_line;
 use callboard_tests::changes::{TestFolder, estate};
 use callboard_tests::collecting::query_output;
@@ -56,10 +54,12 @@ fn slow_the_results_of_the_query_stand_in_for_what_was_skipped() {
     assert_report(&change, "one", "UNKNOWN", Some("N2 and SQL Server"));
 
     for server in ["N1", "N2"] {
-        fs::write(change.path(&format!("one/{server}.txt")), query_output(&change, server, "")).unwrap();
+        let results = query_output(&change, server, "");
+        change.write(&format!("one/{server}.txt"), &results);
+        change.write(&format!("each/{server}.txt"), &results);
     }
-    change.run("import @one -o @both");
-    assert_report(&change, "both", "NOTHING TO FIX", None);
+    assert_report(&change, "each", "NOTHING TO FIX", None);
+    assert!(!output_on_one_line(&change, "report @one -o @page.html").contains("skipped"));
 }
 
 #[test]

@@ -155,6 +155,7 @@ callboard what-if prod lose ALMA1
 #> Unknown      where Orders can fail over to, and whether that loses data; the state of the replicas of Orders
 #> Caution      this answer assumes Windows defaults for what was not collected
 #>              the replicas of role Orders were not collected; this answer assumes a synchronized replica with automatic failover on every node
+#>              the collector skipped ALMA1, ALMA3 and SQL Server; run the script of `callboard import --collector` again, without -ThisNode
 #> Outage       3 roles come back automatically, the last within about 45 s; 2 roles stay online
 #> Risk         until ALMA1 is back, the whole cluster would stop if ALMA2 or the witness failed
 #> To do        bring ALMA1 back

@@ -57,7 +57,7 @@ callboard plan m2w.toml --change patch --update KB1 -o plan.json | tee answer
 #> Risk: While N2 is paused or down, the whole cluster could stop if N1 or the witness fails.
 #> Risk: While N1 is paused or down, the whole cluster could stop if N2 or the witness fails.
 #> Time: allow for 2 installations and restarts (not estimated).
-#> Hash to approve: d18452cc9e7a064a90af2ade6b27a96ca46fd6710710553d516ba9a37ab8e66c
+#> Hash to approve: 6bd2fa146cf310a06f4ed51e771931352b5f2ef1bd71908f1bbf3a99261e11c7
 #> To do: Write the script and the checklist: callboard apply plan.json --backend script
 #>        G ends up on N2. Move it back yourself if you want to.
 #>
