@@ -70,12 +70,11 @@ if ($site -and $iis.enabled) { $iis.providers.Collection.value -replace '^', 'pr
 
 /// Needs `$instance` and `$user`. The user's own mapping comes before the one for all logins. Everybody sees the
 /// server, but mappings can be hidden, so only a sysadmin can tell that there is none.
-const READ_LINKED_SERVER: &str = r#"$all = Query $instance 'SELECT *, SUSER_NAME(NULLIF(local_principal_id, 0)) who,
-  IS_SRVROLEMEMBER(''sysadmin'') sa FROM sys.servers s LEFT JOIN sys.linked_logins l ON l.server_id =
-  s.server_id ORDER BY who DESC' | Where-Object name -eq (Read-Host 'Name of the linked server that fails')
-$typed = @($all)[0].data_source; $map = @($all | Where-Object { "$($_.who)" -replace '.*\\' -in $user, '' })
-if ($map -and "$($map[0].uses_self_credential)" -or @($all)[0].sa -eq 1) {
-  "uses-self: $($map[0].uses_self_credential -eq $true)"; "remote-login: $($map[0].remote_name)" }"#;
+const READ_LINKED_SERVER: &str = r#"$r = Query $instance 'SELECT *, SUSER_NAME(NULLIF(local_principal_id, 0)) who, IS_SRVROLEMEMBER(''sysadmin'')
+  sa FROM sys.servers s LEFT JOIN sys.linked_logins l ON l.server_id = s.server_id ORDER BY who DESC' |
+  Where-Object name -eq (Read-Host 'Name of the linked server that fails'); $typed = @($r)[0].data_source
+$m = @($r | Where-Object { "$($_.who)" -replace '.*\\' -in $user, '' })[0]; $own = $m.uses_self_credential
+if ("$own" -or @($r)[0].sa -eq 1) { "uses-self: $($own -eq $true)"; "remote-login: $($m.remote_name)" }"#;
 
 impl CallChainDescriber<'_> {
     pub(super) fn describe_question(self, open: &OpenQuestion) -> NextQuestionV1 {
