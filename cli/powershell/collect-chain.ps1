@@ -461,6 +461,8 @@ $parts = foreach ($part in @($Found.Keys)) {
 }
 $text = "{`r`n  `"schema`": `"chain-facts/1`",`r`n  `"computer`": $(ConvertTo-Json -InputObject $about -Compress),`r`n$($parts -join ",`r`n")`r`n}`r`n"
 if ($Print) { return $text }
+# An error can skip the assignment, and your session may have a variable of this name.
+$file = $null
 $file = New-Item -ItemType File -Path (Join-Path -Path $Folder -ChildPath "callboard-chain-$Computer-$now.json") -Value $text
 if (-not $file) { 'No file was written. Name a folder that exists, and that you can write to: -Folder PATH'; exit 2 }
 foreach ($gap in $Found.not_read) { "Not read: $("$($gap.Part) $($gap.Subject)".Trim()): $($gap.Reason)" }

@@ -142,15 +142,12 @@ function Add-Readiness {
         if ($lostNames -contains $target.Node -or (Test-Same (Find-Role $target.Role).OwnerNode.Name $target.Node)) { continue }
         $faults += @(Find-Fault $target | ForEach-Object { $_ + @{ Name = $target.Node } })
     }
-    $offline = @(Find-Outage)
-    # A rollback has not failed if what was offline before the plan is offline again.
-    if ($offline | Where-Object { -not ($Undo -and $_.WasOffline) }) { $Run.Exit = 1 }
-    $outages = @($offline | ForEach-Object { "$($_.Resource) is offline" })
+    $outages = @(Find-Outage | ForEach-Object { "$($_.Resource) is offline" })
     if (-not $faults -and -not $outages) { return }
 
     $names = @($faults.Name | Select-Object -Unique)
     $Run.Caveat = ", but $($names -join ' and ') $(if ($names.Count -eq 1) { 'is' } else { 'are' }) not ready for a failover"
-    if ($outages) { $Run.Caveat = ", but $($outages -join ' and ')" }
+    if ($outages) { $Run.Caveat = ", but $($outages -join ' and ')"; $Run.Exit = 1 }
     $Result.problems = $outages
     foreach ($fault in $faults) {
         if ($Result.problems -contains $fault.Problem) { continue }

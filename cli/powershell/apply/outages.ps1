@@ -1,7 +1,7 @@
 # ---- A role that has gone offline during the plan ------------------------------
 # The plan may have turned automatic failover off, or paused the only other node. So the outage comes first
 # in the last message, with the commands that end it.
-# A workload is a Resource that clients use. IsInterrupted: a step takes it offline on purpose. WasOffline: before the plan.
+# A workload is a Resource that clients use. IsInterrupted: a step takes it offline on purpose.
 
 function Find-Outage([string]$Role) {
     # Lists the workloads that are offline, of one role or of all.

@@ -8,8 +8,6 @@ pub(crate) struct WatchedWorkload {
     pub(crate) kind: WorkloadKind,
     /// Whether a step takes it offline on purpose.
     pub(crate) is_interrupted: bool,
-    /// Whether only the plan brings it online.
-    pub(crate) was_offline: bool,
 }
 
 #[derive(Clone, Copy, PartialEq)]

@@ -13,7 +13,7 @@ $allowed = $own + 'Get-CimInstance', 'Get-Content', 'Get-ItemProperty', 'Test-Pa
     'ForEach-Object', 'Join-Path', 'Select-Object', 'Sort-Object', 'Where-Object', 'Set-StrictMode', 'Write-Progress'
 $methods = 'Add', 'Bind', 'Contains', 'CreateFromUrl', 'ExpandEnvironmentVariables', 'FromFileTimeUtc', 'GetAttribute', 'GetBaseException',
     'GetValues', 'PadRight', 'SendRequest', 'StartsWith', 'Substring', 'ToFileTimeUtc', 'ToInt32', 'ToString', 'ToUInt16', 'ToUInt32', 'Trim'
-$others = '^(& \$Command 2>&1|& "\$env:windir/System32/klist.exe"|New-Item -ItemType File -Path \(.*\) -Value \$text -ErrorAction Stop|' +
+$others = '^(& \$Command 2>&1|& "\$env:windir/System32/klist.exe"|New-Item -ItemType File -Path \(.*\) -Value \$text|' +
     'nltest "/sc_query:[^" ]*"|w32tm /stripchart "/computer:[^" ]*" /samples:1 /dataonly|' +
     'New-Object -TypeName System.DirectoryServices.Protocols.(LdapConnection|SearchRequest|SecurityDescriptorFlagControl) .*)$'
 # The checker's lists lack these parts of Windows.

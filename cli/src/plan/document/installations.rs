@@ -41,7 +41,6 @@ pub(super) fn watched_workloads(plan: &Plan) -> Vec<WatchedWorkload> {
             resource: name.clone(),
             kind,
             is_interrupted: interrupted.contains(name),
-            was_offline: plan.initial_cluster.read(&Setting::State(name.clone())) != Value::ONLINE,
         })
     };
     plan.workloads.names_except_auxiliary().into_iter().chain(new_groups).filter_map(watch).collect()

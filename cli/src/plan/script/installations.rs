@@ -10,7 +10,6 @@ pub(super) fn plan_entries(plan: &PlanV1) -> impl Iterator<Item = String> {
             + &flag(one.kind != WorkloadKind::Other, "HasDatabases")
             + &flag(one.kind == WorkloadKind::AvailabilityGroup, "IsGroup")
             + &flag(one.is_interrupted, "IsInterrupted")
-            + &flag(one.was_offline, "WasOffline")
     });
 
     // The script connects only to the instances that the plan names.
