@@ -147,7 +147,7 @@ function Add-Readiness {
 
     $names = @($faults.Name | Select-Object -Unique)
     $Run.Caveat = ", but $($names -join ' and ') $(if ($names.Count -eq 1) { 'is' } else { 'are' }) not ready for a failover"
-    if ($outages) { $Run.Caveat = ", but $($outages -join ' and ')" }
+    if ($outages) { $Run.Caveat = ", but $($outages -join ' and ')"; $Run.Exit = 1 }
     $Result.problems = $outages
     foreach ($fault in $faults) {
         if ($Result.problems -contains $fault.Problem) { continue }
