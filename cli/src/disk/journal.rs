@@ -109,6 +109,7 @@ pub(crate) fn recover(
                 bytes,
                 expected_old_content: present,
                 is_named_by_user: false,
+                is_private: false,
             });
         } else {
             // Of an edited file, only the temporary files tell whether it was replaced before the edit.
