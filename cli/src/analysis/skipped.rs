@@ -52,7 +52,8 @@ fn lacks_sql_server(estate: &Estate) -> bool {
         estate.resources.iter().filter(|one| matches!(one.kind, ResourceKind::SqlServer { .. }));
     let mut groups = estate.resources.pairs().filter(|(_, one)| one.is_availability_group());
 
-    instances.any(|instance| instance.checked_on.folders.is_empty())
+    // The collector reads the accounts only after SQL Server, so they show that it has asked for the folders.
+    estate.domain.stated.is_empty() && instances.any(|instance| instance.checked_on.folders.is_empty())
         || groups.any(|(id, _)| {
             !estate.replicas.iter().any(|replica| replica.availability_group == id && was_queried(replica))
         })
