@@ -54,7 +54,8 @@ gate complete.json --max-age 7 | head -1
 plan_patch
 sed -E 's/2027-01-05T[0-9:.+Z]*/yesterday/g' complete.json > damaged.json
 gate damaged.json | labelled Verdict Exit
-#>
+#> No go. The export was not read completely, and its age is unknown.
+#> [exit 2]
 
 ## An export from the future is refused, unless the clock is set
 plan_patch
@@ -98,4 +99,4 @@ gate now.toml | labelled Verdict Exit
 #> [exit 2]
 gate halfway.toml | grep -e ^GO -e ago
 #> GO  the export matches the plan; next is step 2 of 2: Set Priority of B to 3000
-#> Warning  the export of N1 is from 2020-01-01 00:00 UTC, 2192 days ago
+#> Warning  the export of N1 is from 2020-01-01 00:00 UTC, 1461 days ago
