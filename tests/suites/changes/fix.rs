@@ -93,7 +93,7 @@ fn embedded<'a>(plan: &'a Json, which: &str) -> &'a str {
 /// with a role that stays offline, and whether there is an error.
 fn troubles(estate: &str) -> BTreeSet<String> {
     let (files, mut all) = (TestFolder::between(estate, ""), BTreeSet::new());
-    all.extend((files.run("validate @current.toml").code != 0).then(|| "error".to_owned()));
+    all.extend((files.run("validate @current.toml --fail-on error").code != 0).then(|| "error".to_owned()));
     for node in estate.parse::<toml::Table>().unwrap()["node"].as_array().unwrap() {
         let node = node["name"].as_str().unwrap();
         let said = files.run(&format!("what-if @current.toml lose {node} --format json"));

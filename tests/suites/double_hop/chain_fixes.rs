@@ -159,5 +159,5 @@ fn fail_on_counts_the_refused_ssis_requests_of_stated_clients() {
     assert_eq!(code(&["--fail-on", "broken"]), 1);
     assert_eq!(code(&["--fail-on", "unknown"]), 0);
     assert_eq!(code(&["--fail-on", "broken", "--target", "folder"]), 0);
-    assert_eq!(code(&["--fail-on", "broken", "--client", "N1"]), 0);
+    assert_eq!(code(&["--fail-on", "broken", "--client", "N1"]), 4);
 }

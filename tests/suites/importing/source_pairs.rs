@@ -50,8 +50,10 @@ fn assert_each_pair_agrees(clusters: &[(&str, &str)], collects: bool) {
                 .map(|one| (one, true))
                 .chain(changed.iter().flat_map(|(_, all)| all).map(|one| (one, false)));
             for (export, is_same) in exports {
+                // A typed estate has no logins and jobs.
+                let option = if export.ends_with(".toml") { " --unchecked" } else { "" };
                 let said = change.run(&format!(
-                    "gate @plan.json --approved {} --current {export}",
+                    "gate @plan.json --approved {} --current {export}{option}",
                     plan["hash"].as_str().unwrap()
                 ));
                 if (said.code == 0, said.err.contains("ASYNCHRONOUS")) != (is_same, !is_same) {

@@ -69,3 +69,19 @@ fn slow_a_cluster_without_sql_server_needs_only_the_file_of_each_node() {
     assert_report(&change, "one", "UNKNOWN", Some("N2"));
     assert_report(&change, "each", "NOTHING TO FIX", None);
 }
+
+#[test]
+#[ignore = "slow: in .ci/run"]
+fn slow_a_replica_that_hides_its_group_is_named_as_unread() {
+    let change = TestFolder::between(&cluster_with_replicas(2, "kind = 'job'", ""), "");
+    change.write("collect.ps1", EXPORT_SCRIPT_TEXT);
+    let script = "
+        $env:CALLBOARD_SQL_FAULTS = 'N1=no-view-any-definition'
+        Open-Cluster; $ProgressPreference = 'SilentlyContinue'; New-Item -ItemType Directory all
+        ./collect.ps1 -Folder all | Set-Content all.said";
+    if run_script_or_skip(&change, script) {
+        assert!(!change.read("all.said").contains("Everything could be read"));
+        let said = output_on_one_line(&change, "report @all -o @page.html");
+        assert!(!said.starts_with("NOTHING TO FIX") && said.contains("VIEW ANY DEFINITION"), "{said}");
+    }
+}

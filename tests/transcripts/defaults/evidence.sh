@@ -7,6 +7,7 @@ gate complete.json | labelled Verdict Exit
 gate login-refused.json | labelled Verdict Problem Next Exit
 #> No go. The export lacks facts that a remaining move needs.
 #> Problem  it is unknown whether Sales still has its data on N2: the export lacks its replicas
+#>          it is unknown what state N1 is in today: it could not be read; likewise for N2
 #> Next     collect again with an account that can read every node and instance; to go on without these facts, add --unchecked
 #> [exit 2]
 callboard apply plan.json --current login-refused.json | labelled Verdict Exit
@@ -16,6 +17,23 @@ gate login-refused.json --unchecked | labelled Verdict Exit
 #> GO  the export matches the plan; next is step 1 of 11: Set replica N1 of Sales AG to manual failover; --unchecked allows moves that were not checked
 gate complete.json --unchecked | grep unchecked
 #> Note     --unchecked was not needed
+
+## An earlier export does not stand in for a server that could not be read today, and a refusal replaces an earlier GO
+plan_patch
+mkdir both; cp complete.json both; sed 's/2027-01-05T11:2/2027-01-05T11:3/g' login-refused.json > both/later.json
+gate complete.json -o verdict.txt > /dev/null; gate both -o verdict.txt | labelled Verdict Problem Exit; head -1 verdict.txt
+#> No go. The export lacks facts that a remaining move needs.
+#> Problem  it is unknown what state N1 is in today: it could not be read; likewise for N2
+#> [exit 2]
+#> No go. The export lacks facts that a remaining move needs.
+
+## The target of a move is not compared with a primary whose lists are missing
+pair -e "s/^replica-server-name.*/&\ncompared = ['login']/" > now.toml; sed '0,/^compared/{/^compared/d}' now.toml > today.toml
+callboard plan now.toml --change patch --update KB1 -o plan.json > /dev/null
+gate today.toml | labelled Verdict Problem Exit
+#> No go. The export lacks facts that a remaining move needs.
+#> Problem  it is unknown whether Sales still works on N2: the export lacks facts that the plan had
+#> [exit 2]
 
 ## A patch is not planned without the replicas, and one that was gets GO only once they are read
 plan_patch
@@ -81,6 +99,8 @@ try '$a #Requires -Modules Other'
 #> [exit 2]
 try 's/\r$//'
 #> GO  the export matches the plan; next is step
+sed -i 's/$/\r/' checklist.md; callboard apply plan.json --backend script | labelled Verdict Exit
+#> WRITTEN  the script is apply.ps1, with checklist.md and ansible.yml beside it
 try '$a # SIG # Begin signature block\n# AAAA\n# SIG # End signature block'
 #> GO  the export matches the plan; next is step
 try "s/^\(    Release   = \).*/\1'0.2.7'/"

@@ -8,6 +8,11 @@ callboard validate manual.toml | labelled Verdict Exit
 callboard validate manual.toml --fail-on error | labelled Exit
 #>
 
+## `validate` does not pass a folder in which the export of a cluster is cut off
+mkdir -p all/one all/other; cp "$PROJECT/tests/fixtures/unread/complete.json" all/one; head -c 3000 all/one/complete.json > all/other/cut.json
+callboard validate all | labelled Exit
+#> [exit 2]
+
 ## An acknowledgment ends by the clock, or by the date of the export if that is later
 { pair -e 's/"AUTOMATIC"/"MANUAL"/'; printf '%s\n' '[[acknowledge]]' "rule = 'CLU042'" "reason = 'Agreed'" "until = '2026-06-30'"; } > estate.toml
 status() { callboard validate estate.toml "$@" | labelled Verdict | cut -d ' ' -f 1-3; }

@@ -132,12 +132,17 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
             render::parts::print_answer(&parts, &sentences, Detail::Only, io)?;
             Ok(Exit::Ok)
         }
-        Err(refusal) if io.prefers_sentences => {
-            writeln!(io.err, "No go. {}", printable_lines(&refusal.sentences().join("\n")))?;
-            Ok(Exit::CouldNot)
-        }
         Err(refusal) => {
-            render::parts::print_refusal(&refusal.in_full(&stored.regenerated_json), io)?;
+            let sentences = format!("No go. {}", printable_lines(&refusal.sentences().join("\n")));
+            // The file of `-o` may hold an earlier GO.
+            if io.is_redirected {
+                writeln!(io.out, "{sentences}")?;
+            }
+            if io.prefers_sentences {
+                writeln!(io.err, "{sentences}")?;
+            } else {
+                render::parts::print_refusal(&refusal.in_full(&stored.regenerated_json), io)?;
+            }
             Ok(Exit::CouldNot)
         }
     }

@@ -21,6 +21,7 @@ use crate::plan::planner::position::{self, Position};
 use crate::plan::planner::recheck::Recheck;
 use crate::plan::planner::repaired::SettingMismatch;
 use crate::plan::planner::unseen_work::UnseenWork;
+use crate::plan::stops::{StopCause, held_steps};
 use crate::text::line::{LIKEWISE, Line};
 
 impl LoadedPlan {
@@ -76,10 +77,11 @@ impl LoadedPlan {
             let unseen = UnseenWork::find(&self.rehearsed_plan, position, export);
             remarks.extend(state_unseen_work(&self.regenerated_json, done, &unseen));
             remarks.extend(tests.remarks);
+            let unread = [texts.unread, self.describe_silent_servers(done, export)].concat();
             let mut progress =
                 Progress { done, unseen, remarks, reservation: outages.reservation, is_unchecked: false };
             return Ok(self
-                .add_unchecked_moves(&mut progress, texts.unchecked, texts.unread, evidence)
+                .add_unchecked_moves(&mut progress, texts.unchecked, unread, export, evidence)
                 .map(|()| progress));
         }
         let clause = match self.regenerated_json.gate.overridden {
@@ -93,12 +95,26 @@ impl LoadedPlan {
         Ok(Err(Refusal::stale(clause, remarks)))
     }
 
+    /// Names the servers that the plan had read and the export could not, unless no move or outage remains. An earlier
+    /// file beside the export may still have their facts, but not those of today.
+    fn describe_silent_servers(&self, done: usize, export: &LiveCluster) -> Vec<String> {
+        let held = held_steps(&self.rehearsed_plan, &self.regenerated_json, StopCause::Unproved);
+        if held.iter().all(|step| *step <= done) {
+            return Vec::new();
+        }
+        let warnings = export.estate().import_warnings_since(self.rehearsed_plan.initial_cluster.estate());
+        let servers = warnings.filter(|one| one.state.is_none()).filter_map(|one| one.server.as_deref());
+        let describe = |server| format!("what state {server} is in today: it could not be read");
+        BTreeSet::from_iter(servers).into_iter().map(describe).collect()
+    }
+
     /// Lists what the export does not show of the remaining moves. It should have shown those that are `unread`.
     fn add_unchecked_moves(
         &self,
         progress: &mut Progress,
         unchecked: Vec<String>,
         unread: Vec<String>,
+        export: &LiveCluster,
         evidence: Evidence<'_>,
     ) -> Result<(), Refusal> {
         let state = |phrases: Vec<String>| {
@@ -109,6 +125,7 @@ impl LoadedPlan {
             progress.reservation += "; --unchecked allows moves that were not checked";
         } else if !unread.is_empty() {
             let advice = "collect again with an account that can read every node and instance; to go on without these facts, add --unchecked";
+            let cautions = new_import_warnings(export.estate(), self.rehearsed_plan.initial_cluster.estate());
             let lack = Lack {
                 applied: Applied::Unchecked,
                 clause: "the export lacks facts that a remaining move needs",
@@ -118,7 +135,9 @@ impl LoadedPlan {
                     .collect(),
                 advice: Statement::next(Priority::Proceed, advice),
             };
-            self.hold_for(lack, progress.done)?;
+            let with_cautions =
+                |refusal: Refusal| Refusal { answer: refusal.answer.with(cautions), ..refusal };
+            self.hold_for(lack, progress.done).map_err(with_cautions)?;
         } else if evidence.allows_unchecked {
             progress.remarks.push(Statement::new(LabelV1::Note, "--unchecked was not needed"));
         }

@@ -146,11 +146,12 @@ fn back_up_outdated_file(
     )))
 }
 
-/// Checks that an existing script or checklist equals the new one, apart from final comments or ticked boxes.
+/// Checks that an existing script or checklist equals the new one, apart from line ends, final comments or ticked boxes.
 /// The file is never replaced, because the script of another plan is needed to undo that plan.
 fn check_existing_file_matches(old: &[u8], new: &[u8]) -> Result<bool, &'static str> {
     let old = String::from_utf8_lossy(old).replace("\n- [x] ", "\n- [ ] ").replace("\n- [X] ", "\n- [ ] ");
-    match verify::compare(old.as_bytes(), &String::from_utf8_lossy(new)) {
+    let [old, new] = [old, String::from_utf8_lossy(new).into_owned()].map(|text| text.replace("\r\n", "\n"));
+    match verify::compare(old.as_bytes(), &new) {
         Ok(()) | Err(Mismatch::Commented { .. }) => Ok(false),
         Err(_) => Err("it belongs to another plan, or was edited: choose another folder with -o"),
     }

@@ -136,6 +136,8 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let failed = reports.iter().flat_map(|report| &report.findings).any(|finding| finding.fails_at(fail_on))
         || fails_on_problem
             && examined.iter().flatten().any(|file| file.problems.status() < StatusV1::Unknown);
+    // A whole cluster that was not read may have any problem.
+    let all_read = all_read && !(fails_on_problem && targets.has_lost_export);
     let exit = match (all_read, failed) {
         (false, _) => Exit::CouldNot,
         (true, true) => Exit::Failed,

@@ -34,6 +34,8 @@ pub(super) struct ValidationTargets {
     pub(super) estates_of_scenarios: BTreeMap<String, String>,
     /// The files of each imported cluster, with the name of the checked file that stands for it.
     pub(super) exports: Vec<(String, ClusterExports)>,
+    /// Whether an export that belongs to no cluster is empty or damaged.
+    pub(super) has_lost_export: bool,
 }
 
 impl ValidationTargets {
@@ -83,6 +85,7 @@ impl ValidationTargets {
     fn find_clusters(&mut self, path: &Path, io: &Io<'_>) -> Vec<ClusterExports> {
         let found = grouping::find_clusters(path, workers::core_count(), io);
         let lost = lost_results::beside_clusters(&found);
+        self.has_lost_export |= !lost.is_empty();
         self.import_notes.extend(lost.into_iter().map(|note| (note.place.clone(), vec![note])));
         found.clusters
     }

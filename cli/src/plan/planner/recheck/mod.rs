@@ -289,6 +289,11 @@ fn find_unchecked_targets(approved: &[SimulatedStep], export: &LiveCluster) -> V
             let cause = if lacks_replicas(export, role) {
                 conditions = vec![TakeoverCondition::HasData];
                 UncheckedCause::NoReplicas
+            } else if !conditions.contains(&TakeoverCondition::Works)
+                && lacks_lists_of_primary(start, export, role)
+            {
+                conditions.push(TakeoverCondition::Works);
+                UncheckedCause::Unread
             } else if at_start.is_some_and(|known| conditions.iter().any(|one| is_met(&known, *one))) {
                 UncheckedCause::Unread
             } else {
@@ -322,4 +327,19 @@ fn lacks_replicas(cluster: &LiveCluster, role: &str) -> bool {
     let mut resources = cluster.role(role).into_iter().flat_map(|role| &estate.groups[role].resources);
     resources
         .any(|id| estate.resources[*id].is_availability_group() && estate.availability_group(*id).is_none())
+}
+
+/// Whether the export lacks logins, jobs or the like of a role's primary replica, with which its target is compared.
+fn lacks_lists_of_primary(planned: &LiveCluster, export: &LiveCluster, role: &str) -> bool {
+    let lists = |cluster: &LiveCluster| {
+        let (estate, role_id) = (cluster.estate(), cluster.role(role).ok()?);
+        let owner = cluster.node(export.owner(role)?).ok()?;
+        let mut replicas = estate.replicas.pairs();
+        let (_, primary) = replicas.find(|(id, one)| {
+            estate.resources[one.availability_group].group == role_id
+                && estate.replica_nodes(*id).contains(owner)
+        })?;
+        Some(primary.compared.clone())
+    };
+    lists(planned).zip(lists(export)).is_some_and(|(then, now)| then.iter().any(|kind| !now.contains(kind)))
 }
