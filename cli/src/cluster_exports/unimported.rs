@@ -38,15 +38,22 @@ pub(super) fn warn(folder: &Path, io: &mut Io<'_>) -> Result<(), Error> {
         io.notify(NoticeKind::Warning, text)?;
     }
 
-    let exports = list(folder, io);
-    if !exports.is_empty() {
-        let name = portable_file_name(folder);
-        let text = format!(
-            "only {ESTATE_FILE_NAME} is used, and it differs from {}; to update it: callboard import {1} -o {1}",
-            join_list(exports, "and"),
-            quote_argument(&name)
-        );
+    if let Some(text) = describe(folder, io) {
         io.notify(NoticeKind::Warning, text)?;
     }
     Ok(())
+}
+
+/// Keeps a check from passing on an estate that an export beside it has outdated. A question only gets the warning.
+pub(crate) fn refuse(folder: &Path, io: &Io<'_>) -> Result<(), Error> {
+    describe(folder, io).map_or(Ok(()), |why| Err(Error::Refused { why }))
+}
+
+fn describe(folder: &Path, io: &Io<'_>) -> Option<String> {
+    let exports = Some(list(folder, io)).filter(|exports| !exports.is_empty())?;
+    Some(format!(
+        "only {ESTATE_FILE_NAME} is used, and it differs from {}; to update it: callboard import {1} -o {1}",
+        join_list(exports, "and"),
+        quote_argument(&portable_file_name(folder))
+    ))
 }

@@ -1,6 +1,6 @@
 //! The `run` command: simulates scenario files and checks their expectations.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
 use crate::analysis::outcome::{Outcome, RunOptions, ScenarioImpact};
@@ -14,6 +14,7 @@ use clap::ValueEnum;
 
 use super::accepted::Accepted;
 use super::{FailOn, read_estate};
+use crate::cluster_exports::unimported;
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::formats::junit_of_runs;
@@ -88,6 +89,10 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
             (resolver.resolve(name, io)?, OwnEstate::default())
         });
     }
+    let named = estates.iter().filter_map(|(estate, _)| estate.as_deref()).filter(|_| given.is_none());
+    for folder in BTreeSet::from_iter(named.filter_map(|estate| Path::new(estate).parent())) {
+        unimported::refuse(folder, io)?;
+    }
     let (progress, all) = (ProgressLine::start("simulating scenarios", &io.progress), names.len() as u64);
     let options = RunOptions { seed: args.seed, fail_on: args.fail_on.into() };
     let mut outcomes = Vec::new();
@@ -146,6 +151,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
 
 /// Reports the errors of `--estate` once, and not for each scenario.
 fn read_given_estate(path: &Path, io: &mut Io<'_>) -> Result<String, Error> {
+    unimported::refuse(path, io)?;
     let name = inputs::resolve_estate(path, io)?;
     read_estate(&name, io)?;
     Ok(name)

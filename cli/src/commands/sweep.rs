@@ -23,6 +23,7 @@ use crate::analysis::findings::roles_with_unsimulated_problems;
 use crate::analysis::sweep::{SweepResult, steps_that_break_first_promise, sweep_with_other_assumptions};
 use crate::analysis::sweep_recoveries;
 use crate::answer;
+use crate::cluster_exports::unimported;
 use crate::commands::options::view::{AnswerOrLinesFormat, VerbosityOptions, set_show_values};
 use crate::disk::{STANDARD_INPUT, portable_file_name, write};
 use crate::error::Error;
@@ -146,6 +147,9 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     }
     let path = inputs::resolve_estate(&args.estate, io)?;
     let (estate, report) = read_estate(&path, io)?;
+    if !args.fail_on.is_empty() || !estate.promises.is_empty() {
+        unimported::refuse(&args.estate, io)?;
+    }
     if let Some(file) = &args.counterexample {
         let max_files = estate.promises.len().max(1);
         let files: Vec<PathBuf> =
