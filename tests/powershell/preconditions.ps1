@@ -4,6 +4,7 @@
 function Test-FalseFromStart {
     $steps = (Get-Content -Raw plan.json | ConvertFrom-Json).steps
     $text = Get-Content -Raw apply.ps1
+    $start = 'try { if (Lock-Folder)'
     $restarted = @(); $moved = @()
     $conditions = foreach ($step in $steps) {
         foreach ($what in $step.requires.what) {
@@ -21,8 +22,8 @@ function Test-FalseFromStart {
         $lie = "`$setting = `${function:Read-Setting}; `$health = `${function:Read-Health}; `$Real = `$setting, `$health
             function Read-Setting { if ($isMeant) { 'wrong' } else { & `$Real[0] @args } }
             function Read-Health { if ($isMeant) { @{ State = 'wrong'; IsFinal = `$true } } else { & `$Real[1] @args } }
-            try { Invoke-Plan }"
-        Set-Content false.ps1 $text.Replace('try { Invoke-Plan }', $lie)
+            $start"
+        Set-Content false.ps1 $text.Replace($start, $lie)
         foreach ($preview in $true, $false) {
             $result = ./false.ps1 -Json -RunSql -WhatIf:$preview | ConvertFrom-Json
             Assert-Same "$what $($result.exit) $($result.changed) $($result.message -match '^NOT STARTED')" "$what 3 False True"

@@ -4,7 +4,7 @@ function Export-Cluster([string] $Name) { $null = ./collect.ps1 -Folder (New-Ite
 
 function Assert-Gate([string] $Name, [string] $Pattern) {
     $hash = (Get-Content -Raw plan.json | ConvertFrom-Json).hash
-    $said = & $env:CALLBOARD_PROGRAM gate plan.json --approved $hash --current $Name 2>&1 | Out-String
+    $said = & $env:CALLBOARD_PROGRAM gate plan.json --approved $hash --current $Name @args 2>&1 | Out-String
     if ($said -cnotmatch $Pattern) { throw "${Name}: $said" }
 }
 
@@ -28,7 +28,8 @@ Assert-Gate halfway '^GO .* step 2 of 3'
 
 $halfway = Get-Content -Raw halfway/*.json
 Set-Content no-build.json ($halfway -replace '"16\.0[\d.]*"', '""')
-Assert-Gate no-build.json '(?s)^GO .* step 2 of 3.*step 1, which the export cannot show'
+Assert-Gate no-build.json '(?s)^No go.*lacks facts'
+Assert-Gate no-build.json '(?s)^GO .* step 2 of 3.*step 1, which the export cannot show' '--unchecked'
 Set-Content no-folder.json ($halfway -replace '("ERP2".*"MissingFolders":)""', '$1"D:\\TempDB\\"')
 Assert-Gate no-folder.json '(?s)^No go.*[Ss]tep 2.*tempdb folder'
 

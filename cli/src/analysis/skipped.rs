@@ -29,7 +29,7 @@ impl Skipped {
         let nodes: NodeSet = all.filter(|node| is_node_skipped(estate, *node)).collect();
         let has_failed_server =
             estate.import_warnings.iter().any(|warning| warning.server.is_some() && warning.state.is_none());
-        let has_sql_server = !has_failed_server && lacks_sql_server(estate);
+        let has_sql_server = !has_failed_server && lacks_sql_server(estate, !nodes.is_empty());
         (has_sql_server || !nodes.is_empty()).then_some(Skipped { nodes, has_sql_server })
     }
 }
@@ -47,13 +47,14 @@ fn is_node_skipped(estate: &Estate, id: NodeId) -> bool {
         && !queried.any(|(replica, _)| estate.replica_nodes(replica) == NodeSet::of(id))
 }
 
-fn lacks_sql_server(estate: &Estate) -> bool {
+fn lacks_sql_server(estate: &Estate, has_skipped_node: bool) -> bool {
     let mut instances =
         estate.resources.iter().filter(|one| matches!(one.kind, ResourceKind::SqlServer { .. }));
     let mut groups = estate.resources.pairs().filter(|(_, one)| one.is_availability_group());
 
-    // The collector reads the accounts only after SQL Server, so they show that it has asked for the folders.
-    estate.domain.stated.is_empty() && instances.any(|instance| instance.checked_on.folders.is_empty())
+    // An instance that has answered may have named no folder, but it has told its release.
+    let is_unasked = has_skipped_node || estate.sql_server.is_none();
+    is_unasked && instances.any(|instance| instance.checked_on.folders.is_empty())
         || groups.any(|(id, _)| {
             !estate.replicas.iter().any(|replica| replica.availability_group == id && was_queried(replica))
         })

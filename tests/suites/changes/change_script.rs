@@ -343,8 +343,9 @@ fn slow_the_powershell_backend_asks_passes_switches_on_and_believes_only_the_res
     apply(session.get_program(), "--what-if", 0, "Step 10, preview");
     apply(session.get_program(), "--yes --step", 0, "Done up to step 1 of 10");
     apply(session.get_program(), "--yes --undo", 0, "Step 1, undone");
-    apply("true".as_ref(), "--yes", 1, "unknown what was changed");
-    apply(change.path("none").as_ref(), "--yes", 2, "nothing was changed");
+    apply("true".as_ref(), "--yes", 2, "could not be checked");
+    apply("true".as_ref(), "--yes --unchecked", 1, "unknown what was changed");
+    apply(change.path("none").as_ref(), "--yes --unchecked", 2, "nothing was changed");
     assert_eq!(assert_arrived(&change), 1);
 }
 

@@ -15,11 +15,13 @@ callboard validate all | labelled Exit
 
 ## A check does not pass on an import folder whose newest export was not imported
 take tests/fixtures/unread/complete.json; callboard import complete.json -o prod > /dev/null
-callboard what-if prod lose N1 --save-scenario s.toml > /dev/null
+callboard what-if prod lose N1 --save-scenario s.toml > /dev/null; sed -i 's,prod/estate.toml,prod,' s.toml
 sed 's/2027-01-05T/2027-01-06T/g; s/"AUTOMATIC"/"MANUAL"/' complete.json > prod/new.json
 callboard what-if prod lose N1 | labelled Exit
 #>
 callboard what-if prod lose N1 --fail-on no; callboard run s.toml | labelled Exit; callboard run s.toml --estate prod | labelled Exit
+#> error: only estate.toml is used, and it differs from prod/new.json; to update it: callboard import prod -o prod
+#> [exit 2]
 #> error: only estate.toml is used, and it differs from prod/new.json; to update it: callboard import prod -o prod
 #> [exit 2]
 #> error: only estate.toml is used, and it differs from prod/new.json; to update it: callboard import prod -o prod
