@@ -143,7 +143,13 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     }
     Ok(match (unreadable.is_empty(), outcomes.iter().all(Outcome::passed)) {
         (false, _) => Exit::CouldNot,
-        (true, true) if outcomes.iter().all(Outcome::is_untested) => Exit::NothingMatched,
+        (true, true) if outcomes.iter().all(Outcome::is_untested) => {
+            // The text says so in its first line.
+            if !matches!(args.format, RunsFormat::Text | RunsFormat::Brief) {
+                writeln!(io.err, "error: no scenario expects anything, so nothing was tested")?;
+            }
+            Exit::NothingMatched
+        }
         (true, true) => Exit::Ok,
         (true, false) => Exit::Failed,
     })

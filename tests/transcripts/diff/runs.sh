@@ -35,7 +35,7 @@ done
 sed -i "s/do = 'fail', target = 'App'/do = 'move', target = 'G'/" Tuesday.toml
 callboard diff Monday.toml Tuesday.toml --show differences | grep '^in '
 #> in Monday | Tuesday
-"$PROGRAM" run Tuesday.toml Friday.toml --format json > several.json
+"$PROGRAM" run Tuesday.toml Friday.toml --format json > several.json 2> /dev/null
 callboard diff Monday.toml several.json
 #> error: `Monday.toml` and `several.json` have nothing in common to compare
 #> [exit 4]
@@ -44,8 +44,8 @@ callboard diff Monday.toml several.json
 for name in first second; do
   printf "title = 'Drill'\nestate = 'shipped:m2w'\nscript = [{ at = '1s', do = 'fail', target = 'App' }]\n" > $name.toml
 done
-"$PROGRAM" run first.toml --format json > one.json
-"$PROGRAM" run first.toml second.toml --format json > two.json
+"$PROGRAM" run first.toml --format json > one.json 2> /dev/null
+"$PROGRAM" run first.toml second.toml --format json > two.json 2> /dev/null
 callboard diff one.json two.json --show differences | sed -n '/^a  /,$p'
 #> a  one.json
 #> b  two.json
@@ -55,7 +55,7 @@ callboard diff one.json two.json --show differences | sed -n '/^a  /,$p'
 
 ## JSON of another schema is refused, even if it has runs
 printf "title = 'Drill'\nestate = 'shipped:m2w'\n" > drill.toml
-"$PROGRAM" run drill.toml --format json > runs.json
+"$PROGRAM" run drill.toml --format json > runs.json 2> /dev/null
 sed 's|"runs/1"|"runs/2"|' runs.json > later.json
 callboard diff runs.json later.json
 #> error: cannot read `later.json`: it is neither runs/1 nor what-if/1: `runs/2` has no runs here
