@@ -122,13 +122,3 @@ function Test-Copy([string] $Options) {
     Invoke-Apply 0 '^DONE' -Done
     Assert-Same (Invoke-Command ERPDB01 { Get-Content 'E:\Packages\Load.dtsx', 'E:\Packages\New.dtsx' }) 'merged new'
 }
-
-function Test-StoredPlan {
-    gzip -dc "$env:TESTS/../released/files/written-d0b8ea07/ssis-plan.json.gz" > plan.json
-    Invoke-Callboard 'apply plan.json --backend script'
-    Invoke-Apply 3010 'Copy the packages'
-    Invoke-Apply 1 'none, although there are some' -Done
-    Invoke-Apply 3 'none, although there are some' -Done
-    Set-Content 'E:\Packages\Load.dtsx' 'copied by hand'
-    Invoke-Apply 0 '^DONE'
-}

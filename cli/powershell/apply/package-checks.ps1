@@ -115,9 +115,3 @@ function Read-Arrival([hashtable[]]$From, [hashtable]$To) {
     $Run.Notes += @($found.Obstacles | Where-Object { $_.Kind -ne 'missing' } | ForEach-Object { "Check the copy: $($_.Text)" })
     'copied'
 }
-
-function Read-OmittedFolder([hashtable[]]$From, [hashtable]$To) {
-    # A plan of an earlier version keeps its approved commands, although they leave these folders out.
-    $Run.Notes += "This plan does not copy $($From.Name -join ' and ') to $($To.Path). Copy those packages yourself, or make a new plan before you start."
-    'manual'
-}

@@ -12,7 +12,6 @@ pub(crate) mod checklist;
 mod commands;
 pub(crate) mod document;
 pub(crate) mod export_age;
-pub(crate) mod harms;
 pub(crate) mod outages;
 pub(crate) mod outcome;
 pub(crate) mod planner;

@@ -62,7 +62,6 @@ pub(crate) fn onset(plan: &Plan, planned: &LiveCluster, export: &Estate, outage:
         return if is_known { Onset::BeforeApproval } else { Onset::AfterApproval };
     }
 
-    // The simulation of an older plan lets a stopped primary serve.
     let missed =
         Vec::from_iter(find_defects(start).iter().flat_map(|old| old.resources_missed_by_clients(start)));
     let of_resource = |id: &ResourceId| {

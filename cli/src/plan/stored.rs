@@ -6,11 +6,12 @@
 
 use std::fmt;
 
-use callboard_validator::change::Setting;
+use callboard_validator::document::secrets;
 use serde::de::{MapAccess, Visitor};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use serde_json::Value as Json;
 
+use super::document::values::has_sign_of_secret;
 use crate::json::answer::AnswerV1;
 use crate::json::plan::{
     PlanInputsV1, PlanSafetyGateV1, PlanV1, PowerShellCall, SafetyCheckProblemV1, SqlActionV1,
@@ -33,8 +34,16 @@ pub(crate) struct StoredPlan {
     pub(crate) version: Option<String>,
     pub(crate) origin: PlanInputsV1,
     pub(crate) gate: StoredSafetyGate,
-    pub(crate) interruptions: Vec<StoredInterruption>,
-    steps: Vec<StoredStep>,
+    pub(super) title: String,
+    interruptions: Vec<StoredInterruption>,
+    warnings: Vec<Json>,
+    #[serde(default)]
+    pub(super) preparations: Vec<String>,
+    pub(super) not_included: Vec<String>,
+    pub(super) steps: Vec<StoredStep>,
+    /// Whether this is a fix plan from before its script recorded the changes that it made itself.
+    #[serde(skip)]
+    has_script_without_record: bool,
 }
 
 #[derive(Deserialize)]
@@ -64,19 +73,38 @@ impl StoredSafetyGate {
 }
 
 #[derive(Deserialize)]
-pub(crate) struct StoredInterruption {
-    pub(crate) of: String,
+struct StoredInterruption {
+    of: String,
 }
 
 #[derive(Deserialize)]
-struct StoredStep {
-    title: String,
-    changes: Vec<StoredChange>,
+pub(super) struct StoredStep {
+    pub(super) title: String,
+    pub(super) interruption: Option<String>,
+    /// The reason why the step cannot be rolled back.
+    pub(super) no_way_back: Option<String>,
+    #[serde(default)]
+    pub(super) point_of_no_return: bool,
+    #[serde(default)]
+    pub(super) stays_done: bool,
+    #[serde(default)]
+    pub(super) requires: Vec<StoredCondition>,
+    #[serde(default)]
+    pub(super) undo_requires: Vec<StoredCondition>,
+    pub(super) changes: Vec<StoredChange>,
 }
 
 #[derive(Deserialize)]
-struct StoredChange {
-    what: String,
+pub(super) struct StoredCondition {
+    pub(super) what: String,
+    pub(super) is: String,
+}
+
+#[derive(Deserialize)]
+pub(super) struct StoredChange {
+    pub(super) what: String,
+    pub(super) from: Option<String>,
+    pub(super) to: Option<String>,
     read: PowerShellCall,
     #[serde(rename = "do")]
     make: Option<PowerShellCall>,
@@ -86,9 +114,27 @@ struct StoredChange {
     sql: Vec<SqlActionV1>,
     #[serde(default)]
     undo_sql: Vec<SqlActionV1>,
+    pub(super) by_hand: Option<StoredInstructions>,
+    pub(super) undo_by_hand: Option<StoredInstructions>,
+}
+
+/// How to make a change without the script.
+#[derive(Deserialize)]
+pub(super) struct StoredInstructions {
+    pub(super) menu: Option<String>,
+    pub(super) task: Option<String>,
+    pub(super) command: Option<String>,
 }
 
 impl StoredChange {
+    /// Returns true if a value may hold a password. A file marks fewer values than are hidden today.
+    pub(super) fn is_secret(&self) -> bool {
+        let values = || self.from.iter().chain(&self.to);
+        self.sensitive
+            || values().any(|value| secrets::mask(value) != *value)
+            || self.read.reads_registry() && values().chain([&self.what]).any(|text| has_sign_of_secret(text))
+    }
+
     /// Returns true for a wait, which was once a person's step and is now a condition of the next one.
     fn is_wait(&self) -> bool {
         self.read.is_confirmation() && self.what.starts_with("Wait for the replica ")
@@ -121,7 +167,10 @@ impl StoredPlan {
             return Err(PlanFileError::NotAPlan);
         }
         PlanInputsV1::deserialize(&file["origin"]).map_err(|_| PlanFileError::NoEmbeddedEstates)?;
-        let stored = StoredPlan::deserialize(&file).map_err(|_| PlanFileError::EditedAfterPlanning)?;
+        let mut stored = StoredPlan::deserialize(&file).map_err(|_| PlanFileError::EditedAfterPlanning)?;
+        stored.has_script_without_record =
+            stored.origin.problems.is_some() && file["origin"]["makes_repairs"].is_null();
+
         // Plans before 0.1.2 have no answer hash. That is safe, because the stored answer is never used.
         let is_answer_intact = file["answer"].is_null()
             || file["answer_hash"]
@@ -136,35 +185,41 @@ impl StoredPlan {
         }
     }
 
+    /// Names the version of callboard that wrote the file.
+    pub(crate) fn writer(&self) -> &str {
+        self.version.as_deref().unwrap_or("0.1.0 or 0.1.1")
+    }
+
+    /// Gives the plan that was built again from this file its hash, and the limits of its approval.
+    pub(crate) fn adopt(&self, mut planned: PlanV1) -> PlanV1 {
+        let runs_statements =
+            planned.steps.iter().flat_map(|step| &step.changes).any(|one| !one.sql.is_empty());
+        if let Some(sql) = &mut planned.sql {
+            sql.is_unapproved = runs_statements && !self.has_statements();
+        }
+        PlanV1 { hash: self.hash.clone(), may_lack_record: self.has_script_without_record, ..planned }
+    }
+
+    pub(crate) fn interrupts(&self, workload: &str) -> bool {
+        self.interruptions.iter().any(|one| one.of == workload)
+    }
+
+    /// Returns true if the file has a warning of the same kind about the same objects.
+    pub(crate) fn warns_of(&self, warning: &SafetyCheckProblemV1) -> bool {
+        let objects = Json::from(warning.objects.clone());
+        self.warnings.iter().any(|one| one["kind"] == warning.kind && one["objects"] == objects)
+    }
+
+    /// Returns true if the manual work before or after the steps names an object.
+    pub(crate) fn has_manual_work_on(&self, name: &str) -> bool {
+        self.preparations.iter().chain(&self.not_included).any(|work| work.contains(name))
+    }
+
     /// Returns true if the file lists T-SQL statements for the script to run. Earlier ones had them only as
     /// tasks of a person, so their approval does not cover `-RunSql`.
-    pub(crate) fn has_statements(&self) -> bool {
+    fn has_statements(&self) -> bool {
         let mut changes = self.steps.iter().flat_map(|step| &step.changes);
         changes.any(|change| !change.sql.is_empty() || !change.undo_sql.is_empty())
-    }
-
-    fn changes_of(&self, setting: &Setting) -> impl Iterator<Item = &StoredChange> {
-        let what = setting.to_string();
-        self.steps.iter().flat_map(|step| &step.changes).filter(move |change| change.what == what)
-    }
-
-    /// Returns true if a stored step changes this setting.
-    pub(crate) fn changes(&self, setting: &Setting) -> bool {
-        self.changes_of(setting).next().is_some()
-    }
-
-    /// Returns the T-SQL statements that change a setting, or those of their rollback.
-    pub(crate) fn statements_of(&self, setting: &Setting, is_undo: bool) -> impl Iterator<Item = &str> {
-        let actions =
-            self.changes_of(setting).flat_map(move |one| if is_undo { &one.undo_sql } else { &one.sql });
-        actions.filter_map(|action| action.statement.as_deref())
-    }
-
-    /// Returns the names of the resources that the stored commands create or remove with cluster cmdlets.
-    pub(crate) fn resources_made_by_cmdlets(&self) -> impl Iterator<Item = &str> {
-        let calls =
-            self.steps.iter().flat_map(|step| &step.changes).flat_map(|one| one.make.iter().chain(&one.undo));
-        calls.filter_map(PowerShellCall::added_resource)
     }
 
     /// Returns the first command in which the stored plan and a newly built plan differ. Titles, reads,
@@ -175,7 +230,7 @@ impl StoredPlan {
                 change_commands(
                     id,
                     &step.title,
-                    one.sensitive,
+                    one.is_secret(),
                     &one.read,
                     [(&one.make, &one.sql), (&one.undo, &one.undo_sql)],
                 )
@@ -186,7 +241,7 @@ impl StoredPlan {
                 change_commands(
                     step.id,
                     &step.title,
-                    change.sensitive,
+                    change.is_secret(),
                     &change.read,
                     [(&change.make, &change.sql), (&change.undo, &change.undo_sql)],
                 )

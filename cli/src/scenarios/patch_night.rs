@@ -8,16 +8,14 @@ use callboard_validator::files::Files;
 
 use crate::answer::simulation::harms::PLAN_WORDING;
 use crate::json::plan::{PlanInputsV1, PlanV1};
-use crate::plan::planner::series::GroupOrder;
 use crate::plan::planner::{PlanGoal, build_plan};
 
 /// Plans the patch night that was simulated, so that both commands give one verdict. Returns the plan if it
 /// has something to add: a closed gate, or a worse verdict, which `assessment` then gets.
 pub(crate) fn plan_patch(files: &dyn Files, name: &str, assessment: &mut Assessment) -> Option<PlanV1> {
     let current = ClusterDescription::read(files, name)?;
-    let goal =
-        PlanGoal::PatchNodes { can_be_removed: false, sets_modes_by_node: true, needs_replicas: false };
-    let plan = build_plan(current.clone(), &goal, GroupOrder::for_new_plan(&current)).ok()?;
+    let goal = PlanGoal::PatchNodes { can_be_removed: false, needs_replicas: false };
+    let plan = build_plan(current.clone(), &goal).ok()?;
     if plan.safety_gate.allows_plan_to_run(false) {
         let verdict = plan.verdict(false, true);
         if verdict <= assessment.verdict {

@@ -128,6 +128,14 @@ pub fn virtual_machines(groups: &IdVec<GroupId, Group>) -> Vec<GroupId> {
 }
 
 impl Estate {
+    /// Lets each availability group start, although the instance of its primary is stopped.
+    #[doc(hidden)]
+    pub fn ignore_stopped_primaries(&mut self) {
+        for group in &mut self.availability_groups {
+            group.is_primary_stopped = false;
+        }
+    }
+
     /// Lets clients reach a role on a node, although the cloud network does not follow its address by itself.
     #[doc(hidden)]
     pub fn route_role_to(&mut self, role: GroupId, node: NodeId) {

@@ -88,7 +88,19 @@ fn the_copy_survives_an_interruption_and_touches_no_file_of_a_user() {
 }
 
 #[test]
-#[ignore = "long: in .ci/full"]
-fn a_stored_plan_does_not_go_on_with_an_empty_folder() {
-    run(&erp(&[WITH_PACKAGES]), "Test-StoredPlan");
+#[ignore = "in .ci/run"]
+fn slow_a_begun_run_of_a_stale_plan_is_finished_by_its_script() {
+    run(&erp(&[WITH_PACKAGES]), ". $env:TESTS/stale-run.ps1; Test-StaleRunToEnd");
+}
+
+#[test]
+#[ignore = "in .ci/run"]
+fn slow_a_begun_run_of_a_stale_plan_is_rolled_back_by_its_script() {
+    run(&erp(&[WITH_PACKAGES]), ". $env:TESTS/stale-run.ps1; Test-StaleRunBack");
+}
+
+#[test]
+#[ignore = "in .ci/run"]
+fn slow_a_begun_run_of_a_stale_plan_is_finished_and_rolled_back_without_its_script() {
+    run(&erp(&[WITH_PACKAGES]), ". $env:TESTS/stale-run.ps1; Test-StaleRunWithoutScript");
 }

@@ -11,7 +11,6 @@ use super::object::{
     ClusterObject, ObjectMetadata, UnsimulatedState, find_or_insert_table, json_table, list_as_strings,
     list_items, list_items_mut, text_or_empty,
 };
-use super::plan_rules::PlanRules;
 use super::registry::Registry;
 use super::setting::{Dependencies, TextFile};
 use crate::document::estate::EstateDocument;
@@ -140,7 +139,10 @@ pub struct ClusterDescription {
     pub(super) file_contents: BTreeMap<String, Arc<TextFile>>,
     /// The bytes from which each of the `file_contents` was decoded, for the drives of the mock cluster.
     pub(super) file_bytes: BTreeMap<String, Arc<[u8]>>,
-    pub(super) rules: PlanRules,
+    /// Whether this is an estate of a plan whose desired estate a user wrote.
+    pub(super) has_user_edits: bool,
+    /// Whether a group counts as online although the instance of its primary is stopped.
+    pub(super) ignores_stopped_primaries: bool,
     pub(super) forbids_shortcuts: bool,
 }
 

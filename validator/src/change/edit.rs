@@ -62,8 +62,14 @@ impl ClusterDescription {
 
 #[doc(hidden)]
 impl ClusterDescription {
-    pub fn accounts_for_edits(&self) -> bool {
-        self.rules.accounts_for_edits
+    /// Marks an estate of a plan whose desired estate a user wrote. Such a plan changes Active Directory account by
+    /// account, and gives an edit only the steps that can make it.
+    pub fn with_user_edits(self, has_user_edits: bool) -> ClusterDescription {
+        ClusterDescription { has_user_edits, ..self }
+    }
+
+    pub fn has_user_edits(&self) -> bool {
+        self.has_user_edits
     }
 
     pub fn stated_settings(&self) -> StatedSettings {

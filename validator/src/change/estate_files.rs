@@ -9,7 +9,6 @@ use std::sync::Arc;
 
 use serde_json::{Value as Json, json};
 
-use super::PlanRules;
 use super::description::CheckpointDescription;
 use super::description::{AVAILABLE_STORAGE, ClusterDescription, Kind};
 use super::object::{
@@ -22,7 +21,6 @@ use crate::finding::{Finding, Report, Severity};
 use crate::source::files::MemoryFiles;
 use crate::source::text::{Encoding, encode};
 use crate::survey::DEFAULT_NETWORK_NAME;
-use crate::survey::build::EARLIER_PLAN_HEADER;
 use crate::survey::paths::canonical;
 use crate::syntax::to_toml_string;
 
@@ -45,7 +43,7 @@ pub(super) struct WrittenEstate {
     /// The generated name of each written file, with its path on the cluster.
     cluster_paths_by_file: Vec<(String, String)>,
     allows_shortcuts: bool,
-    rules: PlanRules,
+    ignores_stopped_primaries: bool,
 }
 
 impl WrittenEstate {
@@ -53,7 +51,9 @@ impl WrittenEstate {
     pub(super) fn complete(&self, mut report: Report) -> Report {
         if let Some(estate) = &mut report.estate {
             estate.allows_shortcuts = self.allows_shortcuts;
-            self.rules.apply_to(estate);
+            if self.ignores_stopped_primaries {
+                estate.ignore_stopped_primaries();
+            }
         }
         // Users never see the generated file names, so messages get the paths on the cluster instead.
         for finding in report.findings.iter_mut().filter(|finding| finding.message.contains("files/")) {
@@ -71,6 +71,17 @@ pub(super) fn is_syntax_error(finding: &Finding) -> bool {
 }
 
 impl ClusterDescription {
+    /// Returns a copy in which each group has its stated state, although the instance of its primary is stopped.
+    #[doc(hidden)]
+    pub fn ignoring_stopped_primaries(self) -> ClusterDescription {
+        ClusterDescription { ignores_stopped_primaries: true, ..self }
+    }
+
+    #[doc(hidden)]
+    pub fn ignores_stopped_primaries(&self) -> bool {
+        self.ignores_stopped_primaries
+    }
+
     /// Writes the estate and the files that it refers to. Promises (`promise` tables), clients and the like
     /// are omitted while they name a missing object.
     pub fn files(&self) -> MemoryFiles {
@@ -108,7 +119,8 @@ impl ClusterDescription {
             checkpoints,
             file_contents,
             file_bytes: _,
-            rules: _,
+            has_user_edits: _,
+            ignores_stopped_primaries: _,
             forbids_shortcuts: _,
         } = self;
         let edited = objects.iter().zip(other.objects.values()).filter(|((_, a), b)| !Arc::ptr_eq(a, b));
@@ -151,7 +163,7 @@ impl ClusterDescription {
                     files: writer.files,
                     cluster_paths_by_file: writer.cluster_paths_by_file,
                     allows_shortcuts: !self.forbids_shortcuts,
-                    rules: self.rules,
+                    ignores_stopped_primaries: self.ignores_stopped_primaries,
                 };
                 let report = written.complete(report);
                 return (written, report);
@@ -165,10 +177,6 @@ impl ClusterDescription {
 impl EstateWriter<'_> {
     fn write_estate(&mut self) {
         let description = self.description;
-        if !description.rules.accounts_for_stores {
-            self.toml.push_str(EARLIER_PLAN_HEADER);
-        }
-
         let top = description.get(Kind::Estate, "");
         let (tables, plain): (Vec<_>, Vec<_>) =
             non_null_entries(top).partition(|(_, value)| value.is_object() || value[0].is_object());

@@ -363,7 +363,7 @@ impl LiveCluster {
 
         // The next export would not list its log files either.
         let mut logs = list_items(self.description.value(group, Key::LogFiles)).to_vec();
-        if self.description.rules.accounts_for_edits && !logs.is_empty() {
+        if self.description.has_user_edits && !logs.is_empty() {
             logs.retain(|file| !same_name(text_or_empty(&file[Key::LogDatabase]), name));
             self.set_key(group, Key::LogFiles, json!(logs))?;
         }

@@ -80,9 +80,7 @@ impl LiveCluster {
                 // The desired estate may have an edited file there, and the edit needs a step.
                 let volume = Volume::Local(node.to_owned());
                 let found = next.file_or_folder_value(&Setting::File(volume.clone(), path.clone()));
-                if next.rules.keeps_unread
-                    && !matches!(found, Some(Value::File(file)) if configuration::is_unedited(&file.text))
-                {
+                if !matches!(found, Some(Value::File(file)) if configuration::is_unedited(&file.text)) {
                     next.put_file(
                         &volume,
                         &path,

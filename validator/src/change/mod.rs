@@ -18,7 +18,6 @@ mod description;
 #[doc(hidden)]
 pub mod directory;
 mod drive_letter;
-mod earlier_defaults;
 mod edit;
 mod estate_files;
 mod fixes;
@@ -32,7 +31,6 @@ mod new_servers;
 mod object;
 mod observations;
 mod options;
-mod plan_rules;
 mod properties;
 mod read;
 mod recent_models;
@@ -70,7 +68,6 @@ pub use new_servers::NewServer;
 pub use object::UnsimulatedState;
 pub use options::SqlOption;
 #[doc(hidden)]
-pub use plan_rules::PlanRules;
 pub use properties::{PROPERTIES, Property};
 pub use registry::{Registry, RegistryData};
 pub use releases::Software;

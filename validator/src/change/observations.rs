@@ -33,7 +33,7 @@ impl LiveCluster {
                 outdated.push((group, server, Key::OtherDatabases, others.into()));
             }
         }
-        if outdated.is_empty() || !self.description.rules.checks_each_step {
+        if outdated.is_empty() {
             return Ok(self);
         }
 

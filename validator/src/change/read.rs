@@ -9,7 +9,6 @@ use serde_json::Value as Json;
 
 use super::cluster::LiveCluster;
 use super::description::{AVAILABLE_STORAGE, CORE_ROLE, Kind};
-use super::earlier_defaults::both_defaults;
 use super::object::{list_as_strings, list_items, text_or_empty};
 use super::properties::{PROPERTIES, Property};
 use super::setting::{Setting, Value, Volume, Witness};
@@ -210,9 +209,6 @@ impl LiveCluster {
             property.key_definition(),
             self.description.metadata(property.of, name).default_values.get(&property.estate_key()),
         );
-        let earlier_default = both_defaults(property.estate_key(), self.estate().cluster.windows)
-            .filter(|_| !self.description.rules.has_defaults_of_2022)
-            .map(|[earlier, _]| earlier);
         let number = match (&object[property.estate_key()], row.default) {
             _ if object.is_null() && property.of != Kind::Cluster => return None,
             (stated, _) if property.is_list() => return Some(Value::Set(list_as_strings(stated))),
@@ -225,11 +221,9 @@ impl LiveCluster {
             (Json::Null, DefaultValue::Number(number)) => {
                 noted.and_then(Json::as_u64).unwrap_or(number.into())
             }
-            (Json::Null, DefaultValue::FromClusterModel(_, read)) => {
-                earlier_default.unwrap_or(read(&self.estate().cluster))
-            }
+            (Json::Null, DefaultValue::FromClusterModel(_, read)) => read(&self.estate().cluster),
             (Json::Null, DefaultValue::FromResourceModel(_, read)) => {
-                earlier_default.unwrap_or(read(&self.estate().resources[self.resource(name).ok()?]))
+                read(&self.estate().resources[self.resource(name).ok()?])
             }
             (Json::Null, _) => {
                 return Some(Value::Text(noted?.as_str()?.to_owned()));

@@ -80,9 +80,7 @@ fn unless_default<T: PartialEq + ToString>(release: Option<T>, default: Option<&
 impl ClusterDescription {
     /// Returns a copy whose nodes and replicas keep their releases when they are added to `cluster`.
     pub fn with_releases_stated_for(mut self, cluster: &ClusterDescription) -> ClusterDescription {
-        if cluster.rules.checks_each_step {
-            self.state_releases_of_builds(cluster);
-        }
+        self.state_releases_of_builds(cluster);
 
         let default = |key| Some(self.value("", key).clone()).filter(|own| own != cluster.value("", key));
         let windows = default(Key::WindowsServer);
@@ -247,7 +245,7 @@ impl LiveCluster {
             DefaultValue::FromClusterModel(..) | DefaultValue::FromResourceModel(..)
         );
         let is_stated = self.description.has_explicit_value(name, property.estate_key());
-        if !self.description.rules.checks_each_step || !follows_release || is_stated {
+        if !follows_release || is_stated {
             return false;
         }
 

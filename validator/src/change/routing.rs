@@ -108,9 +108,7 @@ impl LiveCluster {
             None
         };
 
-        if let Some(stated) =
-            stated.filter(|list| self.description.rules().checks_each_step && !list.is_null())
-        {
+        if let Some(stated) = stated.filter(|list| !list.is_null()) {
             let is_present = |name: &str| {
                 same_name(name, &task.replica) || self.find_replica(&task.availability_group, name).is_ok()
             };

@@ -145,8 +145,7 @@ impl ClusterDescription {
     #[doc(hidden)]
     pub fn is_without_packages(&self, volume: &Volume, path: &str) -> bool {
         let count = self.folder_table(volume, path)[Key::PackageCount].as_u64();
-        self.packages(volume, path).is_empty()
-            && count.map_or(!self.rules.keeps_unread || !self.is_collected(), |count| count == 0)
+        self.packages(volume, path).is_empty() && count.map_or(!self.is_collected(), |count| count == 0)
     }
 
     pub(super) fn put_file(&mut self, volume: &Volume, path: &str, file: TextFile) {

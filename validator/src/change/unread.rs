@@ -31,7 +31,6 @@ impl ClusterDescription {
     /// Whether the estate lacks a file, folder or registry value that the collector did not look for.
     pub fn is_unseen(&self, setting: &Setting) -> bool {
         match setting {
-            _ if !self.rules.keeps_unread => false,
             Setting::Folder(volume, path) | Setting::File(volume, path) => {
                 self.file_or_folder_value(setting).is_none()
                     && self.was_looked_for(volume, path) == Some(false)
@@ -54,8 +53,7 @@ impl ClusterDescription {
         if !self.has_explicit_value(name, key) {
             let is_typed =
                 self.lists_files(volume) && !self.is_marked_unknown(name, volume.estate_key_for_files());
-            let is_collected =
-                self.rules.keeps_unread && self.has(volume.kind(), name) && self.is_collected();
+            let is_collected = self.has(volume.kind(), name) && self.is_collected();
             return (is_collected && !is_typed).then_some(false);
         }
         let path = canonical(path);
@@ -96,12 +94,12 @@ impl LiveCluster {
             }
     }
 
-    /// Returns the name of a clustered instance; `None` if it was not read, and in a plan of an earlier version.
+    /// Returns the name of a clustered instance; `None` if it was not read.
     pub fn instance_name(&self, resource: &str) -> Option<&str> {
         let kind = &self.estate().resources[self.resource(resource).ok()?].kind;
         let ResourceKind::SqlServer { instance_name, .. } = kind else { return None };
         let is_read = !self.description.is_marked_unknown(resource, Key::InstanceName);
-        (is_read && self.description.rules.accounts_for_stores).then_some(instance_name)
+        is_read.then_some(instance_name)
     }
 
     /// Whether the services of a node are known, and SSIS is not among them.

@@ -23,9 +23,6 @@ use crate::syntax::nearest::nearest;
 
 const MAX_NODES_BEFORE_2012: usize = 16;
 
-/// The first line of an estate that is written out for a stored plan without the flag `accounts_for_stores`.
-pub(crate) const EARLIER_PLAN_HEADER: &str = "# From a plan of callboard 0.2.6 or earlier.\n";
-
 impl Survey {
     /// Builds the survey of an estate file: resolves the names in `document` and loads the files that it
     /// refers to. Errors are reported to `reader`.
@@ -60,7 +57,6 @@ impl Survey {
             name_problems: Vec::new(),
             place,
             platform: parse_sql_keyword(reader, &document.platform, &Platform::NAMED).unwrap_or_default(),
-            is_of_earlier_plan: reader.sources.get(source).text.starts_with(EARLIER_PLAN_HEADER),
             ssis_resource_indexes: Vec::new(),
             ssis_leftovers: Vec::new(),
             service_installations: HashMap::new(),

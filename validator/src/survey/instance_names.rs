@@ -32,17 +32,8 @@ impl Survey {
         }
 
         let implied = instance_in_resource_name(&self.resources[sql].name.value)
-            .filter(|name| !self.is_of_earlier_plan && !self.contradicts_instance(sql, name));
+            .filter(|name| !self.contradicts_instance(sql, name));
         implied.unwrap_or(DEFAULT_INSTANCE)
-    }
-
-    /// Whether a name can be that of an instance. A stored plan of an earlier version accepts two for one instance.
-    pub(super) fn may_have_instance_name(&self, sql: usize, name: &str) -> bool {
-        let is_open =
-            self.is_of_earlier_plan && self.document.resource[sql].value.instance_name.value().is_none();
-        let implied = instance_in_resource_name(&self.resources[sql].name.value).filter(|_| is_open);
-        self.instance_name(sql).is_none_or(|own| same_name(own, name))
-            || implied.is_some_and(|own| same_name(own, name))
     }
 
     /// People also put the network name into the parentheses, or the purpose of an instance that has another name.

@@ -160,8 +160,6 @@ pub struct Survey {
     pub name_problems: Vec<NameProblem>,
     /// The source location for findings about the estate file as a whole.
     pub place: Place,
-    /// Whether the estate belongs to a stored plan without the flag `accounts_for_stores`.
-    is_of_earlier_plan: bool,
     /// The indexes of the resources that run SSIS. Cached, because every SSIS rule needs them.
     ssis_resource_indexes: Vec<usize>,
     pub(crate) ssis_leftovers: Vec<ssis_leftovers::Leftover>,

@@ -25,7 +25,7 @@ struct SignsOfUse {
 impl Survey {
     /// Takes the leftovers off the list of SSIS resources, so that no rule asks to repair them. SSIS023 names them.
     pub(super) fn set_leftovers_aside(&mut self) {
-        if self.ssis_resource_indexes.len() < 2 || self.is_of_earlier_plan {
+        if self.ssis_resource_indexes.len() < 2 {
             return;
         }
         let mut ranked =

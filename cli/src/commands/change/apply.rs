@@ -7,8 +7,8 @@ use clap::ValueEnum;
 use super::evidence::EvidenceOptions;
 use super::powershell;
 use super::real_run::RealRun;
-use super::script_folder::{CHANGE_SCRIPT_FILE, suggest_free_folder, write_script};
-use super::stored::{LoadedPlan, Progress};
+use super::script_folder::{CHANGE_SCRIPT_FILE, RunFiles, suggest_free_folder, write_script};
+use super::stored::{LoadedPlan, Progress, open_plan_file};
 use crate::answer::Statement;
 use crate::answer::apply::{Applied, ApplyAnswer};
 use crate::answer::progress::describe_position;
@@ -21,6 +21,7 @@ use crate::json::apply::ApplyResultV1;
 use crate::json::parts::LabelV1;
 use crate::json::plan::{PlanChangeV1, SimulatedPlanStepV1};
 use crate::json::write_json;
+use crate::plan::checklist::stored::render_stored_checklist;
 use crate::render;
 use crate::render::layout::LayoutWriter;
 use crate::render::parts::Detail;
@@ -87,9 +88,21 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
             help: "--what-if, --step, --undo, --done and --run-sql are for --backend powershell".to_owned(),
         });
     }
-    let mut stored = LoadedPlan::load(&args.plan, io)?;
-    stored.read_progress_in(args.folder());
-    let (result, answer) = if args.starts_script() && !stored.regenerated_json.steps.is_empty() {
+
+    let (name, file) = open_plan_file(&args.plan, io)?;
+    let run_files = RunFiles::find(&file.hash, &[args.folder(), args.plan.parent().unwrap_or(Path::new(""))]);
+    let lacks_script = !run_files.has_script && (run_files.records_work || args.has_output_folder());
+    let checklist = lacks_script.then(|| printable_lines(&render_stored_checklist(&file)).to_string());
+    let mut stored = match LoadedPlan::rehearse(name, file, run_files, args.folder(), io) {
+        Ok(stored) => stored,
+        Err(error) => {
+            write!(io.err, "{}", checklist.unwrap_or_default())?;
+            return Err(error);
+        }
+    };
+    let checklist = checklist.filter(|_| stored.has_other_commands());
+
+    let (mut result, answer) = if args.starts_script() && !stored.regenerated_json.steps.is_empty() {
         RealRun {
             stored: &mut stored,
             folder: args.folder(),
@@ -102,13 +115,19 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         run_offline(args, &stored, io)?
     };
     match (args.format, answer) {
-        (Format::Json, _) => write_json(&result, io.out)?,
+        (Format::Json, _) => {
+            result.message.extend(checklist.map(|checklist| format!("\n\n{checklist}")));
+            write_json(&result, io.out)?;
+        }
         (Format::Text, Some(answer)) => {
             let parts = answer.to_parts(&stored.regenerated_json);
             render::parts::announce_verdict(&parts, io)?;
             let sentences =
                 |layout: &mut LayoutWriter<'_>| writeln!(layout.out, "{}", printable_lines(&result.message));
             render::parts::print_answer(&parts, &sentences, Detail::Only, io)?;
+            if let Some(checklist) = checklist {
+                writeln!(io.out, "\n{}", checklist.trim_end())?;
+            }
         }
         (Format::Text, None) => {
             let mut lines = vec![result.message.clone()];
@@ -179,7 +198,7 @@ fn run_offline(
     let progress =
         args.current.is_some().then(|| Statement::new(LabelV1::Note, describe_position(plan, done, &unseen)));
     let answer =
-        answer.with_reservation(&reservation).with(progress).with(remarks).with(stored.describe_new_risks());
+        answer.with_reservation(&reservation).with(progress).with(remarks).with(stored.describe_cautions());
     Ok((
         ApplyResultV1::without_changes(plan, &unseen.confirmed_steps(done), 0, &answer.sentences()),
         Some(answer),

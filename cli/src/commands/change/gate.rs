@@ -121,7 +121,7 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
                     .with_reservation(&reservation)
                     .with(script_remarks)
                     .with(remarks)
-                    .with(stored.describe_new_risks());
+                    .with(stored.describe_cautions());
             let parts = answer.to_parts(&stored.regenerated_json);
             let mut lines = answer.sentences();
             lines.extend(stored.regenerated_json.safety_override_notice());

@@ -8,6 +8,7 @@ mod decisions;
 mod evidence;
 pub(crate) mod gate;
 mod outages;
+mod outdated;
 pub(crate) mod plan;
 mod powershell;
 mod progress;

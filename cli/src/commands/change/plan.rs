@@ -7,7 +7,8 @@ use callboard_sim::model::estate::Estate;
 use callboard_sim::verdict::diagnosis::Known;
 use callboard_sim::verdict::diagnosis::find_defects;
 use callboard_validator::change::ssis::{self, Request};
-use callboard_validator::change::{ClusterDescription, LiveCluster};
+use callboard_validator::change::{ClusterDescription, ESTATE_FILE, LiveCluster};
+use callboard_validator::check;
 use callboard_validator::finding::Report;
 use callboard_validator::source::text::decode;
 use clap::ValueEnum;
@@ -16,7 +17,7 @@ use jiff::Timestamp;
 use super::script_folder::suggest_free_folder;
 use super::{decisions, stored};
 use crate::analysis::checkup::Checkup;
-use crate::analysis::checkup::accepted::{Acceptances, Review, lookup};
+use crate::analysis::checkup::accepted::{Acceptances, AcceptedFile, Review, lookup};
 use crate::answer::plan::Hints;
 use crate::answer::plan::{PlanPlace, Remaining};
 use crate::answer::simulation::harms::PLAN_WORDING;
@@ -34,11 +35,12 @@ use crate::json::answer::{AnswerV1, WithAnswer};
 use crate::json::parts::PartsV1;
 use crate::json::plan::PlanV1;
 use crate::json::plan::decisions::DecisionsV1;
-use crate::json::plan::{DrTestV1, EmbeddedEstateV1, PlanInputsV1, ScenarioResultV1, SsisChangeV1};
+use crate::json::plan::{
+    DrTestV1, EmbeddedEstateV1, PlanInputsV1, PlanTraitsV1, ScenarioResultV1, SsisChangeV1,
+};
 use crate::json::write_json;
 use crate::plan::checklist::render_checklist;
 use crate::plan::outcome::split_by_blocking;
-use crate::plan::planner::series::GroupOrder;
 use crate::plan::planner::{Plan, cluster_identity_mismatch};
 use crate::plan::stored::PlanFileError;
 use crate::progress::ProgressLine;
@@ -426,7 +428,6 @@ fn read_plan_inputs(args: &Args, io: &mut Io<'_>) -> Result<Option<PlanInputsV1>
         return Ok(None);
     }
     let is_patch = args.change == Some(PredefinedChange::Patch);
-    let copies_packages = desired.as_ref().is_some_and(ClusterDescription::has_ssis);
     Ok(Some(PlanInputsV1 {
         current: EmbeddedEstateV1::from_cluster_description(
             &current.without_unneeded_secrets(desired.as_ref().unwrap_or(&current)),
@@ -441,18 +442,7 @@ fn read_plan_inputs(args: &Args, io: &mut Io<'_>) -> Result<Option<PlanInputsV1>
         overridden: args.overridden.clone(),
         unchecked: args.unchecked,
         problems: None,
-        sets_modes_by_node: is_patch,
-        orders_groups_by_work: GroupOrder::for_new_plan(&current) == GroupOrder::ByWork,
-        has_defaults_of_2022: args.desired.is_some(),
-        keeps_unread: args.desired.is_some(),
-        copies_packages,
-        copies_from_all_nodes: copies_packages,
-        renews_checkpoints: copies_packages,
-        accounts_for_edits: args.desired.is_some(),
-        accounts_for_stores: true,
-        checks_each_step: true,
-        fails_stopped_primaries: true,
-        makes_repairs: false,
+        traits: PlanTraitsV1::default(),
         ssis: None,
         decisions,
         scenarios: Vec::new(),
@@ -464,26 +454,31 @@ fn read_plan_inputs(args: &Args, io: &mut Io<'_>) -> Result<Option<PlanInputsV1>
 /// Reads the current estate, and takes it with the cures of its mistakes as the desired one.
 fn find_cures(args: &Args, io: &mut Io<'_>) -> Result<PlanInputsV1, Error> {
     crate::commands::accepted::warn_about_unused_files(std::slice::from_ref(&args.current), io)?;
-    let Start { name, current, estate, report, mut decisions } = read_start(args, io)?;
+    let start = read_start(args, io)?;
+    let accepted = lookup::read(&start.name, io);
+    Ok(PlanInputsV1 { overridden: args.overridden.clone(), ..derive_fix(start, accepted, io) })
+}
+
+/// Returns the inputs of a plan that fixes each problem of a cluster that is not `accepted`.
+fn derive_fix(start: Start, accepted: Option<Arc<AcceptedFile>>, io: &Io<'_>) -> PlanInputsV1 {
+    let Start { current, estate, report, mut decisions, .. } = start;
     let _progress = ProgressLine::start("looking for fixes", &io.progress);
     let checkup =
         Checkup::new(&estate, &report.findings, Known::default(), || Some(current.clone()), &io.stop);
 
     // The search for cures can uncover further causes, which `report` has offered to accept too.
-    let acceptances = Acceptances::new(lookup::read(&name, io), &estate, Some(io.clock.today(None)));
+    let acceptances = Acceptances::new(accepted, &estate, Some(io.clock.today(None)));
     let review = Review::new(&checkup, acceptances);
     decisions.acceptances =
         decisions.acceptances.and_then(|_| answer::checkup::accepted::describe(&checkup, &review));
     let checkup = review.to_fix(checkup, &current, &io.stop);
 
     let desired = checkup.fixed.as_ref().unwrap_or(&current);
-    Ok(PlanInputsV1 {
-        overridden: args.overridden.clone(),
+    PlanInputsV1 {
         problems: Some(answer::checkup::describe_problems(&checkup)),
-        makes_repairs: true,
         decisions,
         ..PlanInputsV1::for_change(&current, desired)
-    })
+    }
 }
 
 /// Reads the current estate, and takes it with SSIS in the chosen layout as the desired one.
@@ -538,43 +533,31 @@ fn read_stored_plan_inputs(args: &Args, io: &mut Io<'_>) -> Result<PlanInputsV1,
                 .to_owned(),
     }
     };
-    let stored = stored::read_plan_file(&args.current, io);
-    if let Ok((_, Ok(file))) = &stored {
-        refuse_lost_stores(&file.origin)?;
-    }
+    let origin = match stored::read_plan_file(&args.current, io) {
+        Ok((_, Ok(file))) => file.origin,
+        Err(error) if inputs::has_extension(&portable_file_name(&args.current), &["json"]) => {
+            return Err(error);
+        }
+        Ok((_, Err(PlanFileError::NotAPlan))) | Err(_) => return Err(usage()),
+        Ok((name, Err(defect))) => return Err(stored::plan_file_error(&name, defect)),
+    };
 
-    match stored {
-        Ok((_, Ok(file))) => Ok(PlanInputsV1 {
-            overridden: args.overridden.clone(),
-            unchecked: args.unchecked && file.origin.desired.is_none(),
-            has_defaults_of_2022: file.origin.desired.is_some(),
-            keeps_unread: file.origin.desired.is_some(),
-            copies_packages: file.origin.desires_ssis(),
-            copies_from_all_nodes: file.origin.desires_ssis(),
-            renews_checkpoints: file.origin.desires_ssis(),
-            accounts_for_edits: file.origin.is_edited(),
-            accounts_for_stores: true,
-            checks_each_step: true,
-            fails_stopped_primaries: true,
-            ..file.origin
-        }),
-        Err(error) if inputs::has_extension(&portable_file_name(&args.current), &["json"]) => Err(error),
-        Ok((_, Err(PlanFileError::NotAPlan))) | Err(_) => Err(usage()),
-        Ok((name, Err(defect))) => Err(stored::plan_file_error(&name, defect)),
-    }
+    let origin = if origin.problems.is_some() { derive_fix_again(origin, io)? } else { origin };
+    Ok(PlanInputsV1 {
+        overridden: args.overridden.clone(),
+        unchecked: args.unchecked && origin.desired.is_none(),
+        ..origin
+    })
 }
 
-/// Fails if an earlier version has derived a desired estate without a working SSIS store. No new plan can correct that.
-fn refuse_lost_stores(origin: &PlanInputsV1) -> Result<(), Error> {
-    let is_suspect = !origin.accounts_for_stores && origin.desires_ssis();
-    let Some(advice) = origin.advise_fresh_plan().filter(|_| is_suspect) else { return Ok(()) };
-    let plan = origin.rebuild_plan()?;
+/// Derives a stored fix from its current estate, so that a mistake in its desired estate is not carried over.
+fn derive_fix_again(stored: PlanInputsV1, io: &Io<'_>) -> Result<PlanInputsV1, Error> {
+    let name = ESTATE_FILE.to_owned();
+    let current = stored.current.to_cluster_description()?;
+    let mut report = check::estate(&stored.current.to_memory_files(), &name);
+    let estate = *report.estate.take().ok_or(Error::NothingToPlay { name: name.clone() })?;
 
-    let lost = Vec::from_iter(plan.safety_gate.lost_stores()).join(" and ");
-    if lost.is_empty() {
-        return Ok(());
-    }
-    Err(Error::Refused {
-        why: printable(&format!("this plan takes {lost} away from SSIS; {advice}")).to_string(),
-    })
+    let accepted = stored.decisions.acceptances.as_ref().map(|accepted| Arc::new(accepted.to_file()));
+    let start = Start { name, current, estate, report, decisions: stored.decisions };
+    Ok(PlanInputsV1 { scenarios: stored.scenarios, ..derive_fix(start, accepted, io) })
 }

@@ -160,7 +160,7 @@ impl RealRun<'_> {
         let mut remarks = vec![format!("Warning: {why}, so today's cluster was not checked{scenarios}.")];
         remarks.push(format!("To check it, {advice}."));
         remarks.extend(matches!(decision, Decision::Finish(..)).then(|| GOES_ON.to_owned()));
-        remarks.extend(self.stored.describe_new_risks().iter().map(Statement::to_sentence));
+        remarks.extend(self.stored.describe_cautions().iter().map(Statement::to_sentence));
         Ok(Check { remarks, decision })
     }
 
@@ -177,7 +177,7 @@ impl RealRun<'_> {
     fn decide(&mut self, evidence: Evidence<'_>, io: &mut Io<'_>) -> Result<Check, Error> {
         let refusal = match self.stored.check_runnable(Some(evidence), io)? {
             Ok(progress) => {
-                let statements = progress.remarks.into_iter().chain(self.stored.describe_new_risks());
+                let statements = progress.remarks.into_iter().chain(self.stored.describe_cautions());
                 let position =
                     describe_position(&self.stored.regenerated_json, progress.done, &progress.unseen);
                 let mut remarks = vec![to_sentence(&(position + &progress.reservation))];

@@ -4,12 +4,9 @@
 //! only the steps that interrupt a role. For example, "lose N1" fails after N2 was patched. The failover to N2 must
 //! wait, but N2 may still be resumed.
 
-use std::path::Path;
-
 use callboard_validator::change::ClusterDescription;
 
 use super::evidence::advise_harmless_steps;
-use super::script_folder::records_work;
 use super::stored::LoadedPlan;
 use crate::answer::Statement;
 use crate::answer::phrases::plan_reasons::summarize_scenarios;
@@ -37,12 +34,6 @@ pub(super) struct Retest {
 }
 
 impl LoadedPlan {
-    /// Notes whether the progress file in a folder records any work on this plan.
-    pub(super) fn read_progress_in(&mut self, folder: &Path) {
-        self.run_state =
-            if records_work(folder, &self.regenerated_json) { RunState::Begun } else { RunState::Unrecorded };
-    }
-
     /// Returns whether the change has started. `done` is the number of steps that the export shows as done. For a fix
     /// plan, that number proves no start, because people also make repairs by hand.
     pub(super) fn has_begun(&self, done: usize) -> bool {

@@ -66,9 +66,25 @@ pub(super) fn suggest_free_folder(folder: &Path, hash: &str) -> Option<String> {
     Some(portable_file_name(&folder.join(format!("change-{hash:.8}"))))
 }
 
+/// The traces of a plan's run in the folders where its script may lie.
+#[derive(Clone, Copy)]
+pub(super) struct RunFiles {
+    pub(super) has_script: bool,
+    pub(super) records_work: bool,
+}
+
+impl RunFiles {
+    pub(super) fn find(hash: &str, folders: &[&Path]) -> RunFiles {
+        RunFiles {
+            has_script: folders.iter().any(|folder| read(&folder.join(CHANGE_SCRIPT_FILE)).contains(hash)),
+            records_work: folders.iter().any(|folder| records_work(folder, hash)),
+        }
+    }
+}
+
 /// Whether the progress file shows that the script has made a change, or has asked for one.
-pub(super) fn records_work(folder: &Path, plan: &PlanV1) -> bool {
-    let progress = read(&folder.join(script::progress_file_name(&plan.hash)));
+pub(super) fn records_work(folder: &Path, hash: &str) -> bool {
+    let progress = read(&folder.join(script::progress_file_name(hash)));
     progress
         .lines()
         .any(|line| ["change ", "own ", "began ", "asked=signoff"].iter().any(|mark| line.starts_with(mark)))

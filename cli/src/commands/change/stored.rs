@@ -3,12 +3,13 @@
 use std::path::Path;
 use std::sync::Arc;
 
-use callboard_validator::change::{ClusterDescription, LiveCluster, PlanRules};
+use callboard_validator::change::{ClusterDescription, LiveCluster};
 use callboard_validator::files::FileNameOrigin;
 use callboard_validator::import::ESTATE_FILE_NAME;
 
 use super::evidence::Evidence;
 use super::retest::{RunState, state_scenarios};
+use super::script_folder::{RunFiles, records_work};
 use crate::answer::apply::{Applied, ApplyAnswer, state_export_age};
 use crate::answer::simulation::harms::PLAN_WORDING;
 use crate::answer::{Priority, Statement};
@@ -23,13 +24,13 @@ use crate::json::plan::{PlanV1, SafetyCheckProblemV1};
 use crate::plan::catching_up::caught_up;
 use crate::plan::document::packages::trusted_checkpoints;
 use crate::plan::export_age::ExportAge;
-use crate::plan::harms;
 use crate::plan::planner::unseen_work::UnseenWork;
 use crate::plan::planner::{Plan, cluster_identity_mismatch, other_source};
-use crate::plan::stored::{PlanCommand, PlanCommandMismatch, PlanFileError, StoredPlan};
+use crate::plan::stored::{PlanFileError, StoredPlan};
 use crate::progress::ProgressLine;
 use crate::scenarios::guard;
-use crate::text::phrases::{join_list, quote_argument, to_sentence};
+use crate::text::phrases::{join_list, quote_argument};
+use crate::text::printable;
 use crate::{cluster_exports, inputs};
 
 const UNCLEAR_STATE: &str = "the exports leave the state of the cluster unclear";
@@ -40,12 +41,13 @@ pub(super) const PASSWORD_PLACEHOLDER: &str = "not shown";
 /// A change plan that was read from a file and simulated again.
 pub(crate) struct LoadedPlan {
     pub(crate) file_name: String,
-    stored_plan: StoredPlan,
+    pub(super) stored_plan: StoredPlan,
     pub(crate) rehearsed_plan: Arc<Plan>,
     /// The change plan's JSON as this version of callboard generates it, but with the hash from the saved
     /// file.
     pub(crate) regenerated_json: PlanV1,
     pub(super) run_state: RunState,
+    pub(super) run_files: RunFiles,
 }
 
 /// How far a plan that may run has come, and what an export adds to it.
@@ -96,6 +98,14 @@ pub(super) fn read_plan_file(
     Ok((name, file))
 }
 
+/// Reads a plan file that must be intact. Returns its name and its content.
+pub(super) fn open_plan_file(path: &Path, io: &mut Io<'_>) -> Result<(String, StoredPlan), Error> {
+    io.cache_standard_input();
+    let (name, file) = read_plan_file(path, io)?;
+    let file = file.map_err(|defect| plan_file_error(&name, defect))?;
+    Ok((name, file))
+}
+
 pub(super) fn plan_file_error(name: &str, defect: PlanFileError) -> Error {
     let why = match defect {
         PlanFileError::NotAPlan => {
@@ -111,27 +121,41 @@ pub(super) fn plan_file_error(name: &str, defect: PlanFileError) -> Error {
 
 impl LoadedPlan {
     pub(crate) fn load(path: &Path, io: &mut Io<'_>) -> Result<LoadedPlan, Error> {
+        let (name, file) = open_plan_file(path, io)?;
+        let folder = path.parent().unwrap_or(Path::new(""));
+        let run_files = RunFiles::find(&file.hash, &[folder]);
+        LoadedPlan::rehearse(name, file, run_files, folder, io)
+    }
+
+    /// Plans a stored plan again from its own estates and request. Its script runs in `folder`.
+    pub(super) fn rehearse(
+        file_name: String,
+        stored_plan: StoredPlan,
+        run_files: RunFiles,
+        folder: &Path,
+        io: &Io<'_>,
+    ) -> Result<LoadedPlan, Error> {
         let _progress = ProgressLine::start("rehearsing", &io.progress);
-        io.cache_standard_input();
-        let (name, file) = read_plan_file(path, io)?;
-        let file = file.map_err(|defect| plan_file_error(&name, defect))?;
-        let plan = guard::build_guarded_plan(&file.origin)?;
-        let mut document =
-            PlanV1 { hash: file.hash.clone(), ..PlanV1::from_plan(&plan, file.origin.clone(), PLAN_WORDING) };
-        let runs_statements =
-            document.steps.iter().flat_map(|step| &step.changes).any(|one| !one.sql.is_empty());
-        if let Some(sql) = &mut document.sql {
-            sql.is_unapproved = runs_statements && !file.has_statements();
-        }
-        let mut loaded = LoadedPlan {
-            file_name: name,
-            stored_plan: file,
+        let plan = guard::build_guarded_plan(&stored_plan.origin).map_err(|refusal| {
+            let why = format!(
+                "{}; make a new plan from a fresh export. A run that has begun goes on or rolls back with its own \
+                 apply.ps1, which callboard {} can write again",
+                refusal.0,
+                stored_plan.writer()
+            );
+            Error::Refused { why: printable(&why).into_owned() }
+        })?;
+
+        let planned = PlanV1::from_plan(&plan, stored_plan.origin.clone(), PLAN_WORDING);
+        let has_begun = records_work(folder, &stored_plan.hash);
+        Ok(LoadedPlan {
+            file_name,
+            regenerated_json: stored_plan.adopt(planned),
+            stored_plan,
             rehearsed_plan: plan,
-            regenerated_json: document,
-            run_state: RunState::Unrecorded,
-        };
-        loaded.read_progress_in(path.parent().unwrap_or(Path::new("")));
-        Ok(loaded)
+            run_state: if has_begun { RunState::Begun } else { RunState::Unrecorded },
+            run_files,
+        })
     }
 
     pub(super) fn is_from_other_version(&self) -> bool {
@@ -141,14 +165,11 @@ impl LoadedPlan {
     /// Fails if this version of callboard would run a change plan differently from what the saved plan file
     /// says, so that nobody approves an outdated plan.
     pub(crate) fn refuse_if_outdated(&self) -> Result<(), Error> {
-        if self.stored_plan.first_mismatch(&self.regenerated_json).is_none()
-            && (self.stored_plan.gate.open || !self.regenerated_json.gate.open)
-        {
+        if !self.has_other_commands() && (self.stored_plan.gate.open || !self.regenerated_json.gate.open) {
             return Ok(());
         }
         let sentences = ["this version of callboard plans the change differently.".to_owned()].into_iter();
         let why = sentences
-            .chain(self.known_harms().iter().map(|harm| to_sentence(harm)))
             .chain(self.gate_reasons().chain([self.replan_advice()]).map(|one| one.to_sentence()))
             .collect::<Vec<_>>()
             .join(" ");
@@ -175,7 +196,9 @@ impl LoadedPlan {
                 is_unchecked: false,
             }),
         };
-        let mut corrected = self.stored_plan.gate.find_unapproved(&self.regenerated_json.gate);
+        let rescues = self.find_unapproved_rescues();
+        let mut corrected = self.find_unapproved_reasons();
+        corrected.extend(&rescues);
         // With an export, the remaining moves were judged by the replicas that it has or lacks.
         corrected.retain(|reason| evidence.is_none() || !reason.is_about_unread_replicas());
         if let Ok(progress) = &mut result
@@ -187,7 +210,7 @@ impl LoadedPlan {
             } else if corrected.iter().all(|reason| reason.is_about_unread_replicas()) {
                 "this plan was made without the replicas"
             } else {
-                "a step does harm that was not reported when this plan was made"
+                "the rehearsal finds a problem that was not reported when this plan was made"
             };
             if progress.done == 0 && !self.has_begun(0) {
                 let answer = ApplyAnswer::new(Applied::GateClosed, cause)
@@ -202,36 +225,28 @@ impl LoadedPlan {
         Ok(result)
     }
 
-    /// Refuses a plan that may not run on any cluster. Scenarios and edits that this version judges differently are
+    /// Refuses a plan that has other commands today, or that was blocked when it was made. Today's safety checks are
     /// left open, because they stop only a run that has not begun.
     pub(super) fn check_approval(&self) -> Option<Refusal> {
-        if let Some(deviation) = self.stored_plan.first_mismatch(&self.regenerated_json) {
-            return Some(self.refuse_changed_commands(&deviation));
+        if let Some(mismatch) = self.stored_plan.first_mismatch(&self.regenerated_json) {
+            return Some(self.refuse_changed_commands(&mismatch));
         }
-        let unapproved = self.stored_plan.gate.find_unapproved(&self.regenerated_json.gate);
-        if self.stored_plan.gate.open
-            && !unapproved.is_empty()
-            && unapproved.iter().all(|one| {
-                one.is_about_scenario()
-                    || one.is_about_edit()
-                    || one.is_violation()
-                    || one.is_about_unread_replicas()
-            })
-        {
-            return None;
-        }
-        if !self.regenerated_json.gate.open || !self.stored_plan.gate.open {
-            return Some(self.refuse_blocked_plan());
-        }
-        (!unapproved.is_empty()).then(|| {
-            let answer = ApplyAnswer::new(
-                Applied::GateClosed,
-                "this version finds problems that the override does not cover",
-            )
-            .with(unapproved.iter().map(|reason| reason.to_statement(LabelV1::Problem)))
-            .with([self.replan_advice()]);
-            Refusal { answer, differences: Vec::new() }
-        })
+        (!self.stored_plan.gate.open).then(|| self.refuse_blocked_plan())
+    }
+
+    /// Returns today's reasons against the plan that its approval does not cover.
+    fn find_unapproved_reasons(&self) -> Vec<&SafetyCheckProblemV1> {
+        let gate = &self.regenerated_json.gate;
+        let unapproved = self.stored_plan.gate.find_unapproved(gate);
+        // An override has accepted a reason that can no longer be overridden.
+        if unapproved.is_empty() && !gate.open { gate.reasons.iter().collect() } else { unapproved }
+    }
+
+    /// Returns a reason for each SSIS package store that a person must copy first, if the plan file does not say so.
+    fn find_unapproved_rescues(&self) -> Vec<SafetyCheckProblemV1> {
+        let stores = self.rehearsed_plan.safety_gate.stores_to_rescue.iter();
+        let unnamed = stores.filter(|store| !self.stored_plan.has_manual_work_on(store));
+        unnamed.map(SafetyCheckProblemV1::of_lost_store).collect()
     }
 
     fn check_export(
@@ -271,8 +286,7 @@ impl LoadedPlan {
         }
         let export =
             export.with_relevant_registry_keys(&[start, self.rehearsed_plan.final_cluster.description()]);
-        let rules = PlanRules { accounts_for_stores: start.rules().accounts_for_stores, ..export.rules() };
-        let export = export.with_rules(rules).with_setup_files_of(start);
+        let export = export.with_setup_files_of(start);
         let export = LiveCluster::new(export, ClusterDescription::default())?;
         let planned = [&self.rehearsed_plan.initial_cluster, &self.rehearsed_plan.final_cluster];
         let export = other_source::with_names_of(export, planned);
@@ -327,38 +341,30 @@ impl LoadedPlan {
         Ok(result)
     }
 
-    /// Lists the service interruptions that simulating the plan again found, but that the
-    /// approved plan file does not mention.
-    pub(super) fn describe_new_risks(&self) -> Vec<Statement> {
-        let interrupted = self.regenerated_json.interruptions.iter().map(|one| one.of.clone());
-        let new: Vec<String> = interrupted
-            .filter(|name| self.stored_plan.interruptions.iter().all(|old| old.of != *name))
-            .collect();
-        let mut risks = Vec::new();
-        if !new.is_empty() {
-            let clause =
-                format!("the commands also interrupt {}, which the plan does not say", join_list(new, "and"));
-            risks.push(Statement::new(LabelV1::Caution, clause));
+    /// Lists the interruptions and warnings that the plan file lacks, and the risks to SSIS that every run must know.
+    pub(super) fn describe_cautions(&self) -> Vec<Statement> {
+        let PlanV1 { interruptions, warnings, .. } = &self.regenerated_json;
+        let mut cautions = Vec::new();
+
+        let interrupted = interruptions.iter().map(|one| one.of.clone());
+        let unnamed = Vec::from_iter(interrupted.filter(|name| !self.stored_plan.interrupts(name)));
+        if !unnamed.is_empty() {
+            let clause = format!(
+                "the commands also interrupt {}, which the plan does not say",
+                join_list(unnamed, "and")
+            );
+            cautions.push(Statement::new(LabelV1::Caution, clause));
         }
-        for warning in self.regenerated_json.warnings.iter().map(|warning| &warning.reason) {
-            if warning.is_about_lost_store()
-                || warning.is_about_edit() && !self.stored_plan.origin.accounts_for_edits
-            {
-                risks.push(warning.to_statement(LabelV1::Warning));
+
+        for warning in warnings.iter().map(|warning| &warning.reason) {
+            if warning.is_about_lost_store() || !self.stored_plan.warns_of(warning) {
+                cautions.push(warning.to_statement(LabelV1::Warning));
             }
         }
-        if !self.stored_plan.origin.checks_each_step {
-            let violations =
-                self.regenerated_json.warnings.iter().filter(|warning| warning.reason.is_violation());
-            risks.extend(violations.map(|warning| warning.reason.to_statement(LabelV1::Warning)));
-        }
-        risks.extend(
+        cautions.extend(
             trusted_checkpoints(&self.rehearsed_plan).map(|text| Statement::verbatim(LabelV1::Warning, text)),
         );
-        risks.extend(
-            self.rehearsed_plan.missing_copies.iter().map(|copy| Statement::verbatim(LabelV1::ToDo, copy)),
-        );
-        risks
+        cautions
     }
 
     fn gate_reasons(&self) -> impl Iterator<Item = Statement> {
@@ -368,17 +374,7 @@ impl LoadedPlan {
             .map(|reason| reason.to_statement(LabelV1::Problem))
     }
 
-    fn known_harms(&self) -> Vec<String> {
-        harms::known_harms(&self.stored_plan, &self.rehearsed_plan, &self.regenerated_json)
-    }
-
-    fn replan_advice(&self) -> Statement {
-        // Its desired estate holds the fix that is now known to do harm.
-        if let Some(advice) = self.stored_plan.origin.advise_fresh_plan()
-            && !self.regenerated_json.gate.open
-        {
-            return Statement::next(Priority::Proceed, advice);
-        }
+    pub(super) fn replan_advice(&self) -> Statement {
         let replan =
             CommandV1::callboard(format!("plan {} -o new-plan.json", quote_argument(&self.file_name)));
         Statement::next(Priority::Proceed, "plan again from the estates in the plan file")
@@ -388,61 +384,9 @@ impl LoadedPlan {
     fn refuse_blocked_plan(&self) -> Refusal {
         let answer = ApplyAnswer::new(Applied::GateClosed, "this plan is blocked by a safety check")
             .with(self.gate_reasons())
-            .with(
-                (self.regenerated_json.gate.open != self.stored_plan.gate.open).then(|| self.replan_advice()),
-            );
+            .with(self.regenerated_json.gate.open.then(|| self.replan_advice()));
         Refusal { answer, differences: Vec::new() }
     }
-
-    fn refuse_changed_commands(&self, deviation: &PlanCommandMismatch<'_>) -> Refusal {
-        let [expected, found] = [&deviation.stored_command, &deviation.replanned_command]
-            .map(|one| describe_command(one.as_ref()));
-        let writer = self.stored_plan.version.as_deref().unwrap_or("before 0.1.2");
-        let version = self.regenerated_json.version;
-        let clause =
-            format!("this plan is from version {writer}, and callboard {version} would run other commands");
-        let answer = ApplyAnswer::new(Applied::Stale, clause)
-            .with(self.known_harms().into_iter().map(|harm| Statement::new(LabelV1::Problem, harm)))
-            .with([
-                state_command("at the first difference, the plan has", deviation.stored_command.as_ref()),
-                state_command("this version has", deviation.replanned_command.as_ref()),
-            ])
-            .with(self.gate_reasons())
-            .with([
-                self.replan_advice(),
-                Statement::new(
-                    LabelV1::Note,
-                    "if the change has begun, its apply.ps1 can still continue or roll back",
-                ),
-            ]);
-        Refusal {
-            answer,
-            differences: vec![SettingMismatchV1 { setting: "Commands".to_owned(), expected, found }],
-        }
-    }
-}
-
-fn state_command(lead: &str, command: Option<&PlanCommand<'_>>) -> Statement {
-    match command {
-        Some(one) if !one.may_contain_password => {
-            Statement::new(LabelV1::Problem, format!("{lead} {}", name_step(one)))
-                .with_commands([CommandV1::on_server(one.call.to_string())])
-        }
-        _ => Statement::new(LabelV1::Problem, format!("{lead} {}", describe_command(command))),
-    }
-}
-
-fn describe_command(command: Option<&PlanCommand<'_>>) -> String {
-    match command {
-        None => "no further command".to_owned(),
-        Some(one) if one.may_contain_password => format!("{}: {PASSWORD_PLACEHOLDER}", name_step(one)),
-        Some(one) => format!("{}: {}", name_step(one), one.call),
-    }
-}
-
-fn name_step(command: &PlanCommand<'_>) -> String {
-    let part = if command.is_undo { "the rollback of " } else { "" };
-    format!("{part}step {} ({})", command.step_number, command.step_title)
 }
 
 /// The estate of an import folder is not today's cluster if the exports beside it say something else.

@@ -6,6 +6,7 @@ mod safeguards;
 mod scenario;
 mod sql;
 mod step;
+mod traits;
 
 use std::collections::BTreeMap;
 
@@ -26,6 +27,7 @@ pub(crate) use self::step::{
     DocumentationLinkV1, Leeway, ManualInstructionsV1, PlanChangeV1, SettingChangeV1, SideEffectV1,
     SimulatedPlanStepV1,
 };
+pub(crate) use self::traits::PlanTraitsV1;
 
 /// A change plan whose steps have been simulated.
 #[derive(Serialize, JsonSchema)]
@@ -41,6 +43,9 @@ pub(crate) struct PlanV1 {
     /// callboard 0.1.2.
     #[schemars(default)]
     pub(crate) answer_hash: String,
+    /// Whether a script that does not record its own changes may have run this stored fix plan.
+    #[serde(skip)]
+    pub(crate) may_lack_record: bool,
     pub(crate) title: String,
     pub(crate) lineage: ClusterIdentityV1,
     pub(crate) engine: PowerShellEngineV1,
@@ -365,59 +370,14 @@ pub(crate) struct PlanInputsV1 {
     /// kind `change`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) problems: Option<super::checkup::ProblemsV1>,
-    /// Whether a patch plan sets the failover modes in the order of the nodes. Plans that were approved
-    /// without it keep the order of their estate's replicas.
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub(crate) sets_modes_by_node: bool,
-    /// Whether availability groups with the same work follow each other, with G2 before G10.
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub(crate) orders_groups_by_work: bool,
-    /// Whether a change to a desired estate was planned with the defaults of Windows Server 2022 as 0.2.2 corrected
-    /// them. Plans that were approved without it keep the earlier ones.
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub(crate) has_defaults_of_2022: bool,
     /// The options of `--change dr-test`. Missing in every other plan.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) dr_test: Option<DrTestV1>,
     /// The scenarios that must pass on the cluster as the plan leaves it.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(crate) scenarios: Vec<EmbeddedScenarioV1>,
-    /// Whether a change to a desired estate leaves alone what no export has looked for, and copies the packages whenever
-    /// their store moves. Plans that were approved without it keep their steps.
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub(crate) keeps_unread: bool,
-    /// Whether a fix plan has steps for states and permissions, one for each instance. Plans that were approved
-    /// without it keep their steps.
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub(crate) makes_repairs: bool,
-    /// Whether the script copies the SSIS packages itself, and sets a new address of SSIS before its network. Plans that
-    /// were approved without it keep their steps.
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub(crate) copies_packages: bool,
-    /// Whether the packages are also copied from passive nodes, and from a folder that has another display name
-    /// on another node. Plans that were approved without it keep their steps.
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub(crate) copies_from_all_nodes: bool,
-    /// Whether a stale or unread checkpoint is renewed before an offline SSIS starts. Plans that were approved without it
-    /// keep their steps.
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub(crate) renews_checkpoints: bool,
-    /// Whether Active Directory is changed account by account, and a user's other edits get only the steps that can make
-    /// them. Plans that were approved without it keep their steps.
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub(crate) accounts_for_edits: bool,
-    /// Whether the plan accounts for each SSIS package store, and takes Setup's configuration file to exist. Plans that
-    /// were approved without it keep their steps.
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub(crate) accounts_for_stores: bool,
-    /// Whether the order of steps follows from the state that the earlier steps leave. Plans that were approved without it
-    /// keep their steps.
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub(crate) checks_each_step: bool,
-    /// Whether a group whose primary instance is stopped counts as not online. Plans that were approved without it keep
-    /// their steps.
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub(crate) fails_stopped_primaries: bool,
+    #[serde(flatten, skip_deserializing)]
+    pub(crate) traits: PlanTraitsV1,
     /// What `--change ssis` has set up in the desired estate. Missing in every other plan.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) ssis: Option<SsisChangeV1>,

@@ -2,6 +2,7 @@
 
 mod safeguards;
 mod steps;
+pub(crate) mod stored;
 
 use std::collections::BTreeSet;
 
@@ -47,7 +48,7 @@ pub(crate) fn render_checklist(plan: &PlanV1) -> String {
     render(plan, plan.gate.open)
 }
 
-/// Keeps the steps of a stored plan that this version would block, because its run has begun and needs them.
+/// Keeps the steps of a stored plan that is now blocked, because its run has begun and needs them.
 pub(crate) fn render_checklist_for_script(plan: &PlanV1) -> String {
     render(plan, true)
 }

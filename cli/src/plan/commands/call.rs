@@ -54,6 +54,10 @@ impl PowerShellCall {
         self.command == "Read-Confirmation"
     }
 
+    pub(in crate::plan) fn reads_registry(&self) -> bool {
+        self.command == "Read-Registry"
+    }
+
     pub(in crate::plan) fn reads_update(&self) -> bool {
         matches!(&*self.command, "Read-Update" | "Read-Restart")
     }
@@ -93,11 +97,6 @@ impl PowerShellCall {
             }));
         }
         self.parameters.iter().find(|(name, _)| name == "IfAny").map(|(_, tests)| tests.clone())
-    }
-
-    /// Returns the name of the resource that this call creates, if it does.
-    pub(crate) fn added_resource(&self) -> Option<&str> {
-        self.text("Name").filter(|_| self.command == "Add-ClusterResource")
     }
 
     fn text(&self, parameter: &str) -> Option<&str> {

@@ -101,7 +101,7 @@ impl GroupWork<'_> {
     /// SQL Server has dropped a removed replica from every routing list, so its return needs those again.
     fn restore_routing_lists(&mut self, replica: &str) {
         let described = self.after.description();
-        if !self.is_undo || !described.rules().checks_each_step {
+        if !self.is_undo {
             return;
         }
 

@@ -26,7 +26,7 @@ mod ssis;
 mod steps;
 mod summary;
 mod takeover;
-mod values;
+pub(super) mod values;
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
@@ -44,8 +44,8 @@ use super::commands;
 use super::export_age::readings;
 use crate::json::plan::SsisChangeV1;
 use crate::json::plan::{
-    ClusterIdentityV1, PlanInputsV1, PlanInterruptionV1, PlanOutageV1, PlanSafetyGateV1, PlanV1,
-    PlanWarningV1, PowerShellEngineV1, SimulatedPlanStepV1,
+    ClusterIdentityV1, PlanInputsV1, PlanInterruptionV1, PlanOutageV1, PlanSafetyGateV1, PlanTraitsV1,
+    PlanV1, PlanWarningV1, PowerShellEngineV1, SimulatedPlanStepV1,
 };
 use crate::plan::planner::rehearsal::conditions::roles_owned_by;
 use crate::plan::planner::step::{Lifecycle, SettingChange, owning_object};
@@ -95,6 +95,7 @@ impl PlanV1 {
             version: env!("CARGO_PKG_VERSION"),
             hash: String::new(),
             answer_hash: String::new(),
+            may_lack_record: false,
             title: ssis.map_or_else(|| plan_title(plan, &origin), SsisChangeV1::title),
             lineage: ClusterIdentityV1 { cluster: cluster(Key::ClusterName), id: cluster(Key::ClusterId) },
             engine: PowerShellEngineV1 { name: "windows-powershell", at_least: "4.0" },
@@ -145,7 +146,7 @@ impl PlanV1 {
             steps,
             proofs: facts::postconditions(plan, &origin),
             scenarios: gate.scenarios.clone(),
-            origin,
+            origin: PlanInputsV1 { traits: PlanTraitsV1::of(plan, &origin), ..origin },
         }
     }
 

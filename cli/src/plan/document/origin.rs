@@ -1,7 +1,7 @@
 //! The estates and options that are embedded in a plan file. The commands `apply` and `gate` rebuild the plan
 //! from them, so that they need not trust the rest of the file.
 
-use callboard_validator::change::{ClusterDescription, ESTATE_FILE, PlanRules, Refusal};
+use callboard_validator::change::{ClusterDescription, ESTATE_FILE, Refusal};
 use callboard_validator::check;
 use callboard_validator::document::secrets;
 use callboard_validator::files::MemoryFiles;
@@ -9,8 +9,7 @@ use callboard_validator::import::is_from_answers;
 use callboard_validator::source::text::{Encoding, decode, encode};
 
 use crate::json::plan::decisions::DecisionsV1;
-use crate::json::plan::{EmbeddedEstateV1, PlanInputsV1};
-use crate::plan::planner::series::GroupOrder;
+use crate::json::plan::{EmbeddedEstateV1, PlanInputsV1, PlanTraitsV1};
 use crate::plan::planner::{self, Plan, PlanGoal};
 
 const UTF_16_MARKER: &str = "\u{feff}";
@@ -50,7 +49,7 @@ impl EmbeddedEstateV1 {
         MemoryFiles(self.0.iter().map(|(name, text)| (name.clone(), bytes(text))).collect())
     }
 
-    fn to_cluster_description(&self) -> Result<ClusterDescription, Refusal> {
+    pub(crate) fn to_cluster_description(&self) -> Result<ClusterDescription, Refusal> {
         let files = self.to_memory_files();
         check::estate(&files, ESTATE_FILE)
             .estate
@@ -79,20 +78,9 @@ impl PlanInputsV1 {
             overridden: None,
             unchecked: false,
             problems: None,
-            sets_modes_by_node: true,
-            orders_groups_by_work: GroupOrder::for_new_plan(current) == GroupOrder::ByWork,
-            has_defaults_of_2022: false,
             dr_test: None,
             scenarios: Vec::new(),
-            keeps_unread: false,
-            copies_packages: false,
-            copies_from_all_nodes: false,
-            renews_checkpoints: false,
-            accounts_for_edits: false,
-            accounts_for_stores: true,
-            checks_each_step: true,
-            fails_stopped_primaries: true,
-            makes_repairs: false,
+            traits: PlanTraitsV1::default(),
             ssis: None,
             decisions: DecisionsV1::default(),
         }
@@ -104,12 +92,6 @@ impl PlanInputsV1 {
             desired: Some(EmbeddedEstateV1::from_cluster_description(
                 &desired.without_unneeded_secrets(current),
             )),
-            sets_modes_by_node: false,
-            has_defaults_of_2022: true,
-            keeps_unread: true,
-            copies_packages: desired.has_ssis(),
-            copies_from_all_nodes: desired.has_ssis(),
-            renews_checkpoints: desired.has_ssis(),
             ..PlanInputsV1::for_patch_night(&current.without_unneeded_secrets(desired))
         }
     }
@@ -119,38 +101,22 @@ impl PlanInputsV1 {
         self.desired.is_some() && self.problems.is_none() && self.ssis.is_none()
     }
 
-    /// Says how to derive the desired estate again; `None` unless callboard has derived it.
-    pub(crate) fn advise_fresh_plan(&self) -> Option<String> {
-        let change = self.problems.as_ref().map(|_| "fix").or(self.ssis.as_ref().map(|_| "ssis"))?;
-        Some(format!("make a new plan with `--change {change}`, from a fresh export"))
-    }
-
-    pub(crate) fn desires_ssis(&self) -> bool {
-        self.desired
-            .as_ref()
-            .is_some_and(|estate| estate.to_cluster_description().is_ok_and(|one| one.has_ssis()))
-    }
-
     /// Builds and simulates the change plan again from the estates that are embedded in the plan file.
     pub(crate) fn rebuild_plan(&self) -> Result<Plan, Refusal> {
         let goal = match (&self.desired, &self.dr_test) {
             (None, Some(test)) => PlanGoal::TestDr { to: test.to.clone(), roles: test.roles.clone() },
             (Some(desired), _) => PlanGoal::ReachDesiredEstate {
-                desired: self.describe(desired)?,
+                desired: desired.to_cluster_description()?,
                 renames: self.renames.clone(),
                 is_edited: self.is_edited(),
                 is_fix: self.problems.is_some(),
-                makes_repairs: self.makes_repairs,
-                copies_packages: self.copies_packages,
             },
             (None, None) => PlanGoal::PatchNodes {
                 can_be_removed: self.update.is_some(),
-                sets_modes_by_node: self.sets_modes_by_node,
                 needs_replicas: !self.unchecked,
             },
         };
-        let order = if self.orders_groups_by_work { GroupOrder::ByWork } else { GroupOrder::OneByOne };
-        planner::build_plan(self.describe(&self.current)?, &goal, order)
+        planner::build_plan(self.current.to_cluster_description()?, &goal)
     }
 
     /// Whether one of the embedded files has a value that may hold a password.
@@ -159,23 +125,5 @@ impl PlanInputsV1 {
         let all = [&self.current].into_iter().chain(&self.desired).chain(scenarios);
         let mut files = all.flat_map(|one| one.to_memory_files().0.into_values());
         files.any(|bytes| decode(bytes).is_ok_and(|file| secrets::mask(&file.text) != file.text))
-    }
-
-    fn describe(&self, estate: &EmbeddedEstateV1) -> Result<ClusterDescription, Refusal> {
-        Ok(estate.to_cluster_description()?.with_rules(self.rules()))
-    }
-
-    fn rules(&self) -> PlanRules {
-        // A patch and a DR test compare no settings, so they have never stored the first two flags.
-        PlanRules {
-            has_defaults_of_2022: self.has_defaults_of_2022 || self.desired.is_none(),
-            keeps_unread: self.keeps_unread || self.desired.is_none(),
-            copies_from_all_nodes: self.copies_from_all_nodes,
-            renews_checkpoints: self.renews_checkpoints,
-            accounts_for_edits: self.accounts_for_edits,
-            accounts_for_stores: self.accounts_for_stores,
-            checks_each_step: self.checks_each_step,
-            fails_stopped_primaries: self.fails_stopped_primaries,
-        }
     }
 }

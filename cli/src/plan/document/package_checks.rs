@@ -7,7 +7,6 @@ use super::procedure;
 use crate::json::plan::{PowerShellArgument, PowerShellCall, ScriptConditionV1, SimulatedPlanStepV1};
 use crate::plan::commands::packages::call_with_folders;
 use crate::plan::planner::Plan;
-use crate::plan::planner::differences::packages::describe_sources;
 use crate::plan::planner::step::SettingChange;
 
 /// Returns the checks with which every run begins.
@@ -21,12 +20,7 @@ pub(super) fn at_start(plan: &Plan) -> Vec<ScriptConditionV1> {
         check.lines.task = Some(format!("Check that nothing blocks the copy to {}.", moved.to).into());
         Some(check)
     });
-
-    let omitted = plan.omitted_store_moves.iter().filter_map(|moved| {
-        let read = call_with_folders("Read-OmittedFolder", moved, plan)?;
-        Some(condition(format!("Copy from {}", describe_sources(moved)), "manual", read))
-    });
-    omitted.chain(obstacles).collect()
+    obstacles.collect()
 }
 
 /// Adds the checks that the packages are in their new folder before SSIS starts.

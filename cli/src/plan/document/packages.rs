@@ -61,7 +61,7 @@ pub(super) fn after_rollback(plan: &Plan) -> Vec<String> {
     restoration.into_iter().chain(resumption).map(str::to_owned).collect()
 }
 
-/// Asks to check each unread checkpoint with which a step starts SSIS, as in the stored plans of earlier versions.
+/// Asks to check each unread checkpoint with which a step starts SSIS.
 pub(crate) fn trusted_checkpoints(plan: &Plan) -> impl Iterator<Item = String> {
     let start = &plan.initial_cluster;
     let trusted = start.description().checkpoints().filter(|(resource, key, _)| {

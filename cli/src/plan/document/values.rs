@@ -39,8 +39,13 @@ pub(super) fn describe(change: &PlanChangeV1, setting: &Setting) -> Vec<SettingC
 
 fn looks_secret(change: &PlanChangeV1, setting: &Setting) -> bool {
     let Setting::RegistryValue { name, .. } = setting else { return false };
-    let texts = change.from.iter().chain(&change.to).chain([name]);
-    texts.map(|text| text.to_lowercase()).any(|text| SIGNS_OF_SECRETS.iter().any(|sign| text.contains(sign)))
+    change.from.iter().chain(&change.to).chain([name]).any(|text| has_sign_of_secret(text))
+}
+
+/// Whether the name or the content of a registry value suggests a password.
+pub(in crate::plan) fn has_sign_of_secret(text: &str) -> bool {
+    let text = text.to_lowercase();
+    SIGNS_OF_SECRETS.iter().any(|sign| text.contains(sign))
 }
 
 impl fmt::Display for SettingChangeV1 {

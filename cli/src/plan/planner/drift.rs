@@ -9,9 +9,7 @@ use callboard_sim::decisions::availability::AvailabilityGroupView;
 use callboard_sim::model::ids::ReplicaId;
 use callboard_sim::model::version::ssis_versions_of_service;
 use callboard_validator::change::ssis::stores::is_made_by_setup;
-use callboard_validator::change::{
-    ClusterDescription, Key, LiveCluster, PlanRules, Setting, SqlOption, Value, Witness,
-};
+use callboard_validator::change::{Key, LiveCluster, Setting, SqlOption, Value, Witness};
 use callboard_validator::words::names::same_name;
 
 use super::Plan;
@@ -33,21 +31,17 @@ pub(super) fn find_drift(
 ) -> Vec<SettingMismatch> {
     let planned: BTreeSet<String> = plan.changed_settings.iter().map(Setting::identity).collect();
     let changes = plan.steps.iter().flat_map(|step| &step.step.changes);
-    let initial = plan.initial_cluster.description();
     let sides = Sides {
         plan,
         planned_state,
         export,
         touched_roles: changes.filter_map(|change| change.role()).map(str::to_lowercase).collect(),
-        as_read: initial.clone().with_rules(PlanRules { keeps_unread: true, ..initial.rules() }),
     };
 
     union_of_settings(planned_state, export)
         .iter()
         .filter(|setting| !planned.contains(&setting.identity()) && sides.both_show(setting))
         .filter(|setting| sides.is_comparable(setting))
-        .filter(|setting| !planned_state.may_default_to(setting, &export.read(setting)))
-        .filter(|setting| !export.may_default_to(setting, &planned_state.read(setting)))
         .filter_map(|setting| find_setting_mismatch(planned_state, setting, export.read(setting)))
         .collect()
 }
@@ -59,8 +53,6 @@ struct Sides<'a> {
     export: &'a LiveCluster,
     /// The roles that some step changes, in lower case. Only their owner nodes are compared.
     touched_roles: BTreeSet<String>,
-    /// The plan's estate, in which unread files and registry values count as unknown.
-    as_read: ClusterDescription,
 }
 
 impl Sides<'_> {
@@ -81,7 +73,7 @@ impl Sides<'_> {
 
     /// Returns whether two different values would mean a change, and not just two ways of collecting the cluster.
     fn is_comparable(&self, setting: &Setting) -> bool {
-        let Sides { plan, planned_state, export, ref as_read, .. } = *self;
+        let Sides { plan, planned_state, export, .. } = *self;
         let (kind, name) = owning_object(setting);
 
         match setting {
@@ -93,7 +85,11 @@ impl Sides<'_> {
             {
                 false
             }
-            Setting::File(..) | Setting::RegistryValue { .. } if as_read.is_unseen(setting) => false,
+            Setting::File(..) | Setting::RegistryValue { .. }
+                if plan.initial_cluster.description().is_unseen(setting) =>
+            {
+                false
+            }
             // Only the rights that a step grants are known of a folder that the plan's estate does not have.
             Setting::Rights { volume, path, .. }
                 if plan.initial_cluster.read(&Setting::Folder(volume.clone(), path.clone()))
@@ -128,7 +124,7 @@ impl Sides<'_> {
 
     /// Continues [`Self::is_comparable`] for an object that existed before the plan and is on both sides.
     fn is_comparable_on_existing_object(&self, setting: &Setting) -> bool {
-        let Sides { plan, planned_state, export, ref as_read, .. } = *self;
+        let Sides { plan, planned_state, export, .. } = *self;
         let (_, name) = owning_object(setting);
 
         match setting {
@@ -179,7 +175,7 @@ impl Sides<'_> {
             // People do not type the services that come with Windows and SQL Server.
             Setting::StartType { service, .. } | Setting::ServiceAccount { service, .. }
                 if export.read(setting) == Value::None
-                    && as_read.is_collected()
+                    && plan.initial_cluster.description().is_collected()
                     && !export.description().is_collected() =>
             {
                 ssis_versions_of_service(service).next().is_some()

@@ -74,13 +74,9 @@ pub(crate) enum PlanGoal {
         /// Whether a user wrote the desired estate, and not callboard.
         is_edited: bool,
         is_fix: bool,
-        /// False for the stored fix plans of earlier versions.
-        makes_repairs: bool,
-        /// False for the stored plans in which a person copies the SSIS packages.
-        copies_packages: bool,
     },
     /// Update and restart each node. The update can be removed again only if `--update` names it.
-    PatchNodes { can_be_removed: bool, sets_modes_by_node: bool, needs_replicas: bool },
+    PatchNodes { can_be_removed: bool, needs_replicas: bool },
     /// Fail some roles over and back. The options are those of [`DrTest::choose`].
     TestDr { to: Option<String>, roles: Vec<String> },
 }
@@ -118,16 +114,14 @@ pub(crate) struct Plan {
     pub(crate) leftovers: Leftovers,
     /// The follow-up that deletes the files and folders that are left behind.
     pub(crate) cleanup: Option<String>,
-    /// Those of the follow-ups for which a new plan would have a step that copies packages.
-    pub(crate) missing_copies: Vec<String>,
     /// The package folders that SSIS gets in place of others.
     pub(crate) store_moves: Vec<StoreMove>,
-    /// The old package folders that a stored plan of an earlier version has overlooked.
-    pub(crate) omitted_store_moves: Vec<StoreMove>,
     pub(crate) safety_gate: SafetyGate,
     pub(crate) kind: PlanKind,
     /// Whether each change cures a fault, which somebody may cure by hand first.
     pub(crate) is_fix: bool,
+    /// Whether the plan has a desired estate with SSIS.
+    pub(crate) desires_ssis: bool,
 }
 
 impl Plan {
@@ -159,16 +153,17 @@ impl Plan {
 }
 
 /// Finds the steps that take the current estate to the goal, simulates them, and runs the safety checks.
-pub(crate) fn build_plan(
-    current: ClusterDescription,
-    goal: &PlanGoal,
-    group_order: GroupOrder,
-) -> Result<Plan, Refusal> {
-    let current = current.with_shortcuts(shortcuts::are_allowed());
+pub(crate) fn build_plan(current: ClusterDescription, goal: &PlanGoal) -> Result<Plan, Refusal> {
+    let is_edited = matches!(goal, PlanGoal::ReachDesiredEstate { is_edited: true, .. });
+    let is_fix = matches!(goal, PlanGoal::ReachDesiredEstate { is_fix: true, .. });
+    let desires_ssis = matches!(goal, PlanGoal::ReachDesiredEstate { desired, .. } if desired.has_ssis());
+    let group_order = GroupOrder::choose(&current);
+    let current = current.with_shortcuts(shortcuts::are_allowed()).with_user_edits(is_edited);
+
     let (start, differences) = match goal {
-        PlanGoal::ReachDesiredEstate { desired, renames, makes_repairs, copies_packages, .. } => {
+        PlanGoal::ReachDesiredEstate { desired, renames, .. } => {
             let new_servers = desired.new_servers(&current);
-            let desired = desired.clone().with_releases_stated_for(&current);
+            let desired = desired.clone().with_user_edits(is_edited).with_releases_stated_for(&current);
             let mut start = LiveCluster::new(current.with_setup_files_of(&desired), desired.clone())?;
             if series::allows_shortcuts(&start) {
                 start.defer_modes();
@@ -176,13 +171,13 @@ pub(crate) fn build_plan(
             let desired = LiveCluster::new(desired, ClusterDescription::default())?
                 .without_outdated_observations(&start)?;
             let mut differences = Differences::between(&start, &desired, renames)?;
-            if *makes_repairs {
+            if is_fix {
                 let repairs = differences.repairs();
                 differences.current.announce_repairs(&repairs);
             } else {
                 differences.leave_repairs_to_operator();
             }
-            if *copies_packages {
+            if desires_ssis {
                 differences.leave_copies_to_script();
                 differences.put_ssis_addresses_first();
             }
@@ -198,12 +193,10 @@ pub(crate) fn build_plan(
         }
     };
     let (kind, tasks) = match goal {
-        PlanGoal::ReachDesiredEstate { makes_repairs, .. } => {
-            (PlanKind::Change, tasks::tasks_in_phases(&differences, order::complete_steps, *makes_repairs)?)
+        PlanGoal::ReachDesiredEstate { .. } => {
+            (PlanKind::Change, tasks::tasks_in_phases(&differences, order::complete_steps, is_fix)?)
         }
-        PlanGoal::PatchNodes { sets_modes_by_node, .. } => {
-            (PlanKind::Patch, tasks::rolling_patch_tasks(&start, *sets_modes_by_node, group_order))
-        }
+        PlanGoal::PatchNodes { .. } => (PlanKind::Patch, tasks::rolling_patch_tasks(&start, group_order)),
         PlanGoal::TestDr { to, roles } => {
             let test = DrTest::choose(&start, to.as_deref(), roles)?;
             let tasks = tasks::dr_test_tasks(&start, &test, group_order);
@@ -224,7 +217,6 @@ pub(crate) fn build_plan(
         safety_gate.require_replicas_of_moves();
     }
 
-    let is_edited = matches!(goal, PlanGoal::ReachDesiredEstate { is_edited: true, .. });
     let leftovers = if is_edited { Leftovers::find(&differences, &order) } else { Leftovers::default() };
     let mut manual_preparations = differences.manual_preparations.clone();
     if matches!(kind, PlanKind::Change) && order.blocked.is_none() {
@@ -250,16 +242,15 @@ pub(crate) fn build_plan(
         assessed_moves: rehearsal.moves,
         outages,
         overwritten_registry_edits: order.overwritten_edits,
-        missing_copies: differences.missing_copies(),
         cleanup: differences.cleanup(),
         leftovers,
         store_moves: differences.current.store_moves(&differences.desired),
-        omitted_store_moves: differences.current.omitted_store_moves(&differences.desired),
         manual_preparations,
         manual_follow_ups: differences.manual_follow_ups,
         safety_gate,
         kind,
-        is_fix: matches!(goal, PlanGoal::ReachDesiredEstate { is_fix: true, .. }),
+        is_fix,
+        desires_ssis,
     })
 }
 

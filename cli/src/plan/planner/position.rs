@@ -6,7 +6,6 @@
 
 use std::collections::BTreeSet;
 
-use callboard_validator::change::PlanRules;
 use callboard_validator::change::{Key, LiveCluster, Setting, Value};
 use callboard_validator::words::names::same_name;
 
@@ -51,8 +50,11 @@ pub(super) fn with_primaries_as_planned(plan: &Plan, export: &LiveCluster) -> Op
     if is_planned || !is_stopped {
         return None;
     }
-    let rules = PlanRules { fails_stopped_primaries: false, ..export.description().rules() };
-    LiveCluster::new(export.description().clone().with_rules(rules), export.addable_objects().clone()).ok()
+    LiveCluster::new(
+        export.description().clone().ignoring_stopped_primaries(),
+        export.addable_objects().clone(),
+    )
+    .ok()
 }
 
 /// Finds the closest point by the cluster settings alone, without the repairs and copies of a fix plan.
@@ -137,11 +139,6 @@ fn read_planned_setting(
             plan.final_cluster.read(setting)
         }
         Setting::Folder(..) | Setting::File(..) | Setting::Rights { .. } => export.read(setting),
-        _ if export.may_default_to(setting, &plan.initial_cluster.read(setting))
-            && plan.initial_cluster.may_default_to(setting, &export.read(setting)) =>
-        {
-            plan.initial_cluster.read(setting)
-        }
         _ if export.is_known(setting) => judge.as_planned(setting, export.read(setting)),
         _ => Value::Unknown,
     }

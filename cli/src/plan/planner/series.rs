@@ -16,15 +16,15 @@ const MIN_GROUPS_FOR_SHORTCUTS: usize = 6;
 /// The order in which a plan takes the availability groups.
 #[derive(Clone, Copy, PartialEq)]
 pub(crate) enum GroupOrder {
-    /// That of the model. Plans that were stored with it must keep it.
+    /// That of the model.
     OneByOne,
     /// Groups with the same work follow each other, and G2 comes before G10.
     ByWork,
 }
 
 impl GroupOrder {
-    /// Returns the order of a new plan. Two groups have nothing to gain from another.
-    pub(crate) fn for_new_plan(current: &ClusterDescription) -> GroupOrder {
+    /// Chooses the order for a cluster. Two groups have nothing to gain from another.
+    pub(crate) fn choose(current: &ClusterDescription) -> GroupOrder {
         let replicas = current.value("", Key::Replicas).as_array().into_iter().flatten();
         let groups = BTreeSet::from_iter(replicas.map(|table| table[Key::ReplicaGroup].as_str()));
         if groups.len() < MIN_FOLDED_GROUPS { GroupOrder::OneByOne } else { GroupOrder::ByWork }

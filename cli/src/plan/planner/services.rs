@@ -76,8 +76,8 @@ pub(super) fn is_sql_instance(resource: &Resource) -> bool {
     matches!(resource.kind, ResourceKind::SqlServer { .. })
 }
 
-/// Returns a SQL Server resource's instance name. For one that was not read, and in a plan of an earlier version, the
-/// script tries the name that Setup has put into that of the resource.
+/// Returns a SQL Server resource's instance name. For one that was not read, the script tries the name that
+/// Setup has put into that of the resource.
 pub(crate) fn sql_instance_name(cluster: &LiveCluster, resource: &str) -> Option<String> {
     if let Some(name) = cluster.instance_name(resource) {
         return Some(name.to_owned());

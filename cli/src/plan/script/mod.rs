@@ -290,8 +290,7 @@ fn plan_to_powershell(plan: &PlanV1, summary: &ChangeSummary<'_>) -> Vec<String>
     let is_dr_test = plan.origin.dr_test.is_some();
     lines.extend(is_dr_test.then(|| "    IsDrTest  = $true".to_owned()));
     if plan.origin.problems.is_some() {
-        // The script of an earlier version may have run such a plan, and did not record its own changes.
-        lines.push(format!("    IsFix     = $true; MayLackRecord = ${}", !plan.origin.makes_repairs));
+        lines.push(format!("    IsFix     = $true; MayLackRecord = ${}", plan.may_lack_record));
     }
     if !plan.may_be_up.is_empty() {
         lines.push(format!("    MayBeUp   = {}", list_literal(&plan.may_be_up)));

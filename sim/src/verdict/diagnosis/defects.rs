@@ -277,7 +277,7 @@ pub fn cannot_commit(estate: &Estate, resource: ResourceId) -> bool {
         && World::new(&Scenario::without_script(estate.clone())).cannot_commit(estate, resource)
 }
 
-/// The model of an older plan lets a stopped primary run, to keep its steps. That must not hide the outage.
+/// Reverses [`Estate::ignore_stopped_primaries`], which must not hide the outage. `None` if nothing changes.
 fn with_stopped_primaries(estate: &Estate) -> Option<Estate> {
     let mut today = None;
     for (position, group) in estate.availability_groups.iter().enumerate() {

@@ -86,9 +86,7 @@ impl DirectoryDifferences {
         let retired = Vec::from_iter(
             current.account_names().filter(|name| is_complete && !desired.lists_account(name)),
         );
-        if current.rules().checks_each_step {
-            retired.iter().for_each(|account| comparison.retire_account(account));
-        }
+        retired.iter().for_each(|account| comparison.retire_account(account));
 
         // An account exists before another one names it.
         let mut tasks = comparison.tasks;

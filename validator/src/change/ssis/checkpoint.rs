@@ -45,10 +45,7 @@ impl LiveCluster {
             .ok()
             .and_then(|id| effective_config(desired.estate(), desired.simulation.world(), id));
 
-        self.description.rules.renews_checkpoints
-            && !is_current
-            && names_shared_file
-            && loaded.is_some_and(|one| !one.is_wrong())
+        !is_current && names_shared_file && loaded.is_some_and(|one| !one.is_wrong())
     }
 
     fn checkpoint_of_offline_ssis(&self, resource: &str, key: &str) -> Option<&CheckpointDescription> {

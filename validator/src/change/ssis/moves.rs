@@ -10,31 +10,9 @@ use crate::words::names::same_name;
 impl LiveCluster {
     /// Pairs each folder that SSIS no longer serves in `desired` with those that take its place.
     pub fn store_moves(&self, desired: &LiveCluster) -> Vec<StoreMove> {
-        if self.description.rules.copies_from_all_nodes {
-            let mut moves = self.store_moves_of_all_nodes(desired);
-            if self.description.rules.accounts_for_stores {
-                self.add_moves_of_listed_folders(desired, &mut moves);
-            }
-            return moves;
-        }
-
-        let folders = FolderChange { old: self.served_folders(), new: desired.served_folders() };
-        let mut moves = Vec::new();
-        for old in &folders.old {
-            folders.successors(old, &old.name).for_each(|to| add_source(&mut moves, &old.folder, to));
-        }
+        let mut moves = self.moves_of_served_folders(desired);
+        self.add_moves_of_listed_folders(desired, &mut moves);
         moves
-    }
-
-    /// Returns the folders that a new plan would copy, and a stored plan of an earlier version does not.
-    pub fn omitted_store_moves(&self, desired: &LiveCluster) -> Vec<StoreMove> {
-        let planned = self.store_moves(desired);
-        let mut omitted = self.store_moves_of_all_nodes(desired);
-        for StoreMove { from, to, .. } in &mut omitted {
-            from.retain(|source| !planned.iter().any(|one| one.to == *to && one.from.contains(source)));
-        }
-        omitted.retain(|moved| !moved.from.is_empty());
-        omitted
     }
 
     /// Adds the folders of the files that no service has loaded, such as the shared file of an SSIS that started at boot.
@@ -56,7 +34,7 @@ impl LiveCluster {
         }
     }
 
-    fn store_moves_of_all_nodes(&self, desired: &LiveCluster) -> Vec<StoreMove> {
+    fn moves_of_served_folders(&self, desired: &LiveCluster) -> Vec<StoreMove> {
         let mut folders = FolderChange { old: self.served_folders(), new: desired.served_folders() };
         let mut moves = Vec::new();
         for old in &folders.old {

@@ -23,10 +23,6 @@ impl ClusterDescription {
 
     /// Adds the assumed files that `other` lists, so that a plan edits them and its rollback restores them.
     pub fn with_setup_files_of(mut self, other: &ClusterDescription) -> ClusterDescription {
-        if !self.rules.accounts_for_stores {
-            return self;
-        }
-
         for node in self.names(Kind::Node) {
             let volume = Volume::Local(node.clone());
             for path in self.assumed_setup_files(&node).iter().filter(|path| other.lists_file(&volume, path))

@@ -125,8 +125,7 @@ impl LiveCluster {
 
     /// Whether a service is an SSIS whose folders a plan must consider.
     fn is_ssis_in_use(&self, service: ServiceId) -> bool {
-        let is_idle = self.estate().services[service].is_idle && self.description.rules.accounts_for_stores;
-        self.estate().is_ssis(service) && !is_idle
+        self.estate().is_ssis(service) && !self.estate().services[service].is_idle
     }
 
     /// Iterates over the folders of the clustered services on their owner nodes, and of the others on every node.
@@ -179,7 +178,7 @@ impl LiveCluster {
     fn meant_service(&self, resource: ResourceId, node: NodeId) -> Option<ServiceId> {
         let estate = self.estate();
         let is_misnamed = estate.cluster.nodes.ids().all(|any| estate.service_of(resource, any).is_none());
-        if is_misnamed && self.description.rules.renews_checkpoints {
+        if is_misnamed {
             return estate
                 .services
                 .ids()

@@ -118,7 +118,7 @@ impl Survey {
 
         let names_default =
             name.port.is_none() && name.instance.is_some_and(|own| same_name(own, DEFAULT_INSTANCE));
-        if names_default && mistake.is_none() && !self.is_of_earlier_plan {
+        if names_default && mistake.is_none() {
             mistake = clustered.map(NameMistake::PartOf);
             msdb = ByNode::Same(Msdb::Absent(Absence::NamedDefault));
         }
@@ -174,7 +174,8 @@ impl Survey {
 
     /// Checks the instance name or the port. A client that is given a port ignores the instance name.
     fn msdb_of_clustered_instance(&self, sql: usize, name: ServerName<'_>) -> Msdb {
-        let has_right_name = self.may_have_instance_name(sql, name.instance_or_default());
+        let has_right_name =
+            self.instance_name(sql).is_none_or(|own| same_name(own, name.instance_or_default()));
 
         match (name.port, self.document.resource[sql].value.tcp_port.value()) {
             (Some(written), Some(&port)) if written != port => Msdb::Absent(Absence::Port { sql, port }),

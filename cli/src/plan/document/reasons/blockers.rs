@@ -212,7 +212,7 @@ fn describe_overridable_blocker(
                     "commits nothing, because its required secondaries have an older version",
                 ),
                 ProblemAfterMove::WrongConfiguration => {
-                    (super::edits::WRONG_CONFIGURATION, "is Online with a wrong configuration")
+                    ("wrong-configuration", "is Online with a wrong configuration")
                 }
             };
             plan_wide_safety_problem(
@@ -223,7 +223,7 @@ fn describe_overridable_blocker(
         }
         OverridableBlocker::WrongConfiguration { step, resource, node } => safety_problem_at_step(
             *step,
-            super::edits::WRONG_CONFIGURATION,
+            "wrong-configuration",
             &[resource, node],
             format!("In step {step}, {resource} comes online on {node} with a wrong configuration."),
         ),

@@ -5,35 +5,25 @@ use crate::json::plan::SafetyCheckProblemV1;
 use crate::plan::planner::gate::edits::{EditBlocker, EditWarning};
 use crate::text::phrases::name_few;
 
-const ACCOUNT_REMOVED: &str = "account-removed";
-const UNNEEDED_COPIES: &str = "unneeded-copies";
-const FAULTY_STEP: &str = "faulty-step";
-pub(super) const WRONG_CONFIGURATION: &str = "wrong-configuration";
 const STORE_LOST: &str = "package-store-lost";
 
 impl SafetyCheckProblemV1 {
-    /// Returns whether earlier versions planned this harm, and did not report it.
-    pub(crate) fn is_about_edit(&self) -> bool {
-        [ACCOUNT_REMOVED, UNNEEDED_COPIES, FAULTY_STEP, STORE_LOST, WRONG_CONFIGURATION].contains(&self.kind)
-    }
-
     pub(crate) fn is_about_lost_store(&self) -> bool {
         self.kind == STORE_LOST
     }
-}
 
-fn describe_lost_store(store: &String) -> SafetyCheckProblemV1 {
-    problem(
-        STORE_LOST,
-        &[store],
-        format!("Afterwards SSIS no longer serves {store}, and no step copies its packages."),
-    )
+    pub(crate) fn of_lost_store(store: &String) -> SafetyCheckProblemV1 {
+        problem(
+            STORE_LOST,
+            &[store],
+            format!("Afterwards SSIS no longer serves {store}, and no step copies its packages."),
+        )
+    }
 }
 
 pub(super) fn describe_blocker(blocker: &EditBlocker) -> SafetyCheckProblemV1 {
     let list = |names: &[String]| name_few(names.to_vec(), "and");
     match blocker {
-        EditBlocker::StoreLost(store) => describe_lost_store(store),
         EditBlocker::AccountStillUsed { account, users } => problem(
             "account-in-use",
             &[account],
@@ -43,18 +33,11 @@ pub(super) fn describe_blocker(blocker: &EditBlocker) -> SafetyCheckProblemV1 {
             ),
         ),
         EditBlocker::AccountRemoved { account, users } => problem(
-            ACCOUNT_REMOVED,
+            "account-removed",
             &[account],
             format!(
                 "The step in Active Directory deletes the account {account} while it is used by {}. Keep that account until the end.",
                 list(users)
-            ),
-        ),
-        EditBlocker::UnneededCopies(group) => problem(
-            UNNEEDED_COPIES,
-            &[group],
-            format!(
-                "The plan copies logins or jobs of a leaving replica to the others, although {group} does not need them."
             ),
         ),
         EditBlocker::LastCopyLeaves { replica, objects } => problem(
@@ -70,7 +53,7 @@ pub(super) fn describe_blocker(blocker: &EditBlocker) -> SafetyCheckProblemV1 {
 
 pub(super) fn describe_warning(warning: &EditWarning) -> SafetyCheckProblemV1 {
     let (object, text) = match warning {
-        EditWarning::StoreLost(store) => return describe_lost_store(store),
+        EditWarning::StoreLost(store) => return SafetyCheckProblemV1::of_lost_store(store),
         EditWarning::ProtectedServiceAccount { account, users } => (
             account,
             format!(
@@ -103,12 +86,6 @@ pub(super) fn describe_warning(warning: &EditWarning) -> SafetyCheckProblemV1 {
                 "The step for data movement to {replica} does not make this change: RESUME and SUSPEND neither join nor remove a database, and repair no endpoint."
             ),
         ),
-        EditWarning::PathsBeforeLetter(sql) => (
-            sql,
-            format!(
-                "{sql} gets its new file paths before their drive letter exists, which fails. Plan again."
-            ),
-        ),
     };
-    problem(FAULTY_STEP, &[object], text)
+    problem("faulty-step", &[object], text)
 }

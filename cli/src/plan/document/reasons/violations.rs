@@ -5,19 +5,6 @@ use crate::json::plan::SafetyCheckProblemV1;
 use crate::plan::planner::rehearsal::violations::{CopyOrigin, Violation, ViolationKind, WritableCopy};
 use crate::text::phrases::{name_few, singular_or_plural};
 
-const AUTOMATIC_UPGRADE: &str = "automatic-upgrade";
-const MISPLACED_SPNS: &str = "misplaced-spns";
-const DATABASE_ELSEWHERE: &str = "database-elsewhere";
-const OLDER_SECONDARY: &str = "older-secondary";
-const LAST_WRITABLE_COPY: &str = "last-writable-copy";
-
-impl SafetyCheckProblemV1 {
-    pub(crate) fn is_violation(&self) -> bool {
-        [AUTOMATIC_UPGRADE, MISPLACED_SPNS, DATABASE_ELSEWHERE, OLDER_SECONDARY, LAST_WRITABLE_COPY]
-            .contains(&self.kind)
-    }
-}
-
 pub(super) fn describe(Violation { step, kind }: &Violation) -> SafetyCheckProblemV1 {
     match kind {
         ViolationKind::AutomaticUpgrade { group, replica, release } => {
@@ -26,7 +13,7 @@ pub(super) fn describe(Violation { step, kind }: &Violation) -> SafetyCheckProbl
                  Server {release} for good. First make the change with manual failover for {replica}, and leave \
                  automatic failover for a second plan."
             );
-            problem(*step, AUTOMATIC_UPGRADE, &[group, replica], text)
+            problem(*step, "automatic-upgrade", &[group, replica], text)
         }
         ViolationKind::MisplacedSpns { host, holder, account } => {
             let text = format!(
@@ -34,7 +21,7 @@ pub(super) fn describe(Violation { step, kind }: &Violation) -> SafetyCheckProbl
                  fail until they move. First change the account and its SPNs on today's servers, and leave the rest \
                  for a second plan."
             );
-            problem(*step, MISPLACED_SPNS, &[host], text)
+            problem(*step, "misplaced-spns", &[host], text)
         }
         ViolationKind::DatabaseElsewhere { group, server, copy, is_restoring } => {
             let WritableCopy { database, server: holder, origin } = copy;
@@ -59,14 +46,14 @@ pub(super) fn describe(Violation { step, kind }: &Violation) -> SafetyCheckProbl
             let text = format!(
                 "Step {step} adds {database} to {group} on {server}, but {database} is {state} only on {holder}. {advice}."
             );
-            problem(*step, DATABASE_ELSEWHERE, &[group, database], text)
+            problem(*step, "database-elsewhere", &[group, database], text)
         }
         ViolationKind::OlderSecondary { database, replica } => {
             let text = format!(
                 "Step {step} copies {database} to {replica}, whose version is then too old for it. Change the replicas \
                  first, and leave the upgrade for a second plan."
             );
-            problem(*step, OLDER_SECONDARY, &[database, replica], text)
+            problem(*step, "older-secondary", &[database, replica], text)
         }
         ViolationKind::LastCopyEvicted { server, databases, origin } => {
             let them = singular_or_plural(databases.len(), "it", "them");
@@ -86,7 +73,7 @@ pub(super) fn describe(Violation { step, kind }: &Violation) -> SafetyCheckProbl
             let names = name_few(databases.clone(), "and");
             let text =
                 format!("Step {step} evicts {server} with the last writable copy of {names}. {advice}.");
-            problem(*step, LAST_WRITABLE_COPY, &[server], text)
+            problem(*step, "last-writable-copy", &[server], text)
         }
     }
 }

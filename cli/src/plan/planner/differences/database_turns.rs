@@ -27,7 +27,7 @@ pub(crate) struct DatabaseTurns(BTreeMap<[String; 2], Turn>);
 impl DatabaseTurns {
     pub(super) fn choose(differences: &Differences) -> DatabaseTurns {
         let mut turns = BTreeMap::new();
-        for group in differences.groups.changes.iter().filter(|_| differences.checks_each_step()) {
+        for group in &differences.groups.changes {
             for operation in &group.operations {
                 if let GroupOperation::AddDatabase(name) = operation {
                     turns.insert(

@@ -34,7 +34,7 @@ pub(crate) fn keeps_files_in_place([old, new]: [&ClusterDescription; 2], sql: &s
         gone.iter().any(|folder| locate(old, sql, folder).is_some_and(|(own, _)| own == disk))
     };
 
-    old.accounts_for_edits() && are_known && stays && !FOLDER_KEYS.iter().any(loses_folder)
+    old.has_user_edits() && are_known && stays && !FOLDER_KEYS.iter().any(loses_folder)
 }
 
 /// Returns whether the estates show that the system folders of an instance keep their paths.

@@ -222,7 +222,7 @@ impl Differences {
             .extend(replicas::unplanned_replica_changes(&current, &differences.desired));
         let postponed = server_objects::postponed_cdc_jobs(&current, &differences.desired);
         differences.manual_follow_ups.extend(postponed);
-        if current.description().accounts_for_edits() {
+        if current.description().has_user_edits() {
             differences
                 .manual_preparations
                 .extend(server_objects::describe_leaving_objects(&current, &differences.desired));
@@ -253,11 +253,6 @@ impl Differences {
         }
     }
 
-    /// Returns false for a stored plan in which each kind of task has a fixed place.
-    pub(super) fn checks_each_step(&self) -> bool {
-        self.current.description().rules().checks_each_step
-    }
-
     /// Others may use an old account without the estate showing it, so no step deletes one.
     fn compare_directories(&mut self) {
         self.directory =
@@ -272,7 +267,7 @@ impl Differences {
 
     /// Returns whether a key gets no manual step: the directory has tasks of its own, and a misplaced key means nothing.
     fn has_no_manual_step(&self, key: Key, name: &str) -> bool {
-        self.current.description().accounts_for_edits()
+        self.current.description().has_user_edits()
             && (key == Key::Directory
                 || key.is_misplaced_on(ResourceType::named(self.desired.description().type_of(name))))
     }
@@ -426,7 +421,7 @@ impl Differences {
             [Key::ResourceState, Key::ResourcePersistentState].map(stated)
         });
         let is_down = today[0].as_str().is_some_and(|state| !same_name(state, "Online"));
-        self.checks_each_step() && is_down && today == desired
+        is_down && today == desired
     }
 
     /// Returns whether a running service only gets the startup type Manual. The desired cluster has just booted, so it
@@ -434,7 +429,7 @@ impl Differences {
     fn keeps_running(&self, node: &str, service: &str) -> bool {
         let (node, service) = (node.to_owned(), service.to_owned());
         let start_type = Setting::StartType { node: node.clone(), service: service.clone() };
-        self.current.description().accounts_for_edits()
+        self.current.description().has_user_edits()
             && self.service_class(&service) == WindowsServiceKind::NotSimulated
             && self.desired.read(&start_type).is_equivalent_to(&Value::Text("Manual".to_owned()))
             && self.current.read(&Setting::Service { node, service }) == Value::RUNNING

@@ -59,11 +59,6 @@ pub(in crate::plan::planner) fn describe_rescue(lost: &ListedStore, end: &LiveCl
 }
 
 impl Differences {
-    /// Whether the plan copies packages whenever their store moves. Those of earlier versions keep their steps.
-    pub(in crate::plan::planner) fn copies_stores(&self) -> bool {
-        self.current.description().rules().keeps_unread
-    }
-
     /// A folder on a file share stays with a person, because a remote session cannot open it (double hop).
     pub(in crate::plan::planner) fn leave_copies_to_script(&mut self) {
         for moved in &mut self.store_moves {
@@ -93,27 +88,9 @@ impl Differences {
         }
     }
 
-    /// Returns a sentence for each copy that a stored plan has no step for.
-    pub(in crate::plan::planner) fn missing_copies(&self) -> Vec<String> {
-        let missing = self.store_moves.iter().filter(|_| !self.copies_stores());
-        let omitted = self.current.omitted_store_moves(&self.desired);
-        missing
-            .chain(&omitted)
-            .map(|moved| {
-                format!(
-                    "Copy the packages from {} to {} as soon as that folder exists: no step does.",
-                    describe_sources(moved),
-                    moved.to
-                )
-            })
-            .collect()
-    }
-
     pub(super) fn is_copied_from(&self, volume: &Volume, path: &str) -> bool {
         let is_moved = self.package_copies.iter().any(|copy| copy.disk == volume.name() && copy.from == path);
-        self.copies_stores()
-            && (is_moved
-                || self.store_moves.iter().flat_map(|moved| &moved.from).any(|from| from.is_at(volume, path)))
+        is_moved || self.store_moves.iter().flat_map(|moved| &moved.from).any(|from| from.is_at(volume, path))
     }
 
     pub(super) fn is_copied_to(&self, volume: &Volume, path: &str) -> bool {
@@ -126,7 +103,6 @@ impl Differences {
             from.retain(|source| !self.move_with_disk(source, &to));
             self.store_moves.extend((!from.is_empty()).then_some(StoreMove { from, to, is_scripted }));
         }
-        self.manual_follow_ups.extend(self.missing_copies());
         for (store, heir) in self.replaced_msdbs() {
             self.manual_preparations.push(describe_manual_copy(&store, &heir));
         }
@@ -157,11 +133,10 @@ impl Differences {
             return lost;
         }
 
-        let omitted = self.current.omitted_store_moves(&self.desired);
         let msdbs = self.replaced_msdbs();
         lost.retain(|store| match store.folder() {
             Some(folder) => {
-                !self.store_moves.iter().chain(&omitted).any(|moved| moved.from.contains(folder))
+                !self.store_moves.iter().any(|moved| moved.from.contains(folder))
                     && !self.arrives_with_disk(folder, end)
                     && !self
                         .package_copies
@@ -187,7 +162,7 @@ impl Differences {
     fn moves_all_files_of(&self, disk: &str) -> bool {
         let stays_clustered =
             [&self.current, &self.desired].iter().all(|cluster| !cluster.estate().intended.is_empty());
-        self.copies_stores() && stays_clustered && self.is_disk_retired(disk)
+        stays_clustered && self.is_disk_retired(disk)
     }
 
     /// Leaves a folder to the step that moves all files off its disk, and returns whether there is such a step.

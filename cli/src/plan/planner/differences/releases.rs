@@ -117,8 +117,7 @@ impl Differences {
             self.current.estate().resources.iter().filter(|resource| is_sql_instance(resource));
         let stays = instances.any(|instance| self.exists_in_both(Kind::Resource, &instance.name));
         let is_replaced = new.iter().filter_map(Software::node).all(|node| self.current.node(node).is_err());
-        (self.checks_each_step() && stays && is_replaced && to > from)
-            .then_some(ReleaseObstacle::ClusteredInstance { from, to })
+        (stays && is_replaced && to > from).then_some(ReleaseObstacle::ClusteredInstance { from, to })
     }
 
     /// Drops the properties that differ only because the new release of Windows has other defaults.

@@ -42,7 +42,7 @@ pub(in crate::plan::planner) fn closed_gaps(
         let wanted =
             remaining.iter().map(|(_, one)| one).find(|one| one.kind == gap.kind && one.name == gap.name);
         let is_dropped =
-            desired.description().accounts_for_edits() && leaves_with_its_replica(group, &gap, desired);
+            desired.description().has_user_edits() && leaves_with_its_replica(group, &gap, desired);
         let is_closed =
             is_stated && !is_dropped && wanted.is_none_or(|one| one.difference == Difference::Disabled);
         is_closed.then_some(ClosedGap { gap, cost, stays_disabled: wanted.is_some() })
@@ -52,11 +52,7 @@ pub(in crate::plan::planner) fn closed_gaps(
 
 /// Returns whether a gap ends because the replicas that have the object leave. A new export would have no table for
 /// it either, so deleting the table asks for no copy.
-pub(in crate::plan::planner) fn leaves_with_its_replica(
-    group: AvailabilityGroupView<'_>,
-    gap: &Gap,
-    desired: &LiveCluster,
-) -> bool {
+fn leaves_with_its_replica(group: AvailabilityGroupView<'_>, gap: &Gap, desired: &LiveCluster) -> bool {
     let staying = Vec::from_iter(
         group.group.replicas.iter().filter(|id| matching_replica(group, **id, desired).is_some()),
     );

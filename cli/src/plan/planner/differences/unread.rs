@@ -11,7 +11,6 @@ impl Differences {
     pub(super) fn leaves_alone(&mut self, setting: &Setting) -> bool {
         let (old, new) = (self.current.description(), self.desired.description());
         match setting {
-            _ if !old.rules().keeps_unread => false,
             Setting::RegistryValue { .. } if old.is_unseen(setting) => {
                 let wanted = self.desired.read(setting);
                 self.manual_follow_ups.push(format!(
@@ -27,15 +26,14 @@ impl Differences {
                 let is_unused = !self.desired.estate().intended.is_empty();
                 let [was_listed, is_listed] =
                     [old, new].map(|side| matches!(side.file_or_folder_value(setting), Some(Value::File(_))));
-                let is_kept = !is_listed && (old.is_collected() || old.rules().accounts_for_stores);
 
                 // Between two typed estates, leaving the file out is an edit, which must not meet silence.
-                if is_kept && was_listed && !old.is_collected() && new.has(Kind::Node, node) {
+                if !is_listed && was_listed && !old.is_collected() && new.has(Kind::Node, node) {
                     self.manual_follow_ups.push(format!(
                         "The desired estate leaves out {path} on {node}. It belongs to Setup, so no step deletes it."
                     ));
                 }
-                is_kept || old.is_unseen(setting) && is_unused
+                !is_listed || old.is_unseen(setting) && is_unused
             }
             _ => false,
         }

@@ -1,5 +1,4 @@
-//! Checks that a plan takes nothing away that is in use, and that its manual steps can work. New plans avoid most of
-//! these faults, but a stored one keeps its steps.
+//! Checks that a plan takes nothing away that is in use, and that its manual steps can work.
 
 use callboard_sim::model::network::NetworkRole;
 use callboard_sim::model::server_object::Difference;
@@ -13,21 +12,15 @@ use super::SafetyGate;
 use super::reasons::{OverridableBlocker, PlanUncertainty, PlanWarning};
 use crate::plan::planner::differences::Differences;
 use crate::plan::planner::differences::replicas::is_more_than_suspended;
-use crate::plan::planner::differences::server_objects::leaves_with_its_replica;
 use crate::plan::planner::services::availability_groups;
 use crate::plan::planner::step::{PlanStep, SettingChange};
-use crate::plan::planner::tasks::disks::gets_new_letter;
 
 #[derive(PartialEq)]
 pub(crate) enum EditBlocker {
-    /// SSIS stops serving this store, and nothing copies its packages.
-    StoreLost(String),
     /// The desired estate deletes an account that is in use afterwards.
     AccountStillUsed { account: String, users: Vec<String> },
     /// A step deletes an account that is in use at that time.
     AccountRemoved { account: String, users: Vec<String> },
-    /// Steps copy what only a leaving replica of this group has, and the group does not need.
-    UnneededCopies(String),
     /// A replica leaves with the only copy of what its group needs.
     LastCopyLeaves { replica: String, objects: Vec<String> },
 }
@@ -51,8 +44,6 @@ pub(crate) enum EditWarning {
     LastSpnsRemoved(Vec<String>),
     /// A step resumes or suspends this replica, although the edit is about more than that.
     NotASuspension(String),
-    /// This instance gets paths on a drive letter that a later step assigns.
-    PathsBeforeLetter(String),
 }
 
 impl SafetyGate {
@@ -90,10 +81,6 @@ impl SafetyGate {
                 self.check_storage_adapter(adapter, &change.cluster_before);
             } else if let Setting::ReplicaTaskDone(task) = &change.setting {
                 self.check_replica_task(task, &change.cluster_before, differences);
-            } else if let Setting::SqlFilePathsUpdated(sql) = &change.setting {
-                if gets_new_letter(&change.cluster_before, &differences.desired, sql) {
-                    self.warn_of_edit(EditWarning::PathsBeforeLetter(sql.clone()));
-                }
             } else if change.setting.key() == Some(Key::Directory) {
                 self.check_whole_directory(change, end);
             }
@@ -137,7 +124,7 @@ impl SafetyGate {
         }
     }
 
-    /// Checks the single step for all of Active Directory that plans had before 0.2.6.
+    /// Checks the single step for all of Active Directory that a fix plan has.
     fn check_whole_directory(&mut self, change: &SettingChange, end: &LiveCluster) {
         let [before, after] = [&change.cluster_before, &change.cluster_after].map(LiveCluster::description);
         for account in before.account_names().filter(|name| !after.lists_account(name)) {
@@ -180,14 +167,6 @@ impl SafetyGate {
         let Differences { current, desired, .. } = differences;
 
         match operation {
-            ReplicaOperation::Supply(gap) => {
-                if current
-                    .availability_group(name)
-                    .is_some_and(|group| leaves_with_its_replica(group, gap, desired))
-                {
-                    self.block_edit(EditBlocker::UnneededCopies(name.clone()));
-                }
-            }
             ReplicaOperation::SetEstateKey { key: Key::SynchronizationState, .. } => {
                 if [current, desired].iter().any(|cluster| is_more_than_suspended(cluster, name, replica)) {
                     self.warn_of_edit(EditWarning::NotASuspension(replica.clone()));
@@ -195,13 +174,14 @@ impl SafetyGate {
             }
             ReplicaOperation::Remove(_) => {
                 let objects = last_copies(task, before, desired);
-                if !objects.is_empty() && current.description().accounts_for_edits() {
+                if !objects.is_empty() && current.description().has_user_edits() {
                     self.block_edit(EditBlocker::LastCopyLeaves { replica: replica.clone(), objects });
                 }
             }
             ReplicaOperation::SetEstateKey { .. }
             | ReplicaOperation::SetMode { .. }
             | ReplicaOperation::Synchronize(_)
+            | ReplicaOperation::Supply(_)
             | ReplicaOperation::Add(_) => {}
         }
     }

@@ -45,6 +45,8 @@ use crate::json::plan::PlanScenarioV1;
 /// is open if none of them blocks the plan.
 #[derive(Default)]
 pub(crate) struct SafetyGate {
+    /// The SSIS package stores that a person must copy before the first step.
+    pub(crate) stores_to_rescue: Vec<String>,
     /// The settings whose current value is missing from the estate. They block the plan, even with
     /// `--override`.
     pub(crate) settings_with_unknown_value: Vec<Setting>,
@@ -94,7 +96,7 @@ impl SafetyGate {
         gate.check_values_are_known(differences, steps);
         gate.check_takeovers(steps, &rehearsal.moves);
         gate.check_desired_estate(differences);
-        gate.check_violations(differences, &rehearsal.violations);
+        gate.check_violations(&rehearsal.violations);
         if let Some(blocker) = core_resources::refused_change(differences) {
             gate.hard_blockers.push(blocker);
         } else if let Some(blocked) = &order.blocked {

@@ -96,8 +96,7 @@ impl SafetyGate {
             server.contradicting_build.is_some()
                 || !server.is_stated && Some(server.release) < differences.desired.estate().sql_server
         });
-        let unclear = unclear.filter(|_| differences.checks_each_step()).cloned();
-        self.warnings.extend(unclear.map(ReleaseWarning::UnclearVersion).map(PlanWarning::Release));
+        self.warnings.extend(unclear.cloned().map(ReleaseWarning::UnclearVersion).map(PlanWarning::Release));
 
         for (step, one) in (1..).zip(steps) {
             for upgrade in one.database_upgrades() {

@@ -2,13 +2,12 @@
 
 use super::SafetyGate;
 use super::reasons::{OverridableBlocker, PlanWarning};
-use crate::plan::planner::differences::Differences;
 use crate::plan::planner::rehearsal::violations::{CopyOrigin, Violation, ViolationKind};
 
 impl SafetyGate {
-    pub(super) fn check_violations(&mut self, differences: &Differences, violations: &[Violation]) {
+    pub(super) fn check_violations(&mut self, violations: &[Violation]) {
         for violation in violations.iter().cloned() {
-            if blocks(&violation.kind, !differences.checks_each_step()) {
+            if blocks(&violation.kind) {
                 self.overridable_blockers.push(OverridableBlocker::Violation(violation));
             } else {
                 self.warnings.push(PlanWarning::Violation(violation));
@@ -17,20 +16,19 @@ impl SafetyGate {
     }
 }
 
-/// A plan that was approved without these checks is stopped only by what cannot be reversed.
-fn blocks(kind: &ViolationKind, is_earlier_plan: bool) -> bool {
+fn blocks(kind: &ViolationKind) -> bool {
     match kind {
-        ViolationKind::AutomaticUpgrade { .. } => true,
-        ViolationKind::MisplacedSpns { .. } | ViolationKind::OlderSecondary { .. } => !is_earlier_plan,
+        ViolationKind::AutomaticUpgrade { .. }
+        | ViolationKind::MisplacedSpns { .. }
+        | ViolationKind::OlderSecondary { .. } => true,
         // What the export shows on another instance may only have the same name.
         ViolationKind::DatabaseElsewhere { copy, is_restoring, .. } => {
-            *is_restoring || !is_earlier_plan && copy.origin != CopyOrigin::Export
+            *is_restoring || copy.origin != CopyOrigin::Export
         }
         ViolationKind::LastCopyEvicted { origin, .. } => match origin {
             CopyOrigin::RemovedFromGroup | CopyOrigin::Assumed => true,
-            // The desired estate asks for this, and a new plan says so.
-            CopyOrigin::GroupDropped => is_earlier_plan,
-            CopyOrigin::Export => false,
+            // The desired estate asks for a dropped group, and the plan says so.
+            CopyOrigin::GroupDropped | CopyOrigin::Export => false,
         },
     }
 }

@@ -233,7 +233,7 @@ impl FailureSimulator<'_> {
     ) -> Result<BTreeMap<String, Millis>, Refusal> {
         let (from, wanted) = (cluster.clone(), step.cluster_before());
         step.changes.iter().rev().try_for_each(|change| change.undo(cluster))?;
-        if wanted.description().rules().checks_each_step && removes_older_replica(step.last_change()) {
+        if removes_older_replica(step.last_change()) {
             return Err(Refusal("its version cannot open the upgraded databases".to_owned()));
         }
         let can_differ = changed::settings(wanted, cluster);

@@ -142,7 +142,9 @@ pub(super) fn assess_patch_night(
     let ValidatedWhatIf { mut chain, report, .. } =
         what_if::read_and_validate(&start.description().files(), ESTATE_FILE, &[patch], None).ok()?;
     shortcuts::pass_to(&mut chain.scenario);
-    start.description().rules().apply_to(&mut chain.scenario.estate);
+    if start.description().ignores_stopped_primaries() {
+        chain.scenario.estate.ignore_stopped_primaries();
+    }
     let suspects = roles_with_unsimulated_problems(&chain.scenario.estate, &report.findings);
     let options = AssessmentOptions {
         roles_with_doubtful_failover: &suspects,

@@ -70,7 +70,7 @@ fn find_automatic_upgrades(differences: &Differences, steps: &[PlanStep]) -> Vec
     let mut releases = BTreeSet::new();
     for group in [&differences.current, &differences.desired].into_iter().flat_map(availability_groups) {
         known.extend(newer_automatic_partners(group).map(|id| name_partner(group, id)));
-        releases.extend(group.group.replicas.iter().map(|id| real_release(differences, group, *id)));
+        releases.extend(group.group.replicas.iter().map(|id| group.release(*id)));
     }
     if releases.len() < 2 {
         return Vec::new();
@@ -80,10 +80,9 @@ fn find_automatic_upgrades(differences: &Differences, steps: &[PlanStep]) -> Vec
     let reversible = (1..).zip(steps).take_while(|(_, step)| step.point_of_no_return.is_none());
     for (number, step) in reversible {
         for group in availability_groups(step.cluster_after()) {
-            let Some(current) = real_release(differences, group, group.primary()) else { continue };
+            let Some(current) = group.release(group.primary()) else { continue };
             for id in group.secondaries().filter(|id| group.is_automatic_failover_partner(*id)) {
-                let Some(release) = real_release(differences, group, id).filter(|release| *release > current)
-                else {
+                let Some(release) = group.release(id).filter(|release| *release > current) else {
                     continue;
                 };
                 if known.insert(name_partner(group, id)) {
@@ -101,19 +100,6 @@ fn find_automatic_upgrades(differences: &Differences, steps: &[PlanStep]) -> Vec
 
 fn name_partner(group: AvailabilityGroupView<'_>, id: ReplicaId) -> [String; 2] {
     [availability_group_name(group).to_owned(), group.estate.replicas[id].server_name.clone()]
-}
-
-/// Returns the release of a replica. The simulation of a stored plan ignores the builds of new servers.
-fn real_release(
-    differences: &Differences,
-    group: AvailabilityGroupView<'_>,
-    id: ReplicaId,
-) -> Option<SqlVersion> {
-    let new = differences
-        .new_servers
-        .iter()
-        .find(|server| same_name(&server.name, &group.estate.replicas[id].server_name));
-    new.map(|server| server.release).or(group.release(id))
 }
 
 fn find_older_secondary(differences: &Differences, step: &PlanStep) -> Option<ViolationKind> {

@@ -77,7 +77,7 @@ pub(crate) fn takes_over_drive_letter(differences: &Differences, new: &str, old:
 }
 
 /// Returns true if a disk that an instance uses exchanges its drive letter for one that the instance does not have yet.
-pub(crate) fn gets_new_letter(now: &LiveCluster, desired: &LiveCluster, sql: &str) -> bool {
+fn gets_new_letter(now: &LiveCluster, desired: &LiveCluster, sql: &str) -> bool {
     let disks = required_disks(now, sql);
     let known = Vec::from_iter(disks.iter().flat_map(|disk| now.description().mount_points(disk)));
     let mut lettered = disks.iter().filter(|disk| !now.description().mount_points(disk).is_empty());
@@ -280,7 +280,7 @@ impl DiskChanges {
 
         // A path must exist before a file gets it, and a letter changes only while the instance is offline.
         let Differences { current, desired, .. } = differences;
-        if current.description().accounts_for_edits() && gets_new_letter(current, desired, sql) {
+        if current.description().has_user_edits() && gets_new_letter(current, desired, sql) {
             return vec![
                 dependencies.provides_each(ResourceReadyToStop, &stopping),
                 paths

@@ -126,13 +126,11 @@ pub(super) fn availability_group_tasks(differences: &Differences) -> Vec<Task> {
     for group in kept() {
         let mut own = change_tasks(differences, group);
         // Commits stop if more synchronized secondaries are required than there are, so the number rises last.
-        let follows_restarts = differences.checks_each_step() && !restarts.is_empty();
-        let list = if follows_restarts { &mut last } else { &mut own };
+        let list = if restarts.is_empty() { &mut own } else { &mut last };
         list.extend(operation_tasks(group, requires_more));
 
         // Every group is seeded before the first one passes the point of no return.
-        if differences.checks_each_step()
-            && is_upgraded(differences, &group.name)
+        if is_upgraded(differences, &group.name)
             && let Some(at) = find_cutover(&own)
         {
             irreversible.extend(own.drain(at..));
@@ -145,13 +143,7 @@ pub(super) fn availability_group_tasks(differences: &Differences) -> Vec<Task> {
     tasks
         .extend(all.iter().filter(|group| group.is_new).flat_map(|group| creation_tasks(differences, group)));
     // The restarts and their failovers still have the votes of the nodes that leave.
-    for restart in restarts {
-        tasks.push(if differences.checks_each_step() {
-            restart.provides(NodesReadyForDrainOrEviction, "")
-        } else {
-            restart
-        });
-    }
+    tasks.extend(restarts.into_iter().map(|restart| restart.provides(NodesReadyForDrainOrEviction, "")));
     tasks.extend(last);
     let ports = all.iter().flat_map(|group| listeners::port_tasks(differences, group));
     order_sequentially("replicas", tasks).into_iter().chain(ports).collect()
@@ -191,7 +183,7 @@ fn requires_more(operation: &GroupOperation) -> bool {
 
 /// Builds the tasks that need today's primary, and those that the failovers and restarts of an upgrade rely on.
 pub(super) fn tasks_before_node_work(differences: &Differences) -> Vec<Task> {
-    if !differences.checks_each_step() || !differences.has_node_work() {
+    if !differences.has_node_work() {
         return Vec::new();
     }
 

@@ -111,8 +111,7 @@ fn must_precede_failover(
     let [old_account, new_account] = [&differences.current, &differences.desired]
         .map(|cluster| cluster.account_of_replica(cluster.availability_group(group)?.primary()));
 
-    differences.checks_each_step()
-        && old_account.zip(new_account).is_some_and(|(old, new)| !same_name(&old, &new))
+    old_account.zip(new_account).is_some_and(|(old, new)| !same_name(&old, &new))
         && (!same_name(&old.spec.name, &new.spec.name) || old.spec.port != new.spec.port)
         && differences.current.description().has_sql_spn(&old.spec.name)
         && old.spec.addresses.iter().all(|address| !has_room_for(new, address))

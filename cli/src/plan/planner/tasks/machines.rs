@@ -175,9 +175,7 @@ pub(super) fn service_tasks(differences: &Differences) -> Vec<Task> {
                 );
             }
             // A rollback can start a disabled service only after it has restored the startup type.
-            Some(to)
-                if stops && differences.current.description().accounts_for_edits() && is_disabled(&to) =>
-            {
+            Some(to) if stops && differences.current.description().has_user_edits() && is_disabled(&to) => {
                 tasks.push(
                     task(format!("Disable {name}"))
                         .with_write(start_type, to)
@@ -345,9 +343,7 @@ pub(super) fn file_and_folder_tasks(differences: &Differences) -> Vec<Task> {
 /// Orders a task before every start of SSIS with its new configuration.
 pub(super) fn before_ssis_starts(mut task: Task, differences: &Differences) -> Task {
     let estate = differences.desired.estate();
-    for (_, service) in
-        estate.services.pairs().filter(|(id, _)| differences.copies_stores() && estate.is_ssis(*id))
-    {
+    for (_, service) in estate.services.pairs().filter(|(id, _)| estate.is_ssis(*id)) {
         let one = NodeService { node: &estate.cluster.nodes[service.node].name, service: &service.name };
         task = task
             .provides(ServiceConfigured, &one.label())
@@ -358,7 +354,7 @@ pub(super) fn before_ssis_starts(mut task: Task, differences: &Differences) -> T
 
 pub(super) fn package_copy_tasks(differences: &Differences) -> Vec<Task> {
     let mut tasks = Vec::new();
-    for moved in differences.store_moves.iter().filter(|_| differences.copies_stores()) {
+    for moved in &differences.store_moves {
         let target = moved.to.volume.as_ref().map_or("", Volume::name);
         let disks = moved.from.iter().filter_map(|from| Some(from.volume.as_ref()?.name().to_owned()));
         let disks = Vec::from_iter(disks.filter(|disk| disk != target && differences.is_disk_retired(disk)));

@@ -21,7 +21,6 @@ mod resources;
 mod routing;
 mod server_objects;
 mod spns;
-mod stored_spns;
 mod subnets;
 
 use std::collections::BTreeMap;
@@ -88,8 +87,6 @@ pub(super) enum Milestone {
     FolderCreated,
     FolderEmptied,
     RegistryEdited,
-    /// Reached when a host name answers under its new service account.
-    AccountSwitched,
     /// A plan milestone that is reached when one task of a fixed sequence is done, so that the next one can
     /// start.
     TaskInSequenceDone,
@@ -208,11 +205,9 @@ fn build_tasks(differences: &Differences) -> Vec<Task> {
     tasks.retain(|task| !task.writes.is_empty() || task.title.is_empty());
 
     // Setup may restart a node, so it runs before anything is half done.
-    if differences.copies_stores() {
-        tasks.sort_by_key(|task| {
-            !task.provided.iter().any(|(milestone, _)| *milestone == Milestone::ServicesInstalled)
-        });
-    }
+    tasks.sort_by_key(|task| {
+        !task.provided.iter().any(|(milestone, _)| *milestone == Milestone::ServicesInstalled)
+    });
     tasks.sort_by_key(|task| {
         task.writes.last().is_some_and(|(setting, to, _)| differences.should_defer_change(setting, to))
     });

@@ -12,25 +12,21 @@ use crate::plan::planner::differences::replicas::availability_groups;
 use crate::plan::planner::series::GroupOrder;
 
 /// Builds the tasks that patch one node after the other.
-pub(crate) fn rolling_patch_tasks(
-    cluster: &LiveCluster,
-    sets_modes_by_node: bool,
-    order: GroupOrder,
-) -> Vec<Task> {
+pub(crate) fn rolling_patch_tasks(cluster: &LiveCluster, order: GroupOrder) -> Vec<Task> {
     let estate = cluster.estate();
     let mut steps = rolling_upgrade(estate, cluster.simulation().world(), &[]);
-    if sets_modes_by_node {
-        let place = |step: &UpgradeStep| match *step {
-            UpgradeStep::SetReplicaMode(replica, ModeChange::Failover(_)) => Some((
-                estate.replicas[replica].availability_group,
-                estate.replica_nodes(replica).iter().next(),
-            )),
-            _ => None,
-        };
-        for run in steps.chunk_by_mut(|a, b| place(a).is_some() && place(b).is_some()) {
-            run.sort_by_key(place);
+
+    // The failover modes of a group are set in the order of the nodes.
+    let place = |step: &UpgradeStep| match *step {
+        UpgradeStep::SetReplicaMode(replica, ModeChange::Failover(_)) => {
+            Some((estate.replicas[replica].availability_group, estate.replica_nodes(replica).iter().next()))
         }
+        _ => None,
+    };
+    for run in steps.chunk_by_mut(|a, b| place(a).is_some() && place(b).is_some()) {
+        run.sort_by_key(place);
     }
+
     order_sequentially("patch", order.arrange(cluster, rolling_upgrade_tasks(cluster, steps)))
 }
 

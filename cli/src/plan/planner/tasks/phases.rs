@@ -154,10 +154,10 @@ impl Sequence {
 pub(crate) fn tasks_in_phases(
     differences: &Differences,
     order: OrderTasks,
-    makes_repairs: bool,
+    is_fix: bool,
 ) -> Result<Vec<Task>, Refusal> {
     let mut first = Sequence { cluster: differences.current.clone(), tasks: Vec::new(), order };
-    if makes_repairs {
+    if is_fix {
         differences.repairs().into_iter().for_each(|repair| first.push(repairs::repair_task(repair)));
     }
     groups::tasks_before_node_work(differences).into_iter().for_each(|task| first.push(task));
@@ -173,7 +173,7 @@ pub(crate) fn tasks_in_phases(
             build_tasks(&left)
         }
     };
-    if makes_repairs {
+    if is_fix {
         repairs::supply_once(&mut rest);
     }
     let first =

@@ -51,7 +51,7 @@ pub(super) fn upgrade_nodes(sequence: &mut Sequence, differences: &Differences) 
 fn upgrades_of_leaving_nodes(differences: &Differences) -> Vec<(Software, &Value)> {
     let Differences { current, desired, .. } = differences;
     let upgrade = differences.upgrades().find(|(software, _)| is_clustered_sql(software));
-    let Some((_, to)) = upgrade.filter(|_| differences.checks_each_step()) else { return Vec::new() };
+    let Some((_, to)) = upgrade else { return Vec::new() };
 
     let mut nodes = current.description().names(Kind::Node);
     nodes.retain(|node| desired.node(node).is_err() && current.require_powered_on(node).is_ok());

@@ -151,9 +151,7 @@ pub(super) fn account_tasks(differences: &Differences) -> Vec<Task> {
         for hosted in hosted() {
             let partners = hosted.secondaries().filter(|one| hosted.has_all_commits(*one));
             // No failover leads back from a newer version.
-            let partners = partners.filter(|partner| {
-                !differences.checks_each_step() || !is_newer_than_primary(hosted, *partner)
-            });
+            let partners = partners.filter(|partner| !is_newer_than_primary(hosted, *partner));
             let Some(partner) = partners.min_by_key(|one| partner_rank(hosted, *one)) else { continue };
             for (tasks, target) in [(&mut away, partner), (&mut back, hosted.primary())] {
                 let node = &hosted.estate.cluster.nodes[hosted.replica_node(target)].name;
@@ -188,10 +186,7 @@ fn shares_port_spns(differences: &Differences, node: &str) -> bool {
     let spns = differences.directory.tasks.iter().flat_map(DirectoryTask::spns);
     let own =
         spns.filter(|spn| SpnParts::parse(spn).is_some_and(|parts| same_name(parts.short_host(), node)));
-    differences.checks_each_step()
-        && own
-            .filter_map(|spn| differences.current.server_of_spn(&spn))
-            .any(|server| server.accounts.len() > 1)
+    own.filter_map(|spn| differences.current.server_of_spn(&spn)).any(|server| server.accounts.len() > 1)
 }
 
 fn restart_together(restarts: &[Restart<'_>]) -> Vec<Task> {
@@ -332,9 +327,7 @@ impl<'a> AvailabilityGroupChange<'a> {
             interim_owner: None,
         };
         change.choose_interim_owner();
-        if differences.checks_each_step() {
-            change.hold_back_newer_replicas();
-        }
+        change.hold_back_newer_replicas();
         change
     }
 
@@ -463,8 +456,7 @@ impl<'a> AvailabilityGroupChange<'a> {
         let old = || self.replicas.iter().filter(|replica| !replica.is_new);
         let modes = || old().map(|replica| replica.old_modes).chain([new.old_modes]);
 
-        self.differences.checks_each_step()
-            && new.is_in_failover
+        new.is_in_failover
             && !old().any(|replica| self.is_in_the_way(replica))
             && modes().count() <= limits.max_replicas
             && modes().filter(|modes| modes.is_synchronous()).count() <= limits.max_synchronous_replicas
@@ -523,7 +515,7 @@ impl<'a> AvailabilityGroupChange<'a> {
         let is_stalled = |cluster: &&LiveCluster| {
             is_more_than_suspended(cluster, availability_group_name(group), &old.server_name)
         };
-        if current.description().accounts_for_edits() && [current, desired].iter().any(is_stalled) {
+        if current.description().has_user_edits() && [current, desired].iter().any(is_stalled) {
             operations.retain(|operation| !is_movement(operation));
         }
 

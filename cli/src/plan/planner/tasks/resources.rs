@@ -214,8 +214,7 @@ pub(super) fn resource_stop_tasks(differences: &Differences, stopped: &[String])
                 .provides(ResourceStopped, name);
             if witness_kind(&differences.current, name).is_some() {
                 task.requires(WitnessSet, "")
-            } else if differences.checks_each_step() && differences.current.availability_group(name).is_some()
-            {
+            } else if differences.current.availability_group(name).is_some() {
                 // A planned failover, and the checks before it, need a primary.
                 task.requires(RoleOnFinalNode, differences.current.description().role_of(name))
             } else {

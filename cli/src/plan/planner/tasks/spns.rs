@@ -15,9 +15,7 @@ use crate::plan::planner::step::PlanStep;
 use crate::text::phrases::join_list;
 
 pub(super) fn with_timed_spns(tasks: Vec<Task>, differences: &Differences, order: OrderTasks) -> Vec<Task> {
-    if !differences.checks_each_step()
-        || differences.directory.tasks.iter().all(|work| work.spns().is_empty())
-    {
+    if differences.directory.tasks.iter().all(|work| work.spns().is_empty()) {
         return tasks;
     }
     let Some(steps) = order(tasks.clone(), differences) else { return tasks };

@@ -1,0 +1,116 @@
+## Each released plan keeps its approval, or is STALE and can be planned again
+for file in "$PROJECT"/tests/released/files/written-*/*plan.json*; do
+    gzip -dcf "$file" > plan.json
+    verdict=$(callboard apply plan.json | labelled Verdict | cut -d ' ' -f 1)
+    if [ "$verdict" != READY ]; then
+        verdict="$verdict, then $(callboard plan plan.json -o new-plan.json | labelled Verdict)"
+        rm -f new-plan.json
+    fi
+    echo "${file#*/written-}: $verdict"
+done
+#> 0e7a2b9c/login-plan.json: READY
+#> 0e7a2b9c/patch-plan.json: READY
+#> 0e7a2b9c/replica-plan.json: READY
+#> 2f286231/fix-plan.json.gz: READY
+#> 2f286231/patch-plan.json.gz: READY
+#> 2f286231/ssis-plan.json.gz: READY
+#> 3ca6dbec/edit-plan.json.gz: READY
+#> 3ca6dbec/patch-plan.json.gz: READY
+#> 3ca6dbec/ssis-fix-plan.json.gz: READY
+#> 5ac4eea7/migration-plan.json.gz: READY
+#> 5ac4eea7/patch-plan.json.gz: READY
+#> 5ac4eea7/ssis-fix-plan.json.gz: READY
+#> 6f1dcbfd/database-plan.json: READY
+#> 6f1dcbfd/fix-plan.json: READY
+#> 6f1dcbfd/upgrade-plan.json: READY
+#> 98b900d8/patch-plan.json.gz: READY
+#> 98b900d8/ssis-plan.json.gz: READY
+#> b0ccf057/dr-instance-plan.json: READY
+#> b0ccf057/dr-plan.json: READY
+#> b105ef14/patch-plan.json: READY
+#> b105ef14/replica-plan.json: READY
+#> b105ef14/ssis-plan.json: STALE, then READY  10 steps, with an outage, can be rolled back
+#> bbb642b6/plan.json: READY
+#> d0b8ea07/fix-plan.json.gz: READY
+#> d0b8ea07/overridden-plan.json.gz: READY
+#> d0b8ea07/own-role-plan.json.gz: STALE, then READY  16 steps, with an outage, can be rolled back
+#> d0b8ea07/patch-plan.json.gz: READY
+#> d0b8ea07/ssis-plan.json.gz: STALE, then READY  10 steps, with an outage, can be rolled back
+#> f0f2a432/dr-plan.json.gz: READY
+#> f0f2a432/fix-plan.json.gz: READY
+#> f0f2a432/patch-plan.json.gz: READY
+
+## A stale plan names the first difference, and the command that plans it again with its scenarios
+gzip -dc "$PROJECT/tests/released/files/written-d0b8ea07/ssis-plan.json.gz" > plan.json
+callboard apply plan.json | without_basis
+callboard plan plan.json -o new-plan.json | labelled Verdict Result
+#> STALE  this plan is from version 0.2.3, and callboard 0.3.0 would run other commands
+#>
+#> Problem  at the first difference, the plan has step 4 (Copy the packages to E:\Packages):
+#>            Request-Confirmation -Id '08edab62' -IfAny @((Test-Package -Node 'ERPDB01' -Path 'C:\Program Files\Microsoft SQL Server\150\DTS\Packages'),\u{a}                        (Test-Package -Node 'ERPDB02' -Path 'C:\Program Files\Microsoft SQL Server\150\DTS\Packages')) -Task 'Copy the packages from C:\Program Files\Microsoft SQL Server\150\DTS\Packages on ERPDB01 and ERPDB02 to E:\Packages, with their subfolders, and overwrite none (robocopy /E /XC /XN /XO). Compare those of the same name. Keep the originals, and let nobody save packages until the plan is done.'
+#>          this version has step 4 (Stop MsDtsServer150 on ERPDB02, and set its startup type to Manual):
+#>            Set-StartType -Node 'ERPDB02' -Service 'MsDtsServer150' -To 'Manual'
+#> Note     if the change has begun, continue or roll back with its own apply.ps1, which callboard never replaces
+#>          if that script is lost, this command writes it again in callboard 0.2.3, and prints a checklist here:
+#>            callboard apply plan.json --backend script
+#>
+#> Next     plan again from the estates in the plan file:
+#>            callboard plan plan.json -o new-plan.json
+#> [exit 3]
+#> READY  10 steps, with an outage, can be rolled back
+#> Result       your scenario fails today, and passes after the change
+
+## A begun run of a stale plan is sent to its own script, which stays
+gzip -dc "$PROJECT/tests/released/files/written-d0b8ea07/ssis-plan.json.gz" > plan.json
+gzip -dc "$PROJECT/tests/fixtures/stored-plans/ssis-apply.ps1.gz" | tee approved.ps1 > apply.ps1
+take tests/released/files/written-d0b8ea07/progress/progress-947098aef47e.txt
+callboard apply plan.json --backend script | labelled Verdict Note Next Exit
+callboard plan plan.json -o new-plan.json > /dev/null
+callboard apply new-plan.json --backend script
+cmp apply.ps1 approved.ps1
+#> STALE  this plan is from version 0.2.3, and callboard 0.3.0 would run other commands
+#> Note     that script can also roll the change back:
+#>            .\apply.ps1 -Undo
+#> Next     the change has begun, so finish it with its own script, which callboard never replaces:
+#>            .\apply.ps1
+#> [exit 3]
+#> error: cannot write `apply.ps1`: it belongs to another plan, or was edited: choose another folder with -o
+#> [exit 2]
+
+## Without that script, the approved commands and their rollback are printed
+gzip -dc "$PROJECT/tests/released/files/written-d0b8ea07/ssis-plan.json.gz" > plan.json
+callboard apply plan.json --backend script | sed -n '/^# /,/^### Step 2/p; /^### Roll back step 1:/,$p'
+ls
+#> # Cluster SSIS in the role SQL Server (MSSQLSERVER)
+#>
+#> Use this list only to finish or roll back a run whose apply.ps1 is lost. Its commands were not rehearsed again, and nothing checks the cluster for you. Callboard 0.2.3 writes the script again with `apply --backend script`; keep any progress file beside it.
+#>
+#> ## To finish: skip what is done
+#>
+#> ### Step 1: Create the resource SSIS in the role SQL Server (MSSQLSERVER), offline
+#> Interrupts: nothing
+#> - [ ] Resource SSIS:
+#> ```powershell
+#> Add-ClusterResource -Name 'SSIS' -Group 'SQL Server (MSSQLSERVER)' -ResourceType 'Generic Service'
+#> ```
+#> - [ ] Dependencies of SSIS:
+#> ```powershell
+#> Get-ClusterResource -Name 'SSIS' | Set-ClusterResourceDependency -Dependency '([SQL Server]) and ([Cluster Disk 2])'
+#> ```
+#> - [ ] RestartAction of SSIS:
+#> ```powershell
+#> (Get-ClusterResource -Name 'SSIS').RestartAction = 1
+#> ```
+#> - [ ] ServiceName of SSIS:
+#> ```powershell
+#> Get-ClusterResource -Name 'SSIS' | Set-ClusterParameter -Name ServiceName -Value 'MsDtsServer150'
+#> ```
+#>
+#> ### Step 2: Create the folder E:\Packages, and set its permissions
+#> ### Roll back step 1: Create the resource SSIS in the role SQL Server (MSSQLSERVER), offline
+#> - [ ] Resource SSIS:
+#> ```powershell
+#> Get-ClusterResource -Name 'SSIS' | Remove-ClusterResource -Force
+#> ```
+#> [exit 3]
+#> plan.json
