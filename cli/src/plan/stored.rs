@@ -1,4 +1,4 @@
-//! Verifies a stored plan: its hash, and whether this version would run the same commands.
+//! Reads a stored plan of any version, and verifies its hash and whether this version would run the same commands.
 //!
 //! The hash proves that the file is unchanged since its approval. Its commands are then compared with those
 //! of a plan that is built and simulated again from the embedded estates. Everything else, such as texts,
@@ -168,8 +168,7 @@ impl StoredPlan {
         }
         PlanInputsV1::deserialize(&file["origin"]).map_err(|_| PlanFileError::NoEmbeddedEstates)?;
         let mut stored = StoredPlan::deserialize(&file).map_err(|_| PlanFileError::EditedAfterPlanning)?;
-        stored.has_script_without_record =
-            stored.origin.problems.is_some() && file["origin"]["makes_repairs"].is_null();
+        stored.convert(&file);
 
         // Plans before 0.1.2 have no answer hash. That is safe, because the stored answer is never used.
         let is_answer_intact = file["answer"].is_null()
@@ -182,6 +181,17 @@ impl StoredPlan {
             Ok(stored)
         } else {
             Err(PlanFileError::EditedAfterPlanning)
+        }
+    }
+
+    /// Fills in what the files of earlier versions lack.
+    fn convert(&mut self, file: &Json) {
+        let Some(problems) = &mut self.origin.problems else { return };
+        self.has_script_without_record = file["origin"]["makes_repairs"].is_null();
+        for problem in problems.broken_now.iter_mut().chain(&mut problems.mistakes) {
+            if problem.summary.is_empty() {
+                problem.summary.clone_from(&problem.text);
+            }
         }
     }
 

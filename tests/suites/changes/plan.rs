@@ -322,9 +322,9 @@ fn a_plan_from_before_run_sql_keeps_its_hash_and_runs_no_statement() {
 }
 
 #[test]
-fn a_plan_that_makes_a_listener_with_cmdlets_is_refused_with_that_reason() {
+fn a_plan_that_makes_a_listener_with_cmdlets_is_stale() {
     let (change, _) = stored("listener-by-cmdlets");
-    assert_says(&change, "apply @plan.json", 3, "listener with cluster cmdlets");
+    assert_says(&change, "apply @plan.json", 3, "Add-ClusterResource");
     assert_says(&change, "plan @plan.json -o @again.json", 0, "READY  ");
 }
 

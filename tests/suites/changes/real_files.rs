@@ -126,22 +126,17 @@ fn a_folder_with_another_display_name_on_each_node_is_copied_to_one_place() {
 const PLAN_WITHOUT_PASSIVE_NODE: &str = "tests/fixtures/plan-without-passive-node.json";
 
 #[test]
-fn the_script_of_a_stored_plan_names_the_omitted_passive_node_and_a_new_plan_copies_from_it() {
+fn a_stored_plan_that_omits_the_passive_node_is_stale_and_a_new_plan_copies_from_it() {
     let change = TestFolder::between("", "");
     let copy_command =
         |script: &str| script.lines().find(|line| line.contains("{ Copy-Package")).unwrap().to_owned();
 
-    assert_eq!(change.run(&format!("apply {PLAN_WITHOUT_PASSIVE_NODE} --backend script -o @stored")).code, 0);
-    let script = change.read("stored/apply.ps1");
-    assert!(!copy_command(&script).contains("'N2'"));
-    assert!(script.contains(r"Copy the packages from D:\ETL on N2 to"));
-    assert!(script.contains("Read-OmittedFolder -From @((Find-PackageFolder -Node 'N2'"));
+    assert_eq!(change.run(&format!("apply {PLAN_WITHOUT_PASSIVE_NODE}")).code, 3);
 
     assert_eq!(change.run(&format!("plan {PLAN_WITHOUT_PASSIVE_NODE} -o @plan.json")).code, 0);
     assert_eq!(change.run("apply @plan.json --backend script").code, 0);
     let script = change.read("apply.ps1");
     assert!(copy_command(&script).contains(r"-Node 'N2' -Path 'D:\ETL'"));
-    assert!(!script.contains("Read-OmittedFolder -From"));
 }
 
 #[test]

@@ -244,30 +244,13 @@ callboard plan now.toml desired.toml | grep 'second plan'
 #>   Evict the node NODE2
 #> Problem  A node joins a failover cluster instance only with its version. First replace the nodes with SQL Server 2016, and leave the upgrade to 2017 for a second plan.
 
-## Stored plans of 0.2.6 are refused only for what cannot be reversed, and only before they begin
+## Stored migrations with a harmful order are stale, and can be planned again
 for name in automatic build last-copy spns; do
-    mkdir $name && gzip -dc "$PROJECT/tests/fixtures/migration/plan-$name.json.gz" > $name/plan.json
-    (cd $name && callboard apply plan.json --backend script | labelled Verdict Problem Warning Exit)
+    gzip -dc "$PROJECT/tests/fixtures/migration/plan-$name.json.gz" > $name.json
+    callboard apply $name.json | labelled Verdict Problem Exit | grep -v '^           '
+    callboard plan $name.json | labelled Verdict Exit
 done
-cd automatic && echo "change 1.1=1" > "progress-$(sed -n 's/^  "hash": "\(.\{12\}\).*/\1/p' plan.json).txt"
-callboard apply plan.json --backend script | labelled Verdict Note Exit
-grep -c '^## Rollback steps' checklist.md
-#> REFUSED  a step does harm that was not reported when this plan was made
-#> Problem  From step 4 on, an automatic failover of Ord to NEW1 would upgrade its databases to SQL Server 2022 for good. First make the change with manual failover for NEW1, and leave automatic failover for a second plan. The same applies to step 5 (NEW2).
-#> [exit 1]
-#> REFUSED  a step does harm that was not reported when this plan was made
-#> Problem  From step 2 on, an automatic failover of Ord to N3 would upgrade its databases to SQL Server 2022 for good. First make the change with manual failover for N3, and leave automatic failover for a second plan.
-#> [exit 1]
-#> REFUSED  a step does harm that was not reported when this plan was made
-#> Problem  Step 8 evicts N1 with the last writable copy of Archive. Replace the server first, and leave the databases for a second plan.
-#> [exit 1]
-#> WRITTEN  the script is apply.ps1, with checklist.md and ansible.yml beside it
-#> Warning  After step 7, ORDLSN answers under svc-new while its SPNs are on svc-old, so Windows logons fail until they move. First change the account and its SPNs on today's servers, and leave the rest for a second plan.
-#> WRITTEN  the script is apply.ps1, with checklist.md and ansible.yml beside it
-#> Note     the page for the change board has the SHA-256 of this script:
-#>            callboard report plan.json
-#>          a step does harm that was not reported when this plan was made; a change that has begun may still be finished or rolled back
-#> 1
+#>
 
 ## A setting that is left out is also in not_included, and is printed once
 pair > now.toml

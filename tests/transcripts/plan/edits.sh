@@ -125,28 +125,14 @@ callboard run test.toml | labelled Verdict Warning Exit
 #> Warning  SYN013 misplaced.toml:16: `address` has no effect on `Sales_SALESLSN`, whose type is Network Name
 #> PASS  A misplaced key: 3 of 3 expectations met
 #> Warning  test.toml:3: `address` has no effect on `Sales_SALESLSN`, whose type is Network Name (SYN013)
-## A stored plan that takes away an account in use, or copies what is not needed, does not begin
+## A stored plan that takes away an account in use, or copies what is not needed, is stale, and can be planned again
 for name in account copies spns; do
     gzip -dc "$PROJECT/tests/fixtures/edits/plan-$name.json.gz" > plan.json
-    callboard apply plan.json --backend script | labelled Verdict Problem Warning Exit
+    callboard apply plan.json | labelled Verdict Problem Exit | grep -v '^           '
+    callboard plan plan.json | labelled Verdict Exit
 done
-#> REFUSED  a step does harm that was not reported when this plan was made
-#> Problem  The step in Active Directory deletes the account "svc-old" while it is used by SQL Server. Keep that account until the end.
-#> [exit 1]
-#> REFUSED  a step does harm that was not reported when this plan was made
-#> Problem  The plan copies logins or jobs of a leaving replica to the others, although Sales does not need them.
-#> [exit 1]
-#> WRITTEN  the script is apply.ps1, with checklist.md and ansible.yml beside it
-#> Warning  The step in Active Directory takes SPNs from "svc-old" while services still run under it, so Windows logons fail. Move them with the restart instead.
+#>
 
-## Such a plan can go on once it has begun
-gzip -dc "$PROJECT/tests/fixtures/edits/plan-account.json.gz" > plan.json
-echo 'change 1=done' > "progress-$(sed -n 's/^  "hash": "\(.\{12\}\).*/\1/p' plan.json).txt"
-callboard apply plan.json --backend script | labelled Verdict Warning Exit
-
-#> WRITTEN  the script is apply.ps1, with checklist.md and ansible.yml beside it
-#> Warning  The step in Active Directory deletes the account "svc-old" while it is used by SQL Server. Keep that account until the end.
-#>          The step in Active Directory takes SPNs from "svc-old" while services still run under it, so Windows logons fail. Move them with the restart instead.
 ## Files whose drive goes away get a place that the user is told of
 take tests/fixtures/edits/instance.toml
 sed '/name = "Data"/{p;s/Data/Spare/;s/E:/F:/}; s/"SQLFIN", "Data"/&, "Spare"/' instance.toml > now.toml

@@ -64,7 +64,7 @@ callboard plan plan.json -o new-plan.json | labelled Verdict Result
 gzip -dc "$PROJECT/tests/released/files/written-d0b8ea07/ssis-plan.json.gz" > plan.json
 gzip -dc "$PROJECT/tests/fixtures/stored-plans/ssis-apply.ps1.gz" | tee approved.ps1 > apply.ps1
 take tests/released/files/written-d0b8ea07/progress/progress-947098aef47e.txt
-callboard apply plan.json --backend script | labelled Verdict Note Next Exit
+callboard apply plan.json --backend script | labelled Verdict Caution Note Next Exit
 callboard plan plan.json -o new-plan.json > /dev/null
 callboard apply new-plan.json --backend script
 cmp apply.ps1 approved.ps1
@@ -114,3 +114,18 @@ ls
 #> ```
 #> [exit 3]
 #> plan.json
+
+## Those commands have no value that may hold a password
+gzip -dc "$PROJECT/tests/fixtures/stored-plans/changes-password.json.gz" > plan.json
+callboard apply plan.json --backend script | grep -E 'hunter|password'
+callboard apply plan.json --backend script --format json | grep -c hunter
+#>
+
+## A plan with the same commands may not begin without a copy that it does not mention, but may be finished
+gzip -dc "$PROJECT/tests/fixtures/stored-plans/loses-msdb.json.gz" > plan.json
+callboard apply plan.json --backend script | labelled Verdict Problem Exit
+callboard plan plan.json -o new-plan.json | grep -o 'Before you start, copy.*'
+callboard apply new-plan.json | labelled Verdict Exit
+echo 'change 1=open' > "progress-$(sed -n 's/^  "hash": "\(.\{12\}\).*/\1/p' plan.json).txt"
+callboard apply plan.json --backend script | labelled Verdict Warning Exit
+#>

@@ -44,18 +44,16 @@ callboard plan today.toml estate.toml | labelled Verdict Warning
 #> READY  3 steps, with an outage, takes about 8 s, can be rolled back
 #> Warning  Afterwards SSIS no longer serves msdb of DWHOST, and no step copies its packages.
 
-## A stored fix that loses a folder neither begins nor is planned again
+## A stored fix that loses a folder is stale, and the fix that is derived again copies that folder
 gunzip < "$PROJECT/tests/fixtures/ssis-shop/plan-of-0.2.6.json.gz" > plan.json
-callboard apply plan.json --backend script | labelled Verdict Problem Next Exit
-callboard plan plan.json
-#> REFUSED  a step does harm that was not reported when this plan was made
-#> Problem  Afterwards SSIS no longer serves D:\Packages on NODE1, and no step copies its packages.
-#> Next     make a new plan with `--change fix`, from a fresh export
-#> [exit 1]
-#> error: this plan takes D:\Packages on NODE1 away from SSIS; make a new plan with `--change fix`, from a fresh export
-#> [exit 2]
+callboard apply plan.json | labelled Verdict Next Exit
+callboard plan plan.json -o new-plan.json | labelled Verdict
+grep -o '"task": "Copy the packages from [^,]*' new-plan.json
+#>
 
-## A stored start into an unread checkpoint gets a warning
+## A stored start into an unread checkpoint is stale, and the new plan renews the checkpoint
 gunzip < "$PROJECT/tests/fixtures/ssis-shop/start-of-0.2.5.json.gz" > plan.json
-callboard apply plan.json --backend script | labelled Warning
-#> Warning  Check the ServiceConfigFile entry before and after SSIS comes online: its checkpoint was not read, and reverts any edit that was made offline.
+callboard apply plan.json | labelled Verdict Exit
+callboard plan plan.json -o new-plan.json > /dev/null
+grep -o '"title": ".*checkpoint.*"' new-plan.json
+#>

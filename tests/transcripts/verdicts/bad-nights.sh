@@ -252,6 +252,7 @@ callboard plan started.toml desired.toml -o plan.json > /dev/null
 callboard gate plan.json --current stopped.toml --approved "$(sed -n 's/^  "hash": "\(.*\)".*/\1/p' plan.json)" | head -n 1
 #> No go. Step 1 would disrupt a role that has a new outage: "Sales AG" of role Sales is already offline.
 
-## A plan of 0.2.6 with a stopped primary keeps its steps
+## A plan of 0.2.6 that counts on a stopped primary is stale
 callboard apply "$PROJECT/tests/fixtures/plan-with-stopped-primary.json" | labelled Verdict Exit
-#> READY  rehearsed again, and nothing blocks the plan: 11 steps; however, role Crm is already offline
+#> STALE  this plan is from version 0.2.6, and callboard 0.3.0 would run other commands
+#> [exit 3]

@@ -172,9 +172,7 @@ pub(super) fn as_cause(one: &ProblemV1) -> Vec<Statement> {
 }
 
 fn summary(label: LabelV1, lead: &str, one: &ProblemV1) -> Statement {
-    // A plan of an older version has stored only the whole text.
-    let summary = if one.summary.is_empty() { &one.text } else { &one.summary };
-    Statement::new(label, format!("{lead}{summary}{}", missed_objective(one)))
+    Statement::new(label, format!("{lead}{}{}", one.summary, missed_objective(one)))
 }
 
 pub(super) fn missed_objective(one: &ProblemV1) -> &'static str {

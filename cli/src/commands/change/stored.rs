@@ -367,7 +367,7 @@ impl LoadedPlan {
         cautions
     }
 
-    fn gate_reasons(&self) -> impl Iterator<Item = Statement> {
+    pub(super) fn gate_reasons(&self) -> impl Iterator<Item = Statement> {
         let PlanV1 { gate, groups, .. } = &self.regenerated_json;
         SafetyCheckProblemV1::fold(&gate.reasons, groups)
             .into_iter()

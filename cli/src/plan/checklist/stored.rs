@@ -6,9 +6,11 @@ use crate::plan::stored::{StoredChange, StoredCondition, StoredInstructions, Sto
 /// Renders the approved commands of a stored plan and their rollback as Markdown.
 pub(crate) fn render_stored_checklist(plan: &StoredPlan) -> String {
     let introduction = format!(
-        "Use this list only to finish or roll back a run whose apply.ps1 is lost. Its commands were not rehearsed \
-         again, and nothing checks the cluster for you. Callboard {} writes the script again with `apply --backend \
+        "Use this list only to finish or roll back a run of the plan `{}`, if its apply.ps1 is lost. \
+         The commands were not rehearsed again, \
+         and nothing checks the cluster for you. Callboard {} writes the script again with `apply --backend \
          script`; keep any progress file beside it.",
+        plan.hash,
         escape_markdown(plan.writer())
     );
     let mut blocks = vec![format!("# {}", escape_markdown(&plan.title)), introduction];
@@ -30,12 +32,7 @@ pub(crate) fn render_stored_checklist(plan: &StoredPlan) -> String {
 
 fn describe_step(number: usize, step: &StoredStep) -> String {
     let mut lines = vec![format!("### Step {number}: {}", escape_markdown(&step.title))];
-    lines.extend(
-        step.interruption
-            .as_deref()
-            .filter(|text| !text.is_empty())
-            .map(|text| format!("Interrupts: {}", escape_markdown(text))),
-    );
+    lines.extend(step.interruption.as_deref().map(|text| format!("Interrupts: {}", escape_markdown(text))));
     lines.extend(step.point_of_no_return.then(|| "This is the point of no return.".to_owned()));
     lines.extend(step.requires.iter().map(describe_condition));
     for change in &step.changes {
