@@ -280,18 +280,23 @@ fn stored(name: &str) -> (TestFolder, String) {
 
 #[test]
 fn a_plan_of_an_earlier_version_keeps_its_hash() {
-    for (name, export) in [("cluster-ssis", "shipped:k2-before"), ("patch", "shipped:m2w")] {
-        let (change, hash) = stored(name);
-        assert_says(&change, &format!("gate @plan.json --approved {hash} --current {export}"), 0, "GO  ");
-        let earlier_script = format!("# An earlier runner, for {hash}");
-        change.write("apply.ps1", &earlier_script);
-        assert_says(&change, "apply @plan.json --backend script", 0, "kept as apply.ps1.old");
-        assert_eq!(change.read("apply.ps1.old"), earlier_script);
-        assert!(change.read("apply.ps1").contains(&hash) && change.read("checklist.md").contains(&hash));
-        change.write("plan.json", &change.read("plan.json").replacen("Read-", "Remove-", 1));
-        assert_says(&change, "apply @plan.json", 2, "it was edited");
-    }
+    let (change, hash) = stored("patch");
+    assert_says(&change, &format!("gate @plan.json --approved {hash} --current shipped:m2w"), 0, "GO  ");
+    let earlier_script = format!("# An earlier runner, for {hash}");
+    change.write("apply.ps1", &earlier_script);
+    assert_says(&change, "apply @plan.json --backend script", 0, "kept as apply.ps1.old");
+    assert_eq!(change.read("apply.ps1.old"), earlier_script);
+    assert!(change.read("apply.ps1").contains(&hash) && change.read("checklist.md").contains(&hash));
+    change.write("plan.json", &change.read("plan.json").replacen("Read-", "Remove-", 1));
+    assert_says(&change, "apply @plan.json", 2, "it was edited");
     assert_says(&stored("reworded").0, "apply @plan.json", 0, "READY  ");
+}
+
+#[test]
+fn a_plan_without_a_version_that_copies_no_packages_is_stale() {
+    let (change, _) = stored("cluster-ssis");
+    assert_says(&change, "apply @plan.json", 3, "Copy the packages");
+    assert_says(&change, "plan @plan.json -o @again.json", 0, "READY  ");
 }
 
 #[test]

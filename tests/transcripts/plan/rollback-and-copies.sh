@@ -103,7 +103,21 @@ for stored in removes-cluster-name depends-on-witness loses-packages empty-conta
     callboard apply $stored.json | labelled Problem Exit | grep -vE 'first difference|this version has|^           '
     callboard plan $stored.json | labelled Verdict
 done
-#>
+#>          "Cluster Name" is a core resource, which Windows does not remove (error 5026). Keep it in the desired estate. To rename it, add --rename 'Cluster Name=NEW'.
+#> [exit 3]
+#> NOT READY  blocked by a safety check; do not run this plan
+#>          Windows allows no dependency on or of the witness (error 5069). Remove the dependency between Monitor and Witness from the desired estate.
+#> [exit 3]
+#> NOT READY  blocked by a safety check; do not run this plan
+#> [exit 3]
+#> READY  20 steps, with an outage, can be rolled back
+#> [exit 3]
+#> READY  1 step, with an outage, no full rollback
+#>          The step "Set read-only-routing-list of the replica N1 of Sales to (N1, N2)" cannot be done: SQL Server 2014 has no load-balanced routing lists, which came with 2016; list the replicas one by one.
+#> [exit 3]
+#> NOT READY  blocked by a safety check; do not run this plan
+#> [exit 3]
+#> NO STEPS  nothing to change by script; the rest is manual work
 ## No packages are copied to the local folder of a node whose registry is stale.
 take scenarios/estates/k2.toml scenarios/estates/k2 scenarios/estates/k2d.toml scenarios/estates/k2d
 sed -i 's|"k2d\?/n2.reg"|"k2/default.reg"|' k2.toml k2d.toml

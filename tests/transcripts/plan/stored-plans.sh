@@ -47,11 +47,11 @@ callboard plan plan.json -o new-plan.json | labelled Verdict Result
 #> STALE  this plan is from version 0.2.3, and callboard 0.3.0 would run other commands
 #>
 #> Problem  at the first difference, the plan has step 4 (Copy the packages to E:\Packages):
-#>            Request-Confirmation -Id '08edab62' -IfAny @((Test-Package -Node 'ERPDB01' -Path 'C:\Program Files\Microsoft SQL Server\150\DTS\Packages'),\u{a}                        (Test-Package -Node 'ERPDB02' -Path 'C:\Program Files\Microsoft SQL Server\150\DTS\Packages')) -Task 'Copy the packages from C:\Program Files\Microsoft SQL Server\150\DTS\Packages on ERPDB01 and ERPDB02 to E:\Packages, with their subfolders, and overwrite none (robocopy /E /XC /XN /XO). Compare those of the same name. Keep the originals, and let nobody save packages until the plan is done.'
+#>            Request-Confirmation -Id '08edab62' -IfAny @((Test-Package -Node 'ERPDB01' -Path 'C:\Program Files\Microsoft SQL Server\150\DTS\Packages'), (Test-Package -Node 'ERPDB02' -Path 'C:\Program Files\Microsoft SQL Server\150\DTS\Packages')) -Task 'Copy the packages from C:\Program Files\Microsoft SQL Server\150\DTS\Packages on ERPDB01 and ERPDB02 to E:\Packages, with their subfolders, and overwrite none (robocopy /E /XC /XN /XO). Compare those of the same name. Keep the originals, and let nobody save packages until the plan is done.'
 #>          this version has step 4 (Stop MsDtsServer150 on ERPDB02, and set its startup type to Manual):
 #>            Set-StartType -Node 'ERPDB02' -Service 'MsDtsServer150' -To 'Manual'
 #> Note     if the change has begun, continue or roll back with its own apply.ps1, which callboard never replaces
-#>          if that script is lost, this command writes it again in callboard 0.2.3, and prints a checklist here:
+#>          if that script is lost, callboard 0.2.3 can write it again, and this version prints its commands as a checklist:
 #>            callboard apply plan.json --backend script
 #>
 #> Next     plan again from the estates in the plan file:
@@ -69,6 +69,7 @@ callboard plan plan.json -o new-plan.json > /dev/null
 callboard apply new-plan.json --backend script
 cmp apply.ps1 approved.ps1
 #> STALE  this plan is from version 0.2.3, and callboard 0.3.0 would run other commands
+#> Caution  the plan's own commands were not rehearsed again; read the difference first, because it may correct a mistake
 #> Note     that script can also roll the change back:
 #>            .\apply.ps1 -Undo
 #> Next     the change has begun, so finish it with its own script, which callboard never replaces:
@@ -83,7 +84,7 @@ callboard apply plan.json --backend script | sed -n '/^# /,/^### Step 2/p; /^###
 ls
 #> # Cluster SSIS in the role SQL Server (MSSQLSERVER)
 #>
-#> Use this list only to finish or roll back a run whose apply.ps1 is lost. Its commands were not rehearsed again, and nothing checks the cluster for you. Callboard 0.2.3 writes the script again with `apply --backend script`; keep any progress file beside it.
+#> Use this list only to finish or roll back a run of the plan `947098aef47e4054f0ba67154dbcc063723c00d4ca2d3ed38c86e44accb5562f`, if its apply.ps1 is lost. The commands were not rehearsed again, and nothing checks the cluster for you. Callboard 0.2.3 writes the script again with `apply --backend script`; keep any progress file beside it.
 #>
 #> ## To finish: skip what is done
 #>
@@ -119,7 +120,9 @@ ls
 gzip -dc "$PROJECT/tests/fixtures/stored-plans/changes-password.json.gz" > plan.json
 callboard apply plan.json --backend script | grep -E 'hunter|password'
 callboard apply plan.json --backend script --format json | grep -c hunter
-#>
+#> - [ ] StartupParameters of App: the value may hold a password, so only the plan file has the command.
+#> - [ ] StartupParameters of App: the value may hold a password, so only the plan file has the command.
+#> 0
 
 ## A plan with the same commands may not begin without a copy that it does not mention, but may be finished
 gzip -dc "$PROJECT/tests/fixtures/stored-plans/loses-msdb.json.gz" > plan.json
@@ -128,4 +131,10 @@ callboard plan plan.json -o new-plan.json | grep -o 'Before you start, copy.*'
 callboard apply new-plan.json | labelled Verdict Exit
 echo 'change 1=open' > "progress-$(sed -n 's/^  "hash": "\(.\{12\}\).*/\1/p' plan.json).txt"
 callboard apply plan.json --backend script | labelled Verdict Warning Exit
-#>
+#> REFUSED  the rehearsal finds a problem that was not reported when this plan was made
+#> Problem  Afterwards SSIS no longer serves msdb of DWHOST, and no step copies its packages.
+#> [exit 1]
+#> Before you start, copy the packages in msdb of DWHOST to msdb of SALESSQL, with dtutil /COPY, because SSIS will no longer show them.
+#> READY  rehearsed again, and nothing blocks the plan: 3 steps
+#> WRITTEN  the script is apply.ps1, with checklist.md and ansible.yml beside it
+#> Warning  Afterwards SSIS no longer serves msdb of DWHOST, and no step copies its packages.

@@ -47,13 +47,21 @@ callboard plan today.toml estate.toml | labelled Verdict Warning
 ## A stored fix that loses a folder is stale, and the fix that is derived again copies that folder
 gunzip < "$PROJECT/tests/fixtures/ssis-shop/plan-of-0.2.6.json.gz" > plan.json
 callboard apply plan.json | labelled Verdict Next Exit
-callboard plan plan.json -o new-plan.json | labelled Verdict
-grep -o '"task": "Copy the packages from [^,]*' new-plan.json
-#>
+callboard plan plan.json | labelled Verdict
+callboard plan plan.json --format checklist | grep -o -m 1 'NODE2 and D:.Packages on NODE1'
+#> STALE  this plan is from version 0.2.6, and callboard 0.3.0 would run other commands
+#> Next     plan again from the estates in the plan file:
+#>            callboard plan plan.json -o new-plan.json
+#> [exit 3]
+#> READY  7 steps, no outage, no full rollback; it ends an outage: SSIS of role Sales is already offline
+#> NODE2 and D:\Packages on NODE1
 
 ## A stored start into an unread checkpoint is stale, and the new plan renews the checkpoint
 gunzip < "$PROJECT/tests/fixtures/ssis-shop/start-of-0.2.5.json.gz" > plan.json
 callboard apply plan.json | labelled Verdict Exit
 callboard plan plan.json -o new-plan.json > /dev/null
 grep -o '"title": ".*checkpoint.*"' new-plan.json
-#>
+#> STALE  this plan is from version 0.2.5, and callboard 0.3.0 would run other commands
+#> [exit 3]
+#> "title": "Remove the registry checkpoint of SSIS"
+#> "title": "Add a registry checkpoint to SSIS"

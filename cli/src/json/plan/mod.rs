@@ -377,6 +377,7 @@ pub(crate) struct PlanInputsV1 {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(crate) scenarios: Vec<EmbeddedScenarioV1>,
     #[serde(flatten, skip_deserializing)]
+    #[schemars(!skip_deserializing)]
     pub(crate) traits: PlanTraitsV1,
     /// What `--change ssis` has set up in the desired estate. Missing in every other plan.
     #[serde(default, skip_serializing_if = "Option::is_none")]
