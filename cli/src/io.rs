@@ -232,5 +232,3 @@ impl<W: Write> Write for IgnoreBrokenPipe<W> {
         self.write_unless_closed((), Write::flush)
     }
 }
-
-renamed! { UntilClosed => IgnoreBrokenPipe }

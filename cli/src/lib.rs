@@ -31,11 +31,7 @@ use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
 // The layers from the top down: a module uses only those below it.
 
 // The subcommands, which parse arguments, run an analysis and choose an output format.
-#[macro_use(renamed)]
-extern crate callboard_sim;
-
 pub mod commands;
-mod compat;
 
 // The simulated cluster that answers PowerShell.
 mod server;
@@ -354,5 +350,3 @@ fn print_usage(usage: &clap::Error, arguments: &[OsString], io: &mut Io<'_>) -> 
         _ => Exit::CouldNot,
     }
 }
-
-renamed! { export => formats, output => json }

@@ -490,5 +490,3 @@ fn read_cited_source_ids(file: &callboard_scenarios::File) -> Option<(String, Ve
     let sources = sources.iter().filter_map(Tree::text).map(str::to_owned).collect();
     Some((format!("{LIBRARY_FOLDER}/{}", file.path), sources))
 }
-
-renamed! { Library => BuiltInFileReader, sources => cited_sources_per_scenario }

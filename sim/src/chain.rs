@@ -252,9 +252,3 @@ fn is_settled_before_batch(what_if: &WhatIfSequence, world: &World, turn: usize)
 fn is_script_step_next(world: &World) -> bool {
     matches!(world.queue.peek(), Some((_, Event::ScriptStepDue(_))))
 }
-
-renamed! {
-    Chain => WhatIfSequence, ChainOutcome => WhatIfSequenceOutcome, Ends => StopCondition,
-    Overtaken => MissedStartError, Played => WhatIfSequenceOutcome, Start => BatchStartTime,
-    Turn => ScriptStepBatch, play => simulate,
-}

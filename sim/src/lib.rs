@@ -22,12 +22,8 @@
 //! programs. All entry points drive one transition function, [`step::step`]. Nothing here reads a file, a
 //! clock or the environment, and nothing prints.
 
-#[macro_use]
-mod renamed;
-
 pub mod call_chain;
 pub mod chain;
-mod compat;
 pub mod containers;
 pub mod decisions;
 pub mod delegation;
@@ -58,5 +54,3 @@ pub use model::states;
 pub use world::{
     choices, connectivity, diagnostics, event, failovers, faults, links, partition, queue, reason, restarts,
 };
-
-renamed! { telling => record_text }

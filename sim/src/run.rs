@@ -368,5 +368,3 @@ impl OutageTracker {
         self.outages
     }
 }
-
-renamed! { Overlap => SplitBrainPeriod, Verdict => RunVerdict }

@@ -193,15 +193,11 @@ fn module_of(root: &Path, file: &Path) -> Vec<String> {
     names
 }
 
-/// Every path into the crate that a file names, in `use` and elsewhere, apart from its unit tests, its comments
-/// and its old names, which lead to wherever an item has moved.
+/// Every path into the crate that a file names, in `use` and elsewhere, apart from its unit tests and its comments.
 fn imports(text: &str, module: &[String]) -> Vec<Vec<String>> {
     let code = text.split("#[cfg(test)]\nmod ").next().unwrap_or_default();
-    let code: String = code
-        .lines()
-        .filter(|line| !line.trim_start().starts_with("//") && !line.starts_with("renamed!"))
-        .collect::<Vec<_>>()
-        .join("\n");
+    let code: String =
+        code.lines().filter(|line| !line.trim_start().starts_with("//")).collect::<Vec<_>>().join("\n");
     let mut found = Vec::new();
     for (start, word) in code.match_indices("crate::").chain(code.match_indices("super::")) {
         let before = code[..start].chars().next_back();

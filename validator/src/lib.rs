@@ -33,13 +33,9 @@
 //! assert!(report.findings.iter().any(|finding| finding.code == "SYN002"), "the key is misspelled");
 //! ```
 
-#[macro_use(renamed)]
-extern crate callboard_sim;
-
 pub mod artefact;
 pub mod change;
 pub mod check;
-mod compat;
 pub mod document;
 pub mod finding;
 pub mod import;

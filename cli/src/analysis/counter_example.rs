@@ -126,8 +126,6 @@ pub(crate) fn save_all_files(paths: &[PathBuf], texts: &[String], force: bool) -
     Ok(write_atomically(&files)?)
 }
 
-renamed! { numbered => numbered_path }
-
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -312,5 +312,3 @@ impl SimulatedScenario {
         ScenarioImpact { what_if, outcome, assessment }
     }
 }
-
-renamed! { Course => SimulationResult, Played => SimulatedScenario, Terms => RunOptions }

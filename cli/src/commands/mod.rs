@@ -191,5 +191,3 @@ fn save_files(files: &[PendingWrite], io: &mut Io<'_>) -> Result<(), Error> {
     write::write_atomically(files)?;
     options::output_name::note_written(&files.iter().map(|file| file.path.clone()).collect::<Vec<_>>(), io)
 }
-
-renamed! { asked => options::verbs }

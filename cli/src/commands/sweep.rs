@@ -358,5 +358,3 @@ fn counter_example_scenarios(
     };
     examples.iter().enumerate().map(scenario).collect()
 }
-
-renamed! { Swept => crate::analysis::sweep::SweepResult }

@@ -206,8 +206,6 @@ fn is_dangling_link(path: &Path) -> bool {
     fs::metadata(path).is_err_and(|error| error.kind() == std::io::ErrorKind::NotFound)
 }
 
-renamed! { KeptInput => CachedInput, name_of => portable_file_name }
-
 #[cfg(test)]
 mod tests {
     use super::is_windows_device;

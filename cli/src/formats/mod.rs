@@ -137,5 +137,3 @@ fn strip_dot_slash(path: &str) -> &str {
 fn repository_path(path: &str) -> String {
     repository::path_in_repository(path).unwrap_or_else(|| strip_dot_slash(path).to_owned())
 }
-
-renamed! { Checked => ValidationResults, Format => FindingsFormat }

@@ -199,5 +199,3 @@ pub struct WithAnswer<'a, T> {
     #[serde(flatten)]
     pub result: T,
 }
-
-renamed! { Answered => WithAnswer, RoleV1 => InterruptedRoleV1 }

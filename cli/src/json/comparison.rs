@@ -141,9 +141,6 @@ impl<T> ValuePerEstateV1<T> {
     }
 }
 
-renamed! { ColumnsV1 => ValuePerEstateV1, InputV1 => MeasurementInputV1, PartV1 => MeasurementDetailV1 }
-renamed! { table => crate::comparison }
-
 /// The texts of a cell without its assumed figures.
 #[derive(Debug, Clone, PartialEq)]
 #[doc(hidden)]

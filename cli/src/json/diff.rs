@@ -213,5 +213,3 @@ impl DifferenceV1 {
         }
     }
 }
-
-renamed! { AwayV1 => OutageChangeV1, SettingV1 => SettingDifferenceV1 }

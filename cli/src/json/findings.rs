@@ -161,5 +161,3 @@ fn skipped_rule_to_json(not_checked: &NotChecked) -> SkippedRuleV1 {
         detail: not_checked.detail.clone(),
     }
 }
-
-renamed! { NotCheckedV1 => SkippedRuleV1, RelatedV1 => RelatedLocationV1 }

@@ -34,5 +34,3 @@ pub fn format_graded_rules(rules: &[GradedRuleV1]) -> String {
         false => format!(" [{}]", texts.collect::<Vec<_>>().join(", ")),
     }
 }
-
-renamed! { GradedV1 => GradedRuleV1, graded => grade_rules, in_brackets => format_graded_rules }

@@ -354,8 +354,3 @@ fn error_messages(estate: &Estate, followed: &StoreAccess) -> Vec<ErrorMessageV1
 fn remedy_to_json(Remedy { change, effect }: &Remedy) -> RemedyV1 {
     RemedyV1 { change: change.clone(), effect: effect.clone() }
 }
-
-renamed! {
-    CellV1 => DoubleHopVerdictV1, ConditionsV1 => DoubleHopConditionsV1, HopV1 => PackageStoreRequestV1,
-    SeenV1 => ErrorMessageV1, StepV1 => ProtocolExchangeV1,
-}

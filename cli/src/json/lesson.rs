@@ -228,5 +228,3 @@ fn cited_rule_to_json(id: &str) -> CitedRuleV1 {
         grade: cited.and_then(|cited| cited.grade).map(Grade::name),
     }
 }
-
-renamed! { CitedV1 => CitedRuleV1, FactV1 => LessonEventV1, WholeV1 => FullLessonV1 }

@@ -33,5 +33,3 @@ impl OwnershipOverlapV1 {
         }
     }
 }
-
-renamed! { OverlapV1 => OwnershipOverlapV1 }

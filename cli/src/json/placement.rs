@@ -229,5 +229,3 @@ fn describe_node_exclusion(estate: &Estate, exclusion: Exclusion) -> String {
         }
     }
 }
-
-renamed! { ConsideredV1 => NodeEvaluationV1, OtherwiseV1 => AlternativeMoveV1 }

@@ -459,5 +459,3 @@ pub fn trace_record_to_json(estate: &Estate, record: &Record) -> RecordV1 {
             .collect(),
     }
 }
-
-renamed! { ClientV1 => ClientRequestV1, LostWorkV1 => AbortedPackageV1, record => trace_record_to_json }

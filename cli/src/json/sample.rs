@@ -379,8 +379,3 @@ fn outage_causes(study: &SampleParametersV1, tally: &Tally) -> Vec<CauseV1> {
     causes.sort_by_key(|(cause_ms, _)| std::cmp::Reverse(*cause_ms));
     causes.into_iter().map(|(_, cause)| cause).collect()
 }
-
-renamed! {
-    LifePackageV1 => SingleRunPackageV1, LifeV1 => SingleRunV1, OutageV1 => OutagePercentilesV1,
-    PackageV1 => PackageStatisticsV1, RareV1 => RareOutageEstimateV1,
-}

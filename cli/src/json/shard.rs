@@ -180,5 +180,3 @@ impl ShardV1 {
         })
     }
 }
-
-renamed! { StudyV1 => SampleParametersV1, WorkLineV1 => PackageTotalsV1 }

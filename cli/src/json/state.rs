@@ -107,5 +107,3 @@ fn related_objects(estate: &Estate, subject: Subject) -> Vec<Object> {
         }
     }
 }
-
-renamed! { BecauseV1 => StateReasonV1 }

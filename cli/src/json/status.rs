@@ -177,5 +177,3 @@ fn loaded_configuration(estate: &Estate, loaded: LoadedSsisConfig) -> LoadedConf
         store_paths: store_paths.collect(),
     }
 }
-
-renamed! { InForceV1 => LoadedConfigurationV1 }

@@ -305,8 +305,3 @@ fn points_of_failure_to_json(sweep: &SweepResult) -> Vec<PointOfFailureV1> {
     });
     items.collect()
 }
-
-renamed! {
-    CombinationsV1 => AssumptionCombinationsV1, PointV1 => PointOfFailureV1,
-    PromiseV1 => RecoveryPromiseResultV1, facts => counter_example_events,
-}

@@ -115,5 +115,3 @@ fn mismatch_to_json(table: &CaseTable, mismatch: &Mismatch) -> DelegationCaseMis
 fn difference_to_json(Difference { what, expected, came }: &Difference) -> CaseDifferenceV1 {
     CaseDifferenceV1 { what: what.clone(), expected: expected.clone(), came: came.clone() }
 }
-
-renamed! { VerifyV1 => DelegationVerificationV1 }

@@ -120,8 +120,3 @@ fn simulation_end_to_json(chain: &WhatIfSequence, outcome: &WhatIfSequenceOutcom
         due: due.iter().map(|due| PendingEventV1::of(estate, due)).collect(),
     }
 }
-
-renamed! {
-    AskedV1 => RequestedActionV1, DueV1 => super::due::PendingEventV1, EndV1 => SimulationEndV1,
-    asked => requested_actions,
-}

@@ -14,8 +14,3 @@ pub const PAGE_TOPIC_TYPE: &str = "article";
 /// The product tag of Microsoft's page on clustering SSIS, although the page gives the paths of an older
 /// release (`seed:002`).
 pub const PAGE_PRODUCT_TAG: &str = "SQL Server 2016";
-
-renamed! {
-    ASSET => PAGE_ASSET_ID, PRODUCT => PAGE_PRODUCT_TAG, TECHNOLOGY => PAGE_TECHNOLOGY_TAG,
-    TOPIC => PAGE_TOPIC_TYPE,
-}

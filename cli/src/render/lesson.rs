@@ -230,8 +230,6 @@ fn format_event_with_node(fact: &TimelineEntry) -> String {
     format!("{}{}", printable(&node), printable(&fact.text))
 }
 
-renamed! { opening => print_introduction }
-
 /// Replaces the name of a Kerberos exchange, which is meant for programs, with the stage that it belongs to.
 fn time_label(at: &str) -> &str {
     use callboard_sim::delegation::step::StepKind::{self, *};

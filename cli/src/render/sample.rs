@@ -219,5 +219,3 @@ fn format_yearly_downtime(share: f64) -> String {
     let lost = share * Millis::hours(24 * 365).0 as f64;
     display_duration(Millis(lost.round() as u64))
 }
-
-renamed! { life => print_single_run, rare => print_rare_outage_statistics }

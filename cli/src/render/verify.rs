@@ -64,5 +64,3 @@ fn print_mismatch(table: &CaseTable, mismatch: &Mismatch, out: &mut dyn Write) -
     }
     writeln!(out)
 }
-
-renamed! { complaints => print_case_file_problems }

@@ -203,8 +203,6 @@ impl<I: Id, T: fmt::Debug> fmt::Debug for CowIdVec<I, T> {
     }
 }
 
-renamed! { Shared => CowIdVec }
-
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -147,5 +147,3 @@ impl<I, T> Default for SparseIdMap<I, T> {
         SparseIdMap { entries: Vec::new(), writes: WriteLog::default() }
     }
 }
-
-renamed! { Sparse => SparseIdMap }

@@ -82,5 +82,3 @@ fn is_group_awaiting_start(world: &World, group: GroupId) -> bool {
     world.groups[group].arriving
         || world.waiting.get(group).is_some_and(|wait| wait.stage >= StartStage::Sets)
 }
-
-renamed! { parted => affinity_conflicts, separated => anti_affinity_conflicts }

@@ -572,8 +572,3 @@ fn folder_path(estate: &Estate, store: StoreId) -> String {
         StoreKind::ClusteredMsdb(_) | StoreKind::LocalMsdb(_) | StoreKind::UnlistedMsdb(_) => String::new(),
     }
 }
-
-renamed! {
-    Connect => ConnectOutcome, Meant => RequestedStore, Verdict => RequestVerdict,
-    ask => evaluate_client_request, ask_for => evaluate_request_to_store, ssis_on => ssis_service_on_node,
-}

@@ -328,8 +328,3 @@ pub fn choose_at_cold_start(estate: &Estate, world: &World, group: GroupId) -> C
         _ => ColdStartPlacement::Anywhere,
     }
 }
-
-renamed! {
-    ColdPlacement => ColdStartPlacement, Explained => ExplainedPlacement, Standing => NodeEvaluation,
-    cold => choose_at_cold_start, forbidden => is_forbidden_by_anti_affinity,
-}

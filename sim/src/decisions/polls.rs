@@ -268,8 +268,3 @@ pub(crate) fn update_poll_results(
     let stuck = (called && state.faults.dll_hangs.is_some()).then_some(at);
     HealthCheckResults { result, stuck_since: seen.stuck_since.or(stuck) }
 }
-
-renamed! {
-    Polls => HealthCheckMode, Seen => HealthCheckResults, found_at => failure_detected_at,
-    next_finding => next_detection_time, stuck_since => hung_health_check_start,
-}

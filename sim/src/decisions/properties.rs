@@ -154,5 +154,3 @@ pub(crate) fn assert_resource_may_run(estate: &Estate, world: &World, resource: 
         || world.are_dependencies_online(estate, resource);
     assert!(has_dependencies, "`{}` came online before its dependencies", name());
 }
-
-renamed! { ALWAYS => INVARIANTS, Property => Invariant }

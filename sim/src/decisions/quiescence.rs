@@ -38,5 +38,3 @@ pub(crate) fn activity_level_of_event(event: Event) -> Quiescence {
         _ => Quiescence::UnderWay,
     }
 }
-
-renamed! { of => remaining_activity }

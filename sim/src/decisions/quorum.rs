@@ -290,8 +290,3 @@ impl WitnessState {
 pub fn decide_quorum(estate: &Estate, world: &World, partition: Partition, members: NodeSet) -> VoteResult {
     WitnessState::of(estate, world).decide_quorum(partition, members)
 }
-
-renamed! {
-    Count => VoteResult, Weighing => VoteAssignment, WitnessStanding => WitnessState, count => decide_quorum,
-    weigh => assign_votes,
-}

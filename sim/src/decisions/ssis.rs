@@ -312,10 +312,3 @@ fn config_refers_to_folder(configuration: &Configuration, node: NodeId, wanted: 
         _ => false,
     })
 }
-
-renamed! {
-    Effective => EffectiveConfig, Gap => MissingInformation, effective => effective_config,
-    gap => missing_config_information, gap_on_any_owner => missing_information_on_any_owner,
-    running => running_service_and_config, stale => is_loaded_config_stale,
-    would_read => config_if_started_now,
-}

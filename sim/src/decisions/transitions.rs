@@ -57,8 +57,6 @@ fn is_dependency_or_node_loss(reason: Reason) -> bool {
     )
 }
 
-renamed! { may_go => is_legal_transition }
-
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -440,5 +440,3 @@ impl StateReasonCollector<'_> {
         );
     }
 }
-
-renamed! { Because => StateReason, of => reasons_for_state }

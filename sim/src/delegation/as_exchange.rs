@@ -71,5 +71,3 @@ impl Kdc<'_> {
         Reply::from_ticket(ticket, decision.rules())
     }
 }
-
-renamed! { Forwardable => TgtForwardability }

@@ -125,5 +125,3 @@ fn short_name_in_host_spn(name: &str) -> Option<&str> {
 fn is_named_after_host(account: &Account, host: &str) -> bool {
     account.name.trim_end_matches('$').eq_ignore_ascii_case(host)
 }
-
-renamed! { Owner => SpnOwner }

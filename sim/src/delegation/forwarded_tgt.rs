@@ -105,5 +105,3 @@ impl Kdc<'_> {
         Reply::from_ticket(ticket, &["delegation:D-04"])
     }
 }
-
-renamed! { Withheld => TgtWithheldReason }

@@ -230,5 +230,3 @@ impl Hop {
         Hop::new(client, front, back)
     }
 }
-
-renamed! { Back => TargetService, Client => ClientSettings, Front => MiddleService }

@@ -43,5 +43,3 @@ pub fn check_local_connection(
         }
     }
 }
-
-renamed! { Local => LocalConnectionResult, local => check_local_connection }

@@ -104,8 +104,6 @@ fn user_visible_error(
     }
 }
 
-renamed! { of_a_locked_door => access_denied, of_silence => server_unavailable }
-
 #[cfg(test)]
 mod tests {
     use super::*;

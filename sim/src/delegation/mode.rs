@@ -35,5 +35,3 @@ impl KdcMode {
         self != KdcMode::Windows
     }
 }
-
-renamed! { Mode => KdcMode }

@@ -300,5 +300,3 @@ impl<'a> HopInProgress<'a> {
         IdentityAtTarget::Anonymous
     }
 }
-
-renamed! { play => simulate_hop, play_local => simulate_local_connection, play_single => simulate_single_hop }

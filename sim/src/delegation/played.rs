@@ -48,5 +48,3 @@ impl HopTrace {
         self.steps.iter().find(|step| step.kind == kind)
     }
 }
-
-renamed! { Arrival => IdentityAtTarget, Played => HopTrace }

@@ -198,5 +198,3 @@ pub const TRUST_RULES: &[DelegationRule] = &[
     new_delegation_rule("chains:T-35", Documented, Decides, "a SQL login cannot start a package of the SSIS catalog"),
     new_delegation_rule("chains:T-36", Documented, Decides, "a browser logs on by itself only to sites in the zone Local intranet, or in its own list"),
 ];
-
-renamed! { Mark => RuleEvidence, Standing => DelegationRuleCoverage }

@@ -213,5 +213,3 @@ impl<'a> Kdc<'a> {
         if self.mode == KdcMode::Windows { refusal.with(status) } else { refusal }
     }
 }
-
-renamed! { Policy => DelegationPermission, policy => delegation_permission }

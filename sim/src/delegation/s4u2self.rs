@@ -147,5 +147,3 @@ impl<'a> Kdc<'a> {
             || (own.flags.forwardable && self.allows_forwardable_tickets_to(service))
     }
 }
-
-renamed! { Forwardable => S4u2SelfForwardability }

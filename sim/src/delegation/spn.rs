@@ -137,11 +137,6 @@ pub fn sql_server_spn(fqdn: &str, endpoint: SqlEndpoint<'_>) -> String {
     }
 }
 
-renamed! {
-    host_form => covering_host_spn, of_dcom => dcom_spn, of_file_server => file_server_spn,
-    of_sql_server => sql_server_spn,
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -184,5 +184,3 @@ impl HopStep {
         }
     }
 }
-
-renamed! { Step => HopStep }

@@ -53,5 +53,3 @@ impl Ticket {
         matches!(&self.target, TicketTarget::Account(owner) if owner.eq_ignore_ascii_case(account))
     }
 }
-
-renamed! { Target => TicketTarget }

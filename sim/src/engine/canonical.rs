@@ -201,8 +201,6 @@ pub(crate) fn timer_field_for_event(world: &mut World, event: Event) -> Option<&
     kept.is_some().then_some(kept)
 }
 
-renamed! { tells_time => depends_on_time_of_day }
-
 #[cfg(test)]
 mod tests {
     use super::*;

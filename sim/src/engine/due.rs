@@ -171,5 +171,3 @@ pub fn rules(event: Event) -> &'static [&'static str] {
         | Event::PackageFinished(_) => &[],
     }
 }
-
-renamed! { Due => UpcomingEvent }

@@ -183,8 +183,3 @@ fn dispatch_event(cx: &mut StepContext<'_>, event: Event) {
         Event::PackageFinished(number) => packages::on_package_finished(cx, number),
     }
 }
-
-renamed! {
-    Step => crate::history::record::StepOutput, play_line_at => simulate_script_step_at,
-    strike => simulate_script_step_at,
-}

@@ -6,5 +6,3 @@ pub(crate) mod overlaps;
 pub mod record;
 pub mod record_text;
 pub mod windows_events;
-
-renamed! { telling => record_text }

@@ -560,5 +560,3 @@ pub enum RecordKind {
         resource: ResourceId,
     },
 }
-
-renamed! { Detail => TraceDetailLevel, Step => StepOutput, What => RecordKind }

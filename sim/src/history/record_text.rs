@@ -548,8 +548,3 @@ pub fn target_text(answer: &Answer) -> String {
 pub fn assumption_text(estate: &Estate, assumption: Assumption) -> (&'static str, String) {
     (assumption.name(), estate.assumptions.text(assumption))
 }
-
-renamed! {
-    Telling => RecordText, knob_text => assumption_text, tell => describe,
-    values_text => ssis_configuration_text,
-}

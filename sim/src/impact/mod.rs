@@ -43,5 +43,3 @@ pub use side_effects::side_effects_in;
 pub use side_effects::{Gap, GroupSideEffect, SideEffect, side_effects};
 pub(crate) use upgrades::upgraded_databases;
 pub use upgrades::{UpgradedDatabases, release_of_databases};
-
-renamed! { Aftermath => RunConsequences, is_used => is_needed_by_clients, roles => downtime_per_role }

@@ -270,7 +270,3 @@ impl<'a> ScenarioPromiseChecker<'a> {
         }
     }
 }
-
-renamed! {
-    Faults => ScriptFaults, rests_on_unknown => depends_on_unknown_config, what_instead => describe_violation,
-}

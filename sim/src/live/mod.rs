@@ -338,5 +338,3 @@ impl Simulation {
         }
     }
 }
-
-renamed! { Availability => WorkloadAvailability, PATIENCE => SETTLE_TIMEOUT }

@@ -256,11 +256,6 @@ impl Assumptions {
     }
 }
 
-renamed! {
-    Domain => AllowedValues, KNOBS => ASSUMPTIONS, Knob => Assumption, KnobInfo => AssumptionInfo,
-    Knobs => AssumptionSet,
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -17,5 +17,3 @@ impl Units {
     pub const NAMED: [(&'static str, CpuOrMemoryGetter); 2] =
         [("cpu", |units| units.cpu), ("memory", |units| units.memory)];
 }
-
-renamed! { UnitOf => CpuOrMemoryGetter }

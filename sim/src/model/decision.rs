@@ -64,5 +64,3 @@ pub struct FixedRandomChoice {
     /// The outcome that the random choice is forced to have.
     pub decision: Decision,
 }
-
-renamed! { Chosen => FixedRandomChoice, Site => ChoicePoint }

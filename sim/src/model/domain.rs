@@ -93,5 +93,3 @@ impl Domain {
         self.directory_cache = OnceLock::new();
     }
 }
-
-renamed! { Known => DirectoryWithDefaults }

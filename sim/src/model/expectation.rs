@@ -284,5 +284,3 @@ pub struct OutageExpectation {
     /// The expectation as written in the scenario file, for reports.
     pub text: String,
 }
-
-renamed! { When => TimeConstraint }

@@ -78,5 +78,3 @@ impl LinkSelection {
         }
     }
 }
-
-renamed! { Reach => LinkSelection }

@@ -107,8 +107,6 @@ impl CoveredFaults {
     }
 }
 
-renamed! { After => CoveredFaults }
-
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -335,8 +335,6 @@ impl Resource {
     }
 }
 
-renamed! { Components => DiagnosticsComponentErrors }
-
 /// Returns whether Windows itself adds a resource of this name and type to the core group.
 ///
 /// Sources: Microsoft, "Storage Quality of Service", and KB 4525647.

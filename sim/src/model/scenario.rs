@@ -62,5 +62,3 @@ impl Scenario {
         }
     }
 }
-
-renamed! { Settable => SettingTarget }

@@ -201,5 +201,3 @@ pub const BUILT_IN_STORE_PATH: &str = r"..\Packages";
 pub fn built_in_defaults() -> ContentId {
     super::ids::Id::from_index(0)
 }
-
-renamed! { Intended => IntendedConfig }

@@ -231,5 +231,3 @@ pub enum StoreKind {
     /// The msdb database of an instance that the estate does not describe.
     UnlistedMsdb(UnlistedInstance),
 }
-
-renamed! { Located => ResolvedPath }

@@ -170,8 +170,6 @@ impl fmt::Display for TypicalDuration {
     }
 }
 
-renamed! { Usual => TypicalDuration }
-
 #[cfg(test)]
 mod tests {
     use super::*;

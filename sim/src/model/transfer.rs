@@ -41,8 +41,6 @@ impl Transfer {
     }
 }
 
-renamed! { Figure => NumberOrDefault }
-
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -534,8 +534,6 @@ impl Action {
     }
 }
 
-renamed! { Settable => SettingTarget }
-
 #[cfg(test)]
 mod tests {
     use super::*;

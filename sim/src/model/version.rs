@@ -281,8 +281,6 @@ impl fmt::Display for SqlVersion {
     }
 }
 
-renamed! { LITERALS => SSIS_RELEASE_NAMES, Literals => SsisReleaseNames }
-
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -126,8 +126,6 @@ fn wilson_interval(successes: u64, trials: u64, confidence: Confidence) -> Inter
     Interval { mean, low: (centre - half_width).max(0.0), high: (centre + half_width).min(1.0) }
 }
 
-renamed! { flawed => share_with_outage, lost_runs => package_interruption_rate }
-
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -20,5 +20,3 @@ pub mod sampled_estate;
 pub mod simulated_run;
 pub mod tally;
 pub mod watch;
-
-renamed! { life => simulated_run, study => sampled_estate }

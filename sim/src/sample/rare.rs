@@ -252,5 +252,3 @@ impl RareTally {
         Some((share / whole, error / whole))
     }
 }
-
-renamed! { Cycles => RareOutageSimulator, LENGTH => RUN_TIME_LIMIT }

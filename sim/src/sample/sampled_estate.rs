@@ -134,5 +134,3 @@ impl ScriptBuilder {
         u16::try_from(self.steps.len() - 1).unwrap_or(u16::MAX)
     }
 }
-
-renamed! { Study => SampledEstate, Unfit => CannotSample }

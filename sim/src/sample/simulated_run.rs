@@ -464,5 +464,3 @@ impl<'a> SimulatedRun<'a> {
         (RunTally { steps: self.step_count, work, ..self.outage_recorder.tally }, output)
     }
 }
-
-renamed! { Lives => RunSimulator }

@@ -155,8 +155,6 @@ impl Tally {
     }
 }
 
-renamed! { LifeTally => RunTally, LifeWork => PackageCounts, WorkTally => PackageExecutionTotals }
-
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -73,5 +73,3 @@ fn availability_of_resources(estate: &Estate, world: &World, resources: &[Resour
     let looks_well = resources.iter().any(wrong);
     AvailabilityLevel { lacking: u16::from(looks_well), looks_well }
 }
-
-renamed! { Level => AvailabilityLevel, Watch => Availability }

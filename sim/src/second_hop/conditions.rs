@@ -67,5 +67,3 @@ fn grant_dcom_access(estate: &mut Estate, client: ClientId) {
 fn find_clustered_ssis(estate: &Estate, world: &World) -> Option<(ResourceId, NodeId)> {
     estate.cluster.nodes.ids().find_map(|node| Some((ssis_service_on_node(estate, world, node)?.1.by?, node)))
 }
-
-renamed! { Cell => DoubleHopCase, cells => simulate_double_hop_cases }

@@ -235,5 +235,3 @@ fn no_delegation_assumption(accounts: &[Account]) -> Option<String> {
 fn normalize_name(name: &str) -> String {
     name.trim().to_lowercase()
 }
-
-renamed! { known => directory_with_assumptions }

@@ -301,8 +301,3 @@ fn store_target_service(
         StoreTarget::Msdb(SqlTarget::Nothing) | StoreTarget::Broken(_) => None,
     }
 }
-
-renamed! {
-    Followed => StoreAccess, Way => CredentialPath, WayKind => CredentialPathKind,
-    follow => simulate_store_access, way => credential_path,
-}

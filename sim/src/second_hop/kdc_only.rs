@@ -149,5 +149,3 @@ fn ssis_network_accounts(denied: DeniedRequest<'_>) -> Vec<String> {
     accounts.dedup();
     accounts
 }
-
-renamed! { kdc_only => find_kdc_remedies }

@@ -70,5 +70,3 @@ pub fn file_server(path: &str) -> Option<&str> {
 fn is_default_instance(instance: &str) -> bool {
     instance.eq_ignore_ascii_case("MSSQLSERVER")
 }
-
-renamed! { asked_for => requested_sql_spn, of_host => host_spns, of_instance => instance_spns }

@@ -145,5 +145,3 @@ fn candidate_owners(estate: &Estate, group: GroupId) -> Vec<NodeId> {
     let others = possible.iter().filter(|node| *node != owner && estate.cluster.nodes[*node].starts_up);
     std::iter::once(owner).chain(others).collect()
 }
-
-renamed! { Placement => RolePlacement }

@@ -60,5 +60,3 @@ fn set_all_server_names(estate: &mut Estate, typed: &ConnectName) {
         estate.clients[client].connects_to = Some(typed.clone());
     }
 }
-
-renamed! { apart => with_ssis_in_own_role, together => with_ssis_in_sql_role }

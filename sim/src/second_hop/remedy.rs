@@ -205,5 +205,3 @@ fn remedy_if_allowed(
         effect: format!("allowed: {} ({}); {side_effects}", answer.detail, answer.rules.join(", ")),
     })
 }
-
-renamed! { Denied => DeniedRequest }

@@ -69,5 +69,3 @@ pub(crate) fn copy_client_permissions(estate: &mut Estate, first: Option<ClientI
         }
     }
 }
-
-renamed! { add => add_client, with_node_seats => with_client_on_each_node }

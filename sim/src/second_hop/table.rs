@@ -97,5 +97,3 @@ pub fn table_in_states(
     rows.sort_by_key(|row| (row.client, order(&row.target)));
     Some(rows)
 }
-
-renamed! { MOST_ROWS => MAX_ROWS }

@@ -191,5 +191,3 @@ fn folder_path(estate: &Estate, store: StoreId) -> &str {
         _ => "",
     }
 }
-
-renamed! { Target => StoreTarget }

@@ -76,5 +76,3 @@ pub fn explain_local_connection(path: &CredentialPath) -> Option<String> {
         None => caveat.to_owned(),
     })
 }
-
-renamed! { kdc => describe_kdc_result, token_path => explain_local_connection }

@@ -126,8 +126,6 @@ fn changes_verdict(results: &BTreeMap<Combination, Vec<bool>>, assumption: Assum
     })
 }
 
-renamed! { MOST_COMBINATIONS => MAX_COMBINATIONS, Varied => AssumptionSensitivity }
-
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -429,8 +429,6 @@ impl Hasher for StateChunkWriter {
     }
 }
 
-renamed! { Encoding => StateEncoder }
-
 #[cfg(test)]
 mod tests {
     use super::*;

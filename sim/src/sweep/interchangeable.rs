@@ -145,5 +145,3 @@ fn find_representatives<I: Id, K: Ord>(
         })
         .collect()
 }
-
-renamed! { Twins => InterchangeableParts }

@@ -277,8 +277,3 @@ fn run_sweep(
     };
     explore::run_search(&mut sweep)
 }
-
-renamed! {
-    Broken => BrokenPromise, course => sweep_run, explore_and_look => explore_with_observer,
-    judging => promise_checker, twins => interchangeable,
-}

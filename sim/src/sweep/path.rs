@@ -241,8 +241,3 @@ impl ReplayedPath {
         self.strikes.iter().map(line).collect()
     }
 }
-
-renamed! {
-    Link => FaultSequenceStep, Played => ReplayedPath, PlayedPath => ReplayedPath, Point => SearchNode,
-    Stage => RecoveryStage, Start => SweepInitialState,
-}

@@ -80,5 +80,3 @@ impl PromiseChecker {
             .collect()
     }
 }
-
-renamed! { Breach => PromiseViolation, Judging => PromiseChecker }

@@ -171,5 +171,3 @@ impl<'a> SweepRun<'a> {
         Ok(())
     }
 }
-
-renamed! { Course => SweepRun, Ended => EarlyEnd, Strikes => FaultTiming }

@@ -171,7 +171,3 @@ fn network_cuts(estate: &Estate) -> Vec<Action> {
     let nodes = cluster.nodes.ids().filter(nameable).map(|node| LinkSelection::Adapters { node, on: None });
     whole.chain(nodes).map(Action::NetworkCut).collect()
 }
-
-renamed! {
-    MOST_FAULTS => MAX_FAULTS, TooMany => TooManyFaults, with_interruptions => scenario_with_temporary_faults,
-}

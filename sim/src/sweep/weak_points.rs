@@ -316,5 +316,3 @@ impl<'a> OutageWatch<'a> {
             .collect()
     }
 }
-
-renamed! { Watch => OutageWatch, watched => resources_to_watch }

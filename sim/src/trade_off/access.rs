@@ -81,5 +81,3 @@ pub fn measure_msdb_access(
     }
     by_answer.into_values().collect()
 }
-
-renamed! { Access => MsdbAccess, Seat => ClientLocation, ask => measure_msdb_access }

@@ -118,5 +118,3 @@ impl LoadModel<'_> {
         }
     }
 }
-
-renamed! { Wanted => NodeLoad, is_assumed => uses_default_loads }

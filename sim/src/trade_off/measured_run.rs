@@ -55,5 +55,3 @@ impl MeasuredRun {
         MeasuredRun { lost, last: run.last, turned_at, knobs: run.assumptions, given_up: run.given_up }
     }
 }
-
-renamed! { Course => MeasuredRun }

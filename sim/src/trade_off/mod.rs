@@ -111,7 +111,3 @@ fn single_action_scenario(estate: &Estate, action: Option<Action>) -> Scenario {
         ..Scenario::without_script(estate.clone())
     }
 }
-
-renamed! {
-    Measured => TradeOffMeasurements, PLAYED => RUN_LENGTH, course => measured_run, seats => probe_clients,
-}

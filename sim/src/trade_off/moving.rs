@@ -70,5 +70,3 @@ fn simulate_move(estate: &Estate, subject: &MeasuredPair, ssis: ResourceId, to: 
         refused,
     }
 }
-
-renamed! { all => simulate_ssis_moves }

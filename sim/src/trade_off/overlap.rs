@@ -121,5 +121,3 @@ impl UptimeTracker<'_> {
         self.latest_state = Some((now, working));
     }
 }
-
-renamed! { Overlap => FailureImpact, fail => simulate_failure }

@@ -88,5 +88,3 @@ fn group_by_msdb_access(estate: &Estate, clients: Vec<ClientId>) -> Vec<Vec<Clie
     }
     clients_by_key.into_values().collect()
 }
-
-renamed! { Seats => ProbeClients }

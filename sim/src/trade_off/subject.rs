@@ -185,5 +185,3 @@ fn sql_instance_used_by_ssis(estate: &Estate, ssis: &Ssis) -> Option<ResourceId>
         }
     }
 }
-
-renamed! { Lacks => MissingComponent, Subject => MeasuredPair }

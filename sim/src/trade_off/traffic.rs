@@ -69,5 +69,3 @@ fn measure_transfer(
         answer,
     }
 }
-
-renamed! { Carried => PackageTransfer, carry => measure_transfers }

@@ -231,10 +231,6 @@ impl Choices for FixedChoices<'_> {
     }
 }
 
-renamed! {
-    Chosen => FixedRandomChoice, Drawn => BorrowedRngChoices, Site => ChoicePoint, Stated => FixedChoices,
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;

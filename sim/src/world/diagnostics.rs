@@ -135,8 +135,6 @@ pub struct HealthCheckResults {
     pub stuck_since: Option<SimTime>,
 }
 
-renamed! { Polls => HealthCheckMode, Seen => HealthCheckResults, ServerResult => ServerDiagnosticsResult }
-
 #[cfg(test)]
 mod tests {
     use super::*;

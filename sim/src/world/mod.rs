@@ -661,8 +661,3 @@ impl World {
         self.now.since(earlier)
     }
 }
-
-renamed! {
-    Loaded => LoadedSsisConfig, LoadedFrom => SsisConfigOrigin, Moving => GroupMoveInProgress,
-    SavedCopies => SavedCheckpoints, StopClass => CleanStopKind,
-}

@@ -267,8 +267,6 @@ impl Hash for Queue {
     }
 }
 
-renamed! { LAST => MAX_EVENT_TIME }
-
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -92,5 +92,3 @@ pub struct GroupSetWorld {
     /// The timer for the end of StartupDelay.
     pub timer: Option<Timer>,
 }
-
-renamed! { Blocked => AntiAffinityBlock, Stuck => UndrainableGroup }

@@ -53,5 +53,3 @@ pub enum ProblemClass {
     /// [`ProblemClass::Invalid`].
     Suspicious,
 }
-
-renamed! { Class => ProblemClass }

@@ -142,8 +142,6 @@ pub(crate) fn data_as_text(data: &ExportedData) -> Option<String> {
     }
 }
 
-renamed! { Values => RegistryValues }
-
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -387,12 +387,3 @@ impl LiveCluster {
         }
     }
 }
-
-impl LiveCluster {
-    /// Stores an unsimulated value with an object. `key` must begin with a capital letter.
-    #[deprecated = "use `unsimulated_state_mut`"]
-    #[doc(hidden)]
-    pub fn note(&mut self, kind: Kind, name: &str, key: &str, value: Json) {
-        Arc::make_mut(&mut self.description).table_mut(kind, name)[key] = value;
-    }
-}

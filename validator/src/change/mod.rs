@@ -81,5 +81,3 @@ pub use routing::{NO_ROUTING, RoutingList};
 pub use setting::{Dependencies, Setting, TextFile, Value, Volume, Witness, dependencies_of_expression};
 pub use state_validator::StateValidator;
 pub use storage::{describe_icacls_rights, format_icacls_rights, parent_of};
-
-renamed! { Description => ClusterDescription, rights_in_letters => format_icacls_rights }

@@ -510,9 +510,3 @@ pub(crate) fn build_model_without_rules(files: &dyn Files, name: &str) -> Report
         None => estate(files, name),
     }
 }
-
-renamed! {
-    Refusal => RejectedScenario, Rehearsal => LoadedScenario, Stage => ScenarioLoadResult,
-    check_on => check_as_of, check_patched => check_with_overrides, check_together => compare_node_files,
-    is_ours => is_input_file, stage => try_load_scenario,
-}

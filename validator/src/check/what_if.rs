@@ -225,8 +225,3 @@ fn simulation_end_time(
         Some(time) => Ok((SimTime(time.0), StopCondition::AtHorizon)),
     }
 }
-
-renamed! {
-    Misspoken => InvalidArgument, Question => ValidatedWhatIf, Refusal => WhatIfError, Until => EndTimeOption,
-    question => read_and_validate,
-}

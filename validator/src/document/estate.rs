@@ -187,5 +187,3 @@ pub struct PromiseDocument {
     /// else. Required.
     pub after: Field<String>,
 }
-
-renamed! { IntendedDocument => IntendedSsisConfigDocument, UnitsDocument => CpuAndMemoryDocument }

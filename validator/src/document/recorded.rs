@@ -220,5 +220,3 @@ pub struct SpecifiedResultDocument {
     /// Windows. The key is accepted but not used.
     pub agrees: Field<AnyValue>,
 }
-
-renamed! { WindowsDocument => SpecifiedResultDocument }

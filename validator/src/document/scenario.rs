@@ -352,7 +352,3 @@ pub struct LessonDocument {
     /// The takeaway of the scenario, in one sentence.
     pub text: Field<String>,
 }
-
-renamed! {
-    ByDocument => TimedStateDocument, Change => EstateOverrides, NeverDocument => ForbiddenStateDocument,
-}

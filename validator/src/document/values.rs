@@ -403,8 +403,6 @@ impl JsonSchema for Dependencies {
     }
 }
 
-renamed! { Share => Probability, Spread => TimeDistribution }
-
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -157,8 +157,6 @@ fn truncate_message(text: &mut String) {
     }
 }
 
-renamed! { Ledger => FindingCollector, MOST_FINDINGS => MAX_FINDINGS }
-
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -543,5 +543,3 @@ impl Report {
         self.findings.iter().filter(|finding| finding.severity == severity).count()
     }
 }
-
-renamed! { Why => SkipReason }

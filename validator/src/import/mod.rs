@@ -432,13 +432,3 @@ fn describes_cluster(inventory: &Inventory, exports: &[ParsedExport]) -> bool {
             .into_iter()
             .any(|kind| inventory.listed_object_kinds.contains(&kind) || has_any(kind) && is_described(kind))
 }
-
-#[deprecated = "use `FileCommand::Import.extensions()`"]
-#[doc(hidden)]
-pub const EXPORT_EXTENSIONS: [&str; 11] =
-    ["json", "txt", "csv", "tsv", "xml", "clixml", "reg", "log", "ldf", "ldif", "zip"];
-
-renamed! {
-    COLLECTOR => EXPORT_SCRIPT_TEXT, ESTATE => ESTATE_FILE_NAME, LAST_IMPORT => STATE_FILE_NAME,
-    Present => OutputFolderReader,
-}

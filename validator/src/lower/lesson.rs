@@ -238,8 +238,6 @@ impl LessonReader<'_> {
     }
 }
 
-renamed! { Asks => QuestionKind, Step => LessonStep }
-
 #[cfg(test)]
 mod tests {
     use super::*;

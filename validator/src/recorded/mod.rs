@@ -103,8 +103,3 @@ pub struct DocumentedResult {
     /// The encryption type of the last ticket, if the documents state it.
     pub cipher: Option<String>,
 }
-
-renamed! {
-    Observed => ObservedResult, Published => DocumentedResult, Recorded => ExpectedResult, Table => CaseTable,
-    Verified => VerificationReport,
-}

@@ -123,5 +123,3 @@ fn redact_referenced_file(id: SourceId, source: &Source, stand_ins: &mut Pseudon
 fn keep_only_line_breaks(text: &str) -> String {
     text.matches(['\r', '\n']).collect()
 }
-
-renamed! { ESTATE => ESTATE_FILE_NAME, Likeness => likeness::CopyFidelity }

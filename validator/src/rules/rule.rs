@@ -320,5 +320,3 @@ impl Finding {
         super::by_code(self.code).is_some_and(|rule| rule.implies.contains(&implication))
     }
 }
-
-renamed! { Artefacts => FilesWithoutEstate, Harm => HarmDemonstration, Rehearsed => ScenarioWithRun }

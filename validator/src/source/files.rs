@@ -110,8 +110,6 @@ pub fn resolve(base: &str, relative: &str) -> String {
     format!("{library}{root}{}", parts.join("/"))
 }
 
-renamed! { LARGEST_FILE => MAX_FILE_SIZE, Origin => FileNameOrigin, SHIPPED => BUILT_IN_FILE_PREFIX }
-
 #[cfg(test)]
 mod tests {
     use super::resolve;

@@ -138,5 +138,3 @@ pub fn decode_stream<R: Read>(mut bytes: R) -> io::Result<impl BufRead + use<R>>
     decoder.encoding(Some(text::stated_encoding(&start).0));
     Ok(BufReader::new(decoder.build(Cursor::new(start).chain(bytes))))
 }
-
-renamed! { bytes => read_whole_file, pieces => stream_utf8 }

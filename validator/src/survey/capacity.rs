@@ -11,36 +11,6 @@ fn to_capacity_units(document: &CpuAndMemoryDocument) -> Units {
     Units { cpu: document.cpu.value().copied(), memory: document.memory.value().copied() }
 }
 
-/// The combined load of the resources on one node.
-#[derive(Debug, Clone, Default)]
-#[deprecated = "use `callboard_sim::impact::overloads`"]
-// Not hidden: cargo-semver-checks cannot see that a hidden type is `Send` and `Sync`.
-pub struct Load(Vec<(usize, Units)>);
-
-#[allow(deprecated, reason = "the type stays")]
-impl Load {
-    /// Adds the CPU and memory load of a resource to the node's total.
-    pub fn add(&mut self, resource: usize, units: Units) {
-        if units != Units::default() {
-            self.0.push((resource, units));
-        }
-    }
-
-    /// Returns the total load in one dimension, such as CPU or memory.
-    pub fn sum(&self, of: CpuOrMemoryGetter) -> u64 {
-        self.0.iter().filter_map(|(_, units)| of(units)).map(u64::from).sum()
-    }
-
-    /// Returns the resources on the node that use any of one kind of capacity, CPU or memory.
-    pub fn who(&self, of: CpuOrMemoryGetter) -> Vec<usize> {
-        self.0
-            .iter()
-            .filter(|(_, units)| of(units).is_some_and(|amount| amount > 0))
-            .map(|(who, _)| *who)
-            .collect()
-    }
-}
-
 impl Survey {
     /// Whether the estate states both a node capacity and a resource load, so that they can be compared.
     pub fn has_capacity_and_load(&self) -> bool {
@@ -67,5 +37,3 @@ impl NodeDocument {
         self.capacity.cpu.place().or(self.capacity.memory.place())
     }
 }
-
-renamed! { UnitOf => CpuOrMemoryGetter }

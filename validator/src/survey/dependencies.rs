@@ -332,8 +332,6 @@ impl Survey {
     }
 }
 
-renamed! { Provider => DependencyRef }
-
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -58,5 +58,3 @@ impl FolderFacts {
         !self.packages.is_empty() || self.package_count.is_some_and(|count| count > 0)
     }
 }
-
-renamed! { Where => FileLocation }

@@ -473,9 +473,3 @@ impl Survey {
         self.name_problems.is_empty() && self.dependency_problems.is_empty()
     }
 }
-
-renamed! {
-    Kind => ResourceType, ONLY_NETWORK => DEFAULT_NETWORK_NAME, Owners => PossibleOwnerNodes,
-    Profile => SsisNameProfile, SEED_STRICT => ORIGINAL_PROCEDURE_PROFILE,
-    profile_of => ssis_profile_for_release,
-}

@@ -93,8 +93,6 @@ pub fn file_name(path: &str) -> &str {
     path.trim_end_matches(['\\', '/']).rsplit(['\\', '/']).next().unwrap_or("")
 }
 
-renamed! { volume => normalize_volume_path }
-
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -25,5 +25,3 @@ impl CheckpointFacts {
         Some(Edit::set(EstateTable::Listed("checkpoint", self.position?), "key", key))
     }
 }
-
-renamed! { Values => RegistryValues }

@@ -127,8 +127,6 @@ pub fn server_name_matches(server_name: &str, name: &str, instance: &str) -> boo
     !name.is_empty() && same_name(&host, name) && same_instance
 }
 
-renamed! { server_name_means => server_name_matches }
-
 #[cfg(test)]
 mod tests {
     use super::*;

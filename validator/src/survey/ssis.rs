@@ -454,5 +454,3 @@ impl Survey {
         self.shared_configuration_files(ssis).into_iter().filter_map(|file| file.content.as_ref())
     }
 }
-
-renamed! { ConfigurationValue => ConfigurationPathValue }

@@ -82,8 +82,6 @@ fn join_names_dyn(names: &mut dyn Iterator<Item = &str>) -> String {
     list
 }
 
-renamed! { listed => join_names }
-
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -124,8 +124,6 @@ fn remove_unset_directive(mut tree: Tree) -> Tree {
     tree
 }
 
-renamed! { lay_over => merge_overrides }
-
 #[cfg(test)]
 mod tests {
     use super::*;

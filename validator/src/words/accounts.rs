@@ -170,10 +170,6 @@ pub fn acl_entry_covers_account(entry: &str, account: &str) -> bool {
     }
 }
 
-renamed! {
-    includes => acl_entry_covers_account, plain_spelling => normalize_account, several => split_accounts,
-}
-
 #[cfg(test)]
 mod tests {
     use super::same_account;

@@ -126,7 +126,3 @@ pub const QUORUM_TYPES: Synonyms = &[
     &["Majority"],
     &["DiskOnly", "No Majority: Disk Only"],
 ];
-
-renamed! {
-    key => property_to_key, one_of => find_keyword, plain => canonical_keyword, yes_or_no => parse_bool,
-}

@@ -20,5 +20,3 @@ fn strip_delimiters<'a>(text: &'a str, pairs: &[(&str, &str)]) -> &'a str {
     let text = text.trim();
     pairs.iter().find_map(|(open, close)| text.strip_prefix(open)?.strip_suffix(close)).unwrap_or(text)
 }
-
-renamed! { names => split_name_list }

@@ -97,9 +97,3 @@ pub fn refers_to_resource(written: &str, resource: &str) -> bool {
     same_name(written, resource)
         || strip_resource_prefix(written).is_some_and(|name| same_name(name, resource))
 }
-
-renamed! {
-    after => strip_prefix_ignore_case, computer => short_computer_name, instance => parse_instance_name,
-    means_resource => refers_to_resource, means_role => refers_to_role, of_resource => strip_resource_prefix,
-    of_role => strip_role_prefix, package => strip_dtsx_extension, path => strip_path_quotes,
-}

@@ -25,5 +25,3 @@ pub fn value_name(written: &str) -> &str {
         ["@", "(Default)", "(Standard)", "(par défaut)", "(Predeterminado)", "(Predefinito)", "(Standaard)"];
     if DEFAULT_VALUE_NAMES.iter().any(|name| same_name(name, written)) { "" } else { written }
 }
-
-renamed! { key => key_relative_to_hklm }

@@ -50,5 +50,3 @@ fn first_version_number(written: &str, other_product: &str) -> Option<String> {
     let revision = revision.map_or(String::new(), |revision| format!(" R{revision}"));
     (!product.contains(other_product)).then(|| format!("{number}{revision}"))
 }
-
-renamed! { sql_server => parse_sql_release, windows => parse_windows_release }

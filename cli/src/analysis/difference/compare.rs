@@ -151,5 +151,3 @@ pub fn unmatched_keys<'m, V>(
     };
     (only(a, b), only(b, a))
 }
-
-renamed! { alone => unmatched_keys }

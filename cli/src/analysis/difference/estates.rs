@@ -110,5 +110,3 @@ fn typical_end(trial: &mut Trial<impl BorrowMut<WhatIfSequence>>, fault: Option<
     let run = trial.simulate(&mut Nominal).expect("no action has a stated time").simulated.run;
     outcomes::end_of_run(trial.estate(), &run).to_end_state(trial.estate())
 }
-
-renamed! { NOTHING => NO_FAULT, after => simulate_fault, course => simulate_fault, idle => idle_simulation }

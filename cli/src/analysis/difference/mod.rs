@@ -83,5 +83,3 @@ impl EndState {
         *known = known.zip(length_ms).map(|(known, more)| known.saturating_add(more));
     }
 }
-
-renamed! { Course => EndState, Resource => FinalResourceState }

@@ -161,5 +161,3 @@ fn to_end_state(run: StoredRun) -> EndState {
     }
     end
 }
-
-renamed! { courses => end_states }

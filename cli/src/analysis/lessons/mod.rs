@@ -74,9 +74,3 @@ impl fmt::Display for UnreadableLesson {
         f.write_str(&self.why.join("; "))
     }
 }
-
-renamed! {
-    Cited => CitedStatement, Disagreement => LessonMismatch, Fact => TimelineEntry,
-    Situation => QuestionSetup, Stage => facts::QuestionSetup, Unreadable => UnreadableLesson,
-    cited => find_citation, named => load_lesson,
-}

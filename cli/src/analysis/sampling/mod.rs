@@ -32,5 +32,3 @@ impl worker_pool::RunAccumulator for RareTally {
         self.runs
     }
 }
-
-renamed! { crowd => worker_pool, drawing => simulate, part => shard_range }

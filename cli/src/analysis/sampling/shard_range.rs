@@ -34,5 +34,3 @@ pub fn parse(text: &str) -> Result<[u64; 2], Error> {
         _ => Err(usage_error("parts count from 0: the last of 8 is 7/8")),
     }
 }
-
-renamed! { share => runs_of_shard }

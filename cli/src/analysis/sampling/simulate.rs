@@ -124,5 +124,3 @@ fn run_worker_pool<S: RunAccumulator>(
     let result = pool.run(&request, |simulated| progress.set_position(simulated - start, end - start));
     Ok(PoolResult { cache_bytes: cache.0.load(Ordering::Relaxed), ..result })
 }
-
-renamed! { Terms => SamplingOptions, cycles => sample_rare_outages, lives => runs }

@@ -148,5 +148,3 @@ fn resolve_name(estate: &Estate, name: &str) -> Result<NameWithResourceIds, Erro
         },
     })
 }
-
-renamed! { Subject => AvailabilitySubject, subject => resolve_availability_subject }

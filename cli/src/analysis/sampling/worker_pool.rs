@@ -124,8 +124,3 @@ impl<S: RunAccumulator> WorkerPool<'_, '_, S> {
         sum.into_inner().expect("no thread panics while it adds")
     }
 }
-
-renamed! {
-    Asked => RunBatchRequest, Crowd => WorkerPool, Drawn => PoolResult, Request => RunBatchRequest,
-    Sum => RunAccumulator,
-}

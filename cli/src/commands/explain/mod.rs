@@ -21,8 +21,6 @@ use crate::io::Io;
 
 pub use code_or_message::rule;
 
-// Earlier names.
-
 /// Explain a message, a code or a rule, or find the first cause of a failover in logs
 ///
 /// A message may be a part of it or a whole pasted dialog; numbers may be events, Win32 errors, HRESULT or
@@ -70,5 +68,3 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         None => code_or_message::run(&args.words, io),
     }
 }
-
-renamed! { played => moment, words => code_or_message }

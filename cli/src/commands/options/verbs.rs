@@ -126,5 +126,3 @@ fn group_into_actions(words: Vec<ActionArgumentToken>) -> Vec<RequestedAction> {
     }
     actions
 }
-
-renamed! { FollowingVerbs => FollowUpActionArgs, Thens => FollowUpActionArgs, Verbs => ActionArgs }

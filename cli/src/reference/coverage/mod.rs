@@ -260,8 +260,3 @@ impl Default for EvidenceIndex {
         EvidenceIndex::new()
     }
 }
-
-renamed! {
-    Carrier => Evidence, Carriers => EvidenceIndex, Kind => StatementKind, Tension => PageConflict,
-    awaited => uncovered_statements, tensions => page_conflicts,
-}

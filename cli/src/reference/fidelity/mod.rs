@@ -129,5 +129,3 @@ impl ClusteringRule {
         RULES.iter().filter(move |rule| rule.sources.iter().any(is_this_rule)).map(|rule| rule.code)
     }
 }
-
-renamed! { Claim => ClusteringRule, Fate => RuleCoverage, claims => clustering_rules }

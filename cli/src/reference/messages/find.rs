@@ -370,5 +370,3 @@ fn judge_quality(result: &MessageSearchResult, best: &Reading, query: &[MessageW
         MatchQuality::Close
     }
 }
-
-renamed! { MOST => MAX_MATCHES }

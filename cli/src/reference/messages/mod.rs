@@ -186,5 +186,3 @@ pub(crate) fn find_by_status_code(value: u32) -> Option<&'static Entry> {
     };
     entries().filter(|entry| entry.codes.iter().any(is_meant)).min_by_key(|entry| !entry.refines.is_empty())
 }
-
-renamed! { ROOMS => SECTIONS }

@@ -6,5 +6,3 @@ mod estate;
 
 pub use corrected::{Corrected, corrected};
 pub use edit::{Edit, EstateEdit, EstateTable, EstateValue};
-
-renamed! { Table => EstateTable, Value => EstateValue }

@@ -309,5 +309,3 @@ fn parse_partition_sides(sides: &str, place: Place) -> Node {
     };
     Node::Array(sides.split(',').map(side).collect())
 }
-
-renamed! { Asked => RequestedAction }

@@ -357,5 +357,3 @@ pub(crate) fn parse_sim_time(reader: &mut Reader<'_>, field: &Field<Quantity>) -
     }
     time.map(|time| SimTime(time.0))
 }
-
-renamed! { Line => TimedScriptStep }

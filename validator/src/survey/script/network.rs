@@ -135,5 +135,3 @@ impl StepParser<'_, '_> {
         Some(nodes)
     }
 }
-
-renamed! { Cut => NetworkCutScope }

@@ -291,5 +291,3 @@ impl StepParser<'_, '_> {
         }
     }
 }
-
-renamed! { Settable => PropertyOwner, Setting => PropertyAssignment }

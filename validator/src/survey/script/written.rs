@@ -107,5 +107,3 @@ pub fn describe_fault(estate: &Estate, action: &Action) -> String {
     });
     parts.collect::<Vec<_>>().join(" ")
 }
-
-renamed! { line => describe_fault, scenario => render_scenario, words => fault_step_keys }
