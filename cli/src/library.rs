@@ -23,15 +23,9 @@ const LESSONS_FOLDER: &str = "lessons/";
 /// The library's folder of example logs.
 pub(crate) const LOGS_FOLDER: &str = "logs/";
 
-/// Former folder names, each with the current path prefix of the files that it contained.
-const RENAMED_FOLDERS: [(&str, &str); 6] = [
-    ("", "ssis/"),
-    ("conformance", "windows-clustering/"),
-    ("conformance/estates", "estates/m"),
-    ("mechanics", "failures-and-recovery/"),
-    ("preflight", "validation/"),
-    ("trade-off", "ssis/same-or-separate-role/row-"),
-];
+/// The aliases of folders that `scenarios/README.md` lists, each with the path prefix of the files that it stands for.
+const FOLDER_ALIASES: [(&str, &str); 3] =
+    [("", "ssis/"), ("conformance", "windows-clustering/"), ("conformance/estates", "estates/m")];
 
 /// The SSIS layouts, each with the name under which it is listed, its file and its summary.
 const SSIS_LAYOUTS: [(&str, &str, &str); 5] = [
@@ -61,11 +55,6 @@ pub(crate) const EXPORTS: [(&str, &str, &str); 3] = [
 pub(crate) fn listed_name(path: &str) -> Option<&'static str> {
     let path = path.strip_prefix(BUILT_IN_FILE_PREFIX)?;
     SSIS_LAYOUTS.iter().find(|(name, file, _)| [*name, *file].contains(&path)).map(|(name, ..)| *name)
-}
-
-/// Returns the earlier name of each SSIS layout, with the one under which it is listed.
-pub(crate) fn earlier_names() -> impl Iterator<Item = (&'static str, &'static str)> {
-    SSIS_LAYOUTS.into_iter().map(|(name, path, _)| (short_file_name(path), name))
 }
 
 /// Replaces the paths of the examples in a text by the names under which they are listed.
@@ -108,7 +97,7 @@ impl Files for BuiltInOverlayReader<'_> {
         if name.starts_with(BUILT_IN_FILE_PREFIX) {
             BuiltInFileReader.open(name, origin)
         } else {
-            fall_back_to_renamed_file(name, self.0.open(name, origin))
+            fall_back_to_alias(name, self.0.open(name, origin))
         }
     }
 
@@ -117,16 +106,11 @@ impl Files for BuiltInOverlayReader<'_> {
     }
 }
 
-/// Falls back to the library if a file could not be opened and its name is the former path of a built-in
-/// file.
-fn fall_back_to_renamed_file<'a>(
-    name: &str,
-    opened: Result<OpenFile<'a>, String>,
-) -> Result<OpenFile<'a>, String> {
+/// Falls back to the library if a file could not be opened and its name is an alias of a built-in file.
+fn fall_back_to_alias<'a>(name: &str, opened: Result<OpenFile<'a>, String>) -> Result<OpenFile<'a>, String> {
     opened.or_else(|why| {
-        let former =
-            split_at_library_folder(name).map(|(_, path)| resolve_renamed_path(path)).unwrap_or_default();
-        match former.as_slice() {
+        let paths = split_at_library_folder(name).map(|(_, path)| resolve_alias(path)).unwrap_or_default();
+        match paths.as_slice() {
             [path] => BuiltInFileReader.read(&format!("{BUILT_IN_FILE_PREFIX}{path}")).map(OpenFile::from),
             _ => Err(why),
         }
@@ -187,9 +171,9 @@ pub(crate) fn find_built_in_entry(name: &str) -> Result<BuiltInFileOrFolder, Str
             Ok(BuiltInFileOrFolder::Folder(files_with_prefix(entry, files)))
         }
         [(_, entry)] => Ok(BuiltInFileOrFolder::File((*entry).clone())),
-        [] => match resolve_renamed_path(&wanted) {
-            former if former.is_empty() => Err(suggest_similar_name(&wanted, files, folders)),
-            former => Ok(entry_from_paths(former)),
+        [] => match resolve_alias(&wanted) {
+            paths if paths.is_empty() => Err(suggest_similar_name(&wanted, files, folders)),
+            paths => Ok(entry_from_paths(paths)),
         },
         several => {
             let several: Vec<String> =
@@ -271,8 +255,7 @@ fn with_listed_heading(path: &str, text: &str) -> String {
     }
 }
 
-/// Finds a built-in file or folder by its exact path below `scenarios/`, or by the path that it had before it
-/// was moved.
+/// Finds a built-in file or folder by its exact path below `scenarios/`, or by an alias.
 pub(crate) fn find_by_exact_path(path: &str) -> Option<BuiltInFileOrFolder> {
     let files = built_in_file_paths();
     if files.iter().any(|file| file == path) {
@@ -281,7 +264,7 @@ pub(crate) fn find_by_exact_path(path: &str) -> Option<BuiltInFileOrFolder> {
     let folder = if path.is_empty() { String::new() } else { format!("{path}/") };
     let found = match files_with_prefix(&folder, files) {
         none if none.is_empty() => {
-            return Some(resolve_renamed_path(path)).filter(|found| !found.is_empty()).map(entry_from_paths);
+            return Some(resolve_alias(path)).filter(|found| !found.is_empty()).map(entry_from_paths);
         }
         found => found,
     };
@@ -296,17 +279,17 @@ fn entry_from_paths(mut paths: Vec<String>) -> BuiltInFileOrFolder {
     }
 }
 
-/// Returns the current paths of the files that a former file or folder path referred to.
-fn resolve_renamed_path(path: &str) -> Vec<String> {
+/// Returns the paths of the files that the alias of a file or folder stands for.
+fn resolve_alias(path: &str) -> Vec<String> {
     let (folder, name) = path.rsplit_once('/').unwrap_or(("", path));
     let within = format!("{path}/");
     let mut found = Vec::new();
-    for (old, current_prefix) in RENAMED_FOLDERS {
-        if old == path || old.starts_with(&within) {
-            found.extend(files_with_prefix(current_prefix, built_in_file_paths()));
-        } else if old == folder {
+    for (alias, prefix) in FOLDER_ALIASES {
+        if alias == path || alias.starts_with(&within) {
+            found.extend(files_with_prefix(prefix, built_in_file_paths()));
+        } else if alias == folder {
             found.extend(
-                files_with_prefix(current_prefix, built_in_file_paths())
+                files_with_prefix(prefix, built_in_file_paths())
                     .into_iter()
                     .filter(|file| short_file_name(file) == short_file_name(name)),
             );

@@ -63,12 +63,6 @@ fn list(lists_all: bool, io: &mut Io<'_>) -> Result<(), Error> {
         exports.into(),
         usize::MAX,
     ))?;
-    if lists_all {
-        writeln!(io.out, "\nEarlier names, which still work:")?;
-        for (earlier, listed) in library::earlier_names() {
-            writeln!(io.out, "  {earlier} is {listed}")?;
-        }
-    }
     writeln!(io.out, "\nTry one: callboard report shipped:NAME\nCopy one: callboard example NAME")?;
     if !others.is_empty() {
         writeln!(io.out, "List {} more: callboard example --all", others.len())?;

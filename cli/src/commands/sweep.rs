@@ -123,7 +123,7 @@ enum NextFaultTiming {
     Settled,
     /// At every step of the recovery from the previous fault.
     During,
-    /// The earlier name of `during`.
+    /// The same as `during`.
     Stormy,
     /// During and after the recovery from the previous fault.
     #[default]

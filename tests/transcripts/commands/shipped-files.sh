@@ -70,10 +70,10 @@ callboard validate scenariosestates/m3.toml
 callboard validate shipped:lessons --only CLU009 | head -1
 #> NO ERRORS  in 6 files
 
-## A folder of the project stands for its files, also under an earlier name
+## A folder of the project stands for its files, also under an alias
 callboard sweep scenarios | sed -E 's/[0-9]+ shipped/N shipped/; s/; name one.*//'
 #> note: `scenarios` is not there; reading N shipped files instead
 #> error: cannot read `scenarios`: it is a folder
 #> [exit 2]
-callboard sweep scenarios/trade-off | head -1 | sed -E 's/[0-9]+ shipped/N shipped/'
-#> note: `scenarios/trade-off` is not there; reading N shipped files instead
+callboard sweep scenarios/conformance | head -1 | sed -E 's/[0-9]+ shipped/N shipped/'
+#> note: `scenarios/conformance` is not there; reading N shipped files instead

@@ -92,7 +92,7 @@ pub(crate) struct Args {
     renames: Vec<[String; 2]>,
     /// Run these scenarios, a file or a folder, on the cluster as the plan leaves it. One that fails blocks the
     /// plan. Repeat it for several
-    #[arg(long, alias = "scenario", value_name = "PATH")]
+    #[arg(long, value_name = "PATH")]
     scenarios: Vec<PathBuf>,
     /// Allow the plan to run although the rehearsal found problems. The reason appears in
     /// every output

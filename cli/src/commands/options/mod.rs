@@ -25,14 +25,11 @@ pub enum Format {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, ValueEnum)]
 pub enum FailOn {
     /// Fail only on errors.
-    #[value(alias = "errors")]
     #[default]
     Error,
     /// Fail on errors and warnings.
-    #[value(aliases = ["warn", "warnings"])]
     Warning,
     /// Fail on every finding.
-    #[value(aliases = ["information", "note"])]
     Info,
 }
 

@@ -20,7 +20,6 @@ pub(crate) enum LayoutOption {
     /// Yes, in its own role, with its own disk and network name
     OwnRole,
     /// No, but run it on each node outside the cluster, as Microsoft recommends
-    #[value(alias = "stand-alone")]
     NotClustered,
 }
 
