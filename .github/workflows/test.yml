@@ -12,11 +12,10 @@ jobs:
     steps:
       - uses: actions/checkout@v4
         with:
-          # The public interface is compared with a released commit.
+          # The scenarios of earlier releases come from their commits.
           fetch-depth: 0
       # A newer clippy has new lints, and each is an error.
       - run: rustup toolchain install 1.95.0 --profile default && rustup default 1.95.0
-      - run: cargo +stable install --locked cargo-semver-checks --version 0.51.0
       - run: .ci/run
         if: ${{ !cancelled() }}
   windows:
