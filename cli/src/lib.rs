@@ -69,7 +69,6 @@ pub mod exit;
 mod inputs;
 pub mod io;
 pub mod library;
-#[doc(hidden)]
 pub mod notices;
 mod progress;
 mod quotes;
@@ -79,18 +78,9 @@ mod text;
 mod workers;
 
 // The public paths of modules inside private folders.
-pub use analysis::{counter_example, difference, lessons, outcome};
-pub use answer::compare::table as comparison;
-pub use commands::options::selection;
-#[doc(hidden)]
+pub use analysis::{difference, lessons, outcome};
 pub use reference::complaints::audit_symptoms;
-pub use reference::{citations, coverage, fidelity, messages, source_page as seed};
-
-/// Monte Carlo sampling of availability, as `callboard sample` does it.
-pub mod sampling {
-    pub use crate::analysis::sampling::*;
-    pub use crate::json::shard as line;
-}
+pub use reference::{citations, coverage, fidelity, messages};
 
 use callboard_validator::files::Files;
 use commands::hints;

@@ -462,7 +462,7 @@ pub(crate) fn similar_example(name: &str) -> Option<&'static str> {
 }
 
 /// Returns the path and the `sources` list of each built-in scenario and lesson that has one.
-pub fn cited_sources_per_scenario() -> Vec<(String, Vec<String>)> {
+pub(crate) fn cited_sources_per_scenario() -> Vec<(String, Vec<String>)> {
     callboard_scenarios::files().iter().filter_map(read_cited_source_ids).collect()
 }
 

@@ -16,7 +16,7 @@ use crate::error::Error;
 
 /// Returns the TOML text of a scenario that reproduces a counter-example (a fault sequence that breaks a
 /// promise). The scenario will be stored at `path`, and refers to the estate file `estate`.
-pub fn text(files: &dyn Files, example: &CounterExample, estate: &str, path: &Path) -> String {
+pub(crate) fn text(files: &dyn Files, example: &CounterExample, estate: &str, path: &Path) -> String {
     let estate_path = reference_from(path, estate);
     let comments = vec![
         "A counter-example that `callboard sweep` found: `callboard run` breaks the same promise.".to_owned(),
@@ -90,7 +90,7 @@ fn relative_path(folder: &Path, file: &Path) -> String {
 }
 
 /// Returns the path of the scenario file with this index: `path` for the first, then `NAME-2.toml` and so on.
-pub fn numbered_path(path: &Path, number: usize) -> PathBuf {
+pub(crate) fn numbered_path(path: &Path, number: usize) -> PathBuf {
     if number == 0 {
         return path.to_owned();
     }
@@ -101,11 +101,6 @@ pub fn numbered_path(path: &Path, number: usize) -> PathBuf {
         name.push(extension);
     }
     path.with_file_name(name)
-}
-
-/// Writes `text` to a new file at `path`. An existing file is overwritten only with `force`.
-pub fn save(path: &Path, text: &str, force: bool) -> Result<(), Error> {
-    save_all_files(&[path.to_owned()], &[text.to_owned()], force)
 }
 
 /// Writes each text to its path, either all of them or none. Existing files are overwritten only with

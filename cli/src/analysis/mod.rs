@@ -35,7 +35,7 @@
 pub(crate) mod blind_spots;
 pub(crate) mod chains;
 pub(crate) mod checkup;
-pub mod counter_example;
+pub(crate) mod counter_example;
 pub mod difference;
 pub(crate) mod fault_recoveries;
 pub(crate) mod findings;

@@ -35,7 +35,6 @@ pub struct Outcome {
 }
 
 /// The facts that explain an [`Outcome`]. Expectations go by their index in [`Outcome::judgements`].
-#[doc(hidden)]
 #[derive(Debug, Default)]
 pub struct OutcomeContext {
     /// The estate file, unless it is the one that the scenario names.
@@ -117,7 +116,6 @@ pub struct SimulatedScenario {
     /// The trace and final state of the simulation.
     pub run: Run,
     /// `None` unless an expectation needed it.
-    #[doc(hidden)]
     pub impact: Option<ScenarioImpact>,
 }
 
@@ -264,7 +262,6 @@ impl Outcome {
 }
 
 /// A run with its verdict, in the form of a what-if.
-#[doc(hidden)]
 #[derive(Debug, Clone)]
 pub struct ScenarioImpact {
     pub(crate) what_if: WhatIfSequence,

@@ -22,7 +22,7 @@ use callboard_validator::files::Files;
 use super::counter_example::FilesWithOverlay;
 
 /// The inputs and results of one sweep.
-pub struct SweepResult {
+pub(crate) struct SweepResult {
     /// The path of the estate file.
     pub path: String,
     /// The classes of faults that the sweep injected.

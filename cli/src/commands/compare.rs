@@ -29,7 +29,7 @@ use crate::render;
 #[command(after_help = "Examples:
   callboard compare shipped:erp.json
   callboard compare shipped:ssis-same-role shipped:ssis-own-role shipped:ssis-not-clustered")]
-pub struct Args {
+pub(crate) struct Args {
     /// Your cluster, as an export or estate; or, of several estates, the one with SSIS in the SQL Server role
     #[arg(value_name = "ESTATE")]
     same: PathBuf,
@@ -49,7 +49,7 @@ pub struct Args {
 }
 
 /// Runs `callboard compare`.
-pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
+pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let mut problems = Answer::default();
     let columns = match &args.different {
         None => measure_layouts(args, &mut problems, io)?,

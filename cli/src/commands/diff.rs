@@ -50,7 +50,7 @@ const OUTPUT_SECTIONS: &[&str] = &["settings", "differences"];
   callboard diff shipped:ssis-same-role shipped:ssis-own-role
   callboard diff prod exports --show settings    # what has drifted")]
 #[command(mut_arg("show", set_show_values(OUTPUT_SECTIONS)))]
-pub struct Args {
+pub(crate) struct Args {
     /// The input before the change: an estate, a scenario, or the JSON output of `run` or `what-if`
     a: PathBuf,
     /// The input after the change, of the same kind as the first
@@ -100,7 +100,7 @@ fn reopen_lapsed_causes(
 }
 
 /// Runs `callboard diff`.
-pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
+pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     io.cache_standard_input();
     if !args.fail_on.is_empty() {
         unimported::refuse(&args.b, io)?;

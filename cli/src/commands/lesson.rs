@@ -37,7 +37,7 @@ const LESSON_STOPPED_NOTICE: &str = "Lesson stopped. ";
   callboard lesson quorum
   callboard lesson double-hop --from ssis
   callboard lesson double-hop -o lab.html    # a lab for the browser")]
-pub struct Args {
+pub(crate) struct Args {
     /// Name of the lesson (default: list the lessons)
     name: Option<String>,
     /// Print the whole lesson, followed by the answers
@@ -75,7 +75,7 @@ impl Args {
 }
 
 /// Runs `callboard lesson`: lists the lessons, prints one, or teaches it interactively.
-pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
+pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let Some(name) = &args.name else { return print_lesson_list(args.effective_format(), io) };
     let name = lessons::parse_lesson_name(name.trim());
     let mut lesson = load_lesson(name)?;

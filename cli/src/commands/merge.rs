@@ -27,7 +27,7 @@ use crate::render;
   callboard sample shipped:ssis-with-rates --runs 20 --shard 0/2 -o part0.json
   callboard sample shipped:ssis-with-rates --runs 20 --shard 1/2 -o part1.json
   callboard merge part0.json part1.json")]
-pub struct Args {
+pub(crate) struct Args {
     /// Files with the lines that `sample --shard` has written; `-` for standard input
     #[arg(required = true)]
     shards: Vec<PathBuf>,
@@ -52,7 +52,7 @@ impl LoadedShard {
 }
 
 /// Runs `callboard merge`.
-pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
+pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let mut shards = Vec::new();
     for path in &inputs::expand_path_arguments(&args.shards) {
         let name = inputs::resolve_file(path, io)?;

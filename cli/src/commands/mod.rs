@@ -6,32 +6,32 @@
 
 mod accepted;
 pub(crate) mod change;
-pub mod compare;
-pub mod diff;
+pub(crate) mod compare;
+pub(crate) mod diff;
 pub(crate) mod example;
-pub mod explain;
+pub(crate) mod explain;
 pub(crate) mod guess;
 pub(crate) mod hints;
-pub mod hop;
+pub(crate) mod hop;
 pub(crate) mod import;
-pub mod lesson;
+pub(crate) mod lesson;
 pub(crate) mod manual;
 pub(crate) mod menu;
-pub mod merge;
+pub(crate) mod merge;
 pub(crate) mod new;
-pub mod options;
+pub(crate) mod options;
 pub(crate) mod overview;
 pub(crate) mod redact;
 pub(crate) mod report;
-pub mod rules;
-pub mod run;
-pub mod sample;
+pub(crate) mod rules;
+pub(crate) mod run;
+pub(crate) mod sample;
 pub mod schema;
 pub(crate) mod serve;
-pub mod sweep;
-pub mod validate;
+pub(crate) mod sweep;
+pub(crate) mod validate;
 mod weekly_script;
-pub mod what_if;
+pub(crate) mod what_if;
 
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -52,8 +52,8 @@ use crate::notices::NoticeKind;
 use crate::render;
 use crate::shortcuts;
 
-pub use options::{FailOn, Format};
-pub use validate::{show_harm, suggest};
+pub(crate) use options::FailOn;
+pub(crate) use options::Format;
 
 /// Reads and validates an estate for simulation. Returns it with the validation report.
 fn read_estate(name: &str, io: &mut Io<'_>) -> Result<(Estate, Report), Error> {

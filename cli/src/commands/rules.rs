@@ -19,7 +19,7 @@ use crate::render;
 #[command(after_help = "Examples:
   callboard rules
   callboard explain SSIS010    # read about one rule")]
-pub struct Args {
+pub(crate) struct Args {
     /// Output format
     #[arg(long, value_enum, default_value_t)]
     format: Format,
@@ -36,7 +36,7 @@ pub struct Args {
 
 /// The JSON output of `rules`.
 #[derive(Debug, Serialize, JsonSchema)]
-pub struct RulesV1 {
+pub(crate) struct RulesV1 {
     /// The format identifier, always `rules/1`.
     schema: &'static str,
     /// Every validation rule, sorted by code prefix and number.
@@ -62,7 +62,7 @@ struct ValidationRuleV1 {
 }
 
 /// Runs `callboard rules`.
-pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
+pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     if args.fidelity {
         write!(io.out, "{}", fidelity::page())?;
         return Ok(Exit::Ok);

@@ -39,7 +39,7 @@ use crate::text::phrases::quote_argument;
   callboard run tests
   callboard run tests --estate shipped:tutorial/before.json -o tests.html")]
 #[command(mut_arg("show", set_show_values(render::run::SECTION_NAMES)))]
-pub struct Args {
+pub(crate) struct Args {
     /// Scenario files, `-` for standard input; a folder is a suite
     #[arg(required = true)]
     scenarios: Vec<PathBuf>,
@@ -76,7 +76,7 @@ enum RunsFormat {
 }
 
 /// Runs `callboard run`.
-pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
+pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     io.cache_standard_input();
     let names = find_scenarios(&args.scenarios, io)?;
     let given = args.estate.as_ref().map(|path| read_given_estate(path, io)).transpose()?;

@@ -41,7 +41,7 @@ const MAX_TRACE_RECORDS: usize = 200_000;
 #[command(mut_arg("show", set_show_values(render::sample::SECTION_NAMES)))]
 #[command(after_help = "Examples:
   callboard sample shipped:ssis-with-rates --runs 20 --years 10")]
-pub struct Args {
+pub(crate) struct Args {
     /// The estate file
     estate: PathBuf,
     /// Number of runs to simulate
@@ -112,7 +112,7 @@ impl From<ConfidenceLevel> for Confidence {
 }
 
 /// Runs `callboard sample`.
-pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
+pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let path = inputs::resolve_estate(&args.estate, io)?;
     let shard = args.shard.as_deref().map(shard_range::parse).transpose()?;
     let (estate, report) = read_estate(&path, io)?;

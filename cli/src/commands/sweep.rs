@@ -46,7 +46,7 @@ const DEFAULT_MAX_STATES: usize = 1_000_000;
 #[command(after_help = "Examples:
   callboard sweep shipped:replica-pair
   callboard sweep shipped:replica-pair --faults 2 --only nodes,witness")]
-pub struct Args {
+pub(crate) struct Args {
     /// The estate; `-` for standard input
     estate: PathBuf,
     /// Maximum number of faults in a sequence (default: as many as the objectives cover)
@@ -141,7 +141,7 @@ impl From<NextFaultTiming> for Mode {
 }
 
 /// Runs `callboard sweep`.
-pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
+pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     if let Some(file) = &args.counterexample {
         inputs::ensure_not_built_in(&portable_file_name(file))?;
     }

@@ -53,7 +53,7 @@ use crate::text::quoted_words;
 #[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLES, after_long_help = action_verbs_help())]
 #[command(mut_arg("show", set_show_values(render::what_if::SECTION_NAMES)))]
-pub struct Args {
+pub(crate) struct Args {
     /// Estate file, `-` for standard input
     estate: PathBuf,
     #[command(flatten)]
@@ -160,7 +160,7 @@ fn action_verbs_help() -> String {
 }
 
 /// Runs `callboard what-if`.
-pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
+pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     io.cache_standard_input();
     check_argument_order(args)?;
     if !args.fail_on.is_empty() {

@@ -23,7 +23,7 @@ pub use names::portable_file_name;
 pub(crate) use names::{canonical_path, path_from_portable_name};
 
 /// The file name that stands for standard input.
-pub const STANDARD_INPUT: &str = "-";
+pub(crate) const STANDARD_INPUT: &str = "-";
 
 /// A file reader for the disk, where `-` is standard input. It stops reading shortly past the validator's
 /// size limit.

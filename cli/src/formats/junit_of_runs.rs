@@ -15,12 +15,6 @@ use super::junit::{describe_findings, escape_multiline_xml, failure_status, new_
 use super::strip_dot_slash;
 use crate::text::printable;
 
-/// Writes the results of scenarios as JUnit XML. A scenario that could not be simulated is a JUnit error, not
-/// a failure.
-pub fn write(outcomes: &[Outcome], unreadable: &[(String, Report)], out: &mut dyn Write) -> io::Result<()> {
-    write_with_seed(outcomes, unreadable, None, out)
-}
-
 /// Writes the same for scenarios that were simulated with a seed.
 pub(crate) fn write_with_seed(
     outcomes: &[Outcome],

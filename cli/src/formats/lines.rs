@@ -19,10 +19,9 @@ use callboard_sim::record::{Object, Record, RecordKind};
 use callboard_sim::record_text::{self, RecordText};
 
 use crate::text::QuotedIfNeeded;
-pub use crate::text::quoted_words;
 
 /// Writes one line of `key=value` pairs for each event of a simulation's trace.
-pub fn write(estate: &Estate, trace: &[Record], out: &mut dyn Write) -> io::Result<()> {
+pub(crate) fn write(estate: &Estate, trace: &[Record], out: &mut dyn Write) -> io::Result<()> {
     trace.iter().try_for_each(|record| write_line(estate, record, out))
 }
 

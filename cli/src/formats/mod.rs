@@ -1,14 +1,14 @@
 //! Output formats for tools: SARIF, JUnit, CSV, GitHub annotations and trace lines. They only serialize; all
 //! filtering happens earlier.
 
-pub mod csv;
-pub mod github;
-pub mod junit;
-pub mod junit_of_runs;
-pub mod lines;
+pub(crate) mod csv;
+pub(crate) mod github;
+pub(crate) mod junit;
+pub(crate) mod junit_of_runs;
+pub(crate) mod lines;
 pub(crate) mod patch;
 pub(crate) mod problems;
-pub mod sarif;
+pub(crate) mod sarif;
 
 use callboard_validator::finding::{Finding, Report, Severity};
 use callboard_validator::rule::Rule;

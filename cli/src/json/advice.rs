@@ -5,7 +5,7 @@ use serde::Serialize;
 
 /// One thing to do.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, JsonSchema)]
-pub struct AdviceV1 {
+pub(crate) struct AdviceV1 {
     /// The sentence, as it stands in `to_do`.
     pub text: String,
     /// The kind of advice.
@@ -30,7 +30,7 @@ pub struct AdviceV1 {
 /// The kind of a piece of advice.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, JsonSchema)]
 #[serde(rename_all = "kebab-case")]
-pub enum AdviceKindV1 {
+pub(crate) enum AdviceKindV1 {
     /// What a person does after the failure.
     Recovery,
     /// An edit of the estate.
@@ -42,7 +42,7 @@ pub enum AdviceKindV1 {
 
 /// One step of a recovery, for a person.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, JsonSchema)]
-pub struct AdviceCommandV1 {
+pub(crate) struct AdviceCommandV1 {
     /// The step in words.
     pub text: String,
     /// The server on which to run the command: a node, or an instance of SQL Server. Null without a command.
@@ -55,7 +55,7 @@ pub struct AdviceCommandV1 {
 
 /// The steps after a forced recovery, for when the lost servers can return.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, JsonSchema)]
-pub struct WayBackV1 {
+pub(crate) struct WayBackV1 {
     /// The actions, which follow those of the recovery.
     pub actions: Vec<Vec<String>>,
     /// What a person does, in order.
@@ -64,23 +64,7 @@ pub struct WayBackV1 {
 
 impl AdviceV1 {
     /// Creates advice that is neither a recovery nor a change.
-    pub fn other(text: impl Into<String>) -> AdviceV1 {
+    pub(crate) fn other(text: impl Into<String>) -> AdviceV1 {
         AdviceV1 { text: text.into(), ..AdviceV1::default() }
-    }
-
-    /// Creates the advice to edit the estate, which a simulation has shown to help.
-    pub fn change(text: impl Into<String>) -> AdviceV1 {
-        AdviceV1 { kind: AdviceKindV1::Change, simulated: true, ..AdviceV1::other(text) }
-    }
-
-    /// Creates advice that reads like a cure but was not tried, and says so.
-    pub fn untried(kind: AdviceKindV1, text: &str) -> AdviceV1 {
-        // Nothing may follow a command that ends the text, because it is there to be copied.
-        let text = if text.ends_with('.') {
-            format!("{text} Not simulated.")
-        } else {
-            format!("Not simulated. {text}")
-        };
-        AdviceV1 { kind, ..AdviceV1::other(text) }
     }
 }

@@ -12,7 +12,7 @@ use super::reasons::VerdictReasonV1;
 
 /// The short answer of a command: verdict, explanation and advice.
 #[derive(Debug, Clone, Default, Serialize, JsonSchema)]
-pub struct AnswerV1 {
+pub(crate) struct AnswerV1 {
     /// The format identifier, always `answer/1`.
     pub schema: &'static str,
     /// Whether the cluster survives the fault or change. Only `what-if` and `plan` have a verdict.
@@ -60,7 +60,6 @@ pub struct AnswerV1 {
     #[serde(default, skip_serializing_if = "PartsV1::is_empty")]
     pub parts: PartsV1,
     /// The same with its details and with every list in full, for `-v`.
-    #[doc(hidden)]
     #[serde(skip)]
     pub detailed: PartsV1,
 }
@@ -68,7 +67,7 @@ pub struct AnswerV1 {
 /// Whether the cluster survives a fault or a change.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, JsonSchema)]
 #[serde(rename_all = "kebab-case")]
-pub enum Verdict {
+pub(crate) enum Verdict {
     /// Everything works after the fault or change.
     Yes,
     /// Everything works after the fault or change, unless one of the further failures in the answer's `risks`
@@ -95,7 +94,7 @@ impl From<verdict::Verdict> for Verdict {
 
 impl Verdict {
     /// Returns the verdict as it is spelled in JSON.
-    pub fn name(self) -> &'static str {
+    pub(crate) fn name(self) -> &'static str {
         match self {
             Verdict::Yes => "yes",
             Verdict::YesIf => "yes-if",
@@ -108,7 +107,7 @@ impl Verdict {
 /// A role (resource group) whose service to clients is interrupted.
 #[derive(Debug, Clone, Serialize, JsonSchema)]
 #[schemars(rename = "RoleV1")]
-pub struct InterruptedRoleV1 {
+pub(crate) struct InterruptedRoleV1 {
     /// The name of the role.
     pub role: String,
     /// The interrupted resources that clients use.
@@ -127,7 +126,7 @@ pub struct InterruptedRoleV1 {
 
 /// A further failure that the cluster would not survive unharmed.
 #[derive(Debug, Clone, Serialize, JsonSchema)]
-pub struct RiskV1 {
+pub(crate) struct RiskV1 {
     /// The failure, written as a line of a scenario script.
     pub fault: String,
     /// The nodes that are down or paused when the further failure happens.
@@ -146,7 +145,7 @@ pub struct RiskV1 {
 
 /// A table of display text.
 #[derive(Debug, Clone, Default, Serialize, JsonSchema)]
-pub struct TableV1 {
+pub(crate) struct TableV1 {
     /// The column headings; empty for a timeline.
     pub columns: Vec<String>,
     /// The rows, the most important first.
@@ -154,14 +153,13 @@ pub struct TableV1 {
     /// The number of rows that were left out of this table; the full result has them.
     pub more: usize,
     /// All rows, for `-v`; empty if none was left out, or if they were not kept.
-    #[doc(hidden)]
     #[serde(skip)]
     pub all_rows: Vec<Vec<String>>,
 }
 
 impl TableV1 {
     /// Creates a table from the first `most` rows, and counts the rest.
-    pub fn of(columns: &[&str], mut rows: Vec<Vec<String>>, most: usize) -> TableV1 {
+    pub(crate) fn of(columns: &[&str], mut rows: Vec<Vec<String>>, most: usize) -> TableV1 {
         let more = rows.len().saturating_sub(most);
         let all_rows = if more > 0 { rows.clone() } else { Vec::new() };
         rows.truncate(most);
@@ -178,11 +176,6 @@ impl TableV1 {
 }
 
 impl AnswerV1 {
-    /// Creates an answer that has only a headline.
-    pub fn new(sentence: String) -> AnswerV1 {
-        AnswerV1 { schema: "answer/1", sentences: vec![sentence], ..AnswerV1::default() }
-    }
-
     /// Returns the first sentence, which weighs most.
     pub(crate) fn headline(&self) -> Option<&String> {
         self.sentences.first()
@@ -192,7 +185,7 @@ impl AnswerV1 {
 /// The full result of a command, together with its short answer.
 #[derive(Debug, Serialize, JsonSchema)]
 #[schemars(rename = "{T}")]
-pub struct WithAnswer<'a, T> {
+pub(crate) struct WithAnswer<'a, T> {
     /// The short answer of the command. Stored results may lack it.
     pub answer: Option<&'a AnswerV1>,
     /// The full result, whose fields are serialized at the top level.

@@ -56,7 +56,7 @@ impl DataLossV1 {
 /// An availability group listener whose active address, or whose addresses in DNS, have changed by the end of
 /// the simulation.
 #[derive(Debug, Clone, Serialize, JsonSchema)]
-pub struct ListenerV1 {
+pub(crate) struct ListenerV1 {
     /// The listener's network name resource.
     pub listener: String,
     /// The role that contains the listener.
@@ -69,7 +69,7 @@ pub struct ListenerV1 {
 
 /// The delay before a client can connect to a listener that is online.
 #[derive(Debug, Clone, Serialize, JsonSchema)]
-pub struct ClientDelayV1 {
+pub(crate) struct ClientDelayV1 {
     /// The cause: `none`, `tries-offline-address` (about every second connection) or `keeps-old-address`.
     pub delay: &'static str,
     /// The longest connection delay. If the client keeps an old address, the replication time between DNS
@@ -101,7 +101,7 @@ impl ListenerV1 {
 /// A case in which an availability group stays down, found by trying fault sequences (`sweep`).
 #[derive(Debug, Clone, Serialize, JsonSchema)]
 #[schemars(rename = "DowntimeV1")]
-pub struct AvailabilityGroupDowntimeV1 {
+pub(crate) struct AvailabilityGroupDowntimeV1 {
     /// The role of the availability group.
     pub role: String,
     /// The fault sequences that cause the downtime. A pair is listed only if it is worse than each of its
@@ -127,7 +127,7 @@ pub struct AvailabilityGroupDowntimeV1 {
 
 /// A sequence of one or two faults.
 #[derive(Debug, Clone, Serialize, JsonSchema)]
-pub struct FaultSequenceV1 {
+pub(crate) struct FaultSequenceV1 {
     /// The faults, written as lines of a scenario script.
     pub faults: Vec<String>,
     /// Whether two faults happen simultaneously. Otherwise the second follows when the cluster is stable.

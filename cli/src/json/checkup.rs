@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 
 /// The things to fix in a cluster.
 #[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
-pub struct ProblemsV1 {
+pub(crate) struct ProblemsV1 {
     /// The things that are wrong before any further failure, the worst first.
     pub broken_now: Vec<ProblemV1>,
     /// The failures that the cluster is built to survive and does not, nodes and replicas that could not take
@@ -27,15 +27,13 @@ pub struct ProblemsV1 {
     pub not_compared: Option<String>,
     /// `broken_now` and `mistakes` as answers show them: what several availability groups have is one entry, without a
     /// `role`, and repetitions are left out. Missing if that changes nothing.
-    #[doc(hidden)]
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub folded: Option<FoldedProblemsV1>,
 }
 
 /// The problems of a cluster, with one entry for all availability groups that have the same.
-#[doc(hidden)]
 #[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
-pub struct FoldedProblemsV1 {
+pub(crate) struct FoldedProblemsV1 {
     /// What is broken now.
     pub broken_now: Vec<ProblemV1>,
     /// The mistakes of the configuration.
@@ -145,7 +143,7 @@ impl ProblemV1 {
 
 /// One thing to fix, with its remedy.
 #[derive(Debug, Clone, Default, Serialize, Deserialize, JsonSchema)]
-pub struct ProblemV1 {
+pub(crate) struct ProblemV1 {
     /// The problem and its cause, as a clause.
     pub text: String,
     /// The remedy, with its simulated result and its price.
@@ -188,35 +186,28 @@ pub struct ProblemV1 {
     #[serde(default)]
     pub role: Option<String>,
     /// Whether another entry covers it, as a server that is down covers its replicas, or has the same fix.
-    #[doc(hidden)]
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_repetition: bool,
     /// Whether the fix plan removes only its cause, because the failover also needs a fix that is left to a person.
-    #[doc(hidden)]
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub outlasts_plan: bool,
     /// The causes and findings that its words are made from.
-    #[doc(hidden)]
     #[serde(skip)]
     pub origin: ProblemOrigin,
     /// The replica that lacks the server objects which `cause` names.
-    #[doc(hidden)]
     #[serde(skip)]
     pub incomplete_replica: Option<String>,
     /// Whether `fix` has the ordered steps that correct all mistakes of SSIS.
-    #[doc(hidden)]
     #[serde(skip)]
     pub is_ssis_remedy: bool,
     /// The word for `--ssis`, if the plan of `--change ssis` would end it.
-    #[doc(hidden)]
     #[serde(skip)]
     pub ssis_plan_layout: Option<&'static str>,
 }
 
 /// The causes and findings behind the words of a problem.
-#[doc(hidden)]
 #[derive(Debug, Clone, Default)]
-pub struct ProblemOrigin {
+pub(crate) struct ProblemOrigin {
     /// The wrong facts that its fix is for.
     pub(crate) causes: BTreeSet<CauseId>,
     /// The facts that its findings report; empty if it has none.
@@ -243,7 +234,7 @@ impl ProblemOrigin {
 /// The kind of a remedy.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "kebab-case")]
-pub enum RemedyV1 {
+pub(crate) enum RemedyV1 {
     /// A simulated change, which `plan --change fix` plans.
     Change,
     /// A simulated change that needs a name, a share, hardware or a decision.

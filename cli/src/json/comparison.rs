@@ -6,7 +6,7 @@ use serde::Serialize;
 /// Microsoft's table of trade-offs between running SSIS in the SQL Server role and elsewhere, filled with
 /// simulated values.
 #[derive(Debug, Serialize, JsonSchema)]
-pub struct ComparisonV1 {
+pub(crate) struct ComparisonV1 {
     /// The format identifier, always `comparison/1`.
     pub schema: &'static str,
     /// The compared estates, one for each column of the table.
@@ -23,7 +23,7 @@ pub struct ComparisonV1 {
 /// One value for each of the estates that `callboard compare` shows as table columns.
 #[derive(Debug, Serialize, JsonSchema)]
 #[schemars(rename = "ColumnsV1")]
-pub struct ValuePerEstateV1<T> {
+pub(crate) struct ValuePerEstateV1<T> {
     /// The value for the first estate, with SSIS in the SQL Server role.
     pub same: T,
     /// The value for the second estate, with SSIS in a separate role.
@@ -35,7 +35,7 @@ pub struct ValuePerEstateV1<T> {
 
 /// One of the compared estates.
 #[derive(Debug, Clone, Serialize, JsonSchema)]
-pub struct EstateV1 {
+pub(crate) struct EstateV1 {
     /// The path of the estate file.
     pub path: String,
     /// The name of the estate.
@@ -48,7 +48,7 @@ pub struct EstateV1 {
 
 /// One row of the table that compares where SSIS runs: a criterion, measured for each estate.
 #[derive(Debug, Serialize, JsonSchema)]
-pub struct RowV1 {
+pub(crate) struct RowV1 {
     /// The number, from 1, of this row in Microsoft's table of trade-offs between the ways of hosting SSIS.
     pub row: u8,
     /// The quantity that the row measures.
@@ -63,10 +63,9 @@ pub struct RowV1 {
 
 /// The measurement of one criterion for one estate.
 #[derive(Debug, Clone, Serialize, JsonSchema)]
-pub struct CellV1 {
+pub(crate) struct CellV1 {
     /// The result in words, which the text shows if the figures rest on an assumed load or package size.
     #[serde(skip)]
-    #[doc(hidden)]
     pub in_words: Option<CellInWords>,
     /// The main value in this cell of the comparison table, measured while all nodes are up.
     pub value: ValueV1,
@@ -87,7 +86,7 @@ pub struct CellV1 {
 /// A measured value: a number or a keyword.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, JsonSchema)]
 #[serde(untagged)]
-pub enum ValueV1 {
+pub(crate) enum ValueV1 {
     /// A number, in the unit that the neighboring `unit` field names.
     Number(u64),
     /// A keyword or short phrase, such as `allowed`.
@@ -97,7 +96,7 @@ pub enum ValueV1 {
 /// An input value that a measurement depends on.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, JsonSchema)]
 #[schemars(rename = "InputV1")]
-pub struct MeasurementInputV1 {
+pub(crate) struct MeasurementInputV1 {
     /// The name of the setting or assumed value that the measurement depends on.
     pub name: String,
     /// The setting or assumed value as text, with its unit.
@@ -109,7 +108,7 @@ pub struct MeasurementInputV1 {
 /// One of the individual measurements behind a cell of the comparison table, such as the load of one node.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, JsonSchema)]
 #[schemars(rename = "PartV1")]
-pub struct MeasurementDetailV1 {
+pub(crate) struct MeasurementDetailV1 {
     /// The situation that was measured: `before` (normal operation), or a fault or action.
     pub when: String,
     /// The name of the object or quantity that this detail of a comparison table cell measures.
@@ -126,13 +125,13 @@ pub struct MeasurementDetailV1 {
 
 impl<T> ValuePerEstateV1<T> {
     /// Iterates over the two or three columns, with their JSON names.
-    pub fn named(&self) -> impl Iterator<Item = (&'static str, &T)> {
+    pub(crate) fn named(&self) -> impl Iterator<Item = (&'static str, &T)> {
         let standalone = self.standalone.as_ref().map(|cell| ("standalone", cell));
         [("same", &self.same), ("different", &self.different)].into_iter().chain(standalone)
     }
 
     /// Applies a function to the value of each column.
-    pub fn map<U>(&self, make: impl Fn(&T) -> U) -> ValuePerEstateV1<U> {
+    pub(crate) fn map<U>(&self, make: impl Fn(&T) -> U) -> ValuePerEstateV1<U> {
         ValuePerEstateV1 {
             same: make(&self.same),
             different: make(&self.different),
@@ -143,8 +142,7 @@ impl<T> ValuePerEstateV1<T> {
 
 /// The texts of a cell without its assumed figures.
 #[derive(Debug, Clone, PartialEq)]
-#[doc(hidden)]
-pub struct CellInWords {
+pub(crate) struct CellInWords {
     pub detail: String,
     pub conditions: Vec<String>,
 }

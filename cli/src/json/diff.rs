@@ -16,7 +16,7 @@ use crate::analysis::difference::comparison::Comparison;
 
 /// The differences between two estates or two sets of runs.
 #[derive(Debug, Default, Serialize, JsonSchema)]
-pub struct DiffV1 {
+pub(crate) struct DiffV1 {
     /// The format identifier, always `diff/1`.
     pub schema: &'static str,
     /// The path of the first file.
@@ -51,7 +51,7 @@ pub struct DiffV1 {
 /// A chain of calls (client to service to service) whose result differs between two estates.
 #[derive(Debug, Serialize, JsonSchema)]
 #[schemars(rename = "ChainDifferenceV1")]
-pub struct CallChainDifferenceV1 {
+pub(crate) struct CallChainDifferenceV1 {
     /// The names of the client and the services in the chain of calls, in call order.
     pub path: Vec<String>,
     /// The owner node of each role for this chain of service calls; null if each role is on the owner node
@@ -94,7 +94,7 @@ impl CallChainDifferenceV1 {
 /// A setting that differs between two estates.
 #[derive(Debug, Serialize, JsonSchema)]
 #[schemars(rename = "SettingV1")]
-pub struct SettingDifferenceV1 {
+pub(crate) struct SettingDifferenceV1 {
     /// The object that has the setting, such as `cluster` or `resource SSIS`.
     pub object: String,
     /// The setting's key; null if only one estate has the object.
@@ -103,7 +103,6 @@ pub struct SettingDifferenceV1 {
     pub a: Option<String>,
     /// The value in the second estate; null if it is not stated.
     pub b: Option<String>,
-    #[doc(hidden)]
     #[serde(skip)]
     pub holder: Option<(String, String)>,
 }
@@ -116,7 +115,7 @@ impl From<ChangedSetting> for SettingDifferenceV1 {
 
 /// The differences between the two compared inputs after one fault, or in one run.
 #[derive(Debug, Serialize, JsonSchema)]
-pub struct DifferenceV1 {
+pub(crate) struct DifferenceV1 {
     /// The injected faults, or the simulated runs, for which the two compared files differ in this way.
     pub when: Vec<String>,
     /// Resources that are online and correctly configured in the second input, but not in the first.
@@ -137,7 +136,7 @@ pub struct DifferenceV1 {
 
 /// A resource, role or client request whose result differs between the two compared inputs.
 #[derive(Debug, Serialize, JsonSchema)]
-pub struct ChangeV1 {
+pub(crate) struct ChangeV1 {
     /// The name of the resource, role or client request.
     pub object: String,
     /// The result in the first of the two compared files.
@@ -149,7 +148,7 @@ pub struct ChangeV1 {
 /// A resource whose total outage time differs between the two compared inputs.
 #[derive(Debug, Serialize, JsonSchema)]
 #[schemars(rename = "AwayV1")]
-pub struct OutageChangeV1 {
+pub(crate) struct OutageChangeV1 {
     /// The name of the resource.
     pub object: String,
     /// The outage time in the first input; null if the resource is still offline at the end.
@@ -160,7 +159,7 @@ pub struct OutageChangeV1 {
 
 impl DiffV1 {
     /// Converts the comparison of the files `a` and `b` to JSON.
-    pub fn of(a: String, b: String, found: Comparison) -> Self {
+    pub(crate) fn of(a: String, b: String, found: Comparison) -> Self {
         let differences = found.differences.into_iter();
         DiffV1 {
             schema: "diff/1",
@@ -190,7 +189,7 @@ fn format_data_loss(loss: DataLoss) -> String {
 
 impl DifferenceV1 {
     /// Converts a difference to JSON. `when` lists the faults or runs that have it.
-    pub fn of(when: Vec<String>, difference: Difference) -> Self {
+    pub(crate) fn of(when: Vec<String>, difference: Difference) -> Self {
         let changes = |changes: Vec<Change>| {
             let converted = changes.into_iter().map(|Change { object, a, b, .. }| ChangeV1 { object, a, b });
             converted.collect()

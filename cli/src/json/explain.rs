@@ -15,7 +15,7 @@ use crate::reference::messages::{Code, Entry};
 
 /// The result of `explain`: a rule's page, a source, known messages, or the incidents in logs.
 #[derive(Debug, Serialize, JsonSchema)]
-pub struct ExplainV1 {
+pub(crate) struct ExplainV1 {
     /// The format identifier, always `explain/1`.
     schema: &'static str,
     /// The text that was searched for; when logs are explained, the command-line arguments. Empty with
@@ -165,12 +165,12 @@ struct RuleSummaryV1 {
 
 impl ExplainV1 {
     /// Creates the output for a query that names a validation rule.
-    pub fn rule(query: &str, rule: &'static Rule) -> ExplainV1 {
+    pub(crate) fn rule(query: &str, rule: &'static Rule) -> ExplainV1 {
         ExplainV1 { rule: Some(rule_page_to_json(rule)), ..ExplainV1::matches(query, []) }
     }
 
     /// Creates the output for a query that names a documented or observed statement by its id.
-    pub fn source(query: &str, source: &Source) -> ExplainV1 {
+    pub(crate) fn source(query: &str, source: &Source) -> ExplainV1 {
         let rules = source
             .citing_rules()
             .map(|rule| RuleSummaryV1 { code: rule.code, summary: rule.summary })
@@ -186,7 +186,7 @@ impl ExplainV1 {
     }
 
     /// Creates the output for a query that matches these known messages.
-    pub fn matches(query: &str, entries: impl IntoIterator<Item = &'static Entry>) -> ExplainV1 {
+    pub(crate) fn matches(query: &str, entries: impl IntoIterator<Item = &'static Entry>) -> ExplainV1 {
         let matches = entries.into_iter().map(Explanation::of).map(message_to_json).collect();
         ExplainV1 {
             schema: "explain/1",

@@ -48,7 +48,6 @@ pub struct FindingV1 {
     /// The reason from the estate's `[[acknowledge]]` entry, if that downgraded this warning to `info`.
     pub acknowledged: Option<String>,
     /// The decision in `callboard-accepted.toml` that downgraded this warning to `info`; missing if there is none.
-    #[doc(hidden)]
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub accepted: Option<AcceptanceV1>,
     /// Whether `validate --suggest` has an automatic fix.

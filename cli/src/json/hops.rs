@@ -23,7 +23,7 @@ use super::chains::ChainV1;
 /// The results of all simulated double hops: SSIS requests and chains of calls from a client through several
 /// services.
 #[derive(Debug, Serialize, JsonSchema)]
-pub struct HopsV1 {
+pub(crate) struct HopsV1 {
     /// The format identifier, always `hops/1`.
     schema: &'static str,
     /// The kind of domain controller (KDC) that was simulated: `windows`, `samba-4.17` or `samba-4.22`.
@@ -46,7 +46,7 @@ pub struct HopsV1 {
 /// are separate (virtual) servers, and the client is on neither of them.
 #[derive(Debug, Serialize, JsonSchema)]
 #[schemars(rename = "ConditionsV1")]
-pub struct DoubleHopConditionsV1 {
+pub(crate) struct DoubleHopConditionsV1 {
     /// The name of the SSIS package store.
     pub target: String,
     /// The verdict for each of the four combinations of: SSIS and SQL Server are separate servers or not, and
@@ -58,7 +58,7 @@ pub struct DoubleHopConditionsV1 {
 /// and SQL Server, and a client that runs on neither.
 #[derive(Debug, Serialize, JsonSchema)]
 #[schemars(rename = "CellV1")]
-pub struct DoubleHopVerdictV1 {
+pub(crate) struct DoubleHopVerdictV1 {
     /// Whether SSIS and SQL Server are separate (virtual) servers.
     pub separate: bool,
     /// Whether the user is at a computer that runs neither SSIS nor SQL Server.
@@ -72,7 +72,7 @@ pub struct DoubleHopVerdictV1 {
 /// The result of one client's request to one SSIS package store.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, JsonSchema)]
 #[schemars(rename = "HopV1")]
-pub struct PackageStoreRequestV1 {
+pub(crate) struct PackageStoreRequestV1 {
     /// The name of the client, or of the node where the user logs on.
     pub client: String,
     /// The computer from which the client connects.
@@ -91,7 +91,6 @@ pub struct PackageStoreRequestV1 {
     #[serde(skip)]
     pub outcome: RequestVerdict,
     #[serde(skip)]
-    #[doc(hidden)]
     pub caveat: Option<callboard_sim::clients::Caveat>,
     /// The reason for the verdict, in words.
     pub detail: &'static str,
@@ -116,7 +115,7 @@ pub struct PackageStoreRequestV1 {
 /// One protocol exchange in a double hop, such as a Kerberos ticket request.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, JsonSchema)]
 #[schemars(rename = "StepV1")]
-pub struct ProtocolExchangeV1 {
+pub(crate) struct ProtocolExchangeV1 {
     /// The keyword of the protocol exchange: `dcom-permission`, `open`, or a step name of the recorded
     /// delegation cases (`hop verify`), such as `client-tgs`.
     pub step: &'static str,
@@ -142,7 +141,7 @@ pub struct ProtocolExchangeV1 {
 /// An error message that a failed double hop causes, and where it appears.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, JsonSchema)]
 #[schemars(rename = "SeenV1")]
-pub struct ErrorMessageV1 {
+pub(crate) struct ErrorMessageV1 {
     /// The program or log in which the message appears.
     pub at: &'static str,
     /// The text of the error message.
@@ -151,7 +150,7 @@ pub struct ErrorMessageV1 {
 
 /// A configuration change that fixes a refused SSIS request.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, JsonSchema)]
-pub struct RemedyV1 {
+pub(crate) struct RemedyV1 {
     /// A description of the configuration change.
     pub change: String,
     /// The result of the suggested configuration change, with its side effects.
@@ -160,7 +159,7 @@ pub struct RemedyV1 {
 
 /// The remote DCOM access of one client to the SSIS service on one node.
 #[derive(Debug, Serialize, JsonSchema)]
-pub struct DcomV1 {
+pub(crate) struct DcomV1 {
     /// The node whose DCOM permissions apply.
     pub node: String,
     /// The name of the client, or of the node where the user logs on.
@@ -177,7 +176,7 @@ pub struct DcomV1 {
 impl HopsV1 {
     /// Converts the simulated SSIS requests to JSON. The field `chains` (calls through several services) is
     /// left empty for the caller to fill in.
-    pub fn of(estate: &Estate, mode: KdcMode, rows: &[Row]) -> Self {
+    pub(crate) fn of(estate: &Estate, mode: KdcMode, rows: &[Row]) -> Self {
         HopsV1 {
             schema: "hops/1",
             mode: mode.name(),

@@ -9,7 +9,7 @@ use crate::analysis::lessons::{Answer, QuestionSetup, TimelineEntry, find_citati
 
 /// The list of built-in lessons, or the content of one lesson.
 #[derive(Debug, Serialize, JsonSchema)]
-pub struct LessonV1 {
+pub(crate) struct LessonV1 {
     /// The format identifier, always `lesson/1`.
     pub schema: &'static str,
     /// A summary of every lesson; empty if the command named a lesson.
@@ -20,7 +20,7 @@ pub struct LessonV1 {
 
 /// The summary of a lesson in the list of lessons.
 #[derive(Debug, Serialize, JsonSchema)]
-pub struct SummaryV1 {
+pub(crate) struct SummaryV1 {
     /// The name by which `callboard lesson` selects the lesson.
     pub name: String,
     /// The title of the lesson.
@@ -34,7 +34,7 @@ pub struct SummaryV1 {
 /// The full content of a lesson: its terms, steps and questions.
 #[derive(Debug, Serialize, JsonSchema)]
 #[schemars(rename = "WholeV1")]
-pub struct FullLessonV1 {
+pub(crate) struct FullLessonV1 {
     /// The name by which `callboard lesson` selects the lesson.
     pub name: String,
     /// The title of the lesson.
@@ -52,7 +52,7 @@ pub struct FullLessonV1 {
 
 /// A technical term that a lesson defines.
 #[derive(Debug, Serialize, JsonSchema)]
-pub struct TermV1 {
+pub(crate) struct TermV1 {
     /// The technical term that is defined.
     pub name: String,
     /// The definition of the term.
@@ -61,7 +61,7 @@ pub struct TermV1 {
 
 /// One step of a lesson: an explanation, optionally followed by a question.
 #[derive(Debug, Serialize, JsonSchema)]
-pub struct StepV1 {
+pub(crate) struct StepV1 {
     /// The heading of the lesson's step.
     pub heading: String,
     /// The explanation that precedes the step's question.
@@ -72,7 +72,7 @@ pub struct StepV1 {
 
 /// A multiple-choice question that asks the learner to predict a simulation's result.
 #[derive(Debug, Serialize, JsonSchema)]
-pub struct QuestionV1 {
+pub(crate) struct QuestionV1 {
     /// The text of the question.
     pub text: String,
     /// The starting situation of the lesson's question: computers with what runs on them, or accounts with
@@ -88,7 +88,7 @@ pub struct QuestionV1 {
 
 /// One possible prediction in a lesson's multiple-choice question.
 #[derive(Debug, Serialize, JsonSchema)]
-pub struct ChoiceV1 {
+pub(crate) struct ChoiceV1 {
     /// The letter that the learner types to choose this prediction.
     pub letter: char,
     /// The text of the multiple-choice answer.
@@ -97,7 +97,7 @@ pub struct ChoiceV1 {
 
 /// The answer to a lesson's question, as the simulation found it.
 #[derive(Debug, Serialize, JsonSchema)]
-pub struct AnswerV1 {
+pub(crate) struct AnswerV1 {
     /// The letter of the multiple-choice answer that the simulation confirmed.
     pub letter: char,
     /// The simulated answer to the lesson's question, in the keywords of the JSON output of `callboard run`.
@@ -118,7 +118,7 @@ pub struct AnswerV1 {
 /// One simulated event in the timeline of a lesson.
 #[derive(Debug, Serialize, JsonSchema)]
 #[schemars(rename = "FactV1")]
-pub struct LessonEventV1 {
+pub(crate) struct LessonEventV1 {
     /// The simulated time of the event.
     pub t_ms: u64,
     /// The time of the event as text; in a lesson on Kerberos delegation, the name of the protocol exchange
@@ -135,7 +135,7 @@ pub struct LessonEventV1 {
 /// A rule of cluster behavior, or a statement from documentation, that a lesson's answer cites.
 #[derive(Debug, Serialize, JsonSchema)]
 #[schemars(rename = "CitedV1")]
-pub struct CitedRuleV1 {
+pub(crate) struct CitedRuleV1 {
     /// The id of the cited rule or statement.
     pub id: String,
     /// The text of the cited rule or statement; null if the id is unknown.
@@ -146,7 +146,7 @@ pub struct CitedRuleV1 {
 
 impl LessonV1 {
     /// Creates the output that lists a summary of each lesson.
-    pub fn list<'a>(lessons: impl Iterator<Item = (&'a str, &'a Lesson)>) -> LessonV1 {
+    pub(crate) fn list<'a>(lessons: impl Iterator<Item = (&'a str, &'a Lesson)>) -> LessonV1 {
         let summary = |(name, lesson): (&str, &Lesson)| SummaryV1 {
             name: name.to_owned(),
             title: lesson.title.clone(),
@@ -158,7 +158,7 @@ impl LessonV1 {
 
     /// Creates the output for one lesson. The answers to its questions are included if `show_answers` is
     /// true.
-    pub fn from_lesson(
+    pub(crate) fn from_lesson(
         name: &str,
         lesson: &Lesson,
         answers: &[Option<Answer>],

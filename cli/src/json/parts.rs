@@ -8,7 +8,7 @@ use super::answer::TableV1;
 /// An answer as it is shown: a verdict, labelled lines and tables, and one next step. All of it is display
 /// text, whose wording may change.
 #[derive(Debug, Clone, Default, Serialize, JsonSchema)]
-pub struct PartsV1 {
+pub(crate) struct PartsV1 {
     /// The verdict in capitals, such as `NO` or `READY`.
     pub word: String,
     /// Whether the verdict is a reason to worry.
@@ -26,7 +26,7 @@ pub struct PartsV1 {
 /// How good a verdict is, from the best to the worst.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, JsonSchema)]
 #[serde(rename_all = "kebab-case")]
-pub enum ToneV1 {
+pub(crate) enum ToneV1 {
     /// Nothing is wrong.
     Good,
     /// The answer informs, and judges nothing.
@@ -43,7 +43,7 @@ pub enum ToneV1 {
 /// A part of an answer that is set off from its neighbors.
 #[derive(Debug, Clone, Serialize, JsonSchema)]
 #[serde(tag = "kind", rename_all = "kebab-case")]
-pub enum BlockV1 {
+pub(crate) enum BlockV1 {
     /// Labelled lines.
     Lines {
         /// The lines. A label is shown once for neighbors that share it.
@@ -59,7 +59,7 @@ pub enum BlockV1 {
 /// One idea, with its label.
 #[derive(Debug, Clone, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, JsonSchema)]
 #[schemars(rename = "AnswerLineV1")]
-pub struct LineV1 {
+pub(crate) struct LineV1 {
     /// The kind of idea.
     pub label: LabelV1,
     /// The idea in words; empty if the commands or the steps say it all.
@@ -78,7 +78,7 @@ pub struct LineV1 {
 /// One of the numbered steps of a line.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, JsonSchema)]
 #[schemars(rename = "AnswerStepV1")]
-pub struct StepV1 {
+pub(crate) struct StepV1 {
     /// What to do, and where.
     pub text: String,
     /// The commands that do it, in order.
@@ -89,7 +89,7 @@ pub struct StepV1 {
 /// A command to copy. It is shown whole, on a line of its own.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, JsonSchema)]
 #[schemars(rename = "AnswerCommandV1")]
-pub struct CommandV1 {
+pub(crate) struct CommandV1 {
     /// The command line, quoted for PowerShell, or the statement.
     pub text: String,
     /// Whether it runs callboard. Any other command is PowerShell or T-SQL, for a server.
@@ -100,7 +100,7 @@ pub struct CommandV1 {
 /// may be added.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "kebab-case")]
-pub enum LabelV1 {
+pub(crate) enum LabelV1 {
     /// What goes wrong.
     Problem,
     /// Why it goes wrong.
@@ -166,7 +166,7 @@ pub enum LabelV1 {
 
 impl LabelV1 {
     /// Returns the label as it is shown.
-    pub fn title(self) -> String {
+    pub(crate) fn title(self) -> String {
         match self {
             LabelV1::Effect => "Impact".to_owned(),
             LabelV1::Cures => "Fixes".to_owned(),
@@ -193,12 +193,12 @@ impl PartsV1 {
     }
 
     /// Returns true for the parts of an answer that has only sentences.
-    pub fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         self.word.is_empty()
     }
 
     /// Iterates over the labelled lines, without the next step.
-    pub fn lines(&self) -> impl Iterator<Item = &LineV1> {
+    pub(crate) fn lines(&self) -> impl Iterator<Item = &LineV1> {
         self.blocks.iter().flat_map(|block| match block {
             BlockV1::Lines { lines } => lines.as_slice(),
             BlockV1::Table { .. } => &[],

@@ -17,7 +17,7 @@ use super::runs::{RecordV1, trace_record_to_json};
 
 /// The node that would take over a role, with the reasons for and against each node.
 #[derive(Debug, Serialize, JsonSchema)]
-pub struct PlacementV1 {
+pub(crate) struct PlacementV1 {
     /// The format identifier, always `placement/1`.
     pub schema: &'static str,
     /// The name of the role (resource group).
@@ -47,7 +47,7 @@ pub struct PlacementV1 {
 /// The evaluation of one node as the next owner of a role.
 #[derive(Debug, Serialize, JsonSchema)]
 #[schemars(rename = "ConsideredV1")]
-pub struct NodeEvaluationV1 {
+pub(crate) struct NodeEvaluationV1 {
     /// The name of the evaluated node.
     pub node: String,
     /// The result for the node: `chosen`, `candidate` or `skipped`.
@@ -63,7 +63,7 @@ pub struct NodeEvaluationV1 {
 /// The node that would take over a role if the role moved for another cause than the requested one.
 #[derive(Debug, Serialize, JsonSchema)]
 #[schemars(rename = "OtherwiseV1")]
-pub struct AlternativeMoveV1 {
+pub(crate) struct AlternativeMoveV1 {
     /// The reason why the role would have to move, in words.
     pub cause: &'static str,
     /// The node that would take over the role; null if none can.
@@ -93,7 +93,7 @@ fn describe_move_cause(cause: MoveCause) -> &'static str {
 
 impl PlacementV1 {
     /// Explains which node would take over a role, given the cluster's state at the end of a run.
-    pub fn of(estate: &Estate, run: &Run, group: GroupId, cause: MoveCause, at_ms: u64) -> Self {
+    pub(crate) fn of(estate: &Estate, run: &Run, group: GroupId, cause: MoveCause, at_ms: u64) -> Self {
         let world = &run.last;
         let explained = placement::explain(estate, world, group, cause);
         let moved = |what: &RecordKind| matches!(what, RecordKind::GroupMoved { group: moved, .. } if *moved == group);

@@ -17,7 +17,7 @@ use serde::Serialize;
 /// needs are present.
 #[derive(Debug, Clone, Serialize, JsonSchema)]
 #[schemars(rename = "ReasonV1")]
-pub struct VerdictReasonV1 {
+pub(crate) struct VerdictReasonV1 {
     /// The category of this reason for the verdict, such as a stopped cluster or an offline role.
     pub kind: VerdictReasonKind,
     /// A keyword for the cause, such as `failover-threshold`, or the name of an assumption, or the key of a
@@ -45,7 +45,7 @@ pub struct VerdictReasonV1 {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, JsonSchema)]
 #[serde(rename_all = "kebab-case")]
 #[schemars(rename = "ReasonKind")]
-pub enum VerdictReasonKind {
+pub(crate) enum VerdictReasonKind {
     /// The whole cluster stops. `detail` is `lasting` or `temporary`.
     ClusterStops,
     /// The cluster runs, but can't be reached by its name.

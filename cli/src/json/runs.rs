@@ -25,7 +25,7 @@ use super::status::StatusV1;
 
 /// The results of all scenarios that `run` simulated.
 #[derive(Debug, Serialize, JsonSchema)]
-pub struct RunsV1<'a> {
+pub(crate) struct RunsV1<'a> {
     /// The format identifier, always `runs/1`.
     pub schema: &'static str,
     /// The result of each scenario.
@@ -106,7 +106,6 @@ pub struct ExpectationV1 {
     /// A description of the simulated state that the scenario's expectation was checked against.
     pub detail: String,
     /// Why the expectation was not met, if `detail` does not say so.
-    #[doc(hidden)]
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub cause: Option<String>,
 }
@@ -223,7 +222,7 @@ pub struct EventV1 {
 }
 
 /// The topics that no simulation covers.
-pub const NOT_MODELLED: [&str; 4] = [
+pub(crate) const NOT_MODELLED: [&str; 4] = [
     "Kerberos ticket lifetimes, domain trusts for SSIS clients",
     "permissions inside msdb, firewalls, certificate checks",
     "Storage Spaces Direct, Cluster Shared Volumes, virtual machine roles (except the wait for an \
@@ -233,7 +232,7 @@ pub const NOT_MODELLED: [&str; 4] = [
 
 impl<'a> RunsV1<'a> {
     /// Converts the outcomes of all scenarios to JSON.
-    pub fn of(outcomes: &'a [Outcome]) -> Self {
+    pub(crate) fn of(outcomes: &'a [Outcome]) -> Self {
         let passed = outcomes.iter().filter(|one| one.passed() && !one.is_untested()).count();
         RunsV1 {
             schema: "runs/1",
@@ -245,7 +244,7 @@ impl<'a> RunsV1<'a> {
     }
 
     /// Adds the scenarios that could not be read, as failed runs with their findings.
-    pub fn with_unreadable(mut self, unreadable: &[(String, Report)]) -> Self {
+    pub(crate) fn with_unreadable(mut self, unreadable: &[(String, Report)]) -> Self {
         self.failed += unreadable.len();
         self.runs.extend(unreadable.iter().map(|(path, report)| RunV1 {
             title: path.clone(),
@@ -283,7 +282,7 @@ fn outcome_to_json(outcome: &Outcome) -> RunV1<'_> {
 
 impl<'a> RunV1<'a> {
     /// Fills in the fields that describe the simulation: trace, outages and final state.
-    pub fn with_simulation(self, scenario: &'a Scenario, run: &Run) -> Self {
+    pub(crate) fn with_simulation(self, scenario: &'a Scenario, run: &Run) -> Self {
         let estate = &scenario.estate;
         let last_estate = scenario.estate_version(run.last.estate);
         let alternatives = last_estate.resources.pairs().filter(|(id, _)| last_estate.is_alternative(*id));
@@ -367,7 +366,7 @@ pub(crate) fn limits_of(estate: &Estate) -> Vec<String> {
 }
 
 /// Lists the topics that are never simulated, and the DCOM permissions that this run had to assume.
-pub fn not_modelled(estate: &Estate, run: &Run) -> Vec<String> {
+pub(crate) fn not_modelled(estate: &Estate, run: &Run) -> Vec<String> {
     let mut lines = limits_of(estate);
     let nodes = run.trace.iter().filter_map(|record| match &record.what {
         RecordKind::ClientAnswered { answer, .. } if answer.dcom_not_stated => answer.node,
@@ -440,7 +439,7 @@ fn aborted_package_to_json(
 }
 
 /// Converts a trace record to JSON, with ids resolved to names.
-pub fn trace_record_to_json(estate: &Estate, record: &Record) -> RecordV1 {
+pub(crate) fn trace_record_to_json(estate: &Estate, record: &Record) -> RecordV1 {
     let node_name = |node: NodeId| estate.cluster.nodes[node].name.clone();
     let text = record_text::describe(estate, record);
     RecordV1 {

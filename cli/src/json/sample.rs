@@ -16,7 +16,7 @@ const ONE_YEAR: Millis = Millis::hours(24 * 365);
 
 /// Availability statistics over all runs of a Monte Carlo simulation.
 #[derive(Debug, Serialize, JsonSchema)]
-pub struct SampleV1 {
+pub(crate) struct SampleV1 {
     /// The format identifier, always `sample/1`.
     pub schema: &'static str,
     /// The path of the estate file.
@@ -58,7 +58,7 @@ pub struct SampleV1 {
 /// The result of `sample --rare`, which estimates rare outages by simulating with raised failure rates.
 #[derive(Debug, Serialize, JsonSchema)]
 #[schemars(rename = "RareV1")]
-pub struct RareOutageEstimateV1 {
+pub(crate) struct RareOutageEstimateV1 {
     /// The format identifier, always `rare/1`.
     pub schema: &'static str,
     /// The path of the estate file.
@@ -92,7 +92,7 @@ pub struct RareOutageEstimateV1 {
 impl RareOutageEstimateV1 {
     /// Computes the availability estimates from the totals of the simulated runs. Returns `None` for fewer
     /// than two runs.
-    pub fn of(
+    pub(crate) fn of(
         study: &SampleParametersV1,
         confidence: Confidence,
         tally: &RareTally,
@@ -127,7 +127,7 @@ impl RareOutageEstimateV1 {
 /// A single run of a Monte Carlo simulation, as `sample --run` shows it.
 #[derive(Debug, Serialize, JsonSchema)]
 #[schemars(rename = "LifeV1")]
-pub struct SingleRunV1 {
+pub(crate) struct SingleRunV1 {
     /// The format identifier, always `life/1`.
     pub schema: &'static str,
     /// The path of the estate file.
@@ -155,7 +155,7 @@ pub struct SingleRunV1 {
 
 /// One outage in a single run.
 #[derive(Debug, Serialize, JsonSchema)]
-pub struct InterruptionV1 {
+pub(crate) struct InterruptionV1 {
     /// The length of the outage.
     pub length_ms: u64,
     /// The last failure before the outage.
@@ -165,7 +165,7 @@ pub struct InterruptionV1 {
 /// The executions of a recurring SSIS package in one run.
 #[derive(Debug, Serialize, JsonSchema)]
 #[schemars(rename = "LifePackageV1")]
-pub struct SingleRunPackageV1 {
+pub(crate) struct SingleRunPackageV1 {
     /// The name of the package.
     pub package: String,
     /// The resource or service that runs the package.
@@ -195,7 +195,7 @@ impl SingleRunPackageV1 {
 
 impl SingleRunV1 {
     /// Converts a single run and its trace to JSON.
-    pub fn of(
+    pub(crate) fn of(
         study: &SampleParametersV1,
         number: u64,
         estate: &Estate,
@@ -224,7 +224,7 @@ impl SingleRunV1 {
 
 /// An estimate with its confidence interval.
 #[derive(Debug, Clone, Serialize, JsonSchema)]
-pub struct IntervalV1 {
+pub(crate) struct IntervalV1 {
     /// The estimated value.
     pub mean: f64,
     /// The lower bound of the interval.
@@ -238,7 +238,7 @@ pub struct IntervalV1 {
 /// The distribution of outage lengths, in milliseconds.
 #[derive(Debug, Clone, Serialize, JsonSchema)]
 #[schemars(rename = "OutageV1")]
-pub struct OutagePercentilesV1 {
+pub(crate) struct OutagePercentilesV1 {
     /// The median outage length.
     pub p50: u64,
     /// The 95th percentile of the outage lengths.
@@ -251,7 +251,7 @@ pub struct OutagePercentilesV1 {
 
 /// A cause of outages. Each outage is attributed to the last failure before it.
 #[derive(Debug, Clone, Serialize, JsonSchema)]
-pub struct CauseV1 {
+pub(crate) struct CauseV1 {
     /// The name of the failure; null for outages that no failure preceded.
     pub failure: Option<String>,
     /// The number of outages with this cause.
@@ -265,7 +265,7 @@ pub struct CauseV1 {
 /// Yearly statistics for a recurring SSIS package.
 #[derive(Debug, Clone, Serialize, JsonSchema)]
 #[schemars(rename = "PackageV1")]
-pub struct PackageStatisticsV1 {
+pub(crate) struct PackageStatisticsV1 {
     /// The name of the package.
     pub package: String,
     /// The resource or service that runs the package.
@@ -285,7 +285,7 @@ pub struct PackageStatisticsV1 {
 impl SampleV1 {
     /// Computes the availability statistics from the totals of the simulated runs. Returns `None` if there
     /// are no runs.
-    pub fn of(
+    pub(crate) fn of(
         study: &SampleParametersV1,
         confidence: Confidence,
         tally: &Tally,

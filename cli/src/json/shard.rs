@@ -11,12 +11,12 @@ use serde::{Deserialize, Serialize};
 
 /// The format identifier in the `schema` field of a shard, which is one process's part of a Monte Carlo
 /// sample.
-pub const SCHEMA: &str = "shard/1";
+pub(crate) const SCHEMA: &str = "shard/1";
 
 /// The totals of one part of a Monte Carlo sample that is split over several processes.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
-pub struct ShardV1 {
+pub(crate) struct ShardV1 {
     /// The format identifier, always `shard/1`.
     pub schema: String,
     /// The parameters of the Monte Carlo sample. Only parts (shards) with equal parameters can be merged.
@@ -51,7 +51,7 @@ pub struct ShardV1 {
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 #[schemars(rename = "WorkLineV1")]
-pub struct PackageTotalsV1 {
+pub(crate) struct PackageTotalsV1 {
     /// The number of SSIS package executions that started.
     pub started: String,
     /// The number of SSIS package executions that could not start because the service was offline.
@@ -94,7 +94,7 @@ fn parse_sum_and_squares(sum: &str, squares: &str) -> Option<Moments> {
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 #[schemars(rename = "StudyV1")]
-pub struct SampleParametersV1 {
+pub(crate) struct SampleParametersV1 {
     /// The path of the estate file.
     pub path: String,
     /// The name of the estate.
@@ -127,20 +127,20 @@ pub struct SampleParametersV1 {
 
 impl SampleParametersV1 {
     /// Returns the confidence level, or `None` if it is not a supported one.
-    pub fn confidence(&self) -> Option<Confidence> {
+    pub(crate) fn confidence(&self) -> Option<Confidence> {
         use Confidence::{P90, P95, P99, P999};
         [P90, P95, P99, P999].into_iter().find(|confidence| per_mille(*confidence) == self.confidence)
     }
 }
 
 /// Converts a confidence level to thousandths.
-pub fn per_mille(confidence: Confidence) -> u32 {
+pub(crate) fn per_mille(confidence: Confidence) -> u32 {
     (confidence.as_fraction() * 1000.0).round() as u32
 }
 
 impl ShardV1 {
     /// Converts the totals of one process's part of a Monte Carlo sample to JSON.
-    pub fn of(study: SampleParametersV1, shard: [u64; 2], complete: bool, tally: &Tally) -> ShardV1 {
+    pub(crate) fn of(study: SampleParametersV1, shard: [u64; 2], complete: bool, tally: &Tally) -> ShardV1 {
         ShardV1 {
             schema: SCHEMA.to_owned(),
             study,
@@ -161,7 +161,7 @@ impl ShardV1 {
 
     /// Parses the counts and sums of this part (shard) of a Monte Carlo sample, for merging. Returns `None`
     /// if its fields are malformed or inconsistent.
-    pub fn tally(&self) -> Option<Tally> {
+    pub(crate) fn tally(&self) -> Option<Tally> {
         let causes = self.causes.iter().map(|(count, together)| Some((*count, together.parse().ok()?)));
         let fits = self.schema == SCHEMA
             && self.causes.len() == self.study.failures.len() + 1

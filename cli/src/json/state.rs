@@ -16,7 +16,7 @@ use super::runs::{RecordV1, trace_record_to_json};
 
 /// The states of all nodes, roles and resources that have the requested name, and the reasons for them.
 #[derive(Debug, Serialize, JsonSchema)]
-pub struct StatesV1 {
+pub(crate) struct StatesV1 {
     /// The format identifier, always `state/1`.
     pub schema: &'static str,
     /// The simulated time at which the states are explained.
@@ -27,7 +27,7 @@ pub struct StatesV1 {
 
 /// The state of one node, role or resource, with the reasons for it.
 #[derive(Debug, Serialize, JsonSchema)]
-pub struct StateV1 {
+pub(crate) struct StateV1 {
     /// The kind of object: `node`, `group` (a role) or `resource`.
     pub kind: &'static str,
     /// The name of the node, role or resource.
@@ -48,7 +48,7 @@ pub struct StateV1 {
 /// One reason why a node, role or resource stays in its state.
 #[derive(Debug, Serialize, JsonSchema)]
 #[schemars(rename = "BecauseV1")]
-pub struct StateReasonV1 {
+pub(crate) struct StateReasonV1 {
     /// The reason for the object's state, in words.
     pub text: String,
     /// The rules of cluster behavior that the reason is based on.
@@ -60,7 +60,7 @@ const MAX_EVENTS_SHOWN: usize = 8;
 
 impl StatesV1 {
     /// Explains the states of these nodes, roles and resources at the end of a run.
-    pub fn of(estate: &Estate, run: &Run, subjects: &[Subject], at_ms: u64) -> Self {
+    pub(crate) fn of(estate: &Estate, run: &Run, subjects: &[Subject], at_ms: u64) -> Self {
         let states = subjects.iter().map(|subject| explain_state(estate, run, *subject)).collect();
         StatesV1 { schema: "state/1", at_ms, states }
     }

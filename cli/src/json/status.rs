@@ -112,7 +112,7 @@ impl<'a> StatusV1<'a> {
     }
 
     /// Returns only the entries that differ from `other`. The quorum is always included.
-    pub fn differing_from(&self, other: &StatusV1<'a>) -> StatusV1<'a> {
+    pub(crate) fn differing_from(&self, other: &StatusV1<'a>) -> StatusV1<'a> {
         fn differing_entries<'k, V: Clone + PartialEq>(
             ours: &BTreeMap<&'k str, V>,
             theirs: &BTreeMap<&'k str, V>,

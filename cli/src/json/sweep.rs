@@ -17,7 +17,7 @@ use crate::analysis::sweep::SweepResult;
 
 /// The result of `sweep`: the faults that cause outages, and the promises that fault sequences break.
 #[derive(Debug, Serialize, JsonSchema)]
-pub struct SweepV1 {
+pub(crate) struct SweepV1 {
     /// The format identifier, always `sweep/1`.
     pub schema: &'static str,
     /// The path of the estate file.
@@ -79,7 +79,7 @@ pub struct SweepV1 {
 /// A promise of the estate (what must work again, and how soon, after faults), with its test result.
 #[derive(Debug, Serialize, JsonSchema)]
 #[schemars(rename = "PromiseV1")]
-pub struct RecoveryPromiseResultV1 {
+pub(crate) struct RecoveryPromiseResultV1 {
     /// The text of the promise: what must work again after faults, and how soon.
     pub promise: String,
     /// Whether the estate's promise was met; null if it was not broken, but could not be fully tested.
@@ -92,7 +92,7 @@ pub struct RecoveryPromiseResultV1 {
 
 /// A fault sequence that breaks a promise of the estate.
 #[derive(Debug, Serialize, JsonSchema)]
-pub struct CounterExampleV1 {
+pub(crate) struct CounterExampleV1 {
     /// The injected faults, in order.
     pub faults: Vec<FaultV1>,
     /// The simulated time at which the fault sequence breaks the estate's promise.
@@ -107,7 +107,7 @@ pub struct CounterExampleV1 {
 
 /// One fault in a sequence that breaks a promise.
 #[derive(Debug, Serialize, JsonSchema)]
-pub struct FaultV1 {
+pub(crate) struct FaultV1 {
     /// The simulated time at which the fault is injected.
     pub at_ms: u64,
     /// The fault, written as a line of a scenario script.
@@ -119,7 +119,7 @@ pub struct FaultV1 {
 /// The effect of a single fault on one resource.
 #[derive(Debug, Serialize, JsonSchema)]
 #[schemars(rename = "PointV1")]
-pub struct PointOfFailureV1 {
+pub(crate) struct PointOfFailureV1 {
     /// The fault, written as a line of a scenario script.
     pub fault: String,
     /// The name of the affected resource.
@@ -145,7 +145,7 @@ pub struct PointOfFailureV1 {
 /// (`sweep`).
 #[derive(Debug, Serialize, JsonSchema)]
 #[schemars(rename = "CombinationsV1")]
-pub struct AssumptionCombinationsV1 {
+pub(crate) struct AssumptionCombinationsV1 {
     /// The number of combinations of assumed values that were simulated.
     pub played: usize,
     /// The number of combinations of assumed values that were skipped.
@@ -155,7 +155,7 @@ pub struct AssumptionCombinationsV1 {
 impl SweepV1 {
     /// Converts the result of a search of fault sequences (`sweep`) to JSON, without the parts that
     /// need sentences: `broken_chains`, and the advice in `availability_groups`.
-    pub fn of(sweep: &SweepResult) -> Self {
+    pub(crate) fn of(sweep: &SweepResult) -> Self {
         let found = &sweep.found;
         SweepV1 {
             schema: "sweep/1",
@@ -277,7 +277,7 @@ fn counter_example_to_json(example: &CounterExample, scenario: &str) -> CounterE
 
 /// Returns the trace records from the first fault of a sequence until it breaks a promise. Only records that
 /// cite a rule of cluster behavior are included, and not the injected faults themselves.
-pub fn counter_example_events(example: &CounterExample) -> impl Iterator<Item = &Record> {
+pub(crate) fn counter_example_events(example: &CounterExample) -> impl Iterator<Item = &Record> {
     let first = example.scenario.script.first().map(|step| step.at);
     let is_shown = move |record: &&Record| {
         Some(record.at) >= first

@@ -9,7 +9,7 @@ use serde::Serialize;
 /// The result of comparing simulated delegation with a table of recorded cases.
 #[derive(Debug, Serialize, JsonSchema)]
 #[schemars(rename = "VerifyV1")]
-pub struct DelegationVerificationV1 {
+pub(crate) struct DelegationVerificationV1 {
     /// The format identifier, always `verify/1`.
     schema: &'static str,
     /// The result counts for each simulated kind of domain controller (KDC): `samba-4.17`, `samba-4.22` or
@@ -76,7 +76,7 @@ struct CaseDifferenceV1 {
 
 impl DelegationVerificationV1 {
     /// Converts the result of checking the simulation against recorded delegation test cases to JSON.
-    pub fn of(table: &CaseTable, verified: &VerificationReport) -> DelegationVerificationV1 {
+    pub(crate) fn of(table: &CaseTable, verified: &VerificationReport) -> DelegationVerificationV1 {
         DelegationVerificationV1 {
             schema: "verify/1",
             modes: verified

@@ -14,7 +14,7 @@ mod evidence_links;
 pub mod fidelity;
 pub mod messages;
 mod observed;
-pub mod source_page;
+pub(crate) mod source_page;
 pub(crate) mod symptoms;
 
 /// The note that accompanies printed example commands, and says how to adapt them.

@@ -23,7 +23,7 @@ const SOURCE_ID_PREFIXES: [(&str, &str); 8] = [
 
 /// Prints where the validation rules come from: the metadata of Microsoft's page on clustering SSIS, the
 /// prefixes of citation ids, and the number of rules for each strength of evidence.
-pub fn render(out: &mut dyn Write) -> io::Result<()> {
+pub(crate) fn render(out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "rules derived from   {}", source_page::TITLE)?;
     writeln!(out, "asset id             {}", source_page::PAGE_ASSET_ID)?;
     writeln!(

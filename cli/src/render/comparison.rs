@@ -15,11 +15,6 @@ const MAX_PRINTED_MEASUREMENTS: usize = 16;
 /// The section names that `--show` accepts.
 pub(crate) const SECTION_NAMES: &[&str] = &["measurements", "limits"];
 
-/// Prints all detailed sections of `callboard compare`.
-pub fn render(table: &ComparisonV1, out: &mut dyn Write) -> io::Result<()> {
-    super::print_sections(SECTION_NAMES, &|name, out| print_section(table, name, out), out)
-}
-
 pub(crate) fn print_section(table: &ComparisonV1, name: &str, out: &mut dyn Write) -> io::Result<()> {
     if name == "limits" {
         return super::print_not_simulated(&table.not_modelled, out);

@@ -12,7 +12,7 @@ use crate::text::{count_with_noun, printable};
 
 /// Prints the details of `callboard diff`: the items that only one input has, every difference, and the
 /// number of compared cases in which both inputs behave alike.
-pub fn render(answer: &DiffV1, out: &mut dyn Write) -> io::Result<()> {
+pub(crate) fn render(answer: &DiffV1, out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "a  {}\nb  {}", printable(&answer.a), printable(&answer.b))?;
     for (side, names) in [("a", &answer.only_in_a), ("b", &answer.only_in_b)] {
         for name in names {

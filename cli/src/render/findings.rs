@@ -78,7 +78,12 @@ fn print_skipped_checks(report: &Report, out: &mut dyn Write) -> io::Result<()> 
 }
 
 /// Prints the findings of severity `from` or above, with source snippets.
-pub fn diagnostics(report: &Report, from: Severity, colour: bool, out: &mut dyn Write) -> io::Result<()> {
+pub(crate) fn diagnostics(
+    report: &Report,
+    from: Severity,
+    colour: bool,
+    out: &mut dyn Write,
+) -> io::Result<()> {
     let mut shown = sorted_findings(std::slice::from_ref(report))
         .into_iter()
         .filter(|(_, finding, _)| finding.severity >= from);

@@ -40,11 +40,6 @@ pub(crate) fn print_with_stores(
     print_footer(answer, sections, layout)
 }
 
-/// Prints all detailed sections of `callboard hop`.
-pub fn render(hops: &HopsV1, out: &mut dyn Write) -> io::Result<()> {
-    super::print_sections(SECTION_NAMES, &|name, out| print_section(hops, &Said::default(), name, out), out)
-}
-
 pub(crate) fn print_section(hops: &HopsV1, said: &Said, name: &str, out: &mut dyn Write) -> io::Result<()> {
     super::chains::print_section(&hops.chains, said, name, out)?;
     match name {

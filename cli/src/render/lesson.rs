@@ -19,7 +19,10 @@ const MIN_LINE_WIDTH: usize = 40;
 const INDENT_WIDTH: usize = 3;
 
 /// Writes the name and title of each lesson on one line, then how to start a lesson.
-pub fn list<'a>(lessons: impl Iterator<Item = (&'a str, &'a Lesson)>, out: &mut dyn Write) -> io::Result<()> {
+pub(crate) fn list<'a>(
+    lessons: impl Iterator<Item = (&'a str, &'a Lesson)>,
+    out: &mut dyn Write,
+) -> io::Result<()> {
     for (name, lesson) in lessons {
         writeln!(out, "{name:19} {}", lesson.title)?;
     }
@@ -27,24 +30,9 @@ pub fn list<'a>(lessons: impl Iterator<Item = (&'a str, &'a Lesson)>, out: &mut 
     writeln!(out, "For the lab in a browser: callboard lesson double-hop -o lab.html")
 }
 
-/// Writes the beginning of a lesson: its title, introduction and glossary.
-pub fn print_introduction(lesson: &Lesson, out: &mut dyn Write) -> io::Result<()> {
-    LessonWriter::new(out, None).write_introduction(lesson)
-}
-
 /// Writes the heading and the explanation of one lesson step.
 pub fn step(number: usize, step: &LessonStep, out: &mut dyn Write) -> io::Result<()> {
     LessonWriter::new(out, None).write_step(number, step)
-}
-
-/// Writes a lesson's question with the cluster setup that it is about, and its choices.
-pub fn question(question: &Question, situation: &QuestionSetup, out: &mut dyn Write) -> io::Result<()> {
-    LessonWriter::new(out, None).write_question(question, situation)
-}
-
-/// Writes the simulated answer to a lesson's question, with its timeline and its reasons.
-pub fn answer(question: &Question, answer: &Answer, out: &mut dyn Write) -> io::Result<()> {
-    LessonWriter::new(out, None).write_answer(question, answer)
 }
 
 /// Writes a whole lesson. If `with_answers` is true, the answers follow at the end.

@@ -205,7 +205,7 @@ fn print_labeled_paragraphs(
 }
 
 /// Prints the section, id and title of each known message on one line.
-pub fn list(out: &mut dyn Write) -> io::Result<()> {
+pub(crate) fn list(out: &mut dyn Write) -> io::Result<()> {
     for (section, entries) in SECTIONS {
         for entry in entries {
             writeln!(out, "{section:9} {:32} {}", entry.id, entry.title)?;

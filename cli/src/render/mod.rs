@@ -1,42 +1,42 @@
 //! Text output for people. Renderers only format results; they decide nothing.
 
-pub mod about;
+pub(crate) mod about;
 pub(crate) mod answer;
 pub(crate) mod brief;
 pub(crate) mod chains;
-pub mod comparison;
-pub mod diff;
+pub(crate) mod comparison;
+pub(crate) mod diff;
 pub(crate) mod entries;
 pub mod findings;
 pub(crate) mod fitting;
-pub mod hops;
+pub(crate) mod hops;
 pub(crate) mod import;
 pub(crate) mod incident;
 pub(crate) mod layout;
 pub mod lesson;
 pub mod message;
 mod notices;
-pub mod page;
+pub(crate) mod page;
 pub(crate) mod parts;
-pub mod placement;
+pub(crate) mod placement;
 pub(crate) mod plan;
 mod recovery;
-pub mod run;
+pub(crate) mod run;
 pub(crate) mod said;
-pub mod sample;
-pub mod sequence;
-pub mod source;
-pub mod state;
-pub mod status;
-pub mod suite;
-pub mod sweep;
-pub mod trace;
-pub mod verify;
+pub(crate) mod sample;
+pub(crate) mod sequence;
+pub(crate) mod source;
+pub(crate) mod state;
+pub(crate) mod status;
+pub(crate) mod suite;
+pub(crate) mod sweep;
+pub(crate) mod trace;
+pub(crate) mod verify;
 pub mod what_if;
 
 use std::io::{self, Write};
 
-pub use crate::text::{printable, printable_lines, prose};
+pub use crate::text::{printable, printable_lines};
 
 /// Formats rule ids in brackets with a leading space. Returns an empty string if there are none.
 fn format_rule_ids(rules: &[&str]) -> String {

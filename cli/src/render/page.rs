@@ -10,7 +10,7 @@ use crate::reference::{EXAMPLE_COMMANDS_NOTE, source_page};
 const HEADING_AFTER_FIX_SECTION: &str = "**What people see.**";
 
 /// Prints the documentation page of a validation rule, followed by its summary and severity.
-pub fn render(rule: &Rule, out: &mut dyn Write) -> io::Result<()> {
+pub(crate) fn render(rule: &Rule, out: &mut dyn Write) -> io::Result<()> {
     for line in rule.page.trim_end().lines() {
         if line.starts_with(HEADING_AFTER_FIX_SECTION) && rule.page.contains("```powershell") {
             writeln!(out, "{EXAMPLE_COMMANDS_NOTE}\n")?;

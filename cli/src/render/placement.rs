@@ -11,7 +11,7 @@ use crate::text::printable;
 
 /// Prints the candidate owner nodes of a role in order, its next owner for other causes of a move, and the
 /// role's moves so far.
-pub fn render(answer: &PlacementV1, out: &mut dyn Write) -> io::Result<()> {
+pub(crate) fn render(answer: &PlacementV1, out: &mut dyn Write) -> io::Result<()> {
     let (group, state) = (printable(&answer.group), spell_out_states(&printable(&answer.state)));
     writeln!(out, "{group} at {}: {state}", SimTime(answer.at_ms).human_readable())?;
     writeln!(out, "\nnext owner when {}{}", answer.cause, format_graded_rules(&answer.order))?;

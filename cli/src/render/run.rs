@@ -18,23 +18,12 @@ use callboard_validator::finding::{Finding, Grade, Severity};
 use super::parts::Detail;
 use super::status::{print_cluster_status, print_estate_summary};
 use super::trace;
-use crate::io::Io;
 use crate::json::runs::not_modelled;
 use crate::text::printable;
 
 /// The section names that `--show` accepts.
 pub(crate) const SECTION_NAMES: &[&str] =
     &["findings", "before", "timeline", "after", "expectations", "limits"];
-
-/// Prints the verdict and all detailed sections of one scenario run.
-pub fn render(outcome: &Outcome, io: &mut Io<'_>) -> io::Result<()> {
-    writeln!(io.out, "{}: {}\n", outcome.verdict(), printable(outcome.title()))?;
-    super::print_sections(
-        SECTION_NAMES,
-        &|name, out| print_section(outcome, name, Detail::Verbose, out),
-        io.out,
-    )
-}
 
 pub(crate) fn print_section(
     outcome: &Outcome,

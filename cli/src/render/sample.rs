@@ -16,11 +16,6 @@ use crate::text::{count_with_noun, printable};
 /// The section names that `--show` accepts.
 pub(crate) const SECTION_NAMES: &[&str] = &["statistics", "causes", "packages", "timeline", "limits"];
 
-/// Prints all detailed sections of `callboard sample`.
-pub fn render(sample: &SampleV1, out: &mut dyn Write) -> io::Result<()> {
-    super::print_sections(SECTION_NAMES, &|name, out| print_section(sample, name, out), out)
-}
-
 pub(crate) fn print_section(sample: &SampleV1, name: &str, out: &mut dyn Write) -> io::Result<()> {
     match name {
         "statistics" => print_statistics(sample, out),
@@ -63,7 +58,10 @@ fn print_statistics(sample: &SampleV1, out: &mut dyn Write) -> io::Result<()> {
 }
 
 /// Prints the availability that `sample --rare` estimates for a cluster whose outages are rare.
-pub fn print_rare_outage_statistics(rare: &RareOutageEstimateV1, out: &mut dyn Write) -> io::Result<()> {
+pub(crate) fn print_rare_outage_statistics(
+    rare: &RareOutageEstimateV1,
+    out: &mut dyn Write,
+) -> io::Result<()> {
     writeln!(out, "{} ({}): {}", printable(&rare.estate), printable(&rare.path), printable(&rare.of))?;
     writeln!(
         out,
@@ -81,17 +79,6 @@ pub fn print_rare_outage_statistics(rare: &RareOutageEstimateV1, out: &mut dyn W
     print_number_row("unavailable", &rare.unavailability, out)?;
     writeln!(out, "{:<22} {}", "downtime per year", format_yearly_downtime(rare.unavailability.mean))?;
     super::print_not_simulated(&rare.not_modelled, out)
-}
-
-/// Prints the timeline and totals of the single run that `sample --run` selects.
-pub fn print_single_run(
-    study: &SampleParametersV1,
-    number: u64,
-    estate: &Estate,
-    run: (&RunTally, &[Record]),
-    out: &mut dyn Write,
-) -> io::Result<()> {
-    print_run(study, number, estate, run, Detail::Verbose, out)
 }
 
 pub(crate) fn print_run(

@@ -7,7 +7,7 @@ use crate::json::hops::{PackageStoreRequestV1, ProtocolExchangeV1};
 use crate::text::is_unprintable;
 
 /// Writes the authentication exchanges between one client and one package store as a Mermaid diagram.
-pub fn render(hop: &PackageStoreRequestV1, out: &mut dyn Write) -> io::Result<()> {
+pub(crate) fn render(hop: &PackageStoreRequestV1, out: &mut dyn Write) -> io::Result<()> {
     let vendor = hop.vendor.map(|vendor| format!("delegation is {vendor}"));
     let notes: Vec<String> =
         [format!("documented rule - {}", hop.verdict)].into_iter().chain(vendor).collect();

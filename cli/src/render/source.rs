@@ -9,7 +9,7 @@ use crate::reference::messages::entries;
 
 /// Prints a statement from the documentation that validation rules rest on, with any advice about it, where
 /// it is published, and the rules that cite it.
-pub fn render(source: &Source, out: &mut dyn Write) -> io::Result<()> {
+pub(crate) fn render(source: &Source, out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "{}\n\n{}.", source.id, source.says.trim_end_matches('.'))?;
     if let Some(entry) = entries().find(|entry| entry.id == source.id) {
         writeln!(out)?;

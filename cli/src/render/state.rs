@@ -11,7 +11,7 @@ use crate::json::state::{StateV1, StatesV1};
 use crate::text::printable;
 
 /// Prints the state of each object with the requested name, with its reasons, pending events and history.
-pub fn render(explanation: &StatesV1, out: &mut dyn Write) -> io::Result<()> {
+pub(crate) fn render(explanation: &StatesV1, out: &mut dyn Write) -> io::Result<()> {
     for (index, state) in explanation.states.iter().enumerate() {
         let gap = if index == 0 { "" } else { "\n" };
         let (name, state_name) = (printable(&state.name), spell_out_states(&printable(&state.state)));

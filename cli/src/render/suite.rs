@@ -6,13 +6,7 @@ use crate::analysis::outcome::{Outcome, SimulationResult};
 use crate::answer::runs::count_results;
 use callboard_validator::finding::Report;
 
-use crate::io::Io;
 use crate::text::printable;
-
-/// Prints one line per scenario, then the details of the failures and a total.
-pub fn render(outcomes: &[Outcome], unreadable: &[(String, Report)], io: &mut Io<'_>) -> io::Result<()> {
-    print_section(outcomes, unreadable, io.out)
-}
 
 pub(crate) fn print_section(
     outcomes: &[Outcome],

@@ -25,16 +25,6 @@ pub(crate) fn available_sections(sweep: &SweepResult) -> &'static [&'static str]
     &SECTION_NAMES[..SECTION_NAMES.len() - usize::from(sweep.vocabulary.estate.replicas.is_empty())]
 }
 
-/// Prints all detailed sections of `callboard sweep`.
-pub fn render(sweep: &SweepResult, out: &mut dyn Write) -> io::Result<()> {
-    let result = SweepV1::of(sweep);
-    super::print_sections(
-        available_sections(sweep),
-        &|name, out| print_section(sweep, &result, name, out),
-        out,
-    )
-}
-
 pub(crate) fn print_section(
     sweep: &SweepResult,
     result: &SweepV1,
@@ -187,7 +177,7 @@ fn print_assumptions(sweep: &SweepResult, answer: &SweepV1, out: &mut dyn Write)
 
 /// Prints `sweep --format lines`: one line of `key=value` pairs per promise, fault and single point of
 /// failure.
-pub fn lines(sweep: &SweepResult, out: &mut dyn Write) -> io::Result<()> {
+pub(crate) fn lines(sweep: &SweepResult, out: &mut dyn Write) -> io::Result<()> {
     let answer = SweepV1::of(sweep);
     for promise in &answer.promises {
         let held = promise.held.map_or("unknown".to_owned(), |held| held.to_string());

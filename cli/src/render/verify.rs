@@ -9,7 +9,7 @@ use callboard_validator::syntax::Complaint;
 use crate::text::printable;
 
 /// Prints the notes and errors from reading a file of recorded Kerberos test cases, each with its position.
-pub fn print_case_file_problems(table: &CaseTable, err: &mut dyn Write) -> io::Result<()> {
+pub(crate) fn print_case_file_problems(table: &CaseTable, err: &mut dyn Write) -> io::Result<()> {
     let mut print = |severity: &str, complaint: &Complaint| {
         let position = table.sources.position(complaint.place);
         let name = printable(&table.sources.get(complaint.place.source).name);
@@ -23,7 +23,11 @@ pub fn print_case_file_problems(table: &CaseTable, err: &mut dyn Write) -> io::R
 
 /// Prints every mismatch between simulated Kerberos results and those recorded from real domain controllers,
 /// the counts for each KDC mode, and the totals.
-pub fn render(table: &CaseTable, verified: &VerificationReport, out: &mut dyn Write) -> io::Result<()> {
+pub(crate) fn render(
+    table: &CaseTable,
+    verified: &VerificationReport,
+    out: &mut dyn Write,
+) -> io::Result<()> {
     let Tally { passed, failed, unknown } = verified.total();
     match (passed, failed) {
         (0, 0) => {}

@@ -81,7 +81,7 @@ fn print_fault_risk(risk: &RiskV1, out: &mut dyn Write) -> io::Result<()> {
 }
 
 /// Prints `what-if --diff`: only the states that differ between before and after.
-pub fn differences(
+pub(crate) fn differences(
     chain: &WhatIfSequence,
     asked: &[RequestedActionV1],
     outcome: &WhatIfSequenceOutcome,

@@ -1,6 +1,6 @@
 //! Runs one scenario on one estate. `run`, `plan`, `apply` and `gate` all come here.
 
-#![expect(clippy::result_large_err, reason = "the signature of `Outcome::of` is released")]
+#![expect(clippy::result_large_err, reason = "the signature of `Outcome::of` is documented")]
 
 use callboard_sim::judge::Judgement;
 use callboard_sim::model::expectation::{ImpactCheck, JudgedFinding};

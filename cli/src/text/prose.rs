@@ -3,7 +3,7 @@
 use unicode_width::UnicodeWidthStr;
 
 /// Wraps text at spaces. A word that is longer than the width gets its own line.
-pub fn wrapped(text: &str, width: usize) -> Vec<String> {
+pub(crate) fn wrapped(text: &str, width: usize) -> Vec<String> {
     fill_lines(text.split_whitespace(), [width; 2])
 }
 
@@ -93,7 +93,7 @@ fn fill_lines<'a>(words: impl Iterator<Item = &'a str>, widths: [usize; 2]) -> V
 
 /// Wraps each line of a text. A line that starts with `- ` gets a hanging indent, and one that starts with
 /// four spaces is preformatted and kept as it is.
-pub fn paragraphs(text: &str, width: usize) -> Vec<String> {
+pub(crate) fn paragraphs(text: &str, width: usize) -> Vec<String> {
     let mut lines = Vec::new();
     for line in text.trim_matches('\n').lines() {
         if line.trim().is_empty() {

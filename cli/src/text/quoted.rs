@@ -34,7 +34,7 @@ impl fmt::Display for QuotedIfNeeded<'_> {
 }
 
 /// Joins command-line words, quoted where needed. In `key=value`, only the value is quoted.
-pub fn quoted_words(words: &[String]) -> String {
+pub(crate) fn quoted_words(words: &[String]) -> String {
     let quoted = words.iter().map(|word| match word.split_once('=') {
         Some((key, value)) => format!("{key}={}", QuotedIfNeeded(value)),
         None => QuotedIfNeeded(word).to_string(),

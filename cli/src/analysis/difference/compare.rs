@@ -10,7 +10,7 @@ use super::{EndState, FinalResourceState};
 
 /// The differences between the end states of two runs.
 #[derive(Debug, Clone, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Difference {
+pub(crate) struct Difference {
     /// The resources that work at the end of the second run, but not of the first.
     pub starts: Vec<Change>,
     /// The resources that work at the end of the first run, but not of the second.
@@ -28,7 +28,7 @@ pub struct Difference {
 
 /// A resource or client request whose result differs between two runs.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Change {
+pub(crate) struct Change {
     /// The name of the resource or client request.
     pub object: String,
     /// The result of the resource or client request in the first run, as display text.
@@ -41,7 +41,7 @@ pub struct Change {
 
 /// A resource whose total outage time differs between two runs.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Outage {
+pub(crate) struct Outage {
     /// The name of the resource whose outage time differs.
     pub object: String,
     /// The outage time in the first run; `None` if the resource is still offline at the end.
@@ -52,7 +52,7 @@ pub struct Outage {
 
 impl Difference {
     /// Compares the resources and client requests that both end states contain.
-    pub fn between(a: &EndState, b: &EndState) -> Difference {
+    pub(crate) fn between(a: &EndState, b: &EndState) -> Difference {
         let mut difference = Difference::default();
         if a == b {
             return difference;
@@ -92,7 +92,7 @@ impl Difference {
     }
 
     /// Returns true if the end states do not differ.
-    pub fn is_none(&self) -> bool {
+    pub(crate) fn is_none(&self) -> bool {
         *self == Difference::default()
     }
 }
@@ -141,7 +141,7 @@ pub(super) fn common_entries<'m, V>(
 }
 
 /// Returns the keys that only `a` has and the keys that only `b` has, ignoring case.
-pub fn unmatched_keys<'m, V>(
+pub(crate) fn unmatched_keys<'m, V>(
     a: &'m BTreeMap<String, V>,
     b: &'m BTreeMap<String, V>,
 ) -> (Vec<&'m str>, Vec<&'m str>) {

@@ -7,7 +7,7 @@ use super::compare::{Difference, unmatched_keys};
 
 /// The result of comparing two estates, or two sets of runs.
 #[derive(Debug, Default)]
-pub struct Comparison {
+pub(crate) struct Comparison {
     /// The kind of input that was compared: `estates` or `runs`.
     pub kind: &'static str,
     /// The number of pairs of end states that were compared.
@@ -33,7 +33,7 @@ pub struct Comparison {
 /// The kind of an item (fault, run, resource or client) that only one of two compared inputs may have.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[allow(missing_docs, reason = "the variant names need no explanation")]
-pub enum UnmatchedItemKind {
+pub(crate) enum UnmatchedItemKind {
     Fault,
     Run,
     Resource,

@@ -20,7 +20,7 @@ use super::comparison::{Comparison, UnmatchedItemKind};
 use super::outcomes::{self, DifferingEndStates, EstatePair};
 
 /// Compares two estates after each fault that applies to both.
-pub fn compare(a: Estate, b: Estate) -> Result<Comparison, TooManyFaults> {
+pub(crate) fn compare(a: Estate, b: Estate) -> Result<Comparison, TooManyFaults> {
     compare_ignoring(a, b, &[])
 }
 
@@ -79,7 +79,7 @@ fn hangs_newly_read_group(earlier: &Estate, later: &Estate, fault: &Action) -> b
 }
 
 /// The name of the case in which two estates are compared without any fault.
-pub const NO_FAULT: &str = "nothing happens";
+pub(crate) const NO_FAULT: &str = "nothing happens";
 
 /// Returns the single faults of an estate, keyed by their text in a scenario script. The extra key
 /// [`NO_FAULT`] maps to `None`.
@@ -98,11 +98,6 @@ pub(crate) fn all_faults(estate: &Estate) -> BTreeMap<String, Option<Action>> {
 /// fault.
 pub fn idle_simulation(estate: Estate) -> WhatIfSequence {
     WhatIfSequence::idle(estate)
-}
-
-/// Simulates one fault with typical durations instead of random ones, and returns the end state.
-pub fn simulate_fault(what_if: &mut WhatIfSequence, fault: Option<&Action>) -> EndState {
-    typical_end(&mut Trial::of(what_if), fault)
 }
 
 fn typical_end(trial: &mut Trial<impl BorrowMut<WhatIfSequence>>, fault: Option<&Action>) -> EndState {

@@ -4,14 +4,14 @@
 
 pub(crate) mod causes;
 pub(crate) mod chains;
-pub mod compare;
-pub mod comparison;
+pub(crate) mod compare;
+pub(crate) mod comparison;
 pub mod estates;
 pub(crate) mod knowledge;
 mod lasting_changes;
 mod outcomes;
 pub(crate) mod partners;
-pub mod runs;
+pub(crate) mod runs;
 pub(crate) mod states;
 pub(crate) mod summary;
 pub(crate) mod verdict;
@@ -28,7 +28,7 @@ pub(crate) const NO_COPY_LEFT: DataLoss = DataLoss::Possible { estimate: Some(Mi
 
 /// The state at the end of a run, keyed by name so that different estates can be compared.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub struct EndState {
+pub(crate) struct EndState {
     /// The final state of each resource.
     pub resources: BTreeMap<String, FinalResourceState>,
     /// The verdict on each client's access to each package store.
@@ -57,7 +57,7 @@ pub struct FinalResourceState {
 
 impl FinalResourceState {
     /// Returns true if the resource is online and does not have a wrong configuration.
-    pub fn works(&self) -> bool {
+    pub(crate) fn works(&self) -> bool {
         self.state == "Online" && !self.is_wrong()
     }
 

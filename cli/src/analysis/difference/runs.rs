@@ -71,7 +71,7 @@ struct StoredOutage {
 }
 
 /// Pairs runs by title, then the remaining ones by file name, and compares each pair.
-pub fn compare(mut a: BTreeMap<String, EndState>, mut b: BTreeMap<String, EndState>) -> Comparison {
+pub(crate) fn compare(mut a: BTreeMap<String, EndState>, mut b: BTreeMap<String, EndState>) -> Comparison {
     // If each side has only one run, the two are paired even if their titles differ.
     if a.len() == 1 && b.len() == 1 && a.keys().ne(b.keys()) {
         let titles = format!("{} | {}", a.keys().next().expect("one"), b.keys().next().expect("one"));
@@ -110,7 +110,7 @@ fn unpaired_runs_by_file(
 }
 
 /// Parses `runs/1` or `what-if/1` JSON into end states by title. Duplicate titles get a number.
-pub fn end_states(json: &str) -> Result<BTreeMap<String, EndState>, String> {
+pub(crate) fn end_states(json: &str) -> Result<BTreeMap<String, EndState>, String> {
     let runs = match serde_json::from_str(json) {
         Ok(SavedJsonOutput { schema, runs: Some(runs), .. }) if schema == "runs/1" => runs,
         Ok(SavedJsonOutput { schema, run: Some(run), .. }) if schema == "what-if/1" => vec![run],

@@ -5,10 +5,10 @@
 //! machines (`shard_range`) can divide the runs among them, and the result stays the same.
 
 pub(crate) mod fingerprint;
-pub mod shard_range;
-pub mod simulate;
-pub mod subject;
-pub mod worker_pool;
+pub(crate) mod shard_range;
+pub(crate) mod simulate;
+pub(crate) mod subject;
+pub(crate) mod worker_pool;
 
 use callboard_sim::sample::rare::RareTally;
 use callboard_sim::sample::tally::Tally;

@@ -5,7 +5,7 @@ use std::ops::Range;
 use crate::error::Error;
 
 /// Returns the consecutive run numbers that one shard simulates. The sizes of shards differ by at most one.
-pub fn runs_of_shard(runs: u64, [shard, shard_count]: [u64; 2]) -> Range<u64> {
+pub(crate) fn runs_of_shard(runs: u64, [shard, shard_count]: [u64; 2]) -> Range<u64> {
     let bound = |part: u64| {
         u64::try_from(u128::from(runs) * u128::from(part) / u128::from(shard_count)).unwrap_or(runs)
     };
@@ -13,7 +13,7 @@ pub fn runs_of_shard(runs: u64, [shard, shard_count]: [u64; 2]) -> Range<u64> {
 }
 
 /// Parses `--shard I/N`. With `/N` alone, `I` comes from the job scheduler's environment variable.
-pub fn parse(text: &str) -> Result<[u64; 2], Error> {
+pub(crate) fn parse(text: &str) -> Result<[u64; 2], Error> {
     let usage_error = |help: &str| Error::Usage { what: "--shard", help: help.to_owned() };
     let (part, shard_count) =
         text.split_once('/').ok_or_else(|| usage_error("two numbers such as 0/8, or /8 in an array job"))?;

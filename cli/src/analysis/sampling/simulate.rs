@@ -19,7 +19,7 @@ const THREADS_PER_CORE: usize = 4;
 
 /// The number of runs, the seed and the target precision of a Monte Carlo estimate of availability.
 #[derive(Debug, Clone)]
-pub struct SamplingOptions {
+pub(crate) struct SamplingOptions {
     /// The range of run numbers to simulate. Each number selects its own random stream.
     pub lives: Range<u64>,
     /// Seed for random times and choices.
@@ -40,7 +40,7 @@ impl SamplingOptions {
 }
 
 /// Simulates fixed-length runs of the estate, and adds up their downtime.
-pub fn runs(
+pub(crate) fn runs(
     options: &SamplingOptions,
     sampled: &SampledEstate,
     io: &mut Io<'_>,
@@ -65,7 +65,7 @@ pub fn runs(
 
 /// Estimates rare outages by importance sampling: simulates failure-and-repair cycles with raised failure
 /// rates.
-pub fn sample_rare_outages(
+pub(crate) fn sample_rare_outages(
     options: &SamplingOptions,
     sampled: &SampledEstate,
     io: &mut Io<'_>,

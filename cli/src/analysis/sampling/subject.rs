@@ -16,7 +16,7 @@ const NODES_KEYWORD: &str = "nodes";
 
 /// The roles, resources, quorum or nodes whose availability `callboard sample` estimates.
 #[derive(Debug, Clone)]
-pub struct AvailabilitySubject {
+pub(crate) struct AvailabilitySubject {
     /// The condition under which a Monte Carlo run counts the cluster as available.
     pub watch: Availability,
     /// The description of the measured roles or resources for reports, such as `SQL and SSIS`.
@@ -72,7 +72,7 @@ fn split_quoted_names<'a>(mut text: &'a str, separator: &str) -> Vec<&'a str> {
 
 /// Resolves role and resource names, `quorum` or `nodes`. No names means every role except the core group.
 /// With `any`, one of them being online is enough.
-pub fn resolve_availability_subject(
+pub(crate) fn resolve_availability_subject(
     estate: &Estate,
     names: &[String],
     any: bool,

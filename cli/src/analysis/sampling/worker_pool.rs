@@ -17,7 +17,7 @@ const PROGRESS_INTERVAL: Duration = Duration::from_millis(250);
 
 /// The runs that a worker pool should simulate, and on how many threads.
 #[derive(Debug, Clone)]
-pub struct RunBatchRequest {
+pub(crate) struct RunBatchRequest {
     /// The numbers of the runs to simulate.
     pub lives: Range<u64>,
     /// The number of worker threads.
@@ -28,7 +28,7 @@ pub struct RunBatchRequest {
 
 /// The accumulated result of a worker pool.
 #[derive(Debug, Clone)]
-pub struct PoolResult<S> {
+pub(crate) struct PoolResult<S> {
     /// The totals over all simulated runs.
     pub sum: S,
     /// Whether the pool finished: it simulated all requested runs, or its result became precise enough.
@@ -38,7 +38,7 @@ pub struct PoolResult<S> {
 }
 
 /// An accumulator of run results. Merging must give the same result in any order.
-pub trait RunAccumulator: Clone + Send {
+pub(crate) trait RunAccumulator: Clone + Send {
     /// Adds the totals of `other` to this accumulator.
     fn merge(&mut self, other: &Self);
     /// Returns the number of accumulated runs.
@@ -46,10 +46,10 @@ pub trait RunAccumulator: Clone + Send {
 }
 
 /// A closure that simulates the run with the given number, and adds its result to the accumulator.
-pub type Worker<'a, S> = Box<dyn FnMut(u64, &mut S) + 'a>;
+pub(crate) type Worker<'a, S> = Box<dyn FnMut(u64, &mut S) + 'a>;
 
 /// Threads that simulate runs and add them up.
-pub struct WorkerPool<'a, 'w, S> {
+pub(crate) struct WorkerPool<'a, 'w, S> {
     /// An accumulator with no runs in it, which each worker thread clones to start its own totals.
     pub nothing: S,
     /// The factory that creates one [`Worker`] for each thread.
@@ -63,7 +63,7 @@ pub struct WorkerPool<'a, 'w, S> {
 impl<S: RunAccumulator> WorkerPool<'_, '_, S> {
     /// Simulates until all requested runs are done, the stopping rule is met, or the user interrupts. Calls
     /// `on_progress` with the run count a few times per second.
-    pub fn run(&self, request: &RunBatchRequest, mut on_progress: impl FnMut(u64)) -> PoolResult<S> {
+    pub(crate) fn run(&self, request: &RunBatchRequest, mut on_progress: impl FnMut(u64)) -> PoolResult<S> {
         let mut sum = self.nothing.clone();
         let mut next = request.lives.start;
         while next < request.lives.end {

@@ -84,7 +84,6 @@ pub(super) fn describe_fix(
         weakens_security: fix.approach.weakens_security(),
         cautions: clauses.cautions.iter().map(|caution| to_sentence(caution)).collect(),
         afterwards: (!refreshes.is_empty()).then(|| format!("Then {afterwards}.")),
-        refresh_steps: refreshes,
         breaks: fix.newly_broken_chains.clone(),
         edits: [edits::estate_edits(fix), edits::check_edits(checks, &cured)].concat(),
         rests_on,

@@ -2,7 +2,7 @@
 
 pub(crate) mod own_cluster;
 mod rows;
-pub mod table;
+pub(crate) mod table;
 
 use std::collections::BTreeSet;
 

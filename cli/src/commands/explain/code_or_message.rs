@@ -33,7 +33,7 @@ use crate::render::said::Said;
 /// The arguments of `explain` without a subcommand.
 #[derive(Debug, clap::Args)]
 #[group(skip)]
-pub struct Args {
+pub(crate) struct Args {
     /// A message, an event, an error number, a rule's code or the id of a source; log files or their folder,
     /// and optionally your estate or export; `-` for standard input
     #[arg(value_name = "CODE-OR-MESSAGE", required_unless_present = "list", allow_negative_numbers = true)]
@@ -73,7 +73,7 @@ impl ExplainFormat {
 
 /// Runs `callboard explain`: prints the documentation of a validation rule or cited source, explains the
 /// known error messages in a text, or lists the incidents in logs.
-pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
+pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     if args.list {
         match args.format.without_page() {
             Format::Json => write_json(&ExplainV1::matches("", entries()), io.out)?,
@@ -255,7 +255,7 @@ fn find_rule_in_query(query: &str) -> Option<&'static Rule> {
 }
 
 /// Looks up a rule by its code. The error suggests the nearest code.
-pub fn rule(code: &str) -> Result<&'static Rule, Error> {
+pub(crate) fn rule(code: &str) -> Result<&'static Rule, Error> {
     by_code(code.trim()).ok_or_else(|| unknown_rule_error(code))
 }
 

@@ -3,13 +3,13 @@
 mod arguments;
 mod checks;
 mod clocks;
-pub mod code_or_message;
+pub(crate) mod code_or_message;
 mod input;
 mod logon;
 mod logs;
-pub mod moment;
-pub mod placement;
-pub mod state;
+pub(crate) mod moment;
+pub(crate) mod placement;
+pub(crate) mod state;
 mod text;
 
 use callboard_validator::files::BUILT_IN_FILE_PREFIX;
@@ -19,7 +19,7 @@ use crate::error::Error;
 use crate::exit::Exit;
 use crate::io::Io;
 
-pub use code_or_message::rule;
+pub(crate) use code_or_message::rule;
 
 /// Explain a message, a code or a rule, or find the first cause of a failover in logs
 ///
@@ -38,7 +38,7 @@ pub use code_or_message::rule;
   callboard explain \"why did Sales fail over\" logs prod
   callboard explain logs -o history.html    # the same as a page; try it with shipped:logs")]
 #[command(args_conflicts_with_subcommands = true, subcommand_negates_reqs = true)]
-pub struct Args {
+pub(crate) struct Args {
     #[command(subcommand)]
     subcommand: Option<ExplainSubcommand>,
     #[command(flatten)]
@@ -61,7 +61,7 @@ enum ExplainSubcommand {
 }
 
 /// Runs the subcommand, or explains the text or files of the command line.
-pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
+pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     match &args.subcommand {
         Some(ExplainSubcommand::Placement(args)) => placement::run(args, io),
         Some(ExplainSubcommand::State(args)) => state::run(args, io),

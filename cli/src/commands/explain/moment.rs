@@ -22,7 +22,7 @@ use crate::io::Io;
 /// The arguments that `explain placement` and `explain state` share.
 #[derive(Debug, clap::Args)]
 #[group(skip)]
-pub struct Args {
+pub(crate) struct Args {
     /// Estate file, `-` for standard input
     estate: PathBuf,
     /// The name of the node, role or resource

@@ -20,7 +20,7 @@ use crate::render;
 #[command(mut_arg("show", set_show_values(&["rules"])))]
 #[command(after_help = "Examples:
   callboard explain placement shipped:contoso Finance")]
-pub struct Args {
+pub(crate) struct Args {
     #[command(flatten)]
     moment: moment::Args,
     /// Why the role would have to move
@@ -59,7 +59,7 @@ impl From<MoveCauseOption> for MoveCause {
 }
 
 /// Runs `explain placement`: simulates the `--then` actions, and prints which node would take over the role.
-pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
+pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let moment = SimulatedMoment::simulate(&args.moment, io)?;
     let (estate, name) = (moment.estate(), &args.moment.name);
     let by_resource = || estate.resources.iter().find(|resource| refers_to_resource(name, &resource.name));

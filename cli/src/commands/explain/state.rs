@@ -20,7 +20,7 @@ use crate::render;
 #[command(mut_arg("show", set_show_values(&["rules"])))]
 #[command(after_help = "Examples:
   callboard explain state shipped:ssis-same-role SSIS --then lose N1")]
-pub struct Args {
+pub(crate) struct Args {
     #[command(flatten)]
     moment: moment::Args,
     /// Output format
@@ -32,7 +32,7 @@ pub struct Args {
 
 /// Runs `explain state`: simulates the `--then` actions, and prints the state of every node, role or resource
 /// with the given name.
-pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
+pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let mut moment = SimulatedMoment::simulate(&args.moment, io)?;
     let assessment = moment.assess_impact();
     let (estate, name) = (moment.estate(), &args.moment.name);

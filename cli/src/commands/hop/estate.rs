@@ -53,7 +53,7 @@ const MAX_REMARKS: usize = 2;
 #[derive(Debug, clap::Args)]
 #[group(id = "ways")]
 #[command(mut_arg("show", set_show_values(SECTION_NAMES)))]
-pub struct Args {
+pub(crate) struct Args {
     /// The estate; `-` for standard input
     #[arg(required = true)]
     estate: Option<PathBuf>,
@@ -134,7 +134,7 @@ enum HopsFormat {
 
 /// Runs `hop ESTATE`: simulates authentication for each chain of calls and each SSIS request, and writes the
 /// result.
-pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
+pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let Some(path) = &args.estate else { return Ok(Exit::CouldNot) };
     if !args.fail_on.is_empty() {
         unimported::refuse(path, io)?;

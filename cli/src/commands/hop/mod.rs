@@ -3,10 +3,10 @@
 mod answers;
 mod collector;
 mod domain_change;
-pub mod estate;
+pub(crate) mod estate;
 mod message;
 mod selection;
-pub mod verify;
+pub(crate) mod verify;
 
 use callboard_sim::delegation::mode::KdcMode;
 use clap::{Subcommand, ValueEnum};
@@ -27,7 +27,7 @@ use crate::io::Io;
   callboard hop my.toml -o hop.html                # draw the chain
   callboard hop my.toml --collector -o facts.ps1   # get the script that reads the facts")]
 #[command(args_conflicts_with_subcommands = true, subcommand_negates_reqs = true)]
-pub struct Args {
+pub(crate) struct Args {
     #[command(subcommand)]
     command: Option<HopSubcommand>,
     #[command(flatten)]
@@ -56,7 +56,7 @@ enum HopSubcommand {
 }
 
 /// Runs `callboard hop`, or its subcommand `verify`.
-pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
+pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     match &args.command {
         Some(HopSubcommand::Verify(verify)) => verify::run(verify, io),
         None => estate::run(&args.estate, io),

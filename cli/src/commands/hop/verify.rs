@@ -22,7 +22,7 @@ use crate::render;
 #[derive(Debug, clap::Args)]
 #[command(after_help = "Examples:
   callboard hop verify tests/kdc-lab/truth.json")]
-pub struct Args {
+pub(crate) struct Args {
     /// The table of recorded delegation cases, as JSON; `-` for standard input
     file: PathBuf,
     /// Compare this KDC only; may be repeated
@@ -34,7 +34,7 @@ pub struct Args {
 }
 
 /// Runs `callboard hop verify`: simulates each recorded case, and prints where the results differ.
-pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
+pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let name = inputs::resolve_file(&args.file, io)?;
     let table = read_recorded_cases(&name, io)?;
     render::verify::print_case_file_problems(&table, io.err)?;

@@ -3,9 +3,9 @@
 pub(crate) mod files;
 pub(crate) mod output_name;
 mod overwrite;
-pub mod selection;
+pub(crate) mod selection;
 pub(crate) mod ssis;
-pub mod verbs;
+pub(crate) mod verbs;
 pub(crate) mod view;
 
 use callboard_validator::finding::Severity;
@@ -13,7 +13,7 @@ use clap::ValueEnum;
 
 /// The output format of a command that has only text and JSON.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, ValueEnum)]
-pub enum Format {
+pub(crate) enum Format {
     /// Text for people.
     #[default]
     Text,
@@ -23,7 +23,7 @@ pub enum Format {
 
 /// The lowest severity of a finding that fails the command.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, ValueEnum)]
-pub enum FailOn {
+pub(crate) enum FailOn {
     /// Fail only on errors.
     #[default]
     Error,

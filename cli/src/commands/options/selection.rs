@@ -13,7 +13,7 @@ use crate::error::Error;
 
 /// The options that select which findings are reported.
 #[derive(Debug, Clone, Default, clap::Args)]
-pub struct Selection {
+pub(crate) struct Selection {
     /// Report only these rules: codes or prefixes, such as SSIS or CLU01. Unreadable files are always
     /// reported
     #[arg(long, value_name = "CODE", value_delimiter = ',')]
@@ -32,7 +32,7 @@ pub struct Selection {
 
 impl Selection {
     /// Returns the rules that `--only` and `--ignore` leave enabled, or an error if there are none.
-    pub fn rules(&self) -> Result<Vec<&'static Rule>, Error> {
+    pub(crate) fn rules(&self) -> Result<Vec<&'static Rule>, Error> {
         let enabled: Vec<&Rule> = RULES
             .iter()
             .copied()
@@ -50,7 +50,7 @@ impl Selection {
     }
 
     /// Removes the deselected findings from the report on the file `name`.
-    pub fn apply(&self, name: &str, report: &mut Report) {
+    pub(crate) fn apply(&self, name: &str, report: &mut Report) {
         let Report { findings, not_checked, sources, .. } = report;
         findings.retain(|finding| {
             let path = finding.place.map_or(name, |place| &sources.get(place.source).name);

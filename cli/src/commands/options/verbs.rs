@@ -6,12 +6,12 @@ use clap::{Arg, ArgAction, ArgMatches, Command, Error, FromArgMatches};
 /// The faults and actions to simulate, as given on the command line:
 /// `VERB [TARGET]... [KEY=VALUE]... [--at T] [--then VERB ...]...`
 #[derive(Debug, Clone, Default)]
-pub struct ActionArgs(pub Vec<RequestedAction>);
+pub(crate) struct ActionArgs(pub Vec<RequestedAction>);
 
 /// The faults and actions to simulate, for a command that takes each of them after `--then`:
 /// `[--then VERB ...]...`
 #[derive(Debug, Clone, Default)]
-pub struct FollowUpActionArgs(pub Vec<RequestedAction>);
+pub(crate) struct FollowUpActionArgs(pub Vec<RequestedAction>);
 
 const VERB_ARG_ID: &str = "verb";
 const THEN_OPTION_ID: &str = "then";

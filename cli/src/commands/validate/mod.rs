@@ -2,8 +2,8 @@
 
 mod checkups;
 mod lost_results;
-pub mod show_harm;
-pub mod suggest;
+pub(crate) mod show_harm;
+pub(crate) mod suggest;
 mod targets;
 
 use std::collections::BTreeSet;
@@ -38,7 +38,7 @@ use targets::ValidationTargets;
   callboard validate prod --suggest    # print a patch with the corrections
   callboard validate prod --fail-on warning --format junit -o findings.xml")]
 #[command(mut_arg("show", set_show_values(render::findings::SECTION_NAMES)))]
-pub struct Args {
+pub(crate) struct Args {
     /// Files or folders to check, `-` for standard input
     #[arg(required_unless_present = "show_harm")]
     paths: Vec<PathBuf>,
@@ -106,7 +106,7 @@ impl FailCondition {
 }
 
 /// Runs `callboard validate`.
-pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
+pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     if let Some(code) = &args.show_harm {
         return show_harm::run(code, args.format.try_into()?, io);
     }

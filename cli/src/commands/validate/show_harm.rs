@@ -14,7 +14,7 @@ use crate::library::BuiltInFileReader;
 
 /// Runs `validate --show-harm`: simulates the smallest scenario in which the mistake that a rule detects does
 /// harm, or says why there is none.
-pub fn run(code: &str, format: Format, io: &mut Io<'_>) -> Result<Exit, Error> {
+pub(crate) fn run(code: &str, format: Format, io: &mut Io<'_>) -> Result<Exit, Error> {
     let rule = explain::rule(code)?;
     match rule.harm {
         HarmDemonstration::Scenario(path) => simulate_rule_violation(rule, path, format, io),

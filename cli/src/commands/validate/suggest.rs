@@ -17,7 +17,7 @@ use crate::text::phrases::singular_or_plural;
 use crate::text::{count_with_noun, printable};
 
 /// Prints the automatic fixes as a patch. With `write`, changes the files instead.
-pub fn run(reports: &[Report], write: bool, io: &mut Io<'_>) -> Result<(), Error> {
+pub(crate) fn run(reports: &[Report], write: bool, io: &mut Io<'_>) -> Result<(), Error> {
     if write {
         let read: Vec<PathBuf> =
             reports.iter().flat_map(|report| report.sources.names()).map(path_from_portable_name).collect();

@@ -18,7 +18,7 @@ use serde_json::{Value, json};
 /// A new value for one key of the estate.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, JsonSchema)]
 #[schemars(rename = "EditV1")]
-pub struct EstateEditV1 {
+pub(crate) struct EstateEditV1 {
     /// The estate table to edit: `directory.account`, `directory.trust`, `service`, `call`, `client` or `logon-check`.
     pub table: &'static str,
     /// The `name` key that identifies the estate table to edit; null for a call, a trust or a check. If it names an

@@ -10,14 +10,14 @@ use callboard_sim::model::logon_check::CheckKind;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-pub use edits::EstateEditV1;
+pub(crate) use edits::EstateEditV1;
 
 use super::hops::ProtocolExchangeV1;
 use super::parts::{CommandV1, StepV1};
 
 /// The result of one chain of calls from a client through services, for one placement of its roles.
 #[derive(Debug, Clone, Serialize, JsonSchema)]
-pub struct ChainV1 {
+pub(crate) struct ChainV1 {
     /// The names of the chain's client and services, in call order.
     pub path: Vec<String>,
     /// The owner node of each role that the chain of service calls uses; null if it uses none. If several
@@ -155,7 +155,7 @@ pub(crate) struct PremiseClauses {
 
 /// A fact that a fix waits for.
 #[derive(Debug, Clone, Serialize, JsonSchema)]
-pub struct ChainQuestionV1 {
+pub(crate) struct ChainQuestionV1 {
     /// The key that states it.
     pub key: &'static str,
     /// The fact, and why it is needed.
@@ -168,8 +168,7 @@ pub struct ChainQuestionV1 {
 
 /// A block of commands that reads facts about a chain of calls, and changes nothing.
 #[derive(Debug, Clone, Serialize, JsonSchema)]
-#[doc(hidden)]
-pub struct NextQuestionV1 {
+pub(crate) struct NextQuestionV1 {
     /// `directory`, `protocol` or `names`.
     pub id: &'static str,
     /// What it reads, and where to run it.
@@ -187,7 +186,7 @@ pub struct NextQuestionV1 {
 
 /// The bearing of an error message on a chain of calls.
 #[derive(Debug, Clone, Serialize, JsonSchema)]
-pub struct ChainErrorV1 {
+pub(crate) struct ChainErrorV1 {
     /// The numbers of the calls that it can be about, from 1.
     pub hops: Vec<usize>,
     /// Whether the chain gives it as the estate and its defaults have it. Only then, or if a cause is proved,
@@ -201,7 +200,7 @@ pub struct ChainErrorV1 {
 
 /// A possible cause of an error message.
 #[derive(Debug, Clone, Serialize, JsonSchema)]
-pub struct ErrorCauseV1 {
+pub(crate) struct ErrorCauseV1 {
     /// The key whose value gives the message or, without a `table`, the name of a cause that no key states.
     pub id: &'static str,
     /// The estate table of the key, as in `defaults`; null if the cause was not simulated.
@@ -255,7 +254,7 @@ pub(crate) enum CauseKind {
 
 /// A key that the estate leaves out, and whose default decides the result of a chain of calls.
 #[derive(Debug, Clone, Serialize, JsonSchema)]
-pub struct ChainDefaultV1 {
+pub(crate) struct ChainDefaultV1 {
     /// The estate table that would hold the key, as in the `edits` of a fix, or `directory`.
     pub table: &'static str,
     /// The `name` of that table, if it has one; for `searched-spns`, the SPN.
@@ -279,7 +278,7 @@ pub struct ChainDefaultV1 {
 
 /// One call, from a client or service to the next service, in a chain of calls.
 #[derive(Debug, Clone, Serialize, JsonSchema)]
-pub struct ChainHopV1 {
+pub(crate) struct ChainHopV1 {
     /// The client or service that makes the call.
     pub from: String,
     /// The service that is called.
@@ -315,7 +314,7 @@ pub struct ChainHopV1 {
 /// The result of a chain of calls without the domain change that `--kdc-update` or `--ntlm` simulates.
 #[derive(Debug, Clone, Serialize, JsonSchema)]
 #[schemars(rename = "ChainBeforeV1")]
-pub struct ChainBaselineV1 {
+pub(crate) struct ChainBaselineV1 {
     /// The chain's verdict before the domain change, such as `as-user`.
     pub verdict: &'static str,
     /// The authentication protocol of each call before the domain change.
@@ -330,7 +329,7 @@ pub struct ChainBaselineV1 {
 
 /// A chain of calls that works with the current owner nodes, but not after a failover.
 #[derive(Debug, Clone, Serialize, JsonSchema)]
-pub struct BrokenChainV1 {
+pub(crate) struct BrokenChainV1 {
     /// The single faults that can cause the failover, as lines of a scenario script. Empty if it takes a move
     /// or several faults.
     pub faults: Vec<String>,
@@ -342,7 +341,7 @@ pub struct BrokenChainV1 {
 /// A set of configuration changes that makes a broken chain of calls work.
 #[derive(Debug, Clone, Serialize, JsonSchema)]
 #[schemars(rename = "FixV1")]
-pub struct ChainFixV1 {
+pub(crate) struct ChainFixV1 {
     /// A description of all changes of the fix, in sentences.
     pub change: String,
     /// The PowerShell commands of all steps; null if there are none. A command without a comment can run on
@@ -363,9 +362,6 @@ pub struct ChainFixV1 {
     pub steps: Vec<FixStepV1>,
     /// The restarts and ticket purges that make the changes take effect.
     pub afterwards: Option<String>,
-    /// The same as steps, for the answer.
-    #[serde(skip)]
-    pub refresh_steps: Vec<StepV1>,
     /// The other chains that would be worse off after the fix, each as the names of its client and
     /// services.
     pub breaks: Vec<Vec<String>>,
@@ -378,7 +374,7 @@ pub struct ChainFixV1 {
 
 /// One configuration change in the fix for a chain of calls.
 #[derive(Debug, Clone, Serialize, JsonSchema)]
-pub struct FixStepV1 {
+pub(crate) struct FixStepV1 {
     /// A description of the change, in a sentence.
     pub change: String,
     /// The PowerShell commands for the change, one per line; empty if it is made in a program's settings or a

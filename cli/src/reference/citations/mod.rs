@@ -39,7 +39,7 @@ impl<'a> Citation<'a> {
     }
 
     /// Formats the citation as a Markdown link, followed by the cited passages.
-    pub fn to_markdown(&self) -> String {
+    pub(crate) fn to_markdown(&self) -> String {
         match self.url {
             Some(address) => format!("[{}]({address}){}", self.title, self.format_cited_passages()),
             None => self.to_string(),

@@ -8,7 +8,6 @@ use crate::reference::messages::entries;
 
 /// Lists the examples that get a wrong answer once they are left out of the data, the patterns that no example needs,
 /// the stems that two terms share, and the names that lead nowhere.
-#[doc(hidden)]
 pub fn audit_symptoms() -> Vec<String> {
     let mut faults = VOCABULARY.shared_stems();
     let mut unneeded = Vec::from_iter(Complaint::all().iter().flat_map(|one| &one.patterns));

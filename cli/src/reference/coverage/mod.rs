@@ -18,7 +18,7 @@ use crate::reference::citations::{self, Citation};
 use crate::reference::fidelity;
 use crate::reference::messages;
 
-pub use page::page;
+pub(crate) use page::page;
 
 /// The way in which callboard must cover a statement of Microsoft's page on clustering SSIS.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -126,12 +126,6 @@ pub fn advice() -> &'static [Advice] {
     advice::SSIS_RECOMMENDATIONS
 }
 
-/// Returns the documented statements that callboard does not cover. The list is empty, because it covers them
-/// all.
-pub fn uncovered_statements() -> &'static [(&'static str, StatementKind, &'static str)] {
-    &[]
-}
-
 /// The names of the tests in `tests/suites/manual/seed.rs`, one per line.
 const STATEMENT_TEST_NAMES: &str = include_str!("tests.txt");
 
@@ -170,7 +164,7 @@ impl Source {
     }
 
     /// Looks up a citable source by its id, such as `seed:059`, ignoring case.
-    pub fn named(id: &str) -> Option<Source> {
+    pub(crate) fn named(id: &str) -> Option<Source> {
         let has_id = |known: &str| known.eq_ignore_ascii_case(id);
         let statement = statements().iter().find(|statement| has_id(statement.id));
         let statement =

@@ -27,7 +27,7 @@ const SECTION_HEADINGS: [(&str, &str); 8] = [
 ];
 
 /// Returns the Markdown page that `rules --coverage` prints.
-pub fn page() -> String {
+pub(crate) fn page() -> String {
     let index = EvidenceIndex::new();
     let counted = statements().iter().filter(|statement| is_about_ssis_or_clusters(statement));
     let is_covered = |statement: &&Statement| {

@@ -12,7 +12,7 @@ mod types;
 use callboard_validator::finding::Grade;
 use callboard_validator::rules::RULES;
 
-pub use page::page;
+pub(crate) use page::page;
 
 /// A rule of Windows clustering or availability groups, and how callboard covers it.
 #[derive(Debug)]

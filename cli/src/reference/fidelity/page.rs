@@ -16,7 +16,7 @@ Each row names its main source. For an id from JSON or `-v`, `callboard explain 
 ";
 
 /// Returns the Markdown page that `rules --fidelity` prints.
-pub fn page() -> String {
+pub(crate) fn page() -> String {
     let mut counts: BTreeMap<&str, usize> = BTreeMap::new();
     for claim in clustering_rules() {
         *counts.entry(claim.fate.name()).or_default() += 1;

@@ -73,7 +73,6 @@ pub fn find(query: &str) -> Vec<&'static Entry> {
 }
 
 /// Whether the answer to a query has advice that forces, drops, deletes or evicts something.
-#[doc(hidden)]
 pub fn advises_destruction(query: &str) -> bool {
     search_messages(query).explanations().iter().any(|one| one.destructive.is_some())
 }

@@ -15,7 +15,6 @@ pub(crate) mod heading;
 mod index;
 pub(crate) mod inner;
 mod keywords;
-#[doc(hidden)]
 pub mod logon;
 pub(crate) mod origin;
 mod texts;
@@ -119,7 +118,7 @@ pub enum Code {
 
 impl Code {
     /// Returns the JSON name for the kind of code, such as `event` or `hresult`.
-    pub fn kind(self) -> &'static str {
+    pub(crate) fn kind(self) -> &'static str {
         match self {
             Code::Event(..) => "event",
             Code::Hresult(_) => "hresult",
@@ -146,7 +145,7 @@ impl Code {
     }
 
     /// Returns the event source of a Windows event; `None` for other codes.
-    pub fn event_source(self) -> Option<&'static str> {
+    pub(crate) fn event_source(self) -> Option<&'static str> {
         match self {
             Code::Event(source, _) => Some(source),
             _ => None,

@@ -21,7 +21,7 @@ use crate::json::comparison::*;
 
 /// The measurements of one estate, which make one column of the table that compares where SSIS runs.
 #[derive(Debug)]
-pub struct Column {
+pub(crate) struct Column {
     /// The path of the estate file.
     pub path: String,
     /// The results of simulating the estate.
@@ -47,7 +47,7 @@ const TRADE_OFF_ROWS: [RowDefinition; 5] = [
 ];
 
 /// Builds the trade-off table from the measurements of all estates.
-pub fn table(columns: &ValuePerEstateV1<Column>) -> ComparisonV1 {
+pub(crate) fn table(columns: &ValuePerEstateV1<Column>) -> ComparisonV1 {
     let timings = timings::describe_timing_differences(columns);
     let row = |(number, (title, cell)): (u8, RowDefinition)| {
         let cells = columns.map(|column| cell(&column.measured));
