@@ -54,7 +54,7 @@ pub mod words;
 
 pub use check::what_if;
 pub use document::keys;
-pub use finding::{ledger, suggestion};
+pub use finding::suggestion;
 pub use lower::lesson;
 pub use rules::rule;
 pub use source::files;

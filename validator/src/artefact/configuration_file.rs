@@ -51,13 +51,13 @@ impl ConfigurationFile {
     }
 
     /// Returns the message of the first problem that makes the SSIS service reject the file.
-    pub fn rejected_because(&self) -> Option<&str> {
+    pub(crate) fn rejected_because(&self) -> Option<&str> {
         let fatal = self.problems.iter().find(|problem| problem.class.is_refused());
         fatal.map(|problem| problem.message.as_str())
     }
 
     /// Iterates over the configured package folders of one kind.
-    pub fn folders(&self, kind: FolderKind) -> impl Iterator<Item = &Folder> {
+    pub(crate) fn folders(&self, kind: FolderKind) -> impl Iterator<Item = &Folder> {
         self.configuration
             .iter()
             .flat_map(|configuration| &configuration.folders)

@@ -33,7 +33,7 @@ pub struct Problem {
 
 impl ProblemClass {
     /// Whether a problem of this class makes Windows or the SSIS service reject the whole file.
-    pub fn is_refused(self) -> bool {
+    pub(crate) fn is_refused(self) -> bool {
         matches!(self, ProblemClass::Malformed | ProblemClass::Invalid)
     }
 }

@@ -24,7 +24,7 @@ pub struct RegistryValue {
 
 impl RegistryValue {
     /// Whether this is the value `name` of `key`, ignoring case.
-    pub fn has_key_and_name(&self, key: &str, name: &str) -> bool {
+    pub(crate) fn has_key_and_name(&self, key: &str, name: &str) -> bool {
         self.key.eq_ignore_ascii_case(key) && self.name.eq_ignore_ascii_case(name)
     }
 }
@@ -32,7 +32,7 @@ impl RegistryValue {
 const HKLM_PREFIXES: [&str; 2] = [r"HKEY_LOCAL_MACHINE\", r"HKLM\"];
 
 /// Strips the hive from a key below `HKEY_LOCAL_MACHINE`. Returns `None` for other keys.
-pub fn relative_to_hklm(key: &str) -> Option<&str> {
+pub(crate) fn relative_to_hklm(key: &str) -> Option<&str> {
     HKLM_PREFIXES.iter().find_map(|hive| {
         let start = key.get(..hive.len())?;
         start.eq_ignore_ascii_case(hive).then(|| &key[hive.len()..])
@@ -85,7 +85,7 @@ impl<'a> IntoIterator for &'a RegistryValues {
 
 /// Collects the values below `HKEY_LOCAL_MACHINE` from an export. Later lines override earlier ones, as on
 /// import.
-pub fn values(export: &RegistryExport) -> RegistryValues {
+pub(crate) fn values(export: &RegistryExport) -> RegistryValues {
     let mut values: BTreeMap<String, BTreeMap<String, (usize, RegistryValue)>> = BTreeMap::new();
     let mut line = 0;
     for key in &export.keys {

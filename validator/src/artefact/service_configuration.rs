@@ -59,10 +59,10 @@ pub enum FolderKind {
 
 impl FolderKind {
     /// Both kinds of SSIS package folder: SQL Server and file system.
-    pub const ALL: [FolderKind; 2] = [FolderKind::SqlServer, FolderKind::FileSystem];
+    pub(crate) const ALL: [FolderKind; 2] = [FolderKind::SqlServer, FolderKind::FileSystem];
 
     /// Returns the `xsi:type` attribute value for this kind of folder.
-    pub fn type_name(self) -> &'static str {
+    pub(crate) fn type_name(self) -> &'static str {
         match self {
             FolderKind::SqlServer => "SqlServerFolder",
             FolderKind::FileSystem => "FileSystemFolder",
@@ -70,7 +70,7 @@ impl FolderKind {
     }
 
     /// Returns the name of the XML element that holds the location of such a folder.
-    pub fn location_element(self) -> &'static str {
+    pub(crate) fn location_element(self) -> &'static str {
         match self {
             FolderKind::SqlServer => "ServerName",
             FolderKind::FileSystem => "StorePath",

@@ -149,15 +149,6 @@ pub(super) fn parse_expected_findings(
 /// their effect: a resource fails. Existing scenarios simulate such faulty clusters on purpose.
 const ERRORS_VISIBLE_IN_SIMULATION: [&str; 5] = ["CLU028", "CLU031", "CLU032", "CLU033", "CLU034"];
 
-/// Checks that every expected finding occurred, and that no other finding is at or above `fail_on`.
-pub fn judge_findings(
-    report: &Report,
-    expected: &[ExpectedFinding],
-    fail_on: Severity,
-) -> Vec<JudgedFinding> {
-    judge_untolerated_findings(report, expected, &[], fail_on)
-}
-
 /// Like [`judge_findings`], but the `tolerated` findings may be present or not.
 pub fn judge_untolerated_findings(
     report: &Report,

@@ -27,13 +27,9 @@ use callboard_sim::model::ids::{GroupId, NodeId};
 use callboard_sim::model::scenario::Scenario;
 use jiff::civil::Date;
 
-pub use expected::judge_findings;
-#[doc(hidden)]
 pub use expected::{ToleratedFinding, judge_untolerated_findings};
-#[doc(hidden)]
 pub use loading::ScenarioReferences;
 use loading::load_scenario;
-#[doc(hidden)]
 pub use pacing::Pacing;
 
 use crate::artefact::configuration_file::ConfigurationFile;
@@ -143,7 +139,6 @@ pub fn check_as_of(files: &dyn Files, name: &str, today: Option<Date>) -> Report
 }
 
 /// Like [`check_as_of`], but a scenario gets the estate file `estate` in place of the one that it names.
-#[doc(hidden)]
 pub fn check_with_estate(files: &dyn Files, name: &str, today: Option<Date>, estate: Option<&str>) -> Report {
     let validate = |files: &dyn Files| check_any_file(files, name, today, estate);
     let mut report = validate(files);
@@ -200,7 +195,6 @@ pub fn try_load_scenario(files: &dyn Files, name: &str) -> (Report, ScenarioLoad
 }
 
 /// Like [`try_load_scenario`], with the estate file `estate` in place of the one that the scenario names.
-#[doc(hidden)]
 pub fn load_scenario_on(files: &dyn Files, name: &str, estate: Option<&str>) -> (Report, ScenarioLoadResult) {
     let (mut report, stage) = load_scenario_file(files, name, estate);
     if matches!(stage, ScenarioLoadResult::Unreadable) {
@@ -235,7 +229,6 @@ pub fn estate(files: &dyn Files, name: &str) -> Report {
 }
 
 /// Like [`estate`], without the acknowledgments that expired before `today`.
-#[doc(hidden)]
 pub fn estate_as_of(files: &dyn Files, name: &str, today: Option<Date>) -> Report {
     let mut report = check_estate_file(files, name, today);
     // A model is simulated as it is written, so it keeps the findings that explain its behavior.
@@ -277,7 +270,7 @@ pub fn check_with_overrides(files: &dyn Files, base: &str, patch: &str) -> Repor
 }
 
 /// Whether a TOML file is a scenario rather than an estate.
-pub fn is_scenario(tree: &Tree) -> bool {
+pub(crate) fn is_scenario(tree: &Tree) -> bool {
     ["estate", "script", "expect", "change"].iter().any(|key| tree.get(key).is_some())
 }
 

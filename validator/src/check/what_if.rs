@@ -85,7 +85,6 @@ pub struct ValidatedWhatIf {
     /// configuration.
     pub new_findings: Vec<Finding>,
     /// The `[[script]]` tables of a scenario with the same steps.
-    #[doc(hidden)]
     pub script_tables: Vec<Table>,
 }
 

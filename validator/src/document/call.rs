@@ -88,7 +88,6 @@ pub struct CallDocument {
 /// The result of a check that `callboard hop` prints. `import` writes it, and replaces it with a newer result.
 #[derive(Debug, Clone, Default, Deserialize, JsonSchema)]
 #[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
-#[doc(hidden)]
 pub struct LogonCheckDocument {
     /// What was checked, such as "clock" or "secure-channel". Required.
     pub kind: Field<String>,

@@ -10,7 +10,7 @@ use crate::syntax::field::Field;
 /// An interactive lesson with explanations and multiple-choice questions.
 #[derive(Debug, Clone, Default, Deserialize)]
 #[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
-pub struct LessonDocument {
+pub(crate) struct LessonDocument {
     /// The title of the lesson.
     pub title: Field<String>,
     /// A summary of what the lesson teaches.
@@ -26,7 +26,7 @@ pub struct LessonDocument {
 /// A glossary entry of a lesson.
 #[derive(Debug, Clone, Default, Deserialize)]
 #[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
-pub struct TermDocument {
+pub(crate) struct TermDocument {
     /// The term that is defined.
     pub name: Field<String>,
     /// The definition of the glossary term.
@@ -36,7 +36,7 @@ pub struct TermDocument {
 /// One step of a lesson: an explanation and an optional question.
 #[derive(Debug, Clone, Default, Deserialize)]
 #[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
-pub struct StepDocument {
+pub(crate) struct StepDocument {
     /// The heading of the lesson step.
     pub heading: Field<String>,
     /// The explanation that is shown before the question.
@@ -48,7 +48,7 @@ pub struct StepDocument {
 /// A multiple-choice question whose answer comes from a simulation.
 #[derive(Debug, Clone, Default, Deserialize)]
 #[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
-pub struct QuestionDocument {
+pub(crate) struct QuestionDocument {
     /// The wording of the question.
     pub text: Field<String>,
     /// The path of the scenario that is simulated to find the answer, relative to the lesson file.
@@ -80,7 +80,7 @@ pub struct QuestionDocument {
 /// One possible answer to a question.
 #[derive(Debug, Clone, Default, Deserialize)]
 #[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
-pub struct ChoiceDocument {
+pub(crate) struct ChoiceDocument {
     /// The text of the multiple-choice answer, as the learner sees it.
     pub text: Field<String>,
     /// The simulation result that makes this multiple-choice answer the right one, spelled as the simulator

@@ -2,17 +2,15 @@
 //!
 //! The doc comments of these types become the descriptions in the JSON Schemas.
 
-pub mod any_value;
+pub(crate) mod any_value;
 pub mod call;
 pub mod estate;
 pub mod keys;
-pub mod lesson;
+pub(crate) mod lesson;
 pub mod recorded;
 pub mod replica;
 pub mod scenario;
-#[doc(hidden)]
 pub mod secrets;
-#[doc(hidden)]
 pub mod space;
 pub(crate) mod spelling;
 pub mod values;

@@ -10,7 +10,7 @@ use crate::syntax::field::{Entries, Field};
 /// A file of recorded Kerberos delegation cases.
 #[derive(Debug, Clone, Default, Deserialize)]
 #[serde(default)]
-pub struct RecordedDocument {
+pub(crate) struct RecordedDocument {
     /// Descriptions of the Kerberos key distribution centers (KDCs) that were tested. They are accepted but
     /// not used.
     pub environments: Field<AnyValue>,
@@ -21,7 +21,7 @@ pub struct RecordedDocument {
 /// One Kerberos delegation test case, with its observed and documented results.
 #[derive(Debug, Clone, Default, Deserialize)]
 #[serde(default)]
-pub struct CaseDocument {
+pub(crate) struct CaseDocument {
     /// The unique name of the delegation test case.
     pub id: Field<String>,
     /// A one-line description of the delegation test case.
@@ -45,7 +45,7 @@ pub struct CaseDocument {
 /// The settings of the Kerberos key distribution center (KDC) in a test case.
 #[derive(Debug, Clone, Default, Deserialize)]
 #[serde(default)]
-pub struct KdcDocument {
+pub(crate) struct KdcDocument {
     /// The Windows update level of the domain controller, as year and month.
     pub windows_update: Field<String>,
     /// The Kerberos encryption types of accounts that specify none of their own.
@@ -81,7 +81,7 @@ pub struct AccountDocument {
 /// An attempted double hop: a user connects to a front service, which connects to a back service.
 #[derive(Debug, Clone, Default, Deserialize)]
 #[serde(default)]
-pub struct HopDocument {
+pub(crate) struct HopDocument {
     /// The user who connects to the first server of the double hop.
     pub user: Field<String>,
     /// The account of the front service, which is the first server in the double hop.
@@ -116,7 +116,7 @@ pub struct HopDocument {
 /// The result that one KDC gave for a test case.
 #[derive(Debug, Clone, Default, Deserialize)]
 #[serde(default)]
-pub struct ObservedDocument {
+pub(crate) struct ObservedDocument {
     /// Whether the double hop worked: `ok` or `fail`.
     pub outcome: Field<String>,
     /// The Kerberos delegation mechanism that the first server of the double hop used.
@@ -139,7 +139,7 @@ pub struct ObservedDocument {
 /// A recorded Kerberos error, from a key distribution center or a service.
 #[derive(Debug, Clone, Default, Deserialize)]
 #[serde(default)]
-pub struct ErrorDocument {
+pub(crate) struct ErrorDocument {
     /// The numeric Kerberos error code. It is not used, because `name` is equivalent.
     pub code: Field<AnyValue>,
     /// The name of the Kerberos error, such as `KDC_ERR_BADOPTION`.
@@ -156,7 +156,7 @@ pub struct ErrorDocument {
 /// One recorded Kerberos exchange.
 #[derive(Debug, Clone, Default, Deserialize)]
 #[serde(default)]
-pub struct StepDocument {
+pub(crate) struct StepDocument {
     /// The name of the Kerberos exchange.
     pub step: Field<String>,
     /// Whether the Kerberos exchange worked: `ok` or `error`.
@@ -178,7 +178,7 @@ pub struct StepDocument {
 /// A Kerberos ticket that a KDC issued.
 #[derive(Debug, Clone, Default, Deserialize)]
 #[serde(default)]
-pub struct TicketDocument {
+pub(crate) struct TicketDocument {
     /// The service that the recorded Kerberos ticket is for. The key is accepted but not used.
     #[serde(rename = "for")]
     pub service: Field<AnyValue>,
@@ -194,7 +194,7 @@ pub struct TicketDocument {
 /// specifications.
 #[derive(Debug, Clone, Default, Deserialize)]
 #[serde(default)]
-pub struct SpecifiedResultDocument {
+pub(crate) struct SpecifiedResultDocument {
     /// Whether the double hop works: `ok`, `fail` or `unknown`.
     pub outcome: Field<String>,
     /// The Kerberos exchange at which the double hop should fail on Windows.

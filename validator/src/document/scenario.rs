@@ -30,7 +30,6 @@ pub struct ScenarioDocument {
     pub estate: Field<String>,
     /// The roles that the script is meant to hit, each with its owner node. If one runs elsewhere, the scenario is
     /// judged after a move to that node. Default: the owner nodes in `estate`.
-    #[doc(hidden)]
     pub hit_roles: Entries<String>,
     /// The end of the simulation, where `final` is checked: at most 100 years. A bare number is milliseconds.
     /// Default: ten minutes after the last time that the script or an expectation names.
@@ -90,7 +89,7 @@ impl ExpectDocument {
 
 impl ScenarioDocument {
     /// Whether the scenario has a script, or an expectation that only a simulation can check.
-    pub fn needs_simulation(&self) -> bool {
+    pub(crate) fn needs_simulation(&self) -> bool {
         !self.script.is_empty() || !self.expect.expectation_locations().is_empty()
     }
 }
@@ -125,7 +124,6 @@ pub struct ScriptDocument {
     /// The name or path of the node, role, resource or other object that the script step acts on.
     pub target: Field<String>,
     /// Several targets, in place of `target`. They are hit at the same moment; `patch` takes them in turn.
-    #[doc(hidden)]
     pub targets: Vec<Located<String>>,
     /// The destination node (`move`, `drain`, `failover`).
     pub to: Field<String>,
@@ -197,17 +195,13 @@ pub struct ExpectDocument {
     /// `--fail-on` fails the scenario.
     pub validate: Vec<Located<String>>,
     /// The findings that may be present or not, as "CODE", or "CODE: NAME" for one object.
-    #[doc(hidden)]
     pub tolerate: Vec<Located<String>>,
     /// Limits for the downtime that `what-if` shows, in the worst random outcome. Online but not working counts as
     /// down.
-    #[doc(hidden)]
     pub downtime: Vec<Located<DowntimeDocument>>,
     /// The roles and resources that must work at the end of every random outcome, after any downtime.
-    #[doc(hidden)]
     pub works: Vec<Located<String>>,
     /// The answer of `what-if` to the same steps: "yes", which includes YES, IF, or "no".
-    #[doc(hidden)]
     pub verdict: Field<String>,
     /// The expected final states of nodes, roles and resources, by name: "Online", "Online@N2", "Failed",
     /// "Online (wrong configuration)", "Online (wrong-file)".
@@ -238,7 +232,6 @@ pub struct ExpectDocument {
 }
 
 /// A limit for the downtime of a role or a resource.
-#[doc(hidden)]
 #[derive(Debug, Clone, Default, Deserialize, JsonSchema)]
 #[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
 pub struct DowntimeDocument {
@@ -301,7 +294,6 @@ pub struct ClientExpectDocument {
     /// the end.
     pub at: Field<Quantity>,
     /// The kind of request, without `at`: "list" (default), "load" or "save".
-    #[doc(hidden)]
     pub request: Field<String>,
     /// The client that makes the request.
     pub client: Field<String>,

@@ -54,7 +54,7 @@ impl Unit {
 impl Quantity {
     /// Interprets the value as a duration. A bare number is in `unit`. Returns `None` if it is not a valid
     /// duration.
-    pub fn time(&self, unit: Unit) -> Option<Millis> {
+    pub(crate) fn time(&self, unit: Unit) -> Option<Millis> {
         match self {
             Quantity::Number(number) => number.checked_mul(unit.milliseconds()).map(Millis),
             Quantity::Text(text) => parse_time(text),
@@ -89,13 +89,13 @@ pub enum TimeDistribution {
 impl TimeDistribution {
     /// Converts the value to the time that a resource needs to start or stop: a plain duration is fixed, and
     /// a bare number is milliseconds.
-    pub fn timing(&self) -> Option<Timing> {
+    pub(crate) fn timing(&self) -> Option<Timing> {
         self.to_timing_with_unit(Unit::Milliseconds)
     }
 
     /// Interprets the value as a failure or repair time: a plain duration is the mean of an exponential
     /// distribution, and a bare number is hours.
-    pub fn to_failure_or_repair_time(&self) -> Option<Timing> {
+    pub(crate) fn to_failure_or_repair_time(&self) -> Option<Timing> {
         match self {
             TimeDistribution::Plain(mean) => mean.time(Unit::Hours).map(Timing::Exponential),
             _ => self.to_timing_with_unit(Unit::Hours),
@@ -104,7 +104,7 @@ impl TimeDistribution {
 
     /// Interprets the value as the interval or the length of scheduled SSIS package runs: a plain duration is
     /// fixed, and a bare number is hours.
-    pub fn schedule(&self) -> Option<Timing> {
+    pub(crate) fn schedule(&self) -> Option<Timing> {
         self.to_timing_with_unit(Unit::Hours)
     }
 

@@ -9,7 +9,7 @@ use crate::source::limits::truncate_at_char_boundary;
 use crate::source::{Located, SourceId};
 use crate::syntax::nearest::nearest;
 
-pub use crate::source::limits::MAX_FINDINGS;
+pub(crate) use crate::source::limits::MAX_FINDINGS;
 
 /// The maximum total number of name comparisons for "did you mean" hints.
 const MAX_NAME_COMPARISONS: usize = 500_000;
@@ -43,7 +43,7 @@ struct FindingCounts {
 impl FindingCollector {
     /// Adds a finding and returns it for further changes. Duplicates are dropped, and findings past the limit
     /// are only counted.
-    pub fn push(&mut self, mut finding: Finding) -> &mut Finding {
+    pub(crate) fn push(&mut self, mut finding: Finding) -> &mut Finding {
         self.count_last_dropped_finding();
         truncate_message(&mut finding.message);
         truncate_message(&mut finding.object);

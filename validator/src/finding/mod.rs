@@ -2,7 +2,7 @@
 //! elsewhere.
 
 pub(crate) mod codes;
-pub mod ledger;
+pub(crate) mod ledger;
 pub mod suggestion;
 
 use std::borrow::Cow;
@@ -173,15 +173,12 @@ impl std::fmt::Display for Acceptance {
 }
 
 /// The name of the file in which users accept single causes.
-#[doc(hidden)]
 pub const ACCEPTED_FILE_NAME: &str = "callboard-accepted.toml";
 
 /// The advice for a finding that may be intended.
-#[doc(hidden)]
 pub const ACCEPT_IT: &str = "accept it in callboard-accepted.toml";
 
 /// Returns that advice, if the finding has a cause that an entry can name. Otherwise only its rule can be acknowledged.
-#[doc(hidden)]
 pub fn how_to_accept(code: &str, has_cause: bool) -> String {
     if has_cause { ACCEPT_IT.to_owned() } else { format!("acknowledge {code}") }
 }
@@ -303,8 +300,7 @@ impl Finding {
     }
 
     /// Returns whether both report the same rule for the same object, perhaps in two estates.
-    #[doc(hidden)]
-    pub fn has_same_object(&self, other: &Finding) -> bool {
+    pub(crate) fn has_same_object(&self, other: &Finding) -> bool {
         self.code == other.code
             && self.subject == other.subject
             && (self.subject == Subject::File || same_name(&self.object, &other.object))
@@ -465,7 +461,12 @@ impl<'a> Findings<'a> {
     }
 
     /// Records that the rule was skipped for `object`, and why.
-    pub fn not_checked(&mut self, object: impl Into<String>, why: SkipReason, detail: impl Into<String>) {
+    pub(crate) fn not_checked(
+        &mut self,
+        object: impl Into<String>,
+        why: SkipReason,
+        detail: impl Into<String>,
+    ) {
         self.skipped_checks.push(NotChecked {
             code: self.current_rule_metadata.rule_code,
             object: object.into(),

@@ -66,7 +66,7 @@ pub(super) fn visit_entries(
 }
 
 /// Calls `visitor` for each file in a ZIP archive whose path is wanted, and returns their number.
-pub fn visit_archived_files(
+pub(crate) fn visit_archived_files(
     file: OpenFile<'_>,
     name: &str,
     is_wanted: &dyn Fn(&str) -> bool,
@@ -81,7 +81,6 @@ pub fn visit_archived_files(
 }
 
 /// Like [`visit_archived_files`], without holding any unpacked file in memory.
-#[doc(hidden)]
 pub fn stream_archived_files(
     source: ArchiveSource<'_>,
     name: &str,

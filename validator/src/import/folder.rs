@@ -52,7 +52,6 @@ pub(super) struct LastImport {
 
 /// Returns the files that the last import wrote beside an estate file, without the user's edits; `None` if that
 /// folder has no record of an import.
-#[doc(hidden)]
 pub fn files_as_imported(files: &dyn Files, estate: &str) -> Option<MemoryFiles> {
     let state = decode(files.read_named(&resolve(estate, STATE_FILE_NAME)).ok()?).ok()?;
     let last: LastImport = serde_json::from_str(&state.text).ok()?;

@@ -52,33 +52,22 @@ use std::collections::BTreeSet;
 
 use callboard_sim::model::version::WindowsVersion;
 
-#[doc(hidden)]
+pub use archive::has_zip_signature;
 pub use archive::{ArchiveSource, stream_archived_files};
-#[doc(hidden)]
-pub use archive::{has_zip_signature, visit_archived_files};
-#[doc(hidden)]
-pub use chain::{
-    ChainQuestion, CheckSite, UNNAMED_HOLDER, shows_missing_login_mapping, site_of_check,
-    why_checks_prove_nothing,
-};
+pub use chain::{ChainQuestion, CheckSite, UNNAMED_HOLDER, site_of_check, why_checks_prove_nothing};
 pub use chain::{ChainSummary, CheckOutput, CheckResult, describe_check};
-#[doc(hidden)]
 pub use collector_parts::{COLLECTOR_PARTS, CollectorPart, Relevance};
 pub use estate::ESTATE_FILE_NAME;
 pub use folder::{OutputFolderReader, STATE_FILE_NAME, files_as_imported};
-#[doc(hidden)]
 pub use instances::{ClusterInstances, Denial, Right};
 pub use notes::{Note, Notes};
-#[doc(hidden)]
 pub use parts::{ClusterNames, ExportPart, PartCondition};
 pub use read::formats::{
     FileCommand, ForeignFile, describe_binary_file, describe_foreign_file, identify, identify_foreign_file,
     is_log,
 };
-#[doc(hidden)]
 pub use replicas::LISTS_ONLY_ITSELF;
 pub use report::notes_to_report;
-#[doc(hidden)]
 pub use script_errors::{ErrorSource, ScriptError};
 
 use crate::source::files::{FileNameOrigin, Files, MemoryFiles};
@@ -189,7 +178,6 @@ pub fn has_only_accounts(files: &dyn Files, name: &str) -> bool {
 }
 
 /// Whether a file is an estate that rests on the answers of `callboard new cluster`.
-#[doc(hidden)]
 pub fn is_from_answers(files: &dyn Files, name: &str) -> bool {
     read_file_start(files, name, FileNameOrigin::Typed).is_ok_and(|text| answers::extract(&text).is_some())
 }

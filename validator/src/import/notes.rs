@@ -32,31 +32,22 @@ pub struct Notes {
     /// The nodes that wait for a restart.
     pub nodes_awaiting_restart: Vec<String>,
     /// The texts of the findings about something unread that no verdict on this cluster needs.
-    #[doc(hidden)]
     pub harmless_gaps: BTreeSet<String>,
     /// The texts of the findings about something unread on a node that is down, each with that node.
-    #[doc(hidden)]
     pub gaps_of_down_nodes: BTreeMap<String, String>,
     /// The texts of the findings and exclusions that report the state of a node or replica, each with that state.
-    #[doc(hidden)]
     pub states: BTreeMap<String, WarnedState>,
     /// The texts of the findings about something unread on one node or instance, each with that server.
-    #[doc(hidden)]
     pub gaps_of_servers: BTreeMap<String, String>,
     /// The errors of the query and the collector, each after the name of its file.
-    #[doc(hidden)]
     pub script_errors: Vec<(String, super::script_errors::ScriptError)>,
     /// What the servers have withheld from the query.
-    #[doc(hidden)]
     pub denials: Vec<super::Denial>,
     /// The instances that have a replica in the cluster.
-    #[doc(hidden)]
     pub instances: super::ClusterInstances,
     /// What was left out on purpose, or is open and decides no verdict.
-    #[doc(hidden)]
     pub exclusions: Vec<Note>,
     /// The files of a folder or archive that could not be read, each with the reason.
-    #[doc(hidden)]
     pub unread_files: Vec<Note>,
 }
 

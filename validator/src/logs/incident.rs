@@ -61,15 +61,12 @@ pub struct Incident {
     #[doc(hidden)]
     pub health: Health,
     /// The first takeover that failed, or the first whose error is known.
-    #[doc(hidden)]
     pub failed_takeover: Option<Box<FailedTakeover>>,
     #[doc(hidden)]
     pub outage: Option<Box<Outage>>,
     /// What the System log of the failed node decides.
-    #[doc(hidden)]
     pub system_event: Option<SystemEvent>,
     /// The logs that were read for that time: of the target of a failed takeover, or else of the failed node.
-    #[doc(hidden)]
     pub given_logs: Vec<LogSource>,
 }
 
@@ -105,7 +102,6 @@ impl Incident {
     }
 
     /// Returns the first error of a start of SQL Server that failed. Its own log says more than that of Windows.
-    #[doc(hidden)]
     pub fn failed_start(&self) -> Option<&Observation> {
         self.timeline.iter().filter(|one| one.is_failed_start()).min_by_key(|one| !one.is_from_sql_server)
     }
@@ -136,7 +132,6 @@ impl Incident {
     }
 
     /// Returns the time of the cause, or of the first change if a stalled server logged the cause later.
-    #[doc(hidden)]
     pub fn sort_time_ms(&self) -> i64 {
         let changes = self.changes.iter().map(|change| change.observation.millis());
         changes.fold(self.first_cause_observation.millis(), i64::min)

@@ -37,7 +37,6 @@ impl Incident {
     }
 
     /// Whether the cause is that SQL Server was asked to stop, and nothing went wrong with that.
-    #[doc(hidden)]
     pub fn is_requested_stop(&self) -> bool {
         let is_unexpected_end = |one: &Observation| {
             one.cause() == Some(Cause::SqlStopped)

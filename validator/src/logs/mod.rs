@@ -43,23 +43,17 @@ use std::io::{self, BufRead, Read};
 
 pub use cause::Cause;
 pub use clock::{Clock, ClockDoubt, ClockSetting, ClockShift, LogTimeZone};
-#[doc(hidden)]
 pub use coverage::LogSource;
-#[doc(hidden)]
 pub use errors::{ErrorKind, LastingFault, LastingKind, LogPlace, LoggedError};
 pub use history::{Change, Doubt, Downtime, Host, Outcome, RoleKind};
 pub use incident::Incident;
-#[doc(hidden)]
 pub use intent::Intent;
 pub use observation::Observation;
-#[doc(hidden)]
 pub use outage::{Outage, Recovery};
 pub use pattern::MentionedNames;
 pub use read::LogKind;
 pub(crate) use signs::read_move;
-#[doc(hidden)]
 pub use system_events::SystemEvent;
-#[doc(hidden)]
 pub use takeover::FailedTakeover;
 pub use timestamp::{DateFormat, Timestamp, parse_utc_offset};
 

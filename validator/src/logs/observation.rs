@@ -111,7 +111,6 @@ impl Observation {
     }
 
     /// Returns what tells the record from all others. An export can have many events in one line.
-    #[doc(hidden)]
     pub fn place(&self) -> (usize, usize, Option<i64>) {
         (self.file_index, self.line, self.sort_time_ms)
     }
@@ -128,7 +127,6 @@ impl Observation {
     }
 
     /// Returns the time for sorting and subtracting, which is 0 in a log without times.
-    #[doc(hidden)]
     pub fn millis(&self) -> i64 {
         self.sort_time_ms.unwrap_or_default()
     }
@@ -139,7 +137,6 @@ impl Observation {
     }
 
     /// Returns the text of the record, and for a failed start also the errors that follow it.
-    #[doc(hidden)]
     pub fn error_text(&self) -> &str {
         self.start_errors.as_ref().unwrap_or(&self.text)
     }
@@ -149,13 +146,11 @@ impl Observation {
     }
 
     /// Whether the record is an event of Windows that tells how a node or its SQL Server went down.
-    #[doc(hidden)]
     pub fn is_system_event(&self) -> bool {
         matches!(self.mark, Some(Mark::WindowsCrash | Mark::ServiceCrash | Mark::ShutdownRequest))
     }
 
     /// Whether the record is an order that was given while its role was down.
-    #[doc(hidden)]
     pub fn is_recovery(&self) -> bool {
         self.mark == Some(Mark::Recovery)
     }

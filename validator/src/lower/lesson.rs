@@ -102,7 +102,7 @@ pub struct Choice {
 }
 
 /// Whether a parsed TOML file is a lesson rather than an estate or a scenario.
-pub fn is_lesson(tree: &Tree) -> bool {
+pub(crate) fn is_lesson(tree: &Tree) -> bool {
     ["step", "title"].iter().all(|key| tree.get(key).is_some()) && tree.get("estate").is_none()
 }
 

@@ -30,7 +30,7 @@ mod registry;
 mod replicas;
 mod resources;
 mod rows;
-pub mod scenario;
+pub(crate) mod scenario;
 pub(crate) mod sequence;
 pub(crate) mod settings;
 mod storage;

@@ -116,7 +116,7 @@ impl<'a> Reader<'a> {
     }
 
     /// Reports syntax and type errors as findings.
-    pub fn report_complaints(&mut self, complaints: Vec<Complaint>) {
+    pub(crate) fn report_complaints(&mut self, complaints: Vec<Complaint>) {
         for complaint in complaints {
             let name = self.sources.get(complaint.place.source).name.clone();
             if complaint.times > 1 {
@@ -184,7 +184,7 @@ impl<'a> Reader<'a> {
 
     /// Loads and parses a TOML file. Reports its errors, and returns `None` if it is not valid TOML or, when
     /// another file refers to it, not an estate.
-    pub fn load_toml(&mut self, name: &str, asked_at: Option<Place>) -> Option<Tree> {
+    pub(crate) fn load_toml(&mut self, name: &str, asked_at: Option<Place>) -> Option<Tree> {
         let source = self.load_text(name, asked_at)?;
         let text = &self.sources.get(source).text;
         let format = FileFormat::of("", text);
@@ -217,7 +217,11 @@ impl<'a> Reader<'a> {
     }
 
     /// Parses a registry export, and reports its errors as SYN010.
-    pub fn load_registry_export(&mut self, name: &str, asked_at: Option<Place>) -> Option<RegistryExport> {
+    pub(crate) fn load_registry_export(
+        &mut self,
+        name: &str,
+        asked_at: Option<Place>,
+    ) -> Option<RegistryExport> {
         let source = self.load_text(name, asked_at)?;
         let text = &self.sources.get(source).text;
         if !recognition::looks_like_registry_export(text) {
@@ -253,7 +257,7 @@ impl<'a> Reader<'a> {
     }
 
     /// Parses an SSIS configuration file. Its problems are stored in the result instead of being reported.
-    pub fn load_ssis_configuration(
+    pub(crate) fn load_ssis_configuration(
         &mut self,
         name: &str,
         asked_at: Option<Place>,

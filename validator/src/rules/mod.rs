@@ -333,7 +333,6 @@ pub fn is_runtime_state_rule(code: &str) -> bool {
 }
 
 /// The rule under which `validate` also reports the entries of `callboard-accepted.toml` that accept nothing.
-#[doc(hidden)]
 pub static LAPSED_ACKNOWLEDGEMENT: &Rule = &lapsed_acknowledgement::RULE;
 
 /// Formats a duration in the largest unit that keeps it exact.

@@ -179,9 +179,8 @@ pub enum Implication {
     #[doc(hidden)]
     SecondHop,
     /// A failover leaves something behind. A report words such warnings first.
-    // A program can cast a variant, so its number stays as released.
     #[doc(hidden)]
-    LeftBehind = 24,
+    LeftBehind,
     /// Like `LeftBehind`, but a report words these warnings after those.
     #[doc(hidden)]
     MinorLeftBehind,
@@ -250,7 +249,7 @@ impl VotesAtStart {
 impl ScenarioWithRun<'_> {
     /// Returns the source location of the last script step at or before `at`. Client requests and package
     /// runs cause no failures, so they are skipped.
-    pub fn cause(&self, at: SimTime) -> Option<Place> {
+    pub(crate) fn cause(&self, at: SimTime) -> Option<Place> {
         let is_cause = |step: &Step| !matches!(step, Step::Client { .. } | Step::PackageRun { .. });
         let line = self.script.lines.iter().rfind(|line| line.at <= at && is_cause(&line.step));
         line.map(|line| line.place)

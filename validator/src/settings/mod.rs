@@ -24,7 +24,6 @@ pub struct ChangedSetting {
     /// The setting's value in the second of the two compared estates, if it is set there.
     pub b: Option<String>,
     /// The availability group, role or resource that `object` names, and the rest of `object`.
-    #[doc(hidden)]
     pub holder: Option<(String, String)>,
 }
 
@@ -36,7 +35,6 @@ pub fn differences(files: &dyn Files, a: &str, b: &str) -> Vec<ChangedSetting> {
 }
 
 /// Returns the registry exports and configuration files that an estate refers to.
-#[doc(hidden)]
 pub fn named_files(files: &dyn Files, estate: &str) -> BTreeSet<String> {
     stated::read_settings(files, estate).named_files
 }

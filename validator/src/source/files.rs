@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use std::io::{Cursor, Read};
 
 /// The maximum size of an estate, scenario or configuration file, in bytes.
-pub const MAX_FILE_SIZE: usize = 32 * 1024 * 1024;
+pub(crate) const MAX_FILE_SIZE: usize = 32 * 1024 * 1024;
 
 /// The prefix that marks a file name as that of a file built into the program. Paths in such a file also
 /// resolve to built-in files.

@@ -130,7 +130,6 @@ pub fn stream_utf8<'a>(
 }
 
 /// Streams an open file like [`stream_utf8`].
-#[doc(hidden)]
 pub fn decode_stream<R: Read>(mut bytes: R) -> io::Result<impl BufRead + use<R>> {
     let mut start = Vec::new();
     bytes.by_ref().take(text::FORMAT_DETECTION_LEN as u64).read_to_end(&mut start)?;

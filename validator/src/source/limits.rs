@@ -1,7 +1,7 @@
 //! Limits that keep the output bounded for malformed or malicious files.
 
 /// The maximum number of findings that are kept per rule and file.
-pub const MAX_FINDINGS: usize = 200;
+pub(crate) const MAX_FINDINGS: usize = 200;
 
 /// Truncates a string to at most `max_len` bytes at a character boundary. Returns whether it was too long.
 pub(crate) fn truncate_at_char_boundary(text: &mut String, max_len: usize) -> bool {

@@ -2,13 +2,11 @@
 //!
 //! Files are read and decoded here. `xel` parses the binary format of Extended Events files.
 
-#[doc(hidden)]
 pub mod conversion;
 pub mod files;
 pub mod input;
 pub(crate) mod limits;
 pub mod text;
-#[doc(hidden)]
 pub mod today;
 #[doc(hidden)]
 pub mod xel;
@@ -92,7 +90,7 @@ impl<T> Located<T> {
     }
 
     /// Borrows the value and keeps its source location.
-    pub fn as_ref(&self) -> Located<&T> {
+    pub(crate) fn as_ref(&self) -> Located<&T> {
         Located { value: &self.value, place: self.place }
     }
 }
@@ -122,7 +120,6 @@ pub struct Position {
 
 impl Source {
     /// Returns the text for excerpts, which `mask` makes once.
-    #[doc(hidden)]
     pub fn quotable_text(&self, mask: fn(&str) -> std::borrow::Cow<'_, str>) -> &str {
         self.quotable_text.get_or_init(|| mask(&self.text).into_owned())
     }

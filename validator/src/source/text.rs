@@ -44,7 +44,6 @@ pub struct Undecodable {
     /// The offset in the file of the first invalid byte.
     pub offset: usize,
     /// The conversion that makes text of the bytes, if their encoding is all that is wrong.
-    #[doc(hidden)]
     pub conversion: Option<Conversion>,
 }
 
@@ -58,8 +57,7 @@ impl Undecodable {
     }
 
     /// Says how to make the file with this name readable.
-    #[doc(hidden)]
-    pub fn advice(&self, name: &str) -> String {
+    pub(crate) fn advice(&self, name: &str) -> String {
         match self.conversion {
             Some(conversion) => conversion.advice(name, Shell::OF_SYSTEM),
             None => "save it as UTF-8, or export it again".to_owned(),
@@ -67,7 +65,6 @@ impl Undecodable {
     }
 
     /// Gives the reason and the advice.
-    #[doc(hidden)]
     pub fn describe(&self, name: &str) -> String {
         format!("{}; {}", self.reason, self.advice(name))
     }
@@ -100,7 +97,7 @@ pub fn encode(text: &str, encoding: Encoding) -> Vec<u8> {
 ///
 /// An XML file that is not the UTF-8 that it claims to be comes as [`Encoding::CodePage`], with one character for each
 /// byte. SSIS021 then reports that .NET rejects it, and a plan can replace it.
-#[allow(clippy::needless_pass_by_value, reason = "the signature is released")]
+#[allow(clippy::needless_pass_by_value, reason = "callers hand over the file that they have read")]
 pub fn decode(bytes: Vec<u8>) -> Result<Decoded, Undecodable> {
     match decode_as_stated(&bytes) {
         Err(error)

@@ -10,7 +10,7 @@ use crate::survey::script::{Script, Step};
 
 impl Survey {
     /// Returns a copy of this name-resolved estate with all configuration changes of a script applied.
-    pub fn with_script_applied(&self, script: &Script) -> Survey {
+    pub(crate) fn with_script_applied(&self, script: &Script) -> Survey {
         let mut survey = self.clone();
         for line in &script.lines {
             survey.apply(&line.step);
@@ -20,7 +20,7 @@ impl Survey {
 
     /// Applies a script step's changes to the registry values, files, checkpoints or replica modes of this
     /// estate. Other steps are ignored.
-    pub fn apply(&mut self, step: &Step) {
+    pub(crate) fn apply(&mut self, step: &Step) {
         self.ssis_configurations.take();
         match step {
             Step::RegistryEdit { node, key, value_name, data } => {

@@ -32,7 +32,7 @@ pub struct DependencyRef {
 
 impl Expression {
     /// Iterates over the resources that a dependency expression names, in written order.
-    pub fn providers(&self) -> impl Iterator<Item = &DependencyRef> {
+    pub(crate) fn providers(&self) -> impl Iterator<Item = &DependencyRef> {
         self.parts.iter().flatten()
     }
 
@@ -189,7 +189,7 @@ fn truncate_for_message(text: &str) -> String {
 
 /// A dependency that Windows clustering would reject.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum DependencyProblem {
+pub(crate) enum DependencyProblem {
     /// The dependency expression has a syntax error.
     Malformed {
         /// The index of the dependent resource.
@@ -224,7 +224,7 @@ pub enum DependencyProblem {
 
 impl Survey {
     /// Returns all invalid dependencies of the estate.
-    pub fn dependency_problems(&self) -> Vec<DependencyProblem> {
+    pub(crate) fn dependency_problems(&self) -> Vec<DependencyProblem> {
         self.dependency_problems.clone()
     }
 
@@ -286,7 +286,7 @@ impl Survey {
 
     /// Whether the dependencies of a resource were read, parse, and name only existing resources. CLU001
     /// reports invalid ones.
-    pub fn dependencies_are_known(&self, resource: usize) -> bool {
+    pub(crate) fn dependencies_are_known(&self, resource: usize) -> bool {
         let expression = &self.resources[resource].depends_on;
         !self.is_unknown(EstateTableRef::Resource(resource), "depends-on")
             && expression.error.is_none()
@@ -295,7 +295,7 @@ impl Survey {
 
     /// Whether `resource` can be online only if `provider` is, through direct or transitive dependencies. A
     /// dependency that has an `or` alternative does not count.
-    pub fn requires(&self, resource: usize, provider: usize) -> bool {
+    pub(crate) fn requires(&self, resource: usize, provider: usize) -> bool {
         let mut known: BTreeMap<usize, bool> = BTreeMap::new();
         for next in self.transitive_dependencies(resource) {
             let is_met = |alternative: &DependencyRef| {

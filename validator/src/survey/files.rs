@@ -49,7 +49,6 @@ pub struct FolderFacts {
     /// The folder's permissions as (account, rights). `None` if the estate states none.
     pub grants: Option<Vec<(String, Vec<String>)>>,
     /// The number of packages that the collector has counted.
-    #[doc(hidden)]
     pub package_count: Option<u32>,
 }
 

@@ -6,11 +6,11 @@
 //! of scenarios and what-ifs alike. `workstation` is the one place that assumes a client computer.
 
 mod access;
-pub mod after;
+pub(crate) mod after;
 mod barred_nodes;
-pub mod build;
+pub(crate) mod build;
 mod callers;
-pub mod capacity;
+pub(crate) mod capacity;
 mod cloud;
 pub(crate) mod computer_names;
 pub mod dependencies;
@@ -36,11 +36,11 @@ pub mod rights;
 pub mod script;
 pub mod server_names;
 pub(crate) mod server_objects;
-pub mod services;
+pub(crate) mod services;
 mod sites;
 pub(crate) mod space;
 pub(crate) mod sql_hosts;
-pub mod ssis;
+pub(crate) mod ssis;
 mod ssis_leftovers;
 pub mod stores;
 mod subnets;
@@ -85,7 +85,7 @@ pub struct SsisNameProfile {
 
 /// The SSIS service name and registry key exactly as Microsoft's original procedure for clustering SSIS gives
 /// them, whichever release is installed.
-pub const ORIGINAL_PROCEDURE_PROFILE: SsisNameProfile = SsisNameProfile {
+pub(crate) const ORIGINAL_PROCEDURE_PROFILE: SsisNameProfile = SsisNameProfile {
     name: "seed-strict",
     service_name: "MsDtsServer",
     number: "100",
@@ -93,7 +93,7 @@ pub const ORIGINAL_PROCEDURE_PROFILE: SsisNameProfile = SsisNameProfile {
 };
 
 /// Returns the SSIS service name and registry key that validation rules expect for a SQL Server release.
-pub fn ssis_profile_for_release(version: SqlVersion) -> SsisNameProfile {
+pub(crate) fn ssis_profile_for_release(version: SqlVersion) -> SsisNameProfile {
     const PROFILE_NAMES: [&str; 10] = [
         "sql2005",
         "sql2008",
@@ -282,7 +282,7 @@ pub struct GroupFacts {
 
 impl GroupFacts {
     /// Whether this is `Cluster Group`, the role that holds the cluster's name and witness.
-    pub fn is_core(&self) -> bool {
+    pub(crate) fn is_core(&self) -> bool {
         same_name(&self.name.value, "Cluster Group")
     }
 }
@@ -356,7 +356,6 @@ pub struct ClientFacts {
     /// The client's position among all `[[client]]` tables of the file.
     pub position: usize,
     /// Whether callboard has added the client, so that it has no table in the file.
-    #[doc(hidden)]
     pub is_assumed: bool,
 }
 
@@ -374,7 +373,7 @@ impl ClientFacts {
     }
 
     /// Whether an access list entry matches the client's user or one of the user's groups.
-    pub fn matches_principal(&self, name: &str) -> bool {
+    pub(crate) fn matches_principal(&self, name: &str) -> bool {
         accounts::acl_entry_covers_account(name, &self.user)
             || self.principals.iter().any(|group| accounts::acl_entry_names_account(name, group))
     }
@@ -387,12 +386,12 @@ impl Survey {
     }
 
     /// Finds the index of a cluster network by name.
-    pub fn network(&self, name: &str) -> Option<usize> {
+    pub(crate) fn network(&self, name: &str) -> Option<usize> {
         self.network_names.get(name)
     }
 
     /// Returns the indexes of the nodes in a site.
-    pub fn nodes_of_site(&self, site: &str) -> Vec<usize> {
+    pub(crate) fn nodes_of_site(&self, site: &str) -> Vec<usize> {
         let stated = |node: &usize| self.document.node[*node].value.site.text();
         (0..self.nodes.len())
             .filter(|node| stated(node).is_some_and(|stated| same_name(stated, site)))
@@ -410,36 +409,36 @@ impl Survey {
     }
 
     /// Iterates over the clients for which the estate file states a user account (the key `user`).
-    pub fn clients_with_explicit_user(&self) -> impl Iterator<Item = &ClientFacts> {
+    pub(crate) fn clients_with_explicit_user(&self) -> impl Iterator<Item = &ClientFacts> {
         let stated =
             |(_, document): &(&ClientFacts, &Located<ClientDocument>)| document.value.user.0.is_some();
         self.clients.iter().zip(&self.document.client).filter(stated).map(|(client, _)| client)
     }
 
     /// Lists the client computers that are not cluster nodes, for use in a message.
-    pub fn describe_client_computers(&self) -> String {
+    pub(crate) fn describe_client_computers(&self) -> String {
         let non_nodes = self.clients.iter().filter(|client| client.node.is_none() && !client.is_assumed);
         let names: Vec<&str> = non_nodes.map(|client| client.name.value.as_str()).collect();
         if names.is_empty() { "any client computer".to_owned() } else { names.join(", ") }
     }
 
     /// Finds the index of a client by name.
-    pub fn client(&self, name: &str) -> Option<usize> {
+    pub(crate) fn client(&self, name: &str) -> Option<usize> {
         self.client_names.get(name)
     }
 
     /// Iterates over the indexes of the resources in a role.
-    pub fn resources_in(&self, group: usize) -> impl Iterator<Item = usize> + '_ {
+    pub(crate) fn resources_in(&self, group: usize) -> impl Iterator<Item = usize> + '_ {
         self.groups[group].members.iter().copied()
     }
 
     /// Iterates over the indexes of the resources of one type.
-    pub fn resources_of_type(&self, kind: ResourceType) -> impl Iterator<Item = usize> {
+    pub(crate) fn resources_of_type(&self, kind: ResourceType) -> impl Iterator<Item = usize> {
         (0..self.resources.len()).filter(move |resource| self.resources[*resource].kind == kind)
     }
 
     /// Returns the nodes that are possible owners of every resource that a role needs there.
-    pub fn possible_owners_of_role(&self, group: usize) -> &[usize] {
+    pub(crate) fn possible_owners_of_role(&self, group: usize) -> &[usize] {
         &self.groups[group].common_possible_owners
     }
 
@@ -457,7 +456,7 @@ impl Survey {
     }
 
     /// Describes the possible owners of a resource for a message, such as "can run only on N1".
-    pub fn describe_possible_owners(&self, resource: usize) -> String {
+    pub(crate) fn describe_possible_owners(&self, resource: usize) -> String {
         let owners = self.resources[resource].owners.iter().map(|node| self.nodes[*node].name.value.as_str());
         let owners: Vec<&str> = owners.collect();
         if owners.is_empty() {
@@ -469,7 +468,7 @@ impl Survey {
 
     /// Whether all names are unique and all dependencies are valid, so that the estate can be converted to
     /// the simulator's model.
-    pub fn is_structurally_valid(&self) -> bool {
+    pub(crate) fn is_structurally_valid(&self) -> bool {
         self.name_problems.is_empty() && self.dependency_problems.is_empty()
     }
 }

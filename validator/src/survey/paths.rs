@@ -6,7 +6,7 @@ use callboard_sim::model::spelling;
 
 /// The kind of storage that a Windows path points to.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum PathKind {
+pub(crate) enum PathKind {
     /// The path is empty or blank.
     Empty,
     /// A relative path, which depends on the working directory of the service.
@@ -30,19 +30,19 @@ pub fn canonical(path: &str) -> String {
 }
 
 /// Normalizes a drive letter or mount point for comparison. `S` becomes `s:`.
-pub fn normalize_volume_path(written: &str) -> String {
+pub(crate) fn normalize_volume_path(written: &str) -> String {
     let path = canonical(written);
     let is_letter = path.len() == 1 && path.as_bytes()[0].is_ascii_alphabetic();
     if is_letter { format!("{path}:") } else { path }
 }
 
 /// Expands a leading `%ProgramFiles%`, `%ProgramW6432%` or `%SystemDrive%` in a path, ignoring case.
-pub fn expand(path: &str) -> String {
+pub(crate) fn expand(path: &str) -> String {
     spelling::expand(path)
 }
 
 /// Whether a path begins with a drive letter.
-pub fn has_drive(path: &str) -> bool {
+pub(crate) fn has_drive(path: &str) -> bool {
     spelling::has_drive(path)
 }
 
@@ -51,7 +51,7 @@ pub type Volumes = HashMap<String, usize>;
 
 /// Returns the kind of storage that a Windows path points to. If several clustered volumes contain the path,
 /// the longest match wins.
-pub fn kind(path: &str, volumes: &Volumes) -> PathKind {
+pub(crate) fn kind(path: &str, volumes: &Volumes) -> PathKind {
     let path = canonical(path);
     match disk_of(&path, volumes) {
         _ if path.is_empty() => PathKind::Empty,
@@ -73,13 +73,12 @@ pub(crate) fn disk_of(path: &str, volumes: &Volumes) -> Option<usize> {
 }
 
 /// Whether a path is on a Cluster Shared Volume.
-#[doc(hidden)]
 pub fn is_in_cluster_storage(path: &str) -> bool {
     kind(path, &Volumes::new()) == PathKind::ClusterStorage
 }
 
 /// Returns the server name of a UNC path, in lower case.
-pub fn unc_host(path: &str) -> Option<String> {
+pub(crate) fn unc_host(path: &str) -> Option<String> {
     canonical(path).strip_prefix(r"\\").and_then(|rest| rest.split('\\').next().map(str::to_owned))
 }
 

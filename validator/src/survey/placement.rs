@@ -15,11 +15,11 @@ pub enum Placement {
 
 impl Placement {
     /// Each SSIS placement with its keyword in estate files.
-    pub const NAMED: [(&'static str, Placement); 2] =
+    pub(crate) const NAMED: [(&'static str, Placement); 2] =
         [("same-group", Placement::SameGroup), ("different-group", Placement::DifferentGroup)];
 
     /// Parses the keyword `same-group` or `different-group`.
-    pub fn named(word: &str) -> Option<Placement> {
+    pub(crate) fn named(word: &str) -> Option<Placement> {
         Placement::NAMED.iter().find(|(known, _)| *known == word.trim()).map(|(_, placement)| *placement)
     }
 
@@ -34,7 +34,7 @@ impl Placement {
 
 impl Survey {
     /// Whether two resources are in the same role.
-    pub fn shares_group(&self, a: usize, b: usize) -> bool {
+    pub(crate) fn shares_group(&self, a: usize, b: usize) -> bool {
         self.resources[a].group.is_some() && self.resources[a].group == self.resources[b].group
     }
 
@@ -55,12 +55,12 @@ impl Survey {
     }
 
     /// Returns the name of a resource's role, or "no role".
-    pub fn group_name(&self, resource: usize) -> &str {
+    pub(crate) fn group_name(&self, resource: usize) -> &str {
         self.resources[resource].group.map_or("no role", |group| &self.groups[group].name.value)
     }
 
     /// Returns the source location of a resource's `group` key, or else of its name.
-    pub fn place_of_group(&self, resource: usize) -> Place {
+    pub(crate) fn place_of_group(&self, resource: usize) -> Place {
         let written = self.document.resource[resource].value.group.place();
         written.unwrap_or(self.resources[resource].name.place)
     }

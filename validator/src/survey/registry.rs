@@ -3,7 +3,9 @@
 use crate::finding::suggestion::{Edit, EstateTable};
 use crate::source::Located;
 
-pub use crate::artefact::registry_values::{RegistryValue, RegistryValues, relative_to_hklm, values};
+pub(crate) use crate::artefact::registry_values::relative_to_hklm;
+pub(crate) use crate::artefact::registry_values::values;
+pub use crate::artefact::registry_values::{RegistryValue, RegistryValues};
 
 /// A registry checkpoint, with its resource resolved.
 #[derive(Debug, Clone)]
@@ -21,7 +23,7 @@ pub struct CheckpointFacts {
 impl CheckpointFacts {
     /// Creates a suggested edit to the estate file that changes this checkpoint's registry key. `None` if the
     /// checkpoint comes from a script step instead of the estate file.
-    pub fn edit_to_change_key(&self, key: &str) -> Option<Edit> {
+    pub(crate) fn edit_to_change_key(&self, key: &str) -> Option<Edit> {
         Some(Edit::set(EstateTable::Listed("checkpoint", self.position?), "key", key))
     }
 }

@@ -38,12 +38,12 @@ impl Rights {
 
     /// Whether both folder rights List Folders and Write are granted, as Microsoft's procedure for clustering
     /// SSIS requires.
-    pub fn can_list_and_write(self) -> bool {
+    pub(crate) fn can_list_and_write(self) -> bool {
         self.list && self.write
     }
 
     /// Describes which of List Folders and Write are missing, for a message.
-    pub fn describe_missing(self) -> &'static str {
+    pub(crate) fn describe_missing(self) -> &'static str {
         match (self.list, self.write) {
             (false, false) => "has neither List Folders nor Write",
             (false, true) => "does not have List Folders",
@@ -53,19 +53,19 @@ impl Rights {
     }
 
     /// Whether a permission entry applies to an account, directly or through a group such as `Everyone`.
-    pub fn entry_applies_to(name: &str, account: &str) -> bool {
+    pub(crate) fn entry_applies_to(name: &str, account: &str) -> bool {
         accounts::acl_entry_covers_account(name, account)
     }
 }
 
 impl FolderFacts {
     /// Iterates over the accounts that have a permission entry on the folder.
-    pub fn grantees(&self) -> impl Iterator<Item = &str> {
+    pub(crate) fn grantees(&self) -> impl Iterator<Item = &str> {
         self.grants.iter().flatten().map(|(who, _)| who.as_str())
     }
 
     /// Combines the rights of all permission entries whose account satisfies `is_meant`.
-    pub fn rights_of(&self, is_meant: impl Fn(&str) -> bool) -> Rights {
+    pub(crate) fn rights_of(&self, is_meant: impl Fn(&str) -> bool) -> Rights {
         let matching = self.grants.iter().flatten().filter(|(who, _)| is_meant(who));
         matching.flat_map(|(_, words)| words).fold(Rights::default(), |sum, word| sum.union(Rights::of(word)))
     }

@@ -27,7 +27,7 @@ pub enum Host {
 impl Survey {
     /// Returns what a short host name or IP address refers to: a node, the cluster, an IP Address resource,
     /// the local computer or another host.
-    pub fn host(&self, host: &str) -> Host {
+    pub(crate) fn host(&self, host: &str) -> Host {
         let cluster = self.document.cluster.name.text();
         let has_address = |resource: &usize| {
             let address = self.document.resource[*resource].value.address.text();
@@ -98,7 +98,7 @@ impl<'a> ServerName<'a> {
 
 /// Splits a server name into short host name and instance. The protocol prefix, port and DNS suffix are
 /// dropped.
-pub fn split_server_name(server_name: &str) -> (String, Option<String>) {
+pub(crate) fn split_server_name(server_name: &str) -> (String, Option<String>) {
     let name = ServerName::parse(server_name);
     (name.short_host().to_owned(), name.instance.map(str::to_owned))
 }
@@ -117,7 +117,7 @@ pub(crate) fn comparable_server_name(server_name: &str) -> String {
 }
 
 /// Whether `server_name` refers to the SQL Server instance `instance` at the network name `name`.
-pub fn server_name_matches(server_name: &str, name: &str, instance: &str) -> bool {
+pub(crate) fn server_name_matches(server_name: &str, name: &str, instance: &str) -> bool {
     let (host, wanted) = split_server_name(server_name);
     let has_port = server_name.contains(',');
     let same_instance = match wanted {

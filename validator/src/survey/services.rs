@@ -7,24 +7,24 @@ use super::files::{ConfigurationFile, FileFacts};
 use super::registry::RegistryValue;
 use super::{Survey, folded};
 
-pub use crate::words::accounts::same_account;
+pub(crate) use crate::words::accounts::same_account;
 
 impl Survey {
     /// Returns (node index, service index) for each possible owner that has the service of a Generic Service
     /// resource.
-    pub fn installations_on_owners(&self, resource: usize) -> Vec<(usize, usize)> {
+    pub(crate) fn installations_on_owners(&self, resource: usize) -> Vec<(usize, usize)> {
         let Some(name) = self.service_name(resource) else { return Vec::new() };
         let owners = &self.resources[resource].owners;
         self.installations_of(name.value).iter().filter(|(node, _)| owners.contains(node)).copied().collect()
     }
 
     /// Returns (node index, service index) for each node that has the named service, in file order.
-    pub fn installations_of(&self, service: &str) -> &[(usize, usize)] {
+    pub(crate) fn installations_of(&self, service: &str) -> &[(usize, usize)] {
         self.service_installations.get(&folded(service)).map_or(&[], Vec::as_slice)
     }
 
     /// Returns the distinct accounts under which the service of a resource runs on its possible owners.
-    pub fn service_accounts(&self, resource: usize) -> Vec<&str> {
+    pub(crate) fn service_accounts(&self, resource: usize) -> Vec<&str> {
         let mut accounts: Vec<&str> = Vec::new();
         for (node, service) in self.installations_on_owners(resource) {
             let stated = self.document.node[node].value.service[service].value.account.text();
@@ -35,7 +35,7 @@ impl Survey {
     }
 
     /// Returns the nodes on which any release of the SSIS service is installed.
-    pub fn ssis_nodes(&self) -> Vec<usize> {
+    pub(crate) fn ssis_nodes(&self) -> Vec<usize> {
         (0..self.nodes.len()).filter(|node| self.ssis_release_on(*node).is_some()).collect()
     }
 
@@ -47,7 +47,7 @@ impl Survey {
     }
 
     /// Returns the registry value that names the configuration file of a node's unclustered SSIS service.
-    pub fn unclustered_ssis_path_value(&self, node: usize) -> Option<&RegistryValue> {
+    pub(crate) fn unclustered_ssis_path_value(&self, node: usize) -> Option<&RegistryValue> {
         self.path_value(node, self.ssis_release_on(node)?)
     }
 
@@ -78,7 +78,7 @@ impl Survey {
 
     /// Returns the configuration file of a node's unclustered SSIS service: the one that the registry names,
     /// or else the default one. `None` if the estate does not include that file.
-    pub fn stand_alone_configuration(&self, node: usize) -> Option<&ConfigurationFile> {
+    pub(crate) fn stand_alone_configuration(&self, node: usize) -> Option<&ConfigurationFile> {
         self.stand_alone_file(node)?.content.as_ref()
     }
 

@@ -17,7 +17,7 @@ use crate::syntax::nearest::nearest;
 
 /// The registry value on one node that holds the path of the SSIS configuration file.
 #[derive(Debug, Clone, Copy)]
-pub struct ConfigurationPathValue<'a> {
+pub(crate) struct ConfigurationPathValue<'a> {
     /// The index of the node whose registry has the value.
     pub node: usize,
     /// The registry value that holds the path of the SSIS configuration file.
@@ -29,13 +29,13 @@ pub struct ConfigurationPathValue<'a> {
 
 impl Survey {
     /// Returns the Windows service name of a Generic Service resource.
-    pub fn service_name(&self, resource: usize) -> Option<Located<&String>> {
+    pub(crate) fn service_name(&self, resource: usize) -> Option<Located<&String>> {
         self.document.resource[resource].value.service_name.located()
     }
 
     /// Returns the resources that run the SSIS service, or are meant to: the one that `[ssis] resource`
     /// names, and those recognized by service name or command line.
-    pub fn ssis_resources(&self) -> Vec<usize> {
+    pub(crate) fn ssis_resources(&self) -> Vec<usize> {
         self.ssis_resource_indexes.clone()
     }
 
@@ -44,7 +44,7 @@ impl Survey {
     }
 
     /// Whether a resource runs the SSIS service, or is meant to.
-    pub fn is_ssis(&self, resource: usize) -> bool {
+    pub(crate) fn is_ssis(&self, resource: usize) -> bool {
         self.ssis_resource_indexes.contains(&resource) || self.is_leftover_ssis(resource)
     }
 
@@ -79,7 +79,7 @@ impl Survey {
 
     /// Returns the SQL Server release whose SSIS service a resource runs, derived from its service name or
     /// else taken from the estate.
-    pub fn ssis_version(&self, resource: usize) -> Option<SqlVersion> {
+    pub(crate) fn ssis_version(&self, resource: usize) -> Option<SqlVersion> {
         let by_name = self.service_name(resource).and_then(|name| {
             let mut versions = ssis_versions_of_service(name.value);
             let first = versions.next();
@@ -91,7 +91,7 @@ impl Survey {
     /// Returns the SSIS release that a resource should run. That is the estate's `sql-server`, unless the
     /// resource names another release that is installed side by side (`ssis:D-03`). In an export, `sql-server` is
     /// the release of the database engine, so what is installed decides.
-    pub fn intended_version(&self, resource: usize) -> Option<SqlVersion> {
+    pub(crate) fn intended_version(&self, resource: usize) -> Option<SqlVersion> {
         let own = self.ssis_version(resource);
         if own.is_some_and(|own| self.is_release_installed_side_by_side(resource, own)) {
             own
@@ -124,7 +124,7 @@ impl Survey {
 
     /// Returns the SSIS service name and registry key to expect for a resource: those of the estate's
     /// `profile`, or else of the SQL Server release that the resource should run.
-    pub fn profile_for(&self, resource: usize) -> Option<SsisNameProfile> {
+    pub(crate) fn profile_for(&self, resource: usize) -> Option<SsisNameProfile> {
         match self.document.profile.value() {
             Some(_) => self.profile,
             None => self.intended_version(resource).map(ssis_profile_for_release),
@@ -132,7 +132,7 @@ impl Survey {
     }
 
     /// Returns each SQL Server resource as (resource index, virtual server name, instance name).
-    pub fn sql_servers(&self) -> &[(usize, String, String)] {
+    pub(crate) fn sql_servers(&self) -> &[(usize, String, String)] {
         &self.sql_servers
     }
 
@@ -161,7 +161,7 @@ impl Survey {
     }
 
     /// Returns the DNS name of a Network Name resource. `None` for other types.
-    pub fn dns_name(&self, resource: usize) -> Option<String> {
+    pub(crate) fn dns_name(&self, resource: usize) -> Option<String> {
         let is_name = self.resources[resource].kind == ResourceType::NetworkName;
         let stated = self.document.resource[resource].value.dns_name.text();
         is_name.then(|| stated.unwrap_or(&self.resources[resource].name.value).to_owned())
@@ -263,7 +263,7 @@ impl Survey {
 
     /// Returns the SQL Server whose msdb an SSIS resource should serve: the stated one, the one in its role,
     /// the first that its configuration names, or else the only one unless the configuration names another or none.
-    pub fn sql_server_for_ssis(&self, ssis: usize) -> Option<usize> {
+    pub(crate) fn sql_server_for_ssis(&self, ssis: usize) -> Option<usize> {
         let servers = self.sql_servers();
         if let Some(intended) =
             self.intended_configuration_for(ssis).and_then(|stated| stated.server_name.text())
@@ -278,13 +278,13 @@ impl Survey {
     }
 
     /// Returns the SQL Server resources that the configuration of an SSIS resource names, in file order.
-    pub fn configured_sql_servers(&self, ssis: usize) -> Vec<usize> {
+    pub(crate) fn configured_sql_servers(&self, ssis: usize) -> Vec<usize> {
         self.listed_instances(Some(ssis))
     }
 
     /// Returns the two (key, value name) pairs under which the registry can hold the path of the SSIS
     /// configuration file of a SQL Server release.
-    pub fn configuration_path_entries(version: SqlVersion) -> [(String, String); 2] {
+    pub(crate) fn configuration_path_entries(version: SqlVersion) -> [(String, String); 2] {
         let key = version.ssis_names().configuration_key;
         let (parent, name) = key.rsplit_once('\\').expect("every configuration key has a parent");
         [(key.to_owned(), String::new()), (parent.to_owned(), name.to_owned())]
@@ -292,7 +292,7 @@ impl Survey {
 
     /// Returns the registry value with the path of the configuration file, for each possible owner that has
     /// one.
-    pub fn configuration_path_values(
+    pub(crate) fn configuration_path_values(
         &self,
         ssis: usize,
         version: SqlVersion,
@@ -318,7 +318,11 @@ impl Survey {
     /// Finds registry values on a node that could be mistaken for the SSIS configuration path at `key`, such
     /// as one in the 32-bit registry or of another release. Each comes with a label that says why it does not
     /// count.
-    pub fn misplaced_path_values(&self, node: usize, key: &str) -> Vec<(&RegistryValue, &'static str)> {
+    pub(crate) fn misplaced_path_values(
+        &self,
+        node: usize,
+        key: &str,
+    ) -> Vec<(&RegistryValue, &'static str)> {
         const IN_32_BIT_REGISTRY_LABEL: &str =
             "only in the 32-bit registry, which the 64-bit service does not read";
         const OTHER_RELEASE_LABEL: &str = "the entry of another release";
@@ -339,12 +343,12 @@ impl Survey {
     }
 
     /// Classifies a path as local, on a clustered disk, on a share, and so on.
-    pub fn path_kind(&self, path: &str) -> PathKind {
+    pub(crate) fn path_kind(&self, path: &str) -> PathKind {
         paths::kind(path, &self.volumes)
     }
 
     /// Finds the file that a path refers to on a node.
-    pub fn file_at(&self, path: &str, node: usize) -> Option<&FileFacts> {
+    pub(crate) fn file_at(&self, path: &str, node: usize) -> Option<&FileFacts> {
         let canonical = paths::canonical(path);
         let here = |file: &&FileFacts| match file.at {
             FileLocation::Local(owner) => owner == node,
@@ -354,7 +358,7 @@ impl Survey {
     }
 
     /// Returns the SQL Server release whose default SSIS configuration file is at `path`, if any.
-    pub fn release_of_default_file(path: &str) -> Option<&'static SsisReleaseNames> {
+    pub(crate) fn release_of_default_file(path: &str) -> Option<&'static SsisReleaseNames> {
         let canonical = paths::canonical(path);
         if !canonical.starts_with(&paths::canonical(PROGRAM_FILES)) {
             return None;
@@ -366,7 +370,7 @@ impl Survey {
 
     /// Returns the configuration files on shared storage that an SSIS resource should read. These are the
     /// ones that its registry values and checkpoint name, or else those on the disks of its role.
-    pub fn shared_configuration_files(&self, ssis: usize) -> Vec<&FileFacts> {
+    pub(crate) fn shared_configuration_files(&self, ssis: usize) -> Vec<&FileFacts> {
         let named: Vec<&FileFacts> = self
             .configured_paths(ssis)
             .into_iter()
@@ -394,7 +398,7 @@ impl Survey {
 
     /// Returns each path of an SSIS configuration file that a node's registry or a registry checkpoint names,
     /// with the node on which the path is resolved.
-    pub fn configured_paths(&self, ssis: usize) -> Vec<(usize, String)> {
+    pub(crate) fn configured_paths(&self, ssis: usize) -> Vec<(usize, String)> {
         let Some(version) = self.intended_version(ssis) else { return Vec::new() };
         let mut paths: Vec<(usize, String)> = self
             .configuration_path_values(ssis, version)
@@ -414,7 +418,7 @@ impl Survey {
 
     /// Returns the registry value with the configuration file's path that the checkpoint of an SSIS resource
     /// has saved, if the estate provides it.
-    pub fn checkpointed_path_value(&self, ssis: usize, version: SqlVersion) -> Option<&RegistryValue> {
+    pub(crate) fn checkpointed_path_value(&self, ssis: usize, version: SqlVersion) -> Option<&RegistryValue> {
         let entries = Self::configuration_path_entries(version);
         let copies = self.checkpoints_of(ssis).filter_map(|checkpoint| checkpoint.copy.as_ref());
         copies.flatten().find(|value| entries.iter().any(|(key, name)| value.has_key_and_name(key, name)))
@@ -422,7 +426,7 @@ impl Survey {
 
     /// Finds a registry checkpoint that covers the key for the path of the SSIS configuration file, but has
     /// not saved that path.
-    pub fn checkpoint_without_path_value(
+    pub(crate) fn checkpoint_without_path_value(
         &self,
         ssis: usize,
         version: SqlVersion,
@@ -445,12 +449,12 @@ impl Survey {
     }
 
     /// Iterates over the registry checkpoints of a resource.
-    pub fn checkpoints_of(&self, resource: usize) -> impl Iterator<Item = &CheckpointFacts> {
+    pub(crate) fn checkpoints_of(&self, resource: usize) -> impl Iterator<Item = &CheckpointFacts> {
         self.checkpoints.iter().filter(move |checkpoint| checkpoint.resource == Some(resource))
     }
 
     /// Iterates over the parsed contents of the shared configuration files of an SSIS resource.
-    pub fn shared_configurations(&self, ssis: usize) -> impl Iterator<Item = &ConfigurationFile> {
+    pub(crate) fn shared_configurations(&self, ssis: usize) -> impl Iterator<Item = &ConfigurationFile> {
         self.shared_configuration_files(ssis).into_iter().filter_map(|file| file.content.as_ref())
     }
 }

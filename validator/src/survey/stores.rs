@@ -33,7 +33,7 @@ impl StoreFolder<'_> {
 impl Survey {
     /// Returns each package folder (`StorePath`) in an SSIS resource's shared configuration that is on a disk
     /// of its role.
-    pub fn store_folders(&self, ssis: usize) -> Vec<StoreFolder<'_>> {
+    pub(crate) fn store_folders(&self, ssis: usize) -> Vec<StoreFolder<'_>> {
         self.folders_on_clustered_disks(Some(ssis))
             .filter(|store| self.shares_group(store.disk, ssis))
             .collect()
@@ -75,13 +75,13 @@ impl Survey {
     }
 
     /// Iterates over the folders that the estate lists on a disk.
-    pub fn folders_on(&self, disk: usize) -> impl Iterator<Item = &FolderFacts> {
+    pub(crate) fn folders_on(&self, disk: usize) -> impl Iterator<Item = &FolderFacts> {
         self.folders.iter().filter(move |folder| folder.at == FileLocation::Disk(disk))
     }
 
     /// Returns the path of the folder `Packages` on the disks of an SSIS resource's role, if there is exactly
     /// one and the role has no other SSIS resource.
-    pub fn only_packages_folder(&self, ssis: usize) -> Option<&str> {
+    pub(crate) fn only_packages_folder(&self, ssis: usize) -> Option<&str> {
         let disks =
             self.resources_of_type(ResourceType::PhysicalDisk).filter(|disk| self.shares_group(*disk, ssis));
         let mut found = disks
@@ -93,7 +93,7 @@ impl Survey {
     }
 
     /// Whether the estate lists any folder on a disk. If so, unlisted folders are taken not to exist.
-    pub fn folders_are_known(&self, disk: usize) -> bool {
+    pub(crate) fn folders_are_known(&self, disk: usize) -> bool {
         self.folders_on(disk).next().is_some()
     }
 
@@ -109,19 +109,19 @@ impl Survey {
     }
 
     /// Returns the cluster node that is the server of a UNC path, if any.
-    pub fn node_of_share(&self, path: &str) -> Option<usize> {
+    pub(crate) fn node_of_share(&self, path: &str) -> Option<usize> {
         if let StoreServer::Node(node) = self.server_of_share(path)? { Some(node) } else { None }
     }
 
     /// Explains, for a validation message, that the drive letter of a path belongs to no clustered disk.
-    pub fn describe_missing_volume(&self, path: &str) -> String {
+    pub(crate) fn describe_missing_volume(&self, path: &str) -> String {
         let drive: String = path.trim().chars().take(2).collect();
         format!("no clustered disk has `{drive}` among its volumes")
     }
 
     /// Returns the path of the configuration file on the disks of an SSIS resource's role, if there is
     /// exactly one.
-    pub fn only_configuration_file(&self, ssis: usize) -> Option<&str> {
+    pub(crate) fn only_configuration_file(&self, ssis: usize) -> Option<&str> {
         let own_disk = |file: &&FileFacts| match file.at {
             FileLocation::Disk(disk) => {
                 self.shares_group(disk, ssis) && self.path_kind(&file.path.value) == PathKind::Disk(disk)
@@ -136,7 +136,7 @@ impl Survey {
 
     /// Returns the distinct clustered disks that hold an SSIS resource's configuration file or packages, each
     /// with a description of its content.
-    pub fn needed_disks(&self, ssis: usize) -> Vec<(usize, &'static str)> {
+    pub(crate) fn needed_disks(&self, ssis: usize) -> Vec<(usize, &'static str)> {
         let mut needed: Vec<(usize, &'static str)> = Vec::new();
         let mut need = |disk: usize, what| match needed.iter_mut().find(|(known, _)| *known == disk) {
             Some((_, known)) if *known != what => *known = "configuration file and packages",

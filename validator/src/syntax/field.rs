@@ -34,12 +34,12 @@ impl<T> Field<T> {
     }
 
     /// Returns the field's value, if its key is present and valid.
-    pub fn value(&self) -> Option<&T> {
+    pub(crate) fn value(&self) -> Option<&T> {
         self.0.as_deref().map(|located| &located.value)
     }
 
     /// Returns the field's value with its source location, if its key is present and valid.
-    pub fn located(&self) -> Option<Located<&T>> {
+    pub(crate) fn located(&self) -> Option<Located<&T>> {
         self.0.as_deref().map(Located::as_ref)
     }
 

@@ -10,7 +10,7 @@ use crate::source::{Located, Place, SourceId};
 const MAX_DEPTH: usize = 64;
 
 /// Parses a JSON file. Returns no tree if there is a syntax error.
-pub fn parse(source: SourceId, text: &str) -> (Option<Tree>, Vec<Complaint>) {
+pub(crate) fn parse(source: SourceId, text: &str) -> (Option<Tree>, Vec<Complaint>) {
     let mut parser = JsonParser { source, text, offset: 0, complaints: Vec::new() };
     let tree = parser.parse_value(0).and_then(|tree| {
         parser.skip_space();

@@ -4,14 +4,12 @@ pub mod decode;
 pub(crate) mod exact_list;
 mod fast_path;
 pub mod field;
-pub mod json;
-#[doc(hidden)]
+pub(crate) mod json;
 pub mod misspelled;
 mod mistakes;
 pub mod nearest;
 pub mod overlay;
 pub mod tree;
-#[doc(hidden)]
 pub mod unseen;
 
 use callboard_sim::model::spelling::is_printable_ascii;
@@ -85,7 +83,6 @@ impl Complaints {
 }
 
 /// Formats a text as a TOML string on one line, with quotes and escapes.
-#[doc(hidden)]
 pub fn to_toml_string(text: &str) -> String {
     if is_printable_ascii(text.as_bytes(), b"\"\\") {
         return ["\"", text, "\""].concat();

@@ -37,7 +37,7 @@ pub type Table = Vec<(Located<String>, Tree)>;
 
 impl Node {
     /// Returns the type of the value for use in messages, such as "an array".
-    pub fn kind(&self) -> &'static str {
+    pub(crate) fn kind(&self) -> &'static str {
         match self {
             Node::Table(_) => "a table",
             Node::Array(_) => "an array",
@@ -60,7 +60,7 @@ impl Tree {
 
     /// Returns the value of `key` mutably, and inserts an empty table if it is missing. `None` if this is not
     /// a table.
-    pub fn table_at(&mut self, key: &str, place: Place) -> Option<&mut Tree> {
+    pub(crate) fn table_at(&mut self, key: &str, place: Place) -> Option<&mut Tree> {
         let Node::Table(table) = &mut self.node else { return None };
         let position = match table.iter().position(|(name, _)| name.value == key) {
             Some(position) => position,
@@ -74,7 +74,7 @@ impl Tree {
     }
 
     /// Sets `key` of this TOML table to `value`, replacing any existing entry.
-    pub fn put(&mut self, key: Located<String>, value: Tree) {
+    pub(crate) fn put(&mut self, key: Located<String>, value: Tree) {
         if let Node::Table(table) = &mut self.node {
             table.retain(|(name, _)| name.value != key.value);
             table.push((key, value));
@@ -82,7 +82,7 @@ impl Tree {
     }
 
     /// Removes `key` from this table and returns its value.
-    pub fn take(&mut self, key: &str) -> Option<Tree> {
+    pub(crate) fn take(&mut self, key: &str) -> Option<Tree> {
         match &mut self.node {
             Node::Table(table) => {
                 let position = table.iter().position(|(name, _)| name.value == key)?;
@@ -117,7 +117,7 @@ pub fn parse(source: SourceId, text: &str) -> (Tree, Vec<Complaint>) {
 }
 
 /// Parses a single TOML value, such as a command-line argument. Returns `None` if it is invalid.
-pub fn parse_value(text: &str, place: Place) -> Option<Tree> {
+pub(crate) fn parse_value(text: &str, place: Place) -> Option<Tree> {
     let mut values = NodeFactory { text_offset: place.start as usize, ..NodeFactory::new(place.source) };
     let read = DeValue::parse(text).ok()?;
     let value = values.convert_value(read.into_inner(), place);

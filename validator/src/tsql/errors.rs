@@ -12,30 +12,28 @@ pub const LOGIN_FAILED: i32 = 18456;
 
 // The text of a query
 pub const INCORRECT_SYNTAX: i32 = 102;
-pub const UNKNOWN_PREFIX: i32 = 107;
-pub const ORDER_POSITION_OUT_OF_RANGE: i32 = 108;
-pub const SUBQUERY_HAS_SEVERAL_COLUMNS: i32 = 116;
+pub(crate) const UNKNOWN_PREFIX: i32 = 107;
+pub(crate) const ORDER_POSITION_OUT_OF_RANGE: i32 = 108;
+pub(crate) const SUBQUERY_HAS_SEVERAL_COLUMNS: i32 = 116;
 pub const UNDECLARED_VARIABLE: i32 = 137;
-pub const ORDER_NOT_SELECTED: i32 = 145;
-pub const MISPLACED_AGGREGATE: i32 = 147;
-pub const UNION_COLUMNS_DIFFER: i32 = 205;
-pub const INVALID_COLUMN: i32 = 207;
+pub(crate) const ORDER_NOT_SELECTED: i32 = 145;
+pub(crate) const MISPLACED_AGGREGATE: i32 = 147;
+pub(crate) const UNION_COLUMNS_DIFFER: i32 = 205;
+pub(crate) const INVALID_COLUMN: i32 = 207;
 pub const INVALID_OBJECT: i32 = 208;
-pub const AMBIGUOUS_COLUMN: i32 = 209;
-pub const DUPLICATE_ALIAS: i32 = 1013;
-pub const UNBOUND_IDENTIFIER: i32 = 4104;
-pub const COLUMN_NOT_GROUPED: i32 = 8120;
+pub(crate) const AMBIGUOUS_COLUMN: i32 = 209;
+pub(crate) const DUPLICATE_ALIAS: i32 = 1013;
+pub(crate) const UNBOUND_IDENTIFIER: i32 = 4104;
+pub(crate) const COLUMN_NOT_GROUPED: i32 = 8120;
 
 // Values
-pub const CONVERSION_FAILED: i32 = 245;
-pub const SUBQUERY_HAS_SEVERAL_ROWS: i32 = 512;
-pub const INVALID_LENGTH: i32 = 537;
-pub const ARITHMETIC_OVERFLOW: i32 = 8115;
-pub const INVALID_OPERAND: i32 = 8117;
-pub const DIVISION_BY_ZERO: i32 = 8134;
+pub(crate) const CONVERSION_FAILED: i32 = 245;
+pub(crate) const SUBQUERY_HAS_SEVERAL_ROWS: i32 = 512;
+pub(crate) const INVALID_LENGTH: i32 = 537;
+pub(crate) const ARITHMETIC_OVERFLOW: i32 = 8115;
+pub(crate) const INVALID_OPERAND: i32 = 8117;
+pub(crate) const DIVISION_BY_ZERO: i32 = 8134;
 
-// Logins, permissions and endpoints
-pub const PERMISSION_DENIED: i32 = 300;
 pub const ENDPOINT_EXISTS: i32 = 7862;
 pub const LOGIN_EXISTS: i32 = 15025;
 pub const NOT_FOUND_OR_DENIED: i32 = 15151;

@@ -50,10 +50,8 @@ pub enum Statement {
     /// A statement that steers a batch. In a saved script it counts as [`Statement::Other`].
     Control(Control),
     /// `ALTER LOGIN ... ENABLE` or `DISABLE`.
-    #[doc(hidden)]
     AlterLogin { login: String, is_enabled: bool },
     /// `IF` with one statement, which runs if the query has a row. In a saved script it counts as [`Statement::Other`].
-    #[doc(hidden)]
     If(Box<Query>, Box<Statement>),
 }
 
@@ -79,9 +77,8 @@ pub enum Control {
 }
 
 impl Control {
-    /// The name in a [`Control::Declare`] that stands for `[IF condition] THROW`, because the variants are
-    /// released. Its query has a row if the condition holds: the number and the text, or nothing to throw again.
-    #[doc(hidden)]
+    /// The name in a [`Control::Declare`] that stands for `[IF condition] THROW`.
+    /// Its query has a row if the condition holds: the number and the text, or nothing to throw again.
     pub const THROW: &str = "THROW";
 }
 
@@ -203,7 +200,7 @@ pub enum OptionValue {
 
 impl OptionValue {
     /// Returns the item of `named` that has this keyword.
-    pub fn one_of<T: Copy>(&self, named: &[(&'static str, T)]) -> Option<T> {
+    pub(crate) fn one_of<T: Copy>(&self, named: &[(&'static str, T)]) -> Option<T> {
         named.iter().find(|(word, _)| *self == OptionValue::Word(word)).map(|(_, item)| *item)
     }
 }

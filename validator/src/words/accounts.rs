@@ -104,12 +104,11 @@ pub fn built_in_sid(written: &str) -> Option<&'static str> {
 }
 
 /// The local group that manages SSIS unless somebody has granted more.
-#[doc(hidden)]
 pub const ADMINISTRATORS: &str = r"BUILTIN\Administrators";
 
 /// Splits a list of accounts at semicolons and commas. Distinguished names contain commas, so they are split
 /// only at semicolons.
-pub fn split_accounts(written: &str) -> Vec<&str> {
+pub(crate) fn split_accounts(written: &str) -> Vec<&str> {
     match strip_prefix_ignore_case(written.trim(), "CN=") {
         Some(_) => written.split(';').filter(|name| !name.trim().is_empty()).collect(),
         None => lists::items(written),

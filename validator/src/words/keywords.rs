@@ -19,7 +19,7 @@ pub fn find_keyword<'a>(written: &str, words: &[&'a str]) -> Option<&'a str> {
 pub type Synonyms = &'static [&'static [&'static str]];
 
 /// Returns the canonical keyword for any of its synonyms.
-pub fn canonical_keyword(written: &str, synonyms: Synonyms) -> Option<&'static str> {
+pub(crate) fn canonical_keyword(written: &str, synonyms: Synonyms) -> Option<&'static str> {
     spelling::canonical_keyword(written, synonyms)
 }
 
@@ -43,7 +43,7 @@ pub fn number(written: &str) -> Option<i64> {
 }
 
 /// Converts a Windows property name to an estate key: `FailoverThreshold` becomes `failover-threshold`.
-pub fn property_to_key(property: &str) -> String {
+pub(crate) fn property_to_key(property: &str) -> String {
     let mut key = String::new();
     let mut follows_small_letter = false;
     for character in property.trim().chars() {
@@ -57,7 +57,7 @@ pub fn property_to_key(property: &str) -> String {
 }
 
 /// The names of service start types in `services.msc`, `sc qc`, `sc config`, WMI and the registry.
-pub const START_TYPES: Synonyms = &[
+pub(crate) const START_TYPES: Synonyms = &[
     &[
         "Automatic",
         "Auto",
@@ -85,14 +85,14 @@ pub const START_TYPES: Synonyms = &[
 ];
 
 /// The names of cluster network roles in `Get-ClusterNetwork` and Failover Cluster Manager.
-pub const NETWORK_ROLES: Synonyms = &[
+pub(crate) const NETWORK_ROLES: Synonyms = &[
     &["0", "None", "Disabled"],
     &["1", "Cluster", "Cluster Only", "Internal", "InternalUse"],
     &["3", "ClusterAndClient", "InternalAndClient", "Enabled"],
 ];
 
 /// The names of folder rights in Explorer, `Get-Acl` and `icacls`.
-pub const RIGHTS: Synonyms = &[
+pub(crate) const RIGHTS: Synonyms = &[
     &["Full Control", "Full", "F"],
     &["Modify", "Change", "M"],
     &[READ_AND_EXECUTE, "ReadAndExecute", "RX"],
@@ -102,23 +102,23 @@ pub const RIGHTS: Synonyms = &[
 ];
 
 /// The folder right that includes Read and List Folders.
-pub const READ_AND_EXECUTE: &str = "Read & Execute";
+pub(crate) const READ_AND_EXECUTE: &str = "Read & Execute";
 
 /// The names for the values 0, 1 and 2 of the resource property RestartAction.
-pub const RESTART_ACTIONS: Synonyms = &[
+pub(crate) const RESTART_ACTIONS: Synonyms = &[
     &["DontRestart", "DoNotRestart", "ClusterResourceDontRestart"],
     &["RestartNoNotify", "ClusterResourceRestartNoNotify"],
     &["RestartNotify", "ClusterResourceRestartNotify"],
 ];
 
 /// The names for the values 0 and 1 of the role property AutoFailbackType.
-pub const FAILBACK_TYPES: Synonyms = &[
+pub(crate) const FAILBACK_TYPES: Synonyms = &[
     &["Prevent", "Prevent failback", "ClusterGroupPreventFailback", "false", "no"],
     &["Allow", "Allow failback", "ClusterGroupAllowFailback", "true", "yes"],
 ];
 
 /// The names of quorum types in `Get-ClusterQuorum`, `Set-ClusterQuorum` and the quorum wizard.
-pub const QUORUM_TYPES: Synonyms = &[
+pub(crate) const QUORUM_TYPES: Synonyms = &[
     &["NodeMajority", "NoWitness"],
     &["NodeAndDiskMajority", "DiskWitness"],
     &["NodeAndFileShareMajority", "FileShareWitness"],

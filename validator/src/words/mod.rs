@@ -6,7 +6,7 @@ pub mod accounts;
 pub mod keywords;
 pub mod lists;
 pub mod names;
-pub mod registry;
+pub(crate) mod registry;
 pub mod releases;
 pub mod resource_types;
 pub mod subnets;

@@ -16,7 +16,7 @@ pub fn same_name(a: &str, b: &str) -> bool {
 }
 
 /// Whether a character is non-ASCII whitespace, such as a no-break space.
-pub fn is_unusual_blank(character: char) -> bool {
+pub(crate) fn is_unusual_blank(character: char) -> bool {
     spelling::is_unusual_blank(character)
 }
 
@@ -28,12 +28,12 @@ pub fn is_invisible(character: char) -> bool {
 }
 
 /// Strips the prefix `start`, ignoring ASCII case. Returns `None` if the text does not begin with it.
-pub fn strip_prefix_ignore_case<'a>(text: &'a str, start: &str) -> Option<&'a str> {
+pub(crate) fn strip_prefix_ignore_case<'a>(text: &'a str, start: &str) -> Option<&'a str> {
     spelling::strip_prefix_ignore_case(text, start)
 }
 
 /// Returns the name of an SSIS package without the extension `.dtsx`.
-pub fn strip_dtsx_extension(written: &str) -> &str {
+pub(crate) fn strip_dtsx_extension(written: &str) -> &str {
     match written.trim().rsplit_once('.') {
         Some((name, ending)) if ending.eq_ignore_ascii_case("dtsx") => name,
         _ => written.trim(),
@@ -72,18 +72,18 @@ pub(crate) fn split_endpoint_url(url: &str) -> Option<(&str, u16)> {
 }
 
 /// Removes the quotes that "Copy as path" puts around a path.
-pub fn strip_path_quotes(written: &str) -> &str {
+pub(crate) fn strip_path_quotes(written: &str) -> &str {
     written.trim().strip_prefix('"').and_then(|rest| rest.strip_suffix('"')).unwrap_or(written)
 }
 
 /// Strips the prefix `role:` or `group:`, which distinguishes a role from a resource of the same name.
-pub fn strip_role_prefix(written: &str) -> Option<&str> {
+pub(crate) fn strip_role_prefix(written: &str) -> Option<&str> {
     strip_prefix_ignore_case(written.trim_start(), "role:")
         .or_else(|| strip_prefix_ignore_case(written.trim_start(), "group:"))
 }
 
 /// Strips the prefix `resource:`, which distinguishes a resource from a role of the same name.
-pub fn strip_resource_prefix(written: &str) -> Option<&str> {
+pub(crate) fn strip_resource_prefix(written: &str) -> Option<&str> {
     strip_prefix_ignore_case(written.trim_start(), "resource:")
 }
 

@@ -5,7 +5,7 @@ use super::names::same_name;
 
 /// Makes a registry key relative to `HKEY_LOCAL_MACHINE`. Accepts the notations of `reg`, PowerShell and the
 /// address bar of the registry editor.
-pub fn key_relative_to_hklm(written: &str) -> String {
+pub(crate) fn key_relative_to_hklm(written: &str) -> String {
     let written = written.trim();
     let path = written.split_once("::").map_or(written, |(_provider, path)| path);
     // A slash may be part of a key's name.
@@ -20,7 +20,7 @@ pub fn key_relative_to_hklm(written: &str) -> String {
 }
 
 /// Normalizes the name of a registry value: `@`, `(Default)` and its translations become the empty name.
-pub fn value_name(written: &str) -> &str {
+pub(crate) fn value_name(written: &str) -> &str {
     const DEFAULT_VALUE_NAMES: [&str; 7] =
         ["@", "(Default)", "(Standard)", "(par défaut)", "(Predeterminado)", "(Predefinito)", "(Standaard)"];
     if DEFAULT_VALUE_NAMES.iter().any(|name| same_name(name, written)) { "" } else { written }

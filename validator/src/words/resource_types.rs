@@ -190,7 +190,7 @@ impl ResourceType {
 
     /// Whether the simulator has specific behavior for this resource type. Other types only come online and
     /// go offline.
-    pub fn is_modelled(self) -> bool {
+    pub(crate) fn is_modelled(self) -> bool {
         self.info().is_modelled
     }
 
@@ -206,7 +206,7 @@ impl ResourceType {
 
 /// Returns the standard display name for a spelling such as `PhysicalDisk` or `SQL Server (DWH)`, if the type
 /// is known.
-pub fn display_name(written: &str) -> Option<&'static str> {
+pub(crate) fn display_name(written: &str) -> Option<&'static str> {
     let rows = || RESOURCE_TYPES.iter().filter(|row| row.ignores_case);
     let kind = written.split('(').next().unwrap_or(written);
     let is_spelling = |row: &&ResourceTypeInfo| {

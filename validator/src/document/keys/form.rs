@@ -114,7 +114,7 @@ impl ValueType {
     }
 
     /// Whether Windows stores values of this type as a number.
-    pub fn is_number(self) -> bool {
+    pub(crate) fn is_number(self) -> bool {
         matches!(
             self,
             ValueType::Flag
@@ -135,7 +135,8 @@ impl ValueType {
     }
 
     /// Whether `number` is within the range of this value type.
-    pub fn accepts_number(self, number: u32) -> bool {
+    #[cfg(test)]
+    pub(crate) fn accepts_number(self, number: u32) -> bool {
         match self {
             ValueType::Flag => number <= 1,
             ValueType::Number(min, max) | ValueType::Time(_, min, max) => (min..=max).contains(&number),

@@ -69,11 +69,6 @@ impl ExportSource {
     }
 }
 
-/// Returns the command that shows a value missing from the estate. `None` if the user must enter it by hand.
-pub fn command_for_unknown_fact(estate: &Estate, fact: &UnknownFact) -> Option<&'static str> {
-    source_of_unknown_fact(estate, fact).map(ExportSource::command)
-}
-
 /// Returns the export that has a value missing from the estate. `None` if the user must enter it by hand.
 pub fn source_of_unknown_fact(estate: &Estate, fact: &UnknownFact) -> Option<ExportSource> {
     let tables: &[TableKind] = match fact.of {

@@ -13,7 +13,7 @@ pub use callboard_sim::model::effect::SettingEffect;
 use callboard_sim::model::effect::{RuntimeProperty, SettingSideEffects};
 pub(crate) use fields::field_names;
 pub use form::{EnumCodes, NOT_SET_SENTINEL, StringKind, ValueType};
-pub use listing::{ExportSource, command_for_unknown_fact, source_of_unknown_fact};
+pub use listing::{ExportSource, source_of_unknown_fact};
 pub use row::{ChangedBy, DefaultValue, KeyInfo, KeyKind};
 pub use table::{Key, TableKind};
 

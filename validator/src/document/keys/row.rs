@@ -56,7 +56,6 @@ pub struct KeyInfo {
 }
 
 /// What an estate key describes. For a key that lists tables, this is what adding or removing a table means.
-#[doc(hidden)]
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum KeyKind {
     /// A person changes it on a server.

@@ -18,8 +18,7 @@ use crate::words::keywords::{FAILBACK_TYPES, NETWORK_ROLES, QUORUM_TYPES, RESTAR
 use crate::words::resource_types::ResourceType::{self, *};
 
 /// Generates the enums `TableKind` and `Key`, and each key's metadata, from a list of the estate's TOML
-/// tables and their keys. The numbers of the variants are released, so new tables (`@`) and keys (`+`) follow
-/// at the end.
+/// tables and their keys. The tables marked `@` and the keys marked `+` come last in `ALL`.
 macro_rules! keys {
     (
         $($table:ident [$($header:literal)|+] $(in $listing:path)? { $($key:ident $($name:literal)|+ as $kind:ident => $row:expr,)* })*

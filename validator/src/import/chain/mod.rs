@@ -13,7 +13,7 @@ use std::collections::BTreeSet;
 use toml_edit::DocumentMut;
 
 pub use measurement::CheckSite;
-pub use read::answer::{ChainQuestion, shows_missing_login_mapping};
+pub use read::answer::ChainQuestion;
 pub use read::checks::{CheckOutput, CheckResult, describe_check};
 pub use read::printed::{site_of_check, why_checks_prove_nothing};
 pub use write::OTHER_ACCOUNT as UNNAMED_HOLDER;
@@ -240,7 +240,6 @@ pub struct ChainSummary {
     /// The computers of the chain on which the collector would read what the estate still leaves out.
     pub unread_computers: Vec<String>,
     /// The checks that have failed, each as a clause.
-    #[doc(hidden)]
     pub failed_checks: Vec<String>,
 }
 

@@ -59,7 +59,6 @@ pub struct Change {
     /// The record in which the role arrives, or else the one in which it leaves.
     pub observation: Observation,
     /// The record in which the cluster has the role online, if `observation` is only its move.
-    #[doc(hidden)]
     pub online: Option<Box<Observation>>,
 }
 

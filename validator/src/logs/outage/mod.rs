@@ -58,7 +58,6 @@ impl Outage {
 
 impl Incident {
     /// Whether a role stayed down until somebody acted.
-    #[doc(hidden)]
     pub fn has_waited(&self) -> bool {
         self.outage.as_ref().is_some_and(|outage| match outage.recovery {
             Recovery::Manual | Recovery::Delayed | Recovery::Pending => true,
@@ -69,7 +68,6 @@ impl Incident {
     }
 
     /// Like [`Incident::has_waited`], for one role. Others may have failed over by themselves.
-    #[doc(hidden)]
     pub fn has_waited_for(&self, change: &Change) -> bool {
         let Some(outage) = self.outage.as_ref().filter(|_| self.has_waited()) else { return false };
         change.arrival().is_none_or(|arrival| {
@@ -79,7 +77,6 @@ impl Incident {
     }
 
     /// Returns the order that ended the outage. That in an error log names the replica.
-    #[doc(hidden)]
     pub fn recovery_order(&self) -> Option<&Observation> {
         self.timeline.iter().filter(|one| one.is_recovery()).max_by_key(|one| one.step.is_some())
     }

@@ -77,7 +77,7 @@ impl<'a> Event<'a> {
     }
 
     /// Returns the time from which ticks count, which is about when Windows started.
-    pub fn clock_start(&self) -> Option<Timestamp> {
+    pub(crate) fn clock_start(&self) -> Option<Timestamp> {
         from_filetime(self.clock.start.into())
     }
 

@@ -12,7 +12,6 @@ mod nodes;
 mod replicas;
 mod resource_tracker;
 pub mod setting;
-#[doc(hidden)]
 pub mod short_forms;
 mod shorthands;
 mod upgrade;

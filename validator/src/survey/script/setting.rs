@@ -35,19 +35,16 @@ pub enum PropertyOwner {
     Group(usize),
     Resource(usize),
     /// The instance of SQL Server that hosts the replica of this `[[replica]]` table, and a node that can run it.
-    #[doc(hidden)]
     Instance {
         replica: usize,
         node: usize,
     },
     /// A `[[node.service]]` table of a node.
-    #[doc(hidden)]
     Service {
         node: usize,
         service: usize,
     },
     /// A `[[directory.account]]` table.
-    #[doc(hidden)]
     Account(usize),
 }
 
@@ -116,7 +113,7 @@ impl PropertyAssignment {
     }
 
     /// Writes the property's new value into the TOML tree of an estate.
-    pub fn apply(&self, estate: &mut Tree) {
+    pub(crate) fn apply(&self, estate: &mut Tree) {
         let place = self.property.place;
         let list = |estate: &mut Tree, list: &str, index: usize, put: &dyn Fn(&mut Tree)| {
             if let Some(Tree { node: Node::Array(tables), .. }) = estate.table_at(list, place)

@@ -36,13 +36,7 @@ impl ChainQuestion {
         }
     }
 
-    /// Returns the question that a text answers; of several, the one that is asked last.
-    pub fn answered_by(text: &str) -> Option<Self> {
-        Self::all_answered_by(text).pop()
-    }
-
     /// Lists the questions that a text answers, in the order in which they are asked.
-    #[doc(hidden)]
     pub fn all_answered_by(text: &str) -> Vec<Self> {
         let outputs = find_outputs(text);
         if !outputs.is_empty() {
@@ -60,7 +54,6 @@ impl ChainQuestion {
     }
 
     /// Lists the hosts whose SPNs the answer about the directory in a text has searched for.
-    #[doc(hidden)]
     pub fn searched_hosts(text: &str) -> Vec<String> {
         let searches = parse(text).into_iter().flatten().flat_map(|facts| facts.spn_searches);
         searches
@@ -68,12 +61,6 @@ impl ChainQuestion {
             .filter_map(|spn| Some(spn.split_once('/')?.1.to_owned()))
             .collect()
     }
-}
-
-/// Whether an answer shows that a linked server has no security context for the user.
-pub fn shows_missing_login_mapping(text: &str) -> bool {
-    let mut calls = parse(text).into_iter().flatten().flat_map(|facts| facts.calls);
-    calls.any(|call| call.mapping == Some(LoginMapping::Missing))
 }
 
 type Field<'a> = (&'a str, &'a str);

@@ -25,7 +25,6 @@ pub(super) const SPNS: &str = "service-principal-name";
 const DELEGATES_TO: &str = "ms-ds-allowed-to-delegate-to";
 pub(super) const ACCEPTS_FROM: &str = "ms-ds-allowed-to-act-on-behalf-of-other-identity";
 /// The name that stands for an account which has an SPN, and which the file does not name.
-#[doc(hidden)]
 pub const OTHER_ACCOUNT: &str = "OTHER-ACCOUNT";
 
 /// The tables of the estate's accounts, by their names as [`Domains::key`] writes them, in lower case.
