@@ -141,7 +141,7 @@ pub fn simulate(
 }
 
 /// Simulates a what-if like [`simulate`], but from a precomputed initial state of its estate.
-pub fn simulate_from_state(
+pub(crate) fn simulate_from_state(
     initial: InitialState,
     what_if: &WhatIfSequence,
     choices: &mut impl Choices,

@@ -27,7 +27,7 @@ pub mod chain;
 pub mod containers;
 pub mod decisions;
 pub mod delegation;
-pub mod engine;
+mod engine;
 pub mod history;
 pub mod impact;
 pub mod judge;
@@ -42,15 +42,11 @@ pub mod verdict;
 pub mod world;
 
 // Short paths for library users.
-pub use containers::{shared, sparse};
 pub use decisions::{
-    affinity, clients, eligibility, placement, polls, properties, quiescence, quorum, ssis, status,
-    transitions, why,
+    clients, eligibility, placement, polls, properties, quiescence, quorum, ssis, status, why,
 };
 pub use engine::{canonical, due, step};
-pub use history::{record, record_text, windows_events};
+pub use history::{record, record_text};
 pub use judge::promise;
 pub use model::states;
-pub use world::{
-    choices, connectivity, diagnostics, event, failovers, faults, links, partition, queue, reason, restarts,
-};
+pub use world::{choices, event, queue, reason};

@@ -8,7 +8,6 @@ use crate::engine::step::step_into;
 use crate::history::failovers::FailoverLog;
 pub use crate::history::failovers::{Failover, ListenerChange, MissingFailoverInput};
 use crate::history::membership::MembershipLog;
-#[doc(hidden)]
 pub use crate::history::membership::{SplitPeriod, StopPeriod};
 use crate::history::overlaps::SplitBrainLog;
 pub use crate::history::overlaps::SplitBrainPeriod;

@@ -12,11 +12,6 @@ use crate::model::call::{Call, CallAccount, CalledService, Caller, ProcessIdenti
 use crate::model::estate::Estate;
 use crate::second_hop::{domain, names};
 
-/// Returns the accounts that an estate states, plus default ones for its cluster, clients and services.
-pub fn directory_with_defaults(estate: &Estate) -> Directory {
-    Directory { accounts: AccountIndex::from_estate(estate).accounts }
-}
-
 /// The accounts of a domain, indexed by lowercase account name and by host name.
 pub(super) struct AccountIndex {
     accounts: Vec<Account>,

@@ -43,7 +43,6 @@ pub struct CheckedCall<'a> {
     pub to: ServiceEndpoint<'a>,
 }
 
-#[doc(hidden)]
 impl<'a> CheckedCall<'a> {
     pub fn new(
         route: &'a CallRoute,

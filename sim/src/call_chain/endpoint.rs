@@ -68,14 +68,12 @@ impl ServiceEndpoint<'_> {
     }
 
     /// Whether the service can have an account of its own, and the estate does not say which it has.
-    #[doc(hidden)]
     pub fn has_assumed_account(&self) -> bool {
         self.service.identity_is_assumed
             && self.type_info().ticket_decryption_account != TicketDecryptionAccount::Computer
     }
 
     /// Whether a site under a domain account uses its computer's key only by the default of `useAppPoolCredentials`.
-    #[doc(hidden)]
     pub fn may_use_pool_key(&self) -> bool {
         self.decrypts_in_kernel()
             && self.has_domain_account()

@@ -46,7 +46,7 @@ impl ChainRegression {
 
     /// Whether two call chains that stopped working are the same chain and fail alike, ignoring which nodes
     /// own the roles.
-    pub fn is_same_regression(&self, other: &ChainRegression) -> bool {
+    pub(crate) fn is_same_regression(&self, other: &ChainRegression) -> bool {
         let calls = |change: &ChainRegression| {
             change.route.legs.iter().map(|leg| leg.call.index_in_file).collect::<Vec<_>>()
         };
@@ -57,13 +57,20 @@ impl ChainRegression {
 
 /// Lists the call chains that work in `before`, but not in `after` because a role has another owner. A chain
 /// whose client or service is offline is left out: that is an outage, not a problem with credentials.
-pub fn regressions_after_failover(estate: &Estate, before: &World, after: &World) -> Vec<ChainRegression> {
+pub(crate) fn regressions_after_failover(
+    estate: &Estate,
+    before: &World,
+    after: &World,
+) -> Vec<ChainRegression> {
     regressions_after_change((estate, before), (estate, after))
 }
 
 /// Lists the call chains that stop working after a failover or a changed setting, such as a service account.
 /// Both estates must have the same services and calls.
-pub fn regressions_after_change(before: (&Estate, &World), after: (&Estate, &World)) -> Vec<ChainRegression> {
+pub(crate) fn regressions_after_change(
+    before: (&Estate, &World),
+    after: (&Estate, &World),
+) -> Vec<ChainRegression> {
     let is_reconfigured = before.1.estate != after.1.estate;
     let is_affected = |role: Option<GroupId>| {
         role.is_some_and(|role| is_reconfigured || before.1.groups[role].owner != after.1.groups[role].owner)
@@ -99,7 +106,7 @@ pub(crate) fn count_broken_chains(estate: &Estate) -> usize {
 
 /// Lists the distinct failures that working call chains would have if their roles ran on other possible
 /// owners. The returned flag is false if some chain has too many combinations of owners to try.
-pub fn regressions_on_other_owners(estate: &Estate) -> (Vec<ChainRegression>, bool) {
+pub(crate) fn regressions_on_other_owners(estate: &Estate) -> (Vec<ChainRegression>, bool) {
     let (mut changes, mut is_complete, mut budget) = (Vec::new(), true, MAX_SIMULATIONS_PER_QUERY);
     for route in routes_through_roles(estate, |role| role.is_some()) {
         let stated = RolePlacement::from_stated_owners(estate, &route.roles());

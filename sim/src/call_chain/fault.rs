@@ -20,13 +20,11 @@ pub struct FailureCause {
 
 impl FailureCause {
     /// Whether this is an undocumented behavior or a missing fact, and no known fault.
-    #[doc(hidden)]
     pub fn is_doubt(&self) -> bool {
         matches!(self.fault, ChainFault::OutcomeUnknown(_))
     }
 
     /// Whether the call crosses into a domain with which the estate lists no trust.
-    #[doc(hidden)]
     pub fn is_unstated_trust(&self) -> bool {
         matches!(self.fault, ChainFault::OutcomeUnknown(UnknownOutcomeReason::TrustNotStated(_)))
     }
@@ -103,10 +101,8 @@ pub enum ChainFault {
     /// The browser does not log on to the site by itself.
     NoAutomaticLogon,
     /// `account` is locked out, or it or its password has expired.
-    #[doc(hidden)]
     AccountBlocked { account: String, state: AccountState },
     /// A check of this `kind` has failed at one `end` of the call.
-    #[doc(hidden)]
     CheckFailed { kind: CheckKind, end: CallEnd },
 }
 
@@ -133,7 +129,6 @@ pub enum NoKerberosReason {
     /// No source says whether Kerberos crosses the trust, and the call was seen or is supposed to use NTLM.
     NtlmSeenAcrossTrust(TrustDoubt),
     /// The caller is a local account, for which no domain controller issues tickets.
-    #[doc(hidden)]
     LocalAccount,
 }
 
@@ -216,7 +211,6 @@ impl ChainFault {
     }
 
     /// Returns the account and its state, if the fault is that it cannot log on.
-    #[doc(hidden)]
     pub fn blocked_account(&self) -> Option<(&str, AccountState)> {
         match self {
             ChainFault::AccountDisabled { account } => Some((account, AccountState::Disabled)),
@@ -226,7 +220,7 @@ impl ChainFault {
     }
 
     /// Returns the ids of the documented Windows behaviors behind the fault, such as `chains:C-04`.
-    pub fn rules(&self) -> &'static [&'static str] {
+    pub(crate) fn rules(&self) -> &'static [&'static str] {
         match self {
             ChainFault::NoKerberos(NoKerberosReason::SpnNotRegistered) => &["chains:C-01", "delegation:D-30"],
             ChainFault::NoKerberos(NoKerberosReason::SpnDuplicate(_)) => &["delegation:D-33"],

@@ -48,19 +48,17 @@ mod symptom;
 mod trace;
 
 pub use crate::delegation::change::AccountChange;
-pub use accounts::directory_with_defaults;
 pub use answer::{ChainAnswer, ChainQuery, MAX_FIX_SEARCHES, MAX_SIMULATIONS_PER_QUERY, evaluate_chains};
 pub use assumption::ChainAssumption;
 pub use change::{CallChange, ClientChange, RouteChange, ServiceChange, TrustChange};
-#[doc(hidden)]
 pub use checks::CheckedCall;
 pub use defaults::{DecidingDefault, OTHER_ACCOUNT, Odds, Variant};
-#[doc(hidden)]
 pub use doubts::ChainBranch;
 pub use endpoint::ServiceEndpoint;
+pub use failover::ChainRegression;
 pub(crate) use failover::count_broken_chains;
-pub use failover::{
-    ChainRegression, regressions_after_change, regressions_after_failover, regressions_on_other_owners,
+pub(crate) use failover::{
+    regressions_after_change, regressions_after_failover, regressions_on_other_owners,
 };
 pub use farms::PROPOSED_FARM_ACCOUNT;
 pub use fault::{
@@ -68,10 +66,8 @@ pub use fault::{
 };
 pub use follow::simulate_chain;
 pub use hazards::FixHazard;
-#[doc(hidden)]
 pub use masked::{LaterFault, UnmaskedChain};
 pub use outcome::{CallChainOutcome, ChainVerdict, HopOutcome, HopProtocol};
-#[doc(hidden)]
 pub use premises::FixPremise;
 pub use remedies::{FixApproach, proposed_alias};
 pub use repair::CallChainFix;

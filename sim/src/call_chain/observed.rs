@@ -61,7 +61,6 @@ pub(super) fn with_observed_ntlm(route: &CallRoute, mut outcome: CallChainOutcom
 
 impl CallChainOutcome {
     /// Returns the call that was seen to use NTLM, for no reason that the estate shows.
-    #[doc(hidden)]
     pub fn unexplained_ntlm_hop(&self) -> Option<usize> {
         let fault =
             ChainFault::OutcomeUnknown(UnknownOutcomeReason::OtherProtocolObserved(Authentication::Ntlm));

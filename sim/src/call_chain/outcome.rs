@@ -120,19 +120,16 @@ pub struct CallChainOutcome {
     pub assumptions: Vec<ChainAssumption>,
     /// The results for each way in which the doubts of the chain can turn out. If all fail, the first is the one
     /// that the other fields describe.
-    #[doc(hidden)]
     pub branches: Vec<ChainBranch>,
 }
 
 impl CallChainOutcome {
     /// Iterates over the causes that are no doubts.
-    #[doc(hidden)]
     pub fn faults(&self) -> impl Iterator<Item = &FailureCause> {
         self.failure_causes.iter().filter(|cause| !cause.is_doubt())
     }
 
     /// Iterates over the reasons why calls use NTLM, whether or not that does harm.
-    #[doc(hidden)]
     pub fn ntlm_causes(&self) -> impl Iterator<Item = FailureCause> {
         self.hops.iter().enumerate().filter_map(|(hop_index, hop)| {
             Some(FailureCause { hop_index, fault: ChainFault::NoKerberos(hop.ntlm_reason.clone()?) })

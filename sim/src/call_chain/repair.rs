@@ -46,11 +46,9 @@ pub struct CallChainFix {
     /// The harm that the fix can do to what the estate leaves out.
     pub hazards: Vec<FixHazard>,
     /// The failed checks that would still stop the changed chain. Their repair is part of the fix.
-    #[doc(hidden)]
     pub failed_checks: Vec<FailureCause>,
     /// The unread facts with whose other values the fix would not work, likeliest first. They are searched for
     /// the recommended fix only.
-    #[doc(hidden)]
     pub premises: Vec<FixPremise>,
 }
 

@@ -218,19 +218,16 @@ impl CallRoute {
     }
 
     /// Whether a list of an account exists, and was not read in full.
-    #[doc(hidden)]
     pub fn has_unread_list(&self, account: &str, list: ChainFact) -> bool {
         self.context.unread_facts.contains(&FactOwner::Account(account.to_owned()), list)
     }
 
     /// Whether the name of an account is in doubt for this reason.
-    #[doc(hidden)]
     pub fn doubts_name(&self, account: &str, doubt: NameDoubt) -> bool {
         self.context.doubtful_names.contains(&(account.to_lowercase(), doubt))
     }
 
     /// Whether the holder of an SPN may be `account` under its common name. The SPNs of `account` would tell.
-    #[doc(hidden)]
     pub fn may_be_same_account(&self, holder: &str, account: &str) -> bool {
         self.doubts_name(holder, NameDoubt::CommonName)
             && self.directory.account(account).is_some_and(|listed| {

@@ -74,19 +74,15 @@ pub struct ReportedError {
     /// Whether the message says that the connection uses TCP.
     pub is_over_tcp: bool,
     /// The id of the known message, if it states its reason.
-    #[doc(hidden)]
     pub reason: Option<&'static str>,
     /// The database that the message names.
-    #[doc(hidden)]
     pub database: Option<String>,
     /// The second meaning of a message that has two.
-    #[doc(hidden)]
     pub other_symptom: Option<Symptom>,
 }
 
 impl ReportedError {
     /// Returns the message in its second meaning, if it has one.
-    #[doc(hidden)]
     pub fn other_meaning(&self) -> Option<ReportedError> {
         Some(ReportedError {
             symptom: self.other_symptom?,

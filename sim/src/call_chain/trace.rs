@@ -37,13 +37,10 @@ pub struct ErrorTrace {
     /// The other values of defaults that give the message, likeliest first.
     pub causes: Vec<TracedCause>,
     /// The chains that fit the message with a computer account in place of one that was guessed.
-    #[doc(hidden)]
     pub without_guesses: Vec<UnguessedChain>,
     /// The chain without its earlier faults, if it then gives the message.
-    #[doc(hidden)]
     pub unmasked: Option<Box<UnmaskedChain>>,
     /// The doubts that give the message if they turn out badly, each with the call that then gives it.
-    #[doc(hidden)]
     pub doubts: Vec<(usize, FailureCause)>,
 }
 

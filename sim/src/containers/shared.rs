@@ -57,7 +57,7 @@ impl<I: Id, T> CowIdVec<I, T> {
     }
 
     /// The memory used by the items, in bytes, ignoring sharing.
-    pub fn size(&self) -> usize {
+    pub(crate) fn size(&self) -> usize {
         self.len * size_of::<T>()
     }
 
@@ -82,7 +82,7 @@ impl<I: Id, T> CowIdVec<I, T> {
     }
 
     /// The ids of the items that satisfy `wanted`, in ascending order.
-    pub fn positions(&self, wanted: impl Fn(&T) -> bool) -> Vec<I> {
+    pub(crate) fn positions(&self, wanted: impl Fn(&T) -> bool) -> Vec<I> {
         let mut found = Vec::new();
         for (chunk, items) in self.chunks.iter().enumerate() {
             for (at, item) in self.chunk_items(chunk, items).iter().enumerate() {
@@ -95,7 +95,7 @@ impl<I: Id, T> CowIdVec<I, T> {
     }
 
     /// The ids of the items that may differ from those in `other`. All other items are equal.
-    pub fn changed_since<'a>(&'a self, other: &'a Self) -> impl Iterator<Item = I> + use<'a, I, T> {
+    pub(crate) fn changed_since<'a>(&'a self, other: &'a Self) -> impl Iterator<Item = I> + use<'a, I, T> {
         let next_changed = move |from: usize| {
             let number =
                 from + count_shared(self.chunks.get(from..)?, other.chunks.get(from..).unwrap_or_default());
@@ -114,7 +114,7 @@ impl<I: Id, T> CowIdVec<I, T> {
     /// Whether the two copy-on-write vectors still share all their data: one is a clone of the other, and
     /// neither was written to since.
     #[inline]
-    pub fn is_same(&self, other: &Self) -> bool {
+    pub(crate) fn is_same(&self, other: &Self) -> bool {
         count_shared(&self.chunks, &other.chunks) == self.chunks.len()
     }
 }

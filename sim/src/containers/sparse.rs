@@ -82,17 +82,17 @@ impl<I: Id, T> SparseIdMap<I, T> {
     }
 
     /// Returns a mutable reference to the value for `id`, if any.
-    pub fn get_mut(&mut self, id: I) -> Option<&mut T> {
+    pub(crate) fn get_mut(&mut self, id: I) -> Option<&mut T> {
         self.binary_search(id).ok().map(|position| self.value_mut(position))
     }
 
     /// Whether the map has a value for `id`.
-    pub fn has(&self, id: I) -> bool {
+    pub(crate) fn has(&self, id: I) -> bool {
         self.binary_search(id).is_ok()
     }
 
     /// Inserts or replaces the value for `id`.
-    pub fn set(&mut self, id: I, value: T) {
+    pub(crate) fn set(&mut self, id: I, value: T) {
         match self.binary_search(id) {
             Ok(position) => *self.value_mut(position) = value,
             Err(position) => self.entries_mut().insert(position, (id, value)),
@@ -100,7 +100,7 @@ impl<I: Id, T> SparseIdMap<I, T> {
     }
 
     /// Returns the value for `id`, inserting the default if there is none.
-    pub fn entry(&mut self, id: I) -> &mut T
+    pub(crate) fn entry(&mut self, id: I) -> &mut T
     where
         T: Default,
     {
@@ -112,12 +112,12 @@ impl<I: Id, T> SparseIdMap<I, T> {
     }
 
     /// Removes and returns the value for `id`.
-    pub fn take(&mut self, id: I) -> Option<T> {
+    pub(crate) fn take(&mut self, id: I) -> Option<T> {
         self.binary_search(id).ok().map(|position| self.entries_mut().remove(position).1)
     }
 
     /// Keeps only the entries for which `keeps` returns `true`.
-    pub fn retain(&mut self, mut keeps: impl FnMut(I, &mut T) -> bool) {
+    pub(crate) fn retain(&mut self, mut keeps: impl FnMut(I, &mut T) -> bool) {
         self.entries_mut().retain_mut(|(id, value)| keeps(*id, value));
     }
 
@@ -127,7 +127,7 @@ impl<I: Id, T> SparseIdMap<I, T> {
     }
 
     /// Iterates over the values, in id order.
-    pub fn values(&self) -> impl Iterator<Item = &T> {
+    pub(crate) fn values(&self) -> impl Iterator<Item = &T> {
         self.entries.iter().map(|(_, value)| value)
     }
 
@@ -137,7 +137,7 @@ impl<I: Id, T> SparseIdMap<I, T> {
     }
 
     /// Whether the map has no entries.
-    pub fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         self.entries.is_empty()
     }
 }

@@ -6,7 +6,7 @@ use crate::model::ids::*;
 use crate::world::{GroupState, StartStage, World};
 
 /// Returns the nodes that a group should avoid because they have a group with which it has anti-affinity.
-pub fn anti_affinity_conflicts(estate: &Estate, world: &World, group: GroupId) -> NodeSet {
+pub(crate) fn anti_affinity_conflicts(estate: &Estate, world: &World, group: GroupId) -> NodeSet {
     let by_class = match estate.groups[group].anti_affinity_class_names.is_empty() {
         true => NodeSet::EMPTY,
         false => {
@@ -23,7 +23,7 @@ pub fn anti_affinity_conflicts(estate: &Estate, world: &World, group: GroupId) -
 }
 
 /// Returns the nodes that a group should avoid because an affinity rule ties it to a group on another node.
-pub fn affinity_conflicts(estate: &Estate, world: &World, group: GroupId) -> NodeSet {
+pub(crate) fn affinity_conflicts(estate: &Estate, world: &World, group: GroupId) -> NodeSet {
     affinity_rule_partners(estate, group, false).fold(NodeSet::EMPTY, |nodes, (rule, other)| {
         let nodes_apart_from = |host: NodeId| {
             estate.cluster.all_nodes().difference(expand_nodes_to_sites(

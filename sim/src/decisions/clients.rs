@@ -71,13 +71,18 @@ struct RequestEvaluation<'a> {
 }
 
 /// Evaluates a client's request against the SSIS service at the client's server name.
-pub fn evaluate_client_request(estate: &Estate, world: &World, client: ClientId, request: Request) -> Answer {
+pub(crate) fn evaluate_client_request(
+    estate: &Estate,
+    world: &World,
+    client: ClientId,
+    request: Request,
+) -> Answer {
     evaluate_request_to_store(estate, world, client, request, RequestedStore::AsConfigured)
 }
 
 /// Evaluates a client's request like [`evaluate_client_request`], but can direct it to a given package store
 /// regardless of the SSIS configuration.
-pub fn evaluate_request_to_store(
+pub(crate) fn evaluate_request_to_store(
     estate: &Estate,
     world: &World,
     client: ClientId,

@@ -100,7 +100,7 @@ impl<'a> Eligibility<'a> {
     }
 
     /// Returns the reason why a node may not own a group; `None` if it may.
-    pub fn exclusion(&self, group: GroupId, node: NodeId) -> Option<Exclusion> {
+    pub(crate) fn exclusion(&self, group: GroupId, node: NodeId) -> Option<Exclusion> {
         let excludes_node = |resource: &&ResourceId| self.estate.bars_role(**resource, node);
         let resource = self.estate.groups[group].resources.iter().find(excludes_node);
         let by_sql_server = owners::possible_owners_in_role(self.estate, self.world, group)

@@ -3,10 +3,9 @@
 //!
 //! `double_hop` is the one place that decides whether SSIS needs a double hop. The validator calls it too.
 
-pub mod affinity;
+pub(crate) mod affinity;
 pub mod availability;
 pub mod clients;
-#[doc(hidden)]
 pub mod double_hop;
 pub mod eligibility;
 pub mod placement;
@@ -19,5 +18,5 @@ pub mod served;
 pub mod ssis;
 pub(crate) mod start_failures;
 pub mod status;
-pub mod transitions;
+pub(crate) mod transitions;
 pub mod why;

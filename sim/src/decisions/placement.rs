@@ -37,12 +37,17 @@ fn sort_by_preference(preferred: &[NodeId], nodes: NodeSet) -> Vec<NodeId> {
 }
 
 /// Returns the nodes that may become a group's owner now (`wsfc:W-PLC-02`).
-pub fn eligible(estate: &Estate, world: &World, group: GroupId) -> NodeSet {
+pub(crate) fn eligible(estate: &Estate, world: &World, group: GroupId) -> NodeSet {
     Eligibility::new(estate, world, group).nodes()
 }
 
 /// Returns whether enforced anti-affinity forbids a group to come online on a node (`wsfc:W-PLC-10`).
-pub fn is_forbidden_by_anti_affinity(estate: &Estate, world: &World, group: GroupId, node: NodeId) -> bool {
+pub(crate) fn is_forbidden_by_anti_affinity(
+    estate: &Estate,
+    world: &World,
+    group: GroupId,
+    node: NodeId,
+) -> bool {
     estate.cluster.enforced_anti_affinity && anti_affinity_conflicts(estate, world, group).contains(node)
 }
 
@@ -299,7 +304,7 @@ fn nodes_after_owner(estate: &Estate, owner: NodeId) -> Vec<NodeId> {
 
 /// The node on which a group comes online when the cluster forms (`wsfc:W-START-07`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum ColdStartPlacement {
+pub(crate) enum ColdStartPlacement {
     /// The group comes online on this node.
     At(NodeId),
     /// When the cluster forms, the group waits for this node, and comes online there if the node is up in
@@ -311,7 +316,7 @@ pub enum ColdStartPlacement {
 
 /// Chooses a group's node when the cluster forms: its DefaultOwner, else its first preferred owner, else any
 /// node.
-pub fn choose_at_cold_start(estate: &Estate, world: &World, group: GroupId) -> ColdStartPlacement {
+pub(crate) fn choose_at_cold_start(estate: &Estate, world: &World, group: GroupId) -> ColdStartPlacement {
     let first_preferred = estate.groups[group].preferred_owners.first().copied();
     let wanted_node =
         owners::primary_node(estate, world, group).or(world.groups[group].default_owner).or(first_preferred);

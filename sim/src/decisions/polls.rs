@@ -69,7 +69,7 @@ fn reservation_renewal_interval(estate: &Estate, resource: ResourceId) -> Option
 }
 
 /// Returns the start time of a resource's health check that has still not returned at `at` (`wsfc:W-HP-06`).
-pub fn hung_health_check_start(
+pub(crate) fn hung_health_check_start(
     estate: &Estate,
     world: &World,
     resource: ResourceId,
@@ -107,7 +107,7 @@ fn last_diagnostics_result(
 
 /// Returns the failure that a resource's health checks detect at the time `at`, assuming nothing changes
 /// until then.
-pub fn failure_detected_at(
+pub(crate) fn failure_detected_at(
     estate: &Estate,
     world: &World,
     resource: ResourceId,
@@ -174,7 +174,7 @@ fn failure_seen_by_is_alive(world: &World, resource: ResourceId, interval: Milli
 }
 
 /// Returns the time of the next health check that detects a failure, assuming nothing changes.
-pub fn next_detection_time(estate: &Estate, world: &World, resource: ResourceId) -> Option<SimTime> {
+pub(crate) fn next_detection_time(estate: &Estate, world: &World, resource: ResourceId) -> Option<SimTime> {
     if is_resource_healthy(estate, world, resource) || !gets_health_checks(estate, world, resource) {
         return None;
     }

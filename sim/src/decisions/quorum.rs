@@ -10,7 +10,7 @@ use crate::world::{Machine, Partition, ResourceState, Votes, World};
 
 /// Returns whether the witness can vote: it is configured and reachable, and has neither failed nor been
 /// taken offline by an administrator.
-pub fn witness_usable(estate: &Estate, world: &World) -> bool {
+pub(crate) fn witness_usable(estate: &Estate, world: &World) -> bool {
     estate
         .cluster
         .witness
@@ -112,7 +112,7 @@ pub fn holds_witness(estate: &Estate, world: &World, members: NodeSet) -> bool {
 }
 
 /// Returns the configured quorum votes, regardless of which nodes are up (`wsfc:W-Q-04`).
-pub fn static_votes(estate: &Estate) -> Votes {
+pub(crate) fn static_votes(estate: &Estate) -> Votes {
     let cluster = &estate.cluster;
     let nodes = if cluster.disk_only { NodeSet::EMPTY } else { cluster.weighted_nodes() };
     Votes { nodes, witness: cluster.witness.is_some() }
@@ -287,6 +287,11 @@ impl WitnessState {
 }
 
 /// Decides whether `members` of a partition have quorum, given the current state of the witness.
-pub fn decide_quorum(estate: &Estate, world: &World, partition: Partition, members: NodeSet) -> VoteResult {
+pub(crate) fn decide_quorum(
+    estate: &Estate,
+    world: &World,
+    partition: Partition,
+    members: NodeSet,
+) -> VoteResult {
     WitnessState::of(estate, world).decide_quorum(partition, members)
 }

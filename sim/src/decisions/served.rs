@@ -15,7 +15,7 @@ use crate::world::{LoadedSsisConfig, World};
 
 /// Whether a store is served at the server name that a client uses.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Serving {
+pub(crate) enum Serving {
     Served,
     /// No computer answers at that name.
     NoServer,
@@ -84,7 +84,7 @@ impl<'a> ServedStores<'a> {
         ServedStores { estate, world, listed: BTreeMap::new() }
     }
 
-    pub fn serving(&mut self, client: ClientId, store: StoreId) -> Serving {
+    pub(crate) fn serving(&mut self, client: ClientId, store: StoreId) -> Serving {
         let (estate, world) = (self.estate, self.world);
         let server = server_for(estate, client, store);
         let Some(node) = server.and_then(|name| node_at(estate, world, name.target)) else {
@@ -209,7 +209,6 @@ pub fn listed_stores(
 }
 
 /// Returns the store that a folder leads to when a scenario starts.
-#[doc(hidden)]
 pub fn initial_store(
     estate: &Estate,
     folder: &FolderStore,
@@ -237,7 +236,7 @@ pub(crate) fn first_client_of_each_name(estate: &Estate) -> Vec<ClientId> {
 }
 
 /// Returns the server name that a client uses for one store.
-pub fn server_for(estate: &Estate, client: ClientId, store: StoreId) -> Option<ConnectName> {
+pub(crate) fn server_for(estate: &Estate, client: ClientId, store: StoreId) -> Option<ConnectName> {
     let client = &estate.clients[client];
     let usual = client.connects_to.clone()?;
     if !estate.intended.is_empty() || usual.target == NameTarget::Nothing {
@@ -264,7 +263,7 @@ pub fn server_for(estate: &Estate, client: ClientId, store: StoreId) -> Option<C
 
 /// Returns the network names by which clients find packages of SSIS outside the cluster. When one of them moves,
 /// another service takes over.
-pub fn names_of_unclustered_ssis(estate: &Estate) -> BTreeSet<ResourceId> {
+pub(crate) fn names_of_unclustered_ssis(estate: &Estate) -> BTreeSet<ResourceId> {
     let mut names = BTreeSet::new();
     if !estate.intended.is_empty() {
         return names;

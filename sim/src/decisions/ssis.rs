@@ -226,7 +226,7 @@ fn missing_registry_information(
 
 /// Returns the information that the estate lacks, if the configuration of a running SSIS service is
 /// [`EffectiveConfig::Unknown`].
-pub fn missing_config_information(
+pub(crate) fn missing_config_information(
     estate: &Estate,
     world: &World,
     resource: ResourceId,
@@ -265,7 +265,7 @@ pub fn is_loaded_config_stale(estate: &Estate, world: &World, resource: Resource
 
 /// Resolves the `ServerName` of an SSIS package folder to a SQL Server instance, as seen from a node. The
 /// result depends on whether the service sees the node's name or a network name.
-pub fn sql_target(
+pub(crate) fn sql_target(
     estate: &Estate,
     folder: &FolderStore,
     by: Option<ResourceId>,

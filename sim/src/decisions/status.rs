@@ -57,7 +57,7 @@ pub(crate) fn has_manual_cluster_service(estate: &Estate, node: NodeId) -> bool 
 }
 
 /// Formats a node's state, and its status unless that is `Normal`.
-pub fn node_text(world: &World, node: NodeId) -> String {
+pub(crate) fn node_text(world: &World, node: NodeId) -> String {
     let state = world.node_state(node).name();
     match world.nodes[node].status {
         NodeStatus::Normal => state.to_owned(),
@@ -66,7 +66,7 @@ pub fn node_text(world: &World, node: NodeId) -> String {
 }
 
 /// Formats a group's state, owner and status flags.
-pub fn group_text(estate: &Estate, world: &World, group: GroupId) -> String {
+pub(crate) fn group_text(estate: &Estate, world: &World, group: GroupId) -> String {
     let owner = &estate.cluster.nodes[world.groups[group].owner].name;
     let state = world.group_state(estate, group).name();
     let bits: Vec<&str> = GroupStatus::of(estate, world, group).into_iter().map(GroupStatus::name).collect();

@@ -39,7 +39,7 @@ fn transition_rule(from: ResourceState, to: ResourceState) -> Option<ResourceTra
 }
 
 /// Returns whether Windows allows a resource to change from one state to another for the given reason.
-pub fn is_legal_transition(from: ResourceState, to: ResourceState, reason: Reason) -> bool {
+pub(crate) fn is_legal_transition(from: ResourceState, to: ResourceState, reason: Reason) -> bool {
     transition_rule(from, to).is_some_and(|rule| {
         rule == ResourceTransitionRule::LegalForAnyReason || is_dependency_or_node_loss(reason)
     })

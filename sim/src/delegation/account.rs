@@ -14,20 +14,20 @@ impl UserAccountControl {
     /// The account is disabled.
     pub const ACCOUNTDISABLE: Self = Self(0x0000_0002);
     /// The account is an ordinary user account.
-    pub const NORMAL_ACCOUNT: Self = Self(0x0000_0200);
+    pub(crate) const NORMAL_ACCOUNT: Self = Self(0x0000_0200);
     /// The account belongs to a member computer or to a cluster network name.
-    pub const WORKSTATION_TRUST_ACCOUNT: Self = Self(0x0000_1000);
+    pub(crate) const WORKSTATION_TRUST_ACCOUNT: Self = Self(0x0000_1000);
     /// The account belongs to a domain controller.
-    pub const SERVER_TRUST_ACCOUNT: Self = Self(0x0000_2000);
+    pub(crate) const SERVER_TRUST_ACCOUNT: Self = Self(0x0000_2000);
     /// The account's password does not expire. This does not affect delegation.
-    pub const DONT_EXPIRE_PASSWORD: Self = Self(0x0001_0000);
+    pub(crate) const DONT_EXPIRE_PASSWORD: Self = Self(0x0001_0000);
     /// The account is trusted for unconstrained delegation, so its service tickets have the flag
     /// ok-as-delegate (`delegation:D-04`).
     pub const TRUSTED_FOR_DELEGATION: Self = Self(0x0008_0000);
     /// "Account is sensitive and cannot be delegated" (`delegation:D-05`, `D-15`).
     pub const NOT_DELEGATED: Self = Self(0x0010_0000);
     /// Kerberos pre-authentication is not required. This does not affect delegation.
-    pub const DONT_REQUIRE_PREAUTH: Self = Self(0x0040_0000);
+    pub(crate) const DONT_REQUIRE_PREAUTH: Self = Self(0x0040_0000);
     /// The account may use protocol transition: it can delegate for users who did not log on with Kerberos
     /// (`delegation:D-15`, `D-25`).
     pub const TRUSTED_TO_AUTH_FOR_DELEGATION: Self = Self(0x0100_0000);
@@ -68,7 +68,7 @@ impl UserAccountControl {
 
     /// Returns a copy with the bits of `flag` cleared.
     #[must_use]
-    pub fn without(self, flag: Self) -> Self {
+    pub(crate) fn without(self, flag: Self) -> Self {
         Self(self.0 & !flag.0)
     }
 }
@@ -90,7 +90,7 @@ pub enum AccountKind {
 impl AccountKind {
     /// Whether the account's object class is or derives from `computer`. Only then does its `HOST/` SPN cover
     /// other service classes (`delegation:D-34`).
-    pub fn is_computer(self) -> bool {
+    pub(crate) fn is_computer(self) -> bool {
         self != AccountKind::User
     }
 }
@@ -129,7 +129,6 @@ pub struct Account {
     /// (`chains:T-17`).
     pub allowed_to_authenticate: Option<Vec<String>>,
     /// The states that stop a logon, other than the flag ACCOUNTDISABLE.
-    #[doc(hidden)]
     pub states: Vec<AccountState>,
 }
 
@@ -168,13 +167,13 @@ impl Account {
     }
 
     /// Whether Active Directory holds a Kerberos key of this encryption type for the account.
-    pub fn has_key_for_cipher(&self, cipher: Cipher) -> bool {
+    pub(crate) fn has_key_for_cipher(&self, cipher: Cipher) -> bool {
         cipher == Cipher::Rc4 || self.has_aes_keys
     }
 
     /// Whether service tickets can be issued for the account. That needs an SPN (`delegation:D-13`), except
     /// for computer accounts on Samba.
-    pub fn is_service(&self, mode: KdcMode) -> bool {
+    pub(crate) fn is_service(&self, mode: KdcMode) -> bool {
         !self.spns.is_empty() || (mode.is_samba() && self.kind.is_computer())
     }
 
@@ -190,7 +189,6 @@ impl Account {
     }
 
     /// Iterates over the states that keep the account from logging on.
-    #[doc(hidden)]
     pub fn blocking_states(&self) -> impl Iterator<Item = AccountState> {
         self.is_disabled().then_some(AccountState::Disabled).into_iter().chain(self.states.iter().copied())
     }
@@ -206,12 +204,12 @@ impl Account {
     }
 
     /// Whether the account may use Kerberos protocol transition.
-    pub fn is_trusted_to_auth(&self) -> bool {
+    pub(crate) fn is_trusted_to_auth(&self) -> bool {
         self.flags.has(UserAccountControl::TRUSTED_TO_AUTH_FOR_DELEGATION)
     }
 
     /// Whether a trustee in a security descriptor names this account or one of its groups.
-    pub fn matches_trustee(&self, trustee: &str) -> bool {
+    pub(crate) fn matches_trustee(&self, trustee: &str) -> bool {
         self.name.eq_ignore_ascii_case(trustee)
             || self.groups.iter().any(|group| group.eq_ignore_ascii_case(trustee))
             || (self.protected && trustee.eq_ignore_ascii_case(&in_domain_of(&self.name, "Protected Users")))

@@ -5,7 +5,7 @@ use super::ticket::Ticket;
 
 /// The result of presenting a ticket to a service.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum ApReply {
+pub(crate) enum ApReply {
     /// The key of this account decrypts the ticket.
     OpenedWith(String),
     /// No key of the service decrypts the ticket, because the SPN is on another account (`delegation:D-32`).
@@ -14,7 +14,7 @@ pub enum ApReply {
 
 /// Presents a ticket to a service that holds the keys of the accounts in `keys`. A cluster node holds its own
 /// key and those of the network names that are online on it (`delegation:D-36`).
-pub fn ap_exchange(ticket: &Ticket, keys: &[String]) -> ApReply {
+pub(crate) fn ap_exchange(ticket: &Ticket, keys: &[String]) -> ApReply {
     match keys.iter().find(|key| ticket.is_issued_for(key)) {
         Some(key) => ApReply::OpenedWith(key.clone()),
         None => ApReply::Refused(Refusal::kerberos(

@@ -8,7 +8,7 @@ use super::ticket::{Ticket, TicketFlags, TicketTarget};
 
 /// Whether a ticket-granting ticket (TGT) is forwardable and, if not, why.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum TgtForwardability {
+pub(crate) enum TgtForwardability {
     /// The TGT is forwardable.
     Yes,
     /// The client did not request a forwardable TGT.
@@ -21,7 +21,7 @@ pub enum TgtForwardability {
 
 impl TgtForwardability {
     /// Returns the ids of the rules that decide whether the TGT is forwardable.
-    pub fn rules(self) -> &'static [&'static str] {
+    pub(crate) fn rules(self) -> &'static [&'static str] {
         match self {
             TgtForwardability::Yes | TgtForwardability::NotAsked => &["delegation:D-05"],
             TgtForwardability::Sensitive => &["delegation:D-05", "delegation:D-60"],
@@ -32,7 +32,7 @@ impl TgtForwardability {
 
 /// Decides whether a TGT is forwardable (`delegation:D-05`). The domain is assumed to be at functional level
 /// 2012 R2 or later, which Windows needs to enforce Protected Users. Samba always enforces it.
-pub fn forwardable(client: &Account, asks: bool) -> TgtForwardability {
+pub(crate) fn forwardable(client: &Account, asks: bool) -> TgtForwardability {
     match (asks, client.is_sensitive(), client.protected) {
         (false, ..) => TgtForwardability::NotAsked,
         (true, true, _) => TgtForwardability::Sensitive,
@@ -43,7 +43,7 @@ pub fn forwardable(client: &Account, asks: bool) -> TgtForwardability {
 
 impl Kdc<'_> {
     /// Answers a client's request for a ticket-granting ticket (TGT).
-    pub fn as_exchange(self, client: &str, asks_forwardable: bool) -> Reply {
+    pub(crate) fn as_exchange(self, client: &str, asks_forwardable: bool) -> Reply {
         let Some(account) = self.directory.account(client) else {
             let why = "no account has this name";
             return Refusal::kerberos(KrbError::KDC_ERR_C_PRINCIPAL_UNKNOWN, why, &["delegation:D-14"])

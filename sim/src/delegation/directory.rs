@@ -30,7 +30,7 @@ pub enum SpnOwner<'a> {
 
 impl<'a> SpnOwner<'a> {
     /// Returns the account that owns the SPN, if exactly one does.
-    pub fn account(self) -> Option<&'a Account> {
+    pub(crate) fn account(self) -> Option<&'a Account> {
         match self {
             SpnOwner::One(account) | SpnOwner::ByHost(account) => Some(account),
             SpnOwner::Nobody | SpnOwner::Several => None,
@@ -56,7 +56,7 @@ impl Directory {
     }
 
     /// Returns a directory with only the named accounts and the owners of the given SPNs.
-    pub fn with_only_accounts(&self, accounts: &[&str], spns: &[&str]) -> Directory {
+    pub(crate) fn with_only_accounts(&self, accounts: &[&str], spns: &[&str]) -> Directory {
         let mut wanted: Vec<String> = spns.iter().map(|spn| (*spn).to_owned()).collect();
         wanted.extend(spns.iter().filter_map(|spn| spn::covering_host_spn(spn)));
         let owns = |account: &Account, wanted: &str| {

@@ -39,15 +39,9 @@ impl EncTypes {
         self.0 & cipher as u32 != 0
     }
 
-    /// Returns the encryption types that are in either set.
-    #[must_use]
-    pub fn union(self, other: Self) -> Self {
-        Self(self.0 | other.0)
-    }
-
     /// Whether the bit mask includes any encryption type for tickets. Windows treats other values, such as 0,
     /// as not set.
-    pub fn has_ticket_cipher(self) -> bool {
+    pub(crate) fn has_ticket_cipher(self) -> bool {
         self.0 & Self::TICKET_CIPHER_BITS != 0
     }
 }

@@ -82,7 +82,7 @@ impl TgtWithheldReason {
 
 impl Kdc<'_> {
     /// Answers a client's request for a copy of its TGT to forward to a service.
-    pub fn forwarded_tgt(self, tgt: &Ticket) -> Reply {
+    pub(crate) fn forwarded_tgt(self, tgt: &Ticket) -> Reply {
         if !tgt.flags.forwardable {
             let why = "the user's TGT is not forwardable";
             let rules = &["delegation:D-05", "delegation:D-06"];

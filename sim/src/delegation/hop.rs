@@ -110,7 +110,7 @@ impl MiddleService {
 
     /// Creates a service that runs as a node's computer account. It also holds the keys of the network names
     /// that are online on the node (`delegation:D-36`, `D-37`).
-    pub fn on_node(node: &str, network_names: &[&str], spn: impl Into<String>) -> Self {
+    pub(crate) fn on_node(node: &str, network_names: &[&str], spn: impl Into<String>) -> Self {
         let mut front = MiddleService::new(node, spn);
         front.keys.extend(network_names.iter().map(|name| (*name).to_owned()));
         front
@@ -150,7 +150,7 @@ impl TargetService {
     }
 
     /// Creates a remote file server that runs as `account` and is addressed by `spn`.
-    pub fn file_server(account: impl Into<String>, spn: impl Into<String>) -> Self {
+    pub(crate) fn file_server(account: impl Into<String>, spn: impl Into<String>) -> Self {
         TargetService { is_sql_server: false, ..TargetService::sql_server(account, spn) }
     }
 }
@@ -181,11 +181,6 @@ impl Mechanism {
             Mechanism::S4u2SelfS4u2Proxy => "s4u2self+s4u2proxy",
             Mechanism::S4u2Self => "s4u2self",
         }
-    }
-
-    /// Looks up a delegation mechanism by its name in files.
-    pub fn named(name: &str) -> Option<Mechanism> {
-        Mechanism::ALL.into_iter().find(|mechanism| mechanism.name() == name)
     }
 }
 
@@ -225,7 +220,7 @@ impl Hop {
 
     /// Creates a single hop, in which the client connects directly to the target service `back` with the
     /// user's own credentials.
-    pub fn single(client: ClientSettings, back: TargetService) -> Self {
+    pub(crate) fn single(client: ClientSettings, back: TargetService) -> Self {
         let front = MiddleService::new(back.account.as_str(), back.spn.as_str());
         Hop::new(client, front, back)
     }

@@ -24,7 +24,7 @@ pub struct Kdc<'a> {
 
 /// The KDC's reply to a ticket request.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Reply {
+pub(crate) enum Reply {
     /// The KDC issued a ticket.
     Ticket {
         /// The issued ticket.
@@ -85,7 +85,7 @@ impl<'a> Kdc<'a> {
 
     /// Whether tickets *to* a service account may be forwardable. Samba withholds the flag if that account is
     /// sensitive. [MS-SFU] mentions only the client, and Windows' behavior is unknown (`delegation:D-65`).
-    pub fn allows_forwardable_tickets_to(self, service: &Account) -> bool {
+    pub(crate) fn allows_forwardable_tickets_to(self, service: &Account) -> bool {
         !(self.mode.is_samba() && service.is_sensitive())
     }
 }

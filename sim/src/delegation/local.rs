@@ -8,7 +8,7 @@ use super::refusal::{ErrorCode, Refusal};
 
 /// The result of a connection within one computer.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum LocalConnectionResult {
+pub(crate) enum LocalConnectionResult {
     /// The connection succeeds without delegation, because a logon token is valid on its own computer. The
     /// field holds the ids of the documented delegation rules that say so.
     NoSecondHop(&'static [&'static str]),
@@ -19,7 +19,7 @@ pub enum LocalConnectionResult {
 }
 
 /// Decides the result of a connection to the service `back` on the same computer.
-pub fn check_local_connection(
+pub(crate) fn check_local_connection(
     directory: &Directory,
     mode: KdcMode,
     back: &TargetService,

@@ -11,8 +11,8 @@
 pub mod account;
 #[doc(hidden)]
 pub mod account_state;
-pub mod ap_exchange;
-pub mod as_exchange;
+pub(crate) mod ap_exchange;
+pub(crate) mod as_exchange;
 pub(crate) mod change;
 pub mod directory;
 pub mod encryption;
@@ -20,7 +20,7 @@ pub(crate) mod exchanges;
 pub mod forwarded_tgt;
 pub mod hop;
 pub mod kdc;
-pub mod local;
+pub(crate) mod local;
 pub mod message;
 pub mod mode;
 pub mod ntlm;
@@ -34,6 +34,6 @@ pub mod s4u2proxy;
 pub mod s4u2self;
 pub mod spn;
 pub mod step;
-pub mod tgs_exchange;
+pub(crate) mod tgs_exchange;
 pub mod ticket;
 pub mod trust;

@@ -12,7 +12,7 @@ pub const ANONYMOUS_LOGON: &str = "NT AUTHORITY\\ANONYMOUS LOGON";
 
 /// The result of an NTLM logon.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum NtlmReply {
+pub(crate) enum NtlmReply {
     /// The NTLM logon succeeds.
     Accepted,
     /// The NTLM logon is refused.
@@ -21,7 +21,7 @@ pub enum NtlmReply {
 
 /// Decides a user's NTLM logon. Accounts that cannot log on and members of Protected Users are refused
 /// (`delegation:D-60`, `D-64`).
-pub fn authenticate(directory: &Directory, user: &str) -> NtlmReply {
+pub(crate) fn authenticate(directory: &Directory, user: &str) -> NtlmReply {
     let account = directory.account(user);
     if let Some(state) = account.and_then(|account| account.blocking_states().next()) {
         return NtlmReply::Refused(Refusal::of_unknown_code(state.reason(), state.rules()));
@@ -39,7 +39,7 @@ pub fn authenticate(directory: &Directory, user: &str) -> NtlmReply {
 
 impl Kdc<'_> {
     /// Decides an NTLM logon from another computer, by the domain's policy and the user's account.
-    pub fn check_ntlm_logon(self, user: &str) -> NtlmReply {
+    pub(crate) fn check_ntlm_logon(self, user: &str) -> NtlmReply {
         match self.policy.ntlm {
             NtlmPolicy::Blocked => NtlmReply::Refused(ntlm_blocked_refusal()),
             NtlmPolicy::Allowed => authenticate(self.directory, user),
@@ -48,12 +48,12 @@ impl Kdc<'_> {
 }
 
 /// Returns the refusal of an NTLM logon in a domain that blocks NTLM.
-pub fn ntlm_blocked_refusal() -> Refusal {
+pub(crate) fn ntlm_blocked_refusal() -> Refusal {
     Refusal::of_unknown_code("the connection needs NTLM, which the domain blocks", &["chains:C-90"])
 }
 
 /// Returns the error with which SQL Server or a file server refuses an anonymous logon (`delegation:D-41`).
-pub fn anonymous_refused(is_sql_server: bool) -> Refusal {
+pub(crate) fn anonymous_refused(is_sql_server: bool) -> Refusal {
     let error = match is_sql_server {
         true => ErrorCode::Sql(18456),
         false => ErrorCode::Hresult(0x8007_0005, "E_ACCESSDENIED"),
@@ -80,7 +80,7 @@ pub enum Impersonation {
 
 /// Decides whether the service acts as its client (`delegation:D-50` to `D-53`). Over a network, the level
 /// anonymous is raised to identify.
-pub fn impersonation(client: &ClientSettings, front: &MiddleService) -> Impersonation {
+pub(crate) fn impersonation(client: &ClientSettings, front: &MiddleService) -> Impersonation {
     match (front.impersonates, client.level) {
         (false, _) => Impersonation::AsItself,
         (true, ImpersonationLevel::Anonymous | ImpersonationLevel::Identify) => Impersonation::LevelTooLow,

@@ -24,7 +24,7 @@ pub fn simulate_hop(directory: &Directory, mode: KdcMode, hop: &Hop) -> HopTrace
 }
 
 /// Simulates a connection that stays on the user's own machine.
-pub fn simulate_local_connection(directory: &Directory, mode: KdcMode, hop: &Hop) -> HopTrace {
+pub(crate) fn simulate_local_connection(directory: &Directory, mode: KdcMode, hop: &Hop) -> HopTrace {
     let mut progress = HopInProgress::new(directory, mode, hop);
     let user = &hop.client.user;
     let result = progress.try_local_connection(user);
@@ -36,7 +36,7 @@ pub fn simulate_local_connection(directory: &Directory, mode: KdcMode, hop: &Hop
 }
 
 /// Simulates only the client's logon to the first service of `hop`, with the user's own credentials.
-pub fn simulate_single_hop(directory: &Directory, mode: KdcMode, hop: &Hop) -> HopTrace {
+pub(crate) fn simulate_single_hop(directory: &Directory, mode: KdcMode, hop: &Hop) -> HopTrace {
     let mut progress = HopInProgress::new(directory, mode, hop);
     let result = progress.simulate_first_hop();
     progress.finish(result.map(|_| IdentityAtTarget::As(hop.client.user.clone())))

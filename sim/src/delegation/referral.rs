@@ -27,7 +27,7 @@ pub enum TrustDoubt {
 
 impl TrustDoubt {
     /// Returns the ids of the rules that leave the result open.
-    pub fn rules(self) -> &'static [&'static str] {
+    pub(crate) fn rules(self) -> &'static [&'static str] {
         match self {
             TrustDoubt::ExternalTrust => &["chains:T-16"],
             TrustDoubt::ShortHostName => &["chains:T-18"],

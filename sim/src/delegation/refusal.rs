@@ -23,7 +23,7 @@ pub enum KrbError {
 impl KrbError {
     /// The Kerberos errors that concern delegation. [`KrbError::all`] adds those about encryption types and
     /// the states of accounts.
-    pub const ALL: [KrbError; 8] = [
+    pub(crate) const ALL: [KrbError; 8] = [
         KrbError::KDC_ERR_C_PRINCIPAL_UNKNOWN,
         KrbError::KDC_ERR_S_PRINCIPAL_UNKNOWN,
         KrbError::KDC_ERR_POLICY,

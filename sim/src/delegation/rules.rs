@@ -123,7 +123,7 @@ pub const RULES: [DelegationRule; 56] = [
 /// The delegation rules about Kerberos encryption types, Windows security updates, and read access to user
 /// accounts.
 #[rustfmt::skip]
-pub const ACTIVE_DIRECTORY_RULES: &[DelegationRule] = &[
+pub(crate) const ACTIVE_DIRECTORY_RULES: &[DelegationRule] = &[
     new_delegation_rule("chains:C-72", Documented, Decides, "S4U2Self needs read access to the user's tokenGroupsGlobalAndUniversal"),
     new_delegation_rule("chains:C-80", Documented, Decides, "msDS-SupportedEncryptionTypes of the account that owns the SPN limits the encryption type of its tickets"),
     new_delegation_rule("chains:C-81", Documented, Decides, "the KDC uses the account's encryption types, else DefaultDomainSupportedEncTypes, else RC4 before April 2026 and AES since; its policy then removes types, and replaces a default of which nothing is left"),

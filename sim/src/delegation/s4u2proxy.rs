@@ -10,7 +10,7 @@ use super::ticket::{Ticket, TicketFlags, TicketTarget};
 
 /// Whether Active Directory allows one service to delegate to another and, if not, why.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum DelegationPermission {
+pub(crate) enum DelegationPermission {
     /// The target's SPN is in the service's `msDS-AllowedToDelegateTo` (`delegation:D-20`).
     Listed,
     /// The target's account accepts resource-based delegation from the service (`delegation:D-22`).
@@ -27,7 +27,7 @@ pub enum DelegationPermission {
 
 /// Decides whether Active Directory allows the middle service's account `front` to delegate to the SPN
 /// `asked` (`delegation:D-20`, `D-22`, `D-27`).
-pub fn delegation_permission(
+pub(crate) fn delegation_permission(
     mode: KdcMode,
     front: &Account,
     target: &Account,
@@ -64,7 +64,7 @@ pub struct S4u2Proxy<'a> {
 
 impl<'a> Kdc<'a> {
     /// Answers a service's S4U2Proxy request for a ticket in a user's name.
-    pub fn s4u2proxy(self, request: S4u2Proxy<'_>) -> Reply {
+    pub(crate) fn s4u2proxy(self, request: S4u2Proxy<'_>) -> Reply {
         match self.check_s4u2proxy_request(request) {
             Ok((target, policy)) => self.issue_proxy_ticket(request, target, policy),
             Err(refusal) => refusal.into(),

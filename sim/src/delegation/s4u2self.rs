@@ -18,7 +18,7 @@ pub(crate) fn may_read_groups(service: &Account, user: &Account) -> bool {
 
 /// Whether an S4U2Self ticket is forwardable, and why (`delegation:D-15`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum S4u2SelfForwardability {
+pub(crate) enum S4u2SelfForwardability {
     /// The ticket is forwardable, because the service may use protocol transition.
     Trusted,
     /// The service has neither protocol transition nor `msDS-AllowedToDelegateTo`. Windows then issues a
@@ -39,12 +39,12 @@ pub enum S4u2SelfForwardability {
 
 impl S4u2SelfForwardability {
     /// Whether the ticket gets the forwardable flag.
-    pub fn is_forwardable(self) -> bool {
+    pub(crate) fn is_forwardable(self) -> bool {
         matches!(self, S4u2SelfForwardability::Trusted | S4u2SelfForwardability::NoList)
     }
 
     /// Returns the ids of the rules that decide whether the S4U2Self ticket is forwardable.
-    pub fn rules(self) -> &'static [&'static str] {
+    pub(crate) fn rules(self) -> &'static [&'static str] {
         match self {
             S4u2SelfForwardability::Trusted | S4u2SelfForwardability::KerberosOnly => {
                 &["delegation:D-15", "delegation:D-25"]
@@ -58,7 +58,7 @@ impl S4u2SelfForwardability {
 }
 
 /// Decides whether an S4U2Self ticket is forwardable (`delegation:D-15`, `D-16`).
-pub fn forwardable(mode: KdcMode, service: &Account, user: &Account) -> S4u2SelfForwardability {
+pub(crate) fn forwardable(mode: KdcMode, service: &Account, user: &Account) -> S4u2SelfForwardability {
     if user.is_sensitive() {
         return S4u2SelfForwardability::Sensitive;
     }
@@ -76,7 +76,7 @@ pub fn forwardable(mode: KdcMode, service: &Account, user: &Account) -> S4u2Self
 impl<'a> Kdc<'a> {
     /// Answers an S4U2Self request: the service with the TGT `own` asks for a ticket to `spn` in the name of
     /// `user`.
-    pub fn s4u2self(self, own: &Ticket, spn: &str, user: &str) -> Reply {
+    pub(crate) fn s4u2self(self, own: &Ticket, spn: &str, user: &str) -> Reply {
         let (service, account) = match self.check_s4u2self_request(own, spn, user) {
             Ok(found) => found,
             Err(refusal) => return refusal.into(),

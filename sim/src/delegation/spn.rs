@@ -107,18 +107,18 @@ pub fn covering_host_spn(spn: &str) -> Option<String> {
 }
 
 /// The SPN that a DCOM client requests for a typed server name (`delegation:D-38`).
-pub fn dcom_spn(typed: &str) -> String {
+pub(crate) fn dcom_spn(typed: &str) -> String {
     format!("RPCSS/{typed}")
 }
 
 /// The SPN that a client of a file share requests.
-pub fn file_server_spn(host: &str) -> String {
+pub(crate) fn file_server_spn(host: &str) -> String {
     format!("cifs/{host}")
 }
 
 /// The way in which a client addresses an instance of SQL Server.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum SqlEndpoint<'a> {
+pub(crate) enum SqlEndpoint<'a> {
     /// The client connects to this TCP port.
     Tcp(u16),
     /// The client connects to the default instance without TCP.
@@ -129,7 +129,7 @@ pub enum SqlEndpoint<'a> {
 
 /// Returns the SPN that a SQL Server client requests (`delegation:D-35`). For a failover cluster instance,
 /// `fqdn` is its network name, never a node's name.
-pub fn sql_server_spn(fqdn: &str, endpoint: SqlEndpoint<'_>) -> String {
+pub(crate) fn sql_server_spn(fqdn: &str, endpoint: SqlEndpoint<'_>) -> String {
     match endpoint {
         SqlEndpoint::Tcp(port) => format!("MSSQLSvc/{fqdn}:{port}"),
         SqlEndpoint::DefaultInstance => format!("MSSQLSvc/{fqdn}"),

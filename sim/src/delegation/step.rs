@@ -80,11 +80,6 @@ impl StepKind {
         }
     }
 
-    /// Looks up a kind of protocol exchange by its name in files.
-    pub fn named(name: &str) -> Option<StepKind> {
-        StepKind::ALL.into_iter().find(|kind| kind.name() == name)
-    }
-
     /// Returns the protocol's term for the exchange, such as `AS-REQ`.
     pub fn exchange(self) -> &'static str {
         match self {

@@ -7,7 +7,7 @@ use super::ticket::{Ticket, TicketFlags, TicketTarget};
 impl Kdc<'_> {
     /// Answers a client's request for a ticket to `spn`. Client libraries set the option `asks_forwardable`
     /// exactly when the TGT is forwardable.
-    pub fn tgs_exchange(self, tgt: &Ticket, spn: &str, asks_forwardable: bool) -> Reply {
+    pub(crate) fn tgs_exchange(self, tgt: &Ticket, spn: &str, asks_forwardable: bool) -> Reply {
         let service = match self.service_for(&tgt.client, spn) {
             Ok(service) => service,
             Err(refusal) => return refusal.into(),

@@ -49,7 +49,7 @@ pub struct Ticket {
 
 impl Ticket {
     /// Whether the ticket is encrypted with the key of this account.
-    pub fn is_issued_for(&self, account: &str) -> bool {
+    pub(crate) fn is_issued_for(&self, account: &str) -> bool {
         matches!(&self.target, TicketTarget::Account(owner) if owner.eq_ignore_ascii_case(account))
     }
 }

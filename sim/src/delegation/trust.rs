@@ -253,7 +253,7 @@ impl Trusts {
 
     /// Returns the name of the account `name` of a domain, which is given by its prefix or its DNS name. An
     /// unknown domain is taken for the estate's own.
-    pub fn account_in(&self, domain: &str, name: &str) -> String {
+    pub(crate) fn account_in(&self, domain: &str, name: &str) -> String {
         self.qualify(self.position_of_name(domain).unwrap_or(0), name)
     }
 
@@ -268,7 +268,7 @@ impl Trusts {
     }
 
     /// Returns the direction from the domain of the account `user` to that of the account `server`.
-    pub fn direction(&self, user: &str, server: &str) -> TrustDirection {
+    pub(crate) fn direction(&self, user: &str, server: &str) -> TrustDirection {
         let [trusted, trusting] =
             [user, server].map(|account| self.domain_of_account(account).unwrap_or_default().to_owned());
         TrustDirection { trusted, trusting }

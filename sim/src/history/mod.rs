@@ -5,4 +5,4 @@ pub(crate) mod membership;
 pub(crate) mod overlaps;
 pub mod record;
 pub mod record_text;
-pub mod windows_events;
+pub(crate) mod windows_events;

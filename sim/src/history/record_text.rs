@@ -108,7 +108,7 @@ fn time_of_day_text(time: Millis) -> String {
 }
 
 /// Returns the verb that describes a group's move with the given cause, such as "failed over".
-pub fn cause_text(cause: MoveCause) -> &'static str {
+pub(crate) fn cause_text(cause: MoveCause) -> &'static str {
     match cause {
         MoveCause::NodeDown | MoveCause::ResourceFailure | MoveCause::WitnessFailure => "failed over",
         MoveCause::Operator | MoveCause::Drain => "moved",

@@ -31,15 +31,15 @@ mod upgrades;
 pub use aftermath::RunConsequences;
 pub use coordinators::{LostCoordinator, lost_coordinators};
 pub use overload::{Overload, overloads, overloads_during};
-pub use packages::lost_access;
+pub(crate) use packages::lost_access;
 pub(crate) use packages::nodes_with_unknown_stores;
 pub use risk::Risk;
+pub(crate) use roles::downtime_per_role;
 pub use roles::{
-    RoleImpact, RoleOutage, downtime_beside_lasting_outages, downtime_per_role, is_needed_by_clients,
-    role_outages, services, wrong_configurations,
+    RoleImpact, RoleOutage, downtime_beside_lasting_outages, is_needed_by_clients, role_outages, services,
+    wrong_configurations,
 };
-#[doc(hidden)]
 pub use side_effects::side_effects_in;
-pub use side_effects::{Gap, GroupSideEffect, SideEffect, side_effects};
+pub use side_effects::{Gap, GroupSideEffect, SideEffect};
 pub(crate) use upgrades::upgraded_databases;
 pub use upgrades::{UpgradedDatabases, release_of_databases};

@@ -14,7 +14,7 @@ type State<'a> = (&'a Estate, &'a World);
 
 /// Returns the refused requests for the package stores that SSIS served in the state `before` and does not in
 /// `after`, and those of the clients that could list a store and no longer can.
-pub fn lost_access(before: (&Estate, &World), after: (&Estate, &World)) -> Vec<Answer> {
+pub(crate) fn lost_access(before: (&Estate, &World), after: (&Estate, &World)) -> Vec<Answer> {
     let mut lost = new_refusals(before, after);
     for (client, serving) in serving_afterwards(before, after) {
         let Serving::Unserved(unserved) = serving else { continue };

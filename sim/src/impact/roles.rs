@@ -66,7 +66,7 @@ pub fn services(estate: &Estate, role: GroupId) -> Vec<ResourceId> {
 
 /// Returns the downtime of each role that a run interrupts: roles that stay offline first, then the longest
 /// downtime.
-pub fn downtime_per_role(estate: &Estate, run: &Run) -> Vec<RoleImpact> {
+pub(crate) fn downtime_per_role(estate: &Estate, run: &Run) -> Vec<RoleImpact> {
     let mut all: Vec<RoleImpact> = outages_by_role(estate, run)
         .into_iter()
         .map(|(role, outages)| role_impact(estate, role, outages, redo_time(estate, run, role)))
@@ -77,7 +77,6 @@ pub fn downtime_per_role(estate: &Estate, run: &Run) -> Vec<RoleImpact> {
 
 /// Returns the downtime of the services that come back, in the roles of which another resource stays offline.
 /// [`downtime_per_role`] has only that other resource.
-#[doc(hidden)]
 pub fn downtime_beside_lasting_outages(estate: &Estate, run: &Run) -> Vec<RoleImpact> {
     let of_role = |(role, mut outages): (GroupId, Vec<Outage>)| {
         let lasting: Vec<ResourceId> =

@@ -33,14 +33,12 @@ pub struct Gap {
 impl Gap {
     /// Returns the job of change data capture that the replica lacks. Such a job cannot be copied: SQL Server
     /// must create it, and does so only on the primary.
-    #[doc(hidden)]
     pub fn cdc_job(&self) -> Option<CdcJob<'_>> {
         let must_be_created = self.kind == ServerObjectKind::Job && self.difference != Difference::Disabled;
         CdcJob::named(&self.name).filter(|_| must_be_created)
     }
 
     /// Returns those of `gaps` that `known` does not have on the same replica.
-    #[doc(hidden)]
     pub fn not_among(gaps: &[Gap], known: &[Gap]) -> Vec<Gap> {
         let known: BTreeSet<_> = known.iter().map(Gap::identity).collect();
         gaps.iter().filter(|gap| !known.contains(&gap.identity())).cloned().collect()
@@ -169,11 +167,6 @@ impl GroupSideEffect {
     pub(crate) fn is_like(&self, other: &GroupSideEffect) -> bool {
         self.availability_group == other.availability_group && self.effect.is_like(&other.effect)
     }
-}
-
-/// Lists what is worse in the second state than in the first, for each group that is online in the second.
-pub fn side_effects(before: (&Estate, &World), after: (&Estate, &World)) -> Vec<GroupSideEffect> {
-    side_effects_in(&ChangedRoles::All, before, after)
 }
 
 /// Lists the side effects on the groups in some roles.

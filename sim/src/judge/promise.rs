@@ -88,7 +88,7 @@ pub(crate) fn find_violation(
 
 /// Whether a promise depends on an SSIS configuration that the estate doesn't include. A simulation can show
 /// that such a promise is broken, but never that it is kept.
-pub fn depends_on_unknown_config(estate: &Estate, world: &World, promise: &Promise) -> bool {
+pub(crate) fn depends_on_unknown_config(estate: &Estate, world: &World, promise: &Promise) -> bool {
     let has_gap = |resource| ssis::missing_information_on_any_owner(estate, world, resource).is_some();
     promise.conditions.iter().any(|condition| match condition {
         Condition::Can { client, request } => {
@@ -104,7 +104,7 @@ pub fn depends_on_unknown_config(estate: &Estate, world: &World, promise: &Promi
 }
 
 /// Describes the conditions of a promise that do not hold in this simulation state.
-pub fn describe_violation(estate: &Estate, world: &World, promise: &Promise) -> String {
+pub(crate) fn describe_violation(estate: &Estate, world: &World, promise: &Promise) -> String {
     let unmet = promise.conditions.iter().filter(|condition| !is_condition_met(estate, world, condition));
     let descriptions = unmet.map(|condition| match condition {
         Condition::Can { client, request } => {
@@ -155,7 +155,7 @@ impl ScriptFaults {
     }
 
     /// Whether a promise applies after this number and kind of faults.
-    pub fn are_covered_by_promise(self, promise: &Promise) -> bool {
+    pub(crate) fn are_covered_by_promise(self, promise: &Promise) -> bool {
         match self.has_site_loss {
             true => promise.after.is_site_loss && self.count == 1,
             false => promise.after.covers(self.count, self.only_losses),

@@ -9,17 +9,17 @@ pub struct AssumptionSet(u64);
 
 impl AssumptionSet {
     /// Adds an assumption to the set.
-    pub fn insert(&mut self, assumption: Assumption) {
+    pub(crate) fn insert(&mut self, assumption: Assumption) {
         self.0 |= 1 << assumption as u32;
     }
 
     /// Adds all assumptions of another set.
-    pub fn extend(&mut self, others: AssumptionSet) {
+    pub(crate) fn extend(&mut self, others: AssumptionSet) {
         self.0 |= others.0;
     }
 
     /// Returns whether an assumption is in the set.
-    pub fn contains(self, assumption: Assumption) -> bool {
+    pub(crate) fn contains(self, assumption: Assumption) -> bool {
         self.0 >> assumption as u32 & 1 == 1
     }
 

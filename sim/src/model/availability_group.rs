@@ -26,7 +26,6 @@ pub struct AvailabilityGroup {
     /// The primary replica when a scenario starts.
     pub initial_primary: ReplicaId,
     /// Whether the instance of that primary is stopped, so that the group is not online whatever its stated state.
-    #[doc(hidden)]
     pub is_primary_stopped: bool,
     /// `DB_FAILOVER`: whether a database that goes offline triggers a failover (`ag:AG-17`).
     pub db_failover: bool,
@@ -52,10 +51,8 @@ pub struct AvailabilityGroup {
     /// The databases whose log is read by transactional replication or change data capture.
     pub replicated_databases: Vec<String>,
     /// Its links to other clusters, by the name of the other side.
-    #[doc(hidden)]
     pub links: Vec<super::distributed::Link>,
     /// The sizes and rates of the logs of its databases.
-    #[doc(hidden)]
     pub logs: Arc<super::space::GroupLogs>,
 }
 
@@ -149,14 +146,13 @@ pub struct Replica {
     /// Whether trace flag 1448 lets replication go on without asynchronous secondaries while it is the primary.
     pub has_trace_flag_1448: bool,
     /// What else was measured on its instance.
-    #[doc(hidden)]
     pub health: super::replica_health::ReplicaHealth,
 }
 
 impl Replica {
     /// Returns whether the cluster can log on to the replica's SQL Server instance and bring the availability
     /// group online (`ag:AG-90`).
-    pub fn grants_cluster_permissions(&self, assumptions: &Assumptions) -> bool {
+    pub(crate) fn grants_cluster_permissions(&self, assumptions: &Assumptions) -> bool {
         let by_default = || assumptions.has(assumed::SystemPermissions::Granted);
         self.missing_permissions.as_ref().map_or_else(by_default, Vec::is_empty)
     }
@@ -296,8 +292,7 @@ pub enum DataLoss {
 
 impl DataLoss {
     /// Returns the greater of two losses. A possible loss without an estimate can be of any size.
-    #[doc(hidden)]
-    pub fn worse(self, other: DataLoss) -> DataLoss {
+    pub(crate) fn worse(self, other: DataLoss) -> DataLoss {
         let unmeasured = DataLoss::Possible { estimate: None };
         if self == unmeasured || other == unmeasured { unmeasured } else { self.max(other) }
     }
@@ -403,8 +398,7 @@ impl Estate {
 
     /// Returns whether a node has a newer major version than one that has databases open at the start. A failover to
     /// it upgrades them, which cannot be reversed (`ag:AG-101`).
-    #[doc(hidden)]
-    pub fn would_upgrade_databases(&self, node: NodeId) -> bool {
+    pub(crate) fn would_upgrade_databases(&self, node: NodeId) -> bool {
         self.groups.ids().any(|role| self.newer_nodes(role).contains(node))
     }
 

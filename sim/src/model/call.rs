@@ -32,16 +32,13 @@ pub struct CallGraph {
     /// The lists of accounts that were read only in part, or not at all.
     pub unread_facts: FactSet,
     /// The results of checks on the computers of the calls.
-    #[doc(hidden)]
     pub checks: Vec<super::logon_check::LogonCheck>,
     /// The accounts whose names do not identify them for certain.
-    #[doc(hidden)]
     pub doubtful_names: Vec<(String, NameDoubt)>,
 }
 
 /// The reason why a name may stand for another account than it seems to.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-#[doc(hidden)]
 pub enum NameDoubt {
     /// It is a common name (CN), and the logon name was not read.
     CommonName,

@@ -41,11 +41,9 @@ pub struct Client {
     /// The user's account and authentication settings.
     pub credentials: hop::ClientSettings,
     /// Whether this is the workstation that stands in for the users of an estate with SSIS and no client.
-    #[doc(hidden)]
     pub is_assumed: bool,
     /// Whether the estate names no server for SSIS outside the cluster. Such a user is taken to connect to wherever
     /// the packages are, and `connects_to` is only the first choice.
-    #[doc(hidden)]
     pub has_assumed_server: bool,
 }
 

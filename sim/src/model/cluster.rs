@@ -123,12 +123,12 @@ pub struct Heartbeat {
 impl Heartbeat {
     /// Returns the number of consecutive missed heartbeats that logs a warning: 40 % of the threshold
     /// (`wsfc:W-HB-04`, `observed:O-011`).
-    pub fn missed_beats_until_warning(self) -> u64 {
+    pub(crate) fn missed_beats_until_warning(self) -> u64 {
         (self.threshold * 2).div_ceil(5)
     }
 
     /// Returns the longest time until a crashed node is detected (`wsfc:W-HB-02`).
-    pub fn max_crash_detection_time(self) -> Millis {
+    pub(crate) fn max_crash_detection_time(self) -> Millis {
         self.delay.times(self.threshold)
     }
 }
@@ -256,7 +256,6 @@ pub struct Node {
     /// Whether the node is paused when the scenario starts (`wsfc:W-NODE-06`).
     pub starts_paused: bool,
     /// Whether Windows was waiting for a restart. It changes no run.
-    #[doc(hidden)]
     pub has_restart_pending: bool,
     /// Whether the estate has an export of the node's registry. Without one, the values that a service reads
     /// there are unknown.
@@ -297,7 +296,7 @@ impl Cluster {
     }
 
     /// Returns the heartbeat settings that apply between two nodes (`wsfc:W-HB-03`).
-    pub fn heartbeat_between(&self, a: NodeId, b: NodeId) -> Heartbeat {
+    pub(crate) fn heartbeat_between(&self, a: NodeId, b: NodeId) -> Heartbeat {
         let sites = (&self.nodes[a].site, &self.nodes[b].site);
         match sites {
             (Some(here), Some(there)) if here != there => self.cross_site,
@@ -313,7 +312,7 @@ impl Cluster {
     }
 
     /// Returns the heartbeat routes between two nodes (`wsfc:W-HB-01`).
-    pub fn routes(&self, one: NodeId, other: NodeId) -> Vec<Route> {
+    pub(crate) fn routes(&self, one: NodeId, other: NodeId) -> Vec<Route> {
         let (a, b) = (one.min(other), one.max(other));
         let is_shared = |(_, network): &(NetworkId, &Network)| {
             network.role != NetworkRole::None && network.nodes.contains(a) && network.nodes.contains(b)
@@ -324,7 +323,7 @@ impl Cluster {
     }
 
     /// Returns the networks that a node has an adapter in and that carry heartbeats.
-    pub fn networks_of(&self, node: NodeId) -> impl Iterator<Item = NetworkId> {
+    pub(crate) fn networks_of(&self, node: NodeId) -> impl Iterator<Item = NetworkId> {
         let carries_heartbeats = move |(_, network): &(NetworkId, &Network)| {
             network.role != NetworkRole::None && network.nodes.contains(node)
         };

@@ -57,7 +57,6 @@ pub struct StatedAccount {
     /// Whether a search of the directory did not find the account.
     pub is_missing: bool,
     /// The states that stop a logon, other than the flag ACCOUNTDISABLE.
-    #[doc(hidden)]
     pub states: Vec<AccountState>,
 }
 
@@ -84,7 +83,10 @@ impl Domain {
     }
 
     /// Returns all listed and implied accounts of the domain, calling `make` to build them on first use.
-    pub fn full_directory(&self, make: impl FnOnce() -> DirectoryWithDefaults) -> &DirectoryWithDefaults {
+    pub(crate) fn full_directory(
+        &self,
+        make: impl FnOnce() -> DirectoryWithDefaults,
+    ) -> &DirectoryWithDefaults {
         self.directory_cache.get_or_init(make)
     }
 

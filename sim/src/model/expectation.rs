@@ -57,7 +57,6 @@ pub struct Expectations {
     /// The expected data loss of the run's worst availability group failover.
     pub data_loss: Option<DataLossExpectation>,
     /// The expectations that must hold in every random outcome. Their results follow those of `findings`.
-    #[doc(hidden)]
     pub impact: Vec<ImpactExpectation>,
 }
 

@@ -74,7 +74,6 @@ pub enum ChainFact {
 
 impl ChainFact {
     /// Returns the fact that says whether an account is in a state.
-    #[doc(hidden)]
     pub fn of_state(state: AccountState) -> ChainFact {
         match state {
             AccountState::Disabled => ChainFact::AccountControl,
@@ -101,7 +100,7 @@ impl FactSet {
     }
 
     /// Whether the set has no fact.
-    pub fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 }

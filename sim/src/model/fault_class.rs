@@ -30,7 +30,7 @@ pub enum FaultClass {
 impl FaultClass {
     /// Every fault class except [`FaultClass::Sites`], which is left out because the array's length is part
     /// of the public API.
-    pub const ALL: [FaultClass; 9] = [
+    pub(crate) const ALL: [FaultClass; 9] = [
         FaultClass::Nodes,
         FaultClass::Resources,
         FaultClass::Services,
@@ -62,11 +62,6 @@ impl FaultClass {
             FaultClass::Directory => "directory",
             FaultClass::Sites => "sites",
         }
-    }
-
-    /// Looks up a fault class by name.
-    pub fn named(name: &str) -> Option<FaultClass> {
-        Self::ALL_WITH_SITES.into_iter().find(|class| class.name() == name)
     }
 
     /// Returns the ids of the documented rules that describe a fault.

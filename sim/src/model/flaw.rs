@@ -331,17 +331,14 @@ pub struct CheckedNodes {
     pub data: NodeSet,
     pub build: NodeSet,
     /// The tempdb folders alone.
-    #[doc(hidden)]
     pub folders: NodeSet,
     /// The certificate alone.
-    #[doc(hidden)]
     pub certificate: NodeSet,
 }
 
 impl Resource {
     /// Returns the first flaw that keeps the resource from coming online on a node. An availability group
     /// has none, because its instance runs already.
-    #[doc(hidden)]
     pub fn start_blocker(&self, node: NodeId) -> Option<&Flaw> {
         let blocker = self.flaws.iter().find(|flaw| flaw.node == node && flaw.kind.stops_start());
         blocker.filter(|_| !self.is_availability_group())

@@ -51,12 +51,12 @@ pub enum AffinityKind {
 
 impl AffinityKind {
     /// Returns whether the affinity rule keeps groups apart rather than together.
-    pub fn separates(self) -> bool {
+    pub(crate) fn separates(self) -> bool {
         matches!(self, AffinityKind::DifferentNode | AffinityKind::DifferentFaultDomain)
     }
 
     /// Returns whether the affinity rule applies to fault domains (sites) rather than nodes.
-    pub fn is_about_fault_domains(self) -> bool {
+    pub(crate) fn is_about_fault_domains(self) -> bool {
         matches!(self, AffinityKind::SameFaultDomain | AffinityKind::DifferentFaultDomain)
     }
 }

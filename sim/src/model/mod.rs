@@ -9,7 +9,6 @@ pub mod client;
 pub mod cluster;
 pub mod decision;
 pub mod dependency;
-#[doc(hidden)]
 pub mod distributed;
 pub mod domain;
 #[doc(hidden)]
@@ -45,7 +44,6 @@ pub mod service;
 pub mod service_type;
 #[doc(hidden)]
 pub mod space;
-#[doc(hidden)]
 pub mod spelling;
 pub mod ssis;
 #[doc(hidden)]

@@ -13,7 +13,6 @@ pub struct Network {
     /// The nodes that have an adapter in the network.
     pub nodes: NodeSet,
     /// The nodes whose adapter has failed when a scenario starts.
-    #[doc(hidden)]
     pub failed_adapters: NodeSet,
 }
 
@@ -67,7 +66,7 @@ pub enum LinkSelection {
 
 impl LinkSelection {
     /// Returns the network, node or pair of node sets whose links are cut or restored.
-    pub fn object(&self) -> Object {
+    pub(crate) fn object(&self) -> Object {
         match *self {
             LinkSelection::Network(network) | LinkSelection::Between { on: Some(network), .. } => {
                 Object::Network(network)

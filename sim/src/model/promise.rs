@@ -22,7 +22,6 @@ pub struct Promise {
 
 impl Promise {
     /// Whether one of its conditions needs this role.
-    #[doc(hidden)]
     pub fn is_about(&self, estate: &Estate, role: GroupId) -> bool {
         let is_about_role = |condition: &Condition| match condition {
             Condition::Is(state) => match state.subject {
@@ -69,7 +68,7 @@ pub struct CoveredFaults {
 impl CoveredFaults {
     /// Every set of faults after which a promise can be required to hold, except `site-loss`. The length is
     /// part of the public API.
-    pub const ALL: [CoveredFaults; 6] = [
+    pub(crate) const ALL: [CoveredFaults; 6] = [
         CoveredFaults { word: "any-one-loss", only_losses: true, most: Some(1), is_site_loss: false },
         CoveredFaults { word: "any-two-losses", only_losses: true, most: Some(2), is_site_loss: false },
         CoveredFaults { word: "any-losses", only_losses: true, most: None, is_site_loss: false },

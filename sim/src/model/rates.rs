@@ -12,7 +12,7 @@ impl Chance {
     /// The probability of an outcome that always happens.
     pub const CERTAIN: Chance = Chance(Self::MILLIONTHS_IN_ONE);
     /// The number of millionths in a probability of 1.
-    pub const MILLIONTHS_IN_ONE: u32 = 1_000_000;
+    pub(crate) const MILLIONTHS_IN_ONE: u32 = 1_000_000;
 
     /// Creates a probability from millionths; `None` if it exceeds 1.
     pub fn of_millionths(millionths: u32) -> Option<Chance> {
@@ -20,7 +20,7 @@ impl Chance {
     }
 
     /// Returns the probabilities of success and of failure, as integer weights for a random draw.
-    pub fn weights(self) -> [u32; 2] {
+    pub(crate) fn weights(self) -> [u32; 2] {
         [self.0, Self::MILLIONTHS_IN_ONE - self.0]
     }
 }

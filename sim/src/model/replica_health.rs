@@ -154,14 +154,12 @@ pub struct ReplicaHealth {
 
 impl Replica {
     /// Returns whether the replica comes from an export that lacks a kind of fact. A typed estate means what it says.
-    #[doc(hidden)]
     pub fn is_unchecked(&self, check: ReplicaCheck) -> bool {
         let is_collected = self.read_at.is_some() || !self.health.checked.is_empty();
         is_collected && !self.health.checked.contains(&check)
     }
 
     /// Returns a state of its databases in the words of SQL Server, which has several for a suspect one.
-    #[doc(hidden)]
     pub fn name_of_state(&self, state: UnusableState) -> String {
         if state == UnusableState::Suspect && !self.health.suspect_states.is_empty() {
             self.health.suspect_states.join(" or ")
@@ -171,13 +169,11 @@ impl Replica {
     }
 
     /// Returns whether the estate shows how far a secondary is behind.
-    #[doc(hidden)]
     pub fn has_measured_lag(&self) -> bool {
         self.estimated_data_loss.is_some() || self.synchronization_state == SynchronizationState::Synchronized
     }
 
     /// Returns whether the estate shows how far the databases that get data are behind.
-    #[doc(hidden)]
     pub fn has_measured_moving_lag(&self) -> bool {
         if self.synchronization_state != SynchronizationState::NotSynchronizing {
             return self.has_measured_lag();
@@ -187,7 +183,6 @@ impl Replica {
     }
 
     /// Returns the lag of the databases that get data. `estimated_data_loss` includes the stopped ones.
-    #[doc(hidden)]
     pub fn moving_lag(&self) -> Option<Millis> {
         if self.synchronization_state == SynchronizationState::NotSynchronizing {
             self.health.moving_lag
@@ -197,14 +192,12 @@ impl Replica {
     }
 
     /// Iterates over the databases that are not joined, suspended or unusable here.
-    #[doc(hidden)]
     pub fn stopped_databases(&self) -> impl Iterator<Item = &String> {
         let unusable = self.health.unusable_databases.iter().map(|(name, _)| name);
         self.missing_databases.iter().chain(&self.suspended_databases).chain(unusable)
     }
 
     /// Returns what is wrong with the login of SYSTEM. Once it has CONNECT SQL, that has been put right.
-    #[doc(hidden)]
     pub fn system_login_fault(&self) -> Option<LoginFault> {
         let missing = self.missing_permissions.as_ref()?;
         self.health.system_login.filter(|_| missing.contains(&SystemPermission::ConnectSql))

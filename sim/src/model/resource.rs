@@ -74,7 +74,6 @@ pub struct Resource {
     /// Whether the resource is Failed when the scenario starts.
     pub starts_failed: bool,
     /// Whether the resource is a forgotten attempt at clustering SSIS, beside the one in use.
-    #[doc(hidden)]
     pub is_leftover: bool,
     /// A configuration error that makes every attempt to bring the resource online fail.
     pub configuration_defect: Option<ConfigurationDefect>,
@@ -105,7 +104,6 @@ pub struct Resource {
     /// The nodes whose own subnet does not have this IP address (`ag:AG-80`).
     pub nodes_in_other_subnets: NodeSet,
     /// The things that it lacks on some nodes, in the order of their kinds.
-    #[doc(hidden)]
     pub flaws: Vec<Flaw>,
     #[doc(hidden)]
     pub checked_on: CheckedNodes,
@@ -257,7 +255,7 @@ pub struct DiagnosticsComponentErrors {
 impl DiagnosticsComponentErrors {
     /// Returns the first `sp_server_diagnostics` component whose error fails the resource at this failure
     /// condition level, with the lowest level at which it does.
-    pub fn error_at(self, level: u8) -> Option<(&'static str, u8)> {
+    pub(crate) fn error_at(self, level: u8) -> Option<(&'static str, u8)> {
         let errors = [
             (self.system, "system", 3),
             (self.resource, "resource", 4),
@@ -272,7 +270,7 @@ impl DiagnosticsComponentErrors {
 
 impl SqlHealth {
     /// Returns the time between two results of `sp_server_diagnostics`, rounded down to milliseconds.
-    pub fn repeat_interval(self) -> Millis {
+    pub(crate) fn repeat_interval(self) -> Millis {
         Millis(self.health_check_timeout.0 / 3)
     }
 }
@@ -280,13 +278,13 @@ impl SqlHealth {
 impl Resource {
     /// Returns how long a pending online or offline call may go without progress before the cluster
     /// terminates it (`wsfc:W-RES-05`).
-    pub fn pending_limit(&self) -> Millis {
+    pub(crate) fn pending_limit(&self) -> Millis {
         self.pending_timeout.min(self.deadlock_timeout)
     }
 
     /// Returns whether a pending online or offline call that takes `time` completes before it times out. A
     /// call that ends exactly at the limit completes (`wsfc:W-RES-04`).
-    pub fn completes_in_time(&self, time: Millis) -> bool {
+    pub(crate) fn completes_in_time(&self, time: Millis) -> bool {
         let limit = self.pending_limit();
         time <= limit || self.reports_progress_every.is_some_and(|every| every <= limit)
     }
@@ -311,7 +309,6 @@ impl Resource {
     }
 
     /// Returns whether Windows itself adds such a resource to the core group.
-    #[doc(hidden)]
     pub fn is_part_of_windows(&self) -> bool {
         is_part_of_windows(&self.name, &self.type_name)
     }
@@ -338,7 +335,6 @@ impl Resource {
 /// Returns whether Windows itself adds a resource of this name and type to the core group.
 ///
 /// Sources: Microsoft, "Storage Quality of Service", and KB 4525647.
-#[doc(hidden)]
 pub fn is_part_of_windows(name: &str, type_name: &str) -> bool {
     const TYPES: [&str; 4] =
         ["Health Service", "SDDC Management", "Storage QoS Policy Manager", "Virtual Machine Cluster WMI"];

@@ -140,7 +140,6 @@ impl ServerObjectKind {
     }
 
     /// Returns whether these differences of an object mean an orphaned user: a login that fits on no replica.
-    #[doc(hidden)]
     pub fn is_orphaned<R>(self, differences: &[(R, Difference)], replicas: usize) -> bool {
         self == ServerObjectKind::Login
             && differences.len() == replicas
@@ -151,11 +150,6 @@ impl ServerObjectKind {
     /// Iterates over all kinds.
     pub fn all() -> impl Iterator<Item = ServerObjectKind> + Clone {
         KINDS.iter().map(|info| info.kind)
-    }
-
-    /// Looks up a kind by its keyword.
-    pub fn named(name: &str) -> Option<ServerObjectKind> {
-        ServerObjectKind::all().find(|kind| kind.info().name == name)
     }
 }
 
@@ -233,7 +227,6 @@ pub struct ServerObject {
 
 impl ServerObject {
     /// Returns whether this is a login that has the SID of its database user on none of so many replicas.
-    #[doc(hidden)]
     pub fn has_orphaned_user(&self, replicas: usize) -> bool {
         self.kind.is_orphaned(&self.differences, replicas)
     }
@@ -245,7 +238,6 @@ impl ServerObject {
 }
 
 /// An Agent job of change data capture.
-#[doc(hidden)]
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct CdcJob<'a> {
     /// The database whose changes are captured.

@@ -26,13 +26,10 @@ pub struct Service {
     /// imported.
     pub is_assumed: bool,
     /// The flaw that keeps the stand-alone instance of a replica from starting again.
-    #[doc(hidden)]
     pub start_blocker: Option<super::flaw::FlawKind>,
     /// Whether the service was seen to be stopped.
-    #[doc(hidden)]
     pub was_stopped: bool,
     /// Whether the service is the SSIS of another version, which nobody is known to use.
-    #[doc(hidden)]
     pub is_idle: bool,
 }
 
@@ -110,7 +107,6 @@ pub enum StartType {
 
 impl StartType {
     /// Returns the word that Windows and an estate use for it.
-    #[doc(hidden)]
     pub fn name(self) -> &'static str {
         match self {
             StartType::Automatic => "Automatic",
@@ -121,13 +117,11 @@ impl StartType {
 }
 
 /// Returns the name of the database engine service of a SQL Server instance.
-#[doc(hidden)]
 pub fn engine_service_name(instance: &str) -> String {
     if is_default_instance(instance) { "MSSQLSERVER".to_owned() } else { format!("MSSQL${instance}") }
 }
 
 /// Returns the instance whose database engine has this service name; `None` for any other service.
-#[doc(hidden)]
 pub fn instance_of_engine_service(name: &str) -> Option<&str> {
     match name.split_once('$') {
         Some((prefix, instance)) => prefix.eq_ignore_ascii_case("MSSQL").then_some(instance),
@@ -136,20 +130,17 @@ pub fn instance_of_engine_service(name: &str) -> Option<&str> {
 }
 
 /// Returns the name of the Agent service of a SQL Server instance.
-#[doc(hidden)]
 pub fn agent_service_name(instance: &str) -> String {
     if is_default_instance(instance) { "SQLSERVERAGENT".to_owned() } else { format!("SQLAgent${instance}") }
 }
 
 /// Returns whether a service is the SQL Server Agent of any instance.
-#[doc(hidden)]
 pub fn is_agent_service(name: &str) -> bool {
     let name = name.to_lowercase();
     name == "sqlserveragent" || name.starts_with("sqlagent$")
 }
 
 /// Returns the name to which clients of an instance connect: `HOST`, or `HOST\INSTANCE` for a named instance.
-#[doc(hidden)]
 pub fn server_name_of(host: &str, instance: &str) -> String {
     if is_default_instance(instance) { host.to_owned() } else { format!(r"{host}\{instance}") }
 }
@@ -159,7 +150,6 @@ fn is_default_instance(instance: &str) -> bool {
 }
 
 /// Returns whether a Generic Service resource only sends usage data to Microsoft.
-#[doc(hidden)]
 pub fn is_telemetry(resource: &str, service: &str) -> bool {
     let starts_like =
         |prefix: &str| service.get(..prefix.len()).is_some_and(|start| start.eq_ignore_ascii_case(prefix));
@@ -167,5 +157,4 @@ pub fn is_telemetry(resource: &str, service: &str) -> bool {
 }
 
 /// The names of the telemetry services, without an instance or a version.
-#[doc(hidden)]
 pub const TELEMETRY_SERVICES: [&str; 3] = ["SQLTELEMETRY", "SSASTELEMETRY", "SSISTELEMETRY"];

@@ -52,10 +52,8 @@ pub enum FolderStore {
         /// may see as its computer name (`UseNetworkName`).
         on_network_name: Vec<(ResourceId, SqlTarget)>,
         /// The evident mistake in `ServerName`, if there is one.
-        #[doc(hidden)]
         mistake: Option<NameMistake<ResourceId>>,
         /// The port in `ServerName`, if the estate does not confirm that the instance listens on it.
-        #[doc(hidden)]
         assumed_port: Option<u16>,
     },
     /// `FileSystemFolder`: the packages are files in a folder.
@@ -69,7 +67,6 @@ pub enum FolderStore {
 
 impl FolderStore {
     /// Returns the `ServerName` or `StorePath`, as written in the file.
-    #[doc(hidden)]
     pub fn location(&self) -> &str {
         match self {
             FolderStore::SqlServer { server_name, .. } => server_name,
@@ -78,8 +75,7 @@ impl FolderStore {
     }
 
     /// Returns the kind of store that a request for this folder names.
-    #[doc(hidden)]
-    pub fn kind(&self) -> StoreName {
+    pub(crate) fn kind(&self) -> StoreName {
         match self {
             FolderStore::SqlServer { .. } => StoreName::Msdb,
             FolderStore::FileSystem { .. } => StoreName::FileSystem,
@@ -87,7 +83,6 @@ impl FolderStore {
     }
 
     /// Whether `ServerName` leads to a failover cluster instance, whichever computer name the service has.
-    #[doc(hidden)]
     pub fn names_instance(&self, sql: ResourceId) -> bool {
         matches!(self.sql_targets().next(), Some(SqlTarget::Clustered { resource, .. }) if resource == sql)
     }
@@ -106,7 +101,6 @@ impl FolderStore {
 
 /// A mistake in a `ServerName`. A fix may overwrite no other name. `I` identifies a failover cluster instance.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[doc(hidden)]
 pub enum NameMistake<I> {
     /// Nothing answers, and the name gives no hint which instance was meant, as with Setup's dot.
     NoInstance,

@@ -134,7 +134,7 @@ impl NodeStatus {
     }
 
     /// Returns whether a node with this status may become the owner of groups (`wsfc:W-PLC-02`).
-    pub fn can_own_groups(self) -> bool {
+    pub(crate) fn can_own_groups(self) -> bool {
         !matches!(self, NodeStatus::Isolated | NodeStatus::Quarantined)
     }
 }

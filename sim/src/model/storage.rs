@@ -21,7 +21,6 @@ pub enum Volume {
 
 /// What the folders of clustered instances show of their disks, beyond the dependencies.
 #[derive(Debug, Clone, Default)]
-#[doc(hidden)]
 pub struct DatabaseDisks {
     /// Each instance with each Cluster Shared Volume that holds its databases.
     pub shared_volumes: Vec<(ResourceId, ResourceId)>,
@@ -51,7 +50,6 @@ pub struct File {
     /// The path of the file, as first written in the input.
     pub path: String,
     /// The SSIS services that may not read it.
-    #[doc(hidden)]
     pub closed_to: Vec<ServiceId>,
 }
 
@@ -88,28 +86,21 @@ pub struct Store {
     /// The SSIS packages in the store when the scenario starts.
     pub packages: Vec<PackageId>,
     /// Whether Setup gives each node a store like this one, and none of them is known to hold packages.
-    #[doc(hidden)]
     pub is_unused_default: bool,
     /// Whether it is a folder of Setup into which the collector did not look.
-    #[doc(hidden)]
     pub is_unread: bool,
     /// The server of a file share or of an unlisted msdb; `None` for any other store.
-    #[doc(hidden)]
     pub host: Option<StoreHost>,
     /// Whether the estate leaves it open that the store exists.
-    #[doc(hidden)]
     pub is_unverified: bool,
     /// The store's entry in a file that a node names, or that clustered SSIS is meant to read.
-    #[doc(hidden)]
     pub listing: Option<Listing>,
     /// The rights that a client has on one node only, through a local group or account of that node.
-    #[doc(hidden)]
     pub local_rights: BTreeMap<(ClientId, NodeId), Rights>,
 }
 
 /// The entry of a store in an SSIS configuration file.
 #[derive(Debug, Clone)]
-#[doc(hidden)]
 pub struct Listing {
     /// The folder name that users see.
     pub title: String,
@@ -151,7 +142,6 @@ impl std::fmt::Display for UnlistedInstance {
 
 impl Store {
     /// Returns a store without packages, which no file lists.
-    #[doc(hidden)]
     pub fn new(kind: StoreKind) -> Store {
         Store {
             kind,
@@ -166,7 +156,6 @@ impl Store {
     }
 
     /// Whether users would miss the store: a file lists it, and it is more than an unused default of Setup.
-    #[doc(hidden)]
     pub fn matters(&self) -> bool {
         self.listing.is_some() && !self.is_unused_default
     }
@@ -194,13 +183,11 @@ impl Store {
     }
 
     /// Whether the store is a folder that is known not to exist.
-    #[doc(hidden)]
     pub fn is_missing(&self) -> bool {
         matches!(self.kind, StoreKind::Folder { exists: false, .. }) && !self.is_unverified
     }
 
     /// Returns the SQL Server instance of the estate whose msdb this store is.
-    #[doc(hidden)]
     pub fn instance(&self) -> Option<ReplicaInstance> {
         match self.kind {
             StoreKind::ClusteredMsdb(resource) => Some(ReplicaInstance::Clustered(resource)),

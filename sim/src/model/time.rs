@@ -149,7 +149,7 @@ impl Timing {
 
     /// Returns the typical value of the duration and whether it is random, for messages that do not know the
     /// drawn value.
-    pub fn typical_duration(self) -> TypicalDuration {
+    pub(crate) fn typical_duration(self) -> TypicalDuration {
         TypicalDuration { time: self.nominal(), varies: !matches!(self, Timing::Fixed(_)) }
     }
 }

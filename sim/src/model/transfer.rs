@@ -33,7 +33,7 @@ pub struct Transfer {
 
 impl Transfer {
     /// Returns the time to transfer one package between two computers, including the round trips.
-    pub fn time(&self) -> Millis {
+    pub(crate) fn time(&self) -> Millis {
         let bits = u128::from(self.package_size.value) * 8;
         let transmission_ms = (bits * 1000).div_ceil(u128::from(self.link_speed.value.max(1)));
         let latency = Millis(self.round_trip_time.value).times(self.round_trips.value);

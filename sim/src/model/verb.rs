@@ -330,7 +330,7 @@ pub enum Fault {
 
 impl Fault {
     /// Returns the object that the fault affects, and the node if the fault names one as well.
-    pub fn target(self) -> (Object, Option<NodeId>) {
+    pub(crate) fn target(self) -> (Object, Option<NodeId>) {
         match self {
             Fault::ServiceHang(service) => (service.object(), None),
             Fault::ClusterServiceHang(node) | Fault::NodeHang(node) => (Object::Node(node), None),

@@ -44,20 +44,9 @@ impl WindowsVersion {
         Self::ALL[self as usize].1
     }
 
-    /// Returns whether dynamic quorum is on by default in this Windows release (`wsfc:W-Q-05`).
-    pub fn has_dynamic_quorum(self) -> bool {
-        self >= WindowsVersion::Ws2012
-    }
-
     /// Returns whether the release has a dynamic witness, which votes only when the node votes are even, and
     /// a tie breaker for the last two voters (`wsfc:W-Q-09`, `W-Q-11`, `W-Q-12`).
-    pub fn has_dynamic_witness(self) -> bool {
-        self >= WindowsVersion::Ws2012R2
-    }
-
-    /// Returns whether this Windows release moves a node's groups away before a clean stop
-    /// (`wsfc:W-NODE-07`).
-    pub fn drains_on_shutdown(self) -> bool {
+    pub(crate) fn has_dynamic_witness(self) -> bool {
         self >= WindowsVersion::Ws2012R2
     }
 
@@ -124,20 +113,17 @@ impl WindowsVersion {
     }
 
     /// Returns this Windows release's default for `RetryPeriodOnFailure`.
-    #[doc(hidden)]
     pub fn retry_period_on_failure(self) -> Millis {
         Millis::minutes(if self.has_defaults_of_2022() { 10 } else { 60 })
     }
 
     /// Returns this Windows release's default for `ClusSvcHangTimeout`. Only 2022 is known to differ from the
     /// documentation.
-    #[doc(hidden)]
     pub fn hang_timeout(self) -> Millis {
         Millis::seconds(if self == WindowsVersion::Ws2022 { 135 } else { 60 })
     }
 
     /// Returns this Windows release's default for `ClusSvcRegroupStageTimeout`.
-    #[doc(hidden)]
     pub fn regroup_stage_timeout(self) -> Millis {
         Millis::seconds(if self == WindowsVersion::Ws2022 { 15 } else { 5 })
     }

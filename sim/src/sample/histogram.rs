@@ -16,7 +16,7 @@ pub struct Histogram {
 
 impl Histogram {
     /// Adds one duration to the histogram.
-    pub fn add(&mut self, length: Millis) {
+    pub(crate) fn add(&mut self, length: Millis) {
         *self.count_mut(bucket_index(length.0)) += 1;
         self.longest = self.longest.max(length);
     }
@@ -30,7 +30,7 @@ impl Histogram {
     }
 
     /// Adds all counts of another histogram.
-    pub fn merge(&mut self, other: &Histogram) {
+    pub(crate) fn merge(&mut self, other: &Histogram) {
         for (bucket, count) in other.counts() {
             *self.count_mut(bucket) += count;
         }

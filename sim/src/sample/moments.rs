@@ -11,18 +11,18 @@ pub struct Moments {
 
 impl Moments {
     /// Adds the value of one run to the sum and the sum of squares.
-    pub fn add(&mut self, value: u64) {
+    pub(crate) fn add(&mut self, value: u64) {
         self.merge(&Moments { sum: value.into(), squares: u128::from(value) * u128::from(value) });
     }
 
     /// Adds the sum and the sum of squares of other runs.
-    pub fn merge(&mut self, other: &Moments) {
+    pub(crate) fn merge(&mut self, other: &Moments) {
         self.sum += other.sum;
         self.squares += other.squares;
     }
 
     /// Returns the sample variance, given the number of runs.
-    pub fn variance(&self, runs: u64) -> f64 {
+    pub(crate) fn variance(&self, runs: u64) -> f64 {
         let runs = runs as f64;
         let mean = self.sum as f64 / runs;
         let squares = self.squares as f64 - runs * mean * mean;

@@ -21,7 +21,7 @@ use crate::world::queue;
 
 /// The number of failure-and-repair cycles per importance-sampled run, unless it reaches its time limit
 /// first.
-pub const CYCLES: u64 = 1000;
+pub(crate) const CYCLES: u64 = 1000;
 /// The fixed-point scale of weighted milliseconds, so that the squares of a million runs add up exactly.
 const FIXED_POINT_SCALE: f64 = 1024.0;
 /// The number of steps after which a failure-and-repair cycle is aborted as endless.

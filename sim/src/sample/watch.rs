@@ -20,7 +20,7 @@ pub enum Availability {
 
 /// The availability of the cluster in one state.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub struct AvailabilityLevel {
+pub(crate) struct AvailabilityLevel {
     /// The number of unavailable parts of the service: nodes that are down if availability is measured per
     /// node, otherwise 0 or 1; see [`Availability::parts`].
     pub lacking: u16,
@@ -40,7 +40,7 @@ impl Availability {
 
     /// Returns how much of the service is unavailable in one simulation state, by this definition of
     /// availability.
-    pub fn level(&self, estate: &Estate, world: &World) -> AvailabilityLevel {
+    pub(crate) fn level(&self, estate: &Estate, world: &World) -> AvailabilityLevel {
         let available = AvailabilityLevel { lacking: 0, looks_well: false };
         match self {
             Availability::Every(resources) => availability_of_resources(estate, world, resources),

@@ -72,7 +72,7 @@ pub enum Change {
 
 impl Change {
     /// Applies the change to the simulated Active Directory, or to the client and service settings in `hop`.
-    pub fn apply(&self, directory: &mut Directory, hop: &mut Hop) {
+    pub(crate) fn apply(&self, directory: &mut Directory, hop: &mut Hop) {
         use AccountChange::*;
         let mut edit = |names: &[String], change: AccountChange| {
             let is_named =
@@ -108,7 +108,7 @@ impl Change {
     }
 
     /// Describes the side effects of the change for users.
-    pub fn side_effect(&self) -> String {
+    pub(crate) fn side_effect(&self) -> String {
         let every_owner_note = |accounts: &[String]| match accounts.len() {
             0 | 1 => "",
             _ => "; every possible owner of the service needs this (delegation:D-37)",

@@ -67,7 +67,7 @@ impl CredentialPath {
 
 /// Simulates whether a client can manage the packages in a store: SSIS must serve it, and the user must be able to
 /// list, save and open them.
-pub fn simulate_store_access(
+pub(crate) fn simulate_store_access(
     estate: &Estate,
     world: &World,
     mode: KdcMode,
@@ -87,7 +87,6 @@ pub fn simulate_store_access(
 }
 
 /// Decides a client's request to the store that SSIS has configured.
-#[doc(hidden)]
 pub fn decide_request(estate: &Estate, world: &World, client: ClientId, request: Request) -> StoreAccess {
     decide_request_to(estate, world, client, request, RequestedStore::AsConfigured)
 }
@@ -143,7 +142,7 @@ fn try_to_manage(estate: &Estate, world: &World, client: ClientId, target: Store
 
 /// Simulates the Kerberos and NTLM authentication for a client's request to SSIS, given its result `answer`.
 /// Returns `None` if the request reached no SSIS service or no package store.
-pub fn credential_path(
+pub(crate) fn credential_path(
     estate: &Estate,
     world: &World,
     mode: KdcMode,

@@ -18,7 +18,7 @@ const MAX_CHANGES_PER_REMEDY: usize = 3;
 
 /// Finds the minimal sets of changes with which the KDC allows a request, smallest first. The result is empty
 /// if the KDC allows it already.
-pub fn find_kdc_remedies(denied: DeniedRequest<'_>) -> Vec<Remedy> {
+pub(crate) fn find_kdc_remedies(denied: DeniedRequest<'_>) -> Vec<Remedy> {
     let Some(path) = denied.followed.way.as_ref().filter(|path| is_connection_refused(path)) else {
         return Vec::new();
     };

@@ -9,7 +9,7 @@ pub mod change;
 pub mod conditions;
 pub mod domain;
 pub mod follow;
-pub mod kdc_only;
+pub(crate) mod kdc_only;
 #[doc(hidden)]
 pub mod listed;
 pub mod names;

@@ -27,7 +27,7 @@ pub fn host_spns(host: &str, domain: Option<&str>) -> Vec<String> {
 
 /// Returns the SPNs of a SQL Server failover cluster instance, and none for other resources
 /// (`delegation:D-35`).
-pub fn instance_spns(resource: &Resource, domain: Option<&str>) -> Vec<String> {
+pub(crate) fn instance_spns(resource: &Resource, domain: Option<&str>) -> Vec<String> {
     let ResourceKind::SqlServer { virtual_server_name, instance_name, tcp_port, .. } = &resource.kind else {
         return Vec::new();
     };
@@ -45,7 +45,12 @@ pub fn instance_spns(resource: &Resource, domain: Option<&str>) -> Vec<String> {
 }
 
 /// Returns the SPN that a client requests when it connects to a SQL Server instance.
-pub fn requested_sql_spn(host: &str, instance: &str, port: Option<u16>, domain: Option<&str>) -> String {
+pub(crate) fn requested_sql_spn(
+    host: &str,
+    instance: &str,
+    port: Option<u16>,
+    domain: Option<&str>,
+) -> String {
     let host = full_name(host, domain);
     let endpoint = match (port, is_default_instance(instance)) {
         (Some(port), _) => SqlEndpoint::Tcp(port),
@@ -62,7 +67,7 @@ pub(crate) fn computer_account(host: &str) -> String {
 }
 
 /// Returns the server name in a UNC path.
-pub fn file_server(path: &str) -> Option<&str> {
+pub(crate) fn file_server(path: &str) -> Option<&str> {
     let rest = path.strip_prefix(r"\\")?;
     rest.split('\\').next().filter(|host| !host.is_empty())
 }

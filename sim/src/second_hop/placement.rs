@@ -19,7 +19,7 @@ pub struct RolePlacement(pub Vec<(GroupId, NodeId)>);
 
 impl RolePlacement {
     /// Returns the owner nodes that the estate states for the roles with SSIS or SQL Server.
-    pub fn stated(estate: &Estate) -> RolePlacement {
+    pub(crate) fn stated(estate: &Estate) -> RolePlacement {
         RolePlacement::from_stated_owners(estate, &roles_with_ssis_or_sql(estate))
     }
 
@@ -30,7 +30,7 @@ impl RolePlacement {
 
     /// Lists every assignment of owner nodes to the roles with SSIS or SQL Server, starting with the one that
     /// the estate states. Returns `None` if there are more than `limit`.
-    pub fn all(estate: &Estate, limit: usize) -> Option<Vec<RolePlacement>> {
+    pub(crate) fn all(estate: &Estate, limit: usize) -> Option<Vec<RolePlacement>> {
         let all = RolePlacement::all_for_roles(estate, &roles_with_ssis_or_sql(estate), limit)?;
         let possible =
             all.into_iter().enumerate().filter(|(at, one)| *at == 0 || one.has_replica_on_each_owner(estate));

@@ -8,7 +8,7 @@ use crate::model::resource::ResourceKind;
 
 /// Copies an estate with SSIS in the role of a SQL Server, and with all clients connecting to that role's
 /// network name. Returns `None` if the role has no network name.
-pub fn with_ssis_in_sql_role(
+pub(crate) fn with_ssis_in_sql_role(
     estate: &Estate,
     ssis: ResourceId,
     sql: ResourceId,

@@ -31,7 +31,7 @@ pub struct Remedy {
 
 /// A client's denied request to a package store, with the state in which it was made.
 #[derive(Debug, Clone, Copy)]
-pub struct DeniedRequest<'a> {
+pub(crate) struct DeniedRequest<'a> {
     /// The estate in which the request was made.
     pub estate: &'a Estate,
     /// The owner nodes of the roles at the time of the request.
@@ -49,7 +49,7 @@ pub struct DeniedRequest<'a> {
 }
 
 /// Lists the changes with which a denied request succeeds in the simulation.
-pub fn remedies(denied: DeniedRequest<'_>) -> Vec<Remedy> {
+pub(crate) fn remedies(denied: DeniedRequest<'_>) -> Vec<Remedy> {
     match denied.followed.answer.verdict {
         RequestVerdict::DeniedDoubleHop => {
             let mut all = Vec::from_iter(

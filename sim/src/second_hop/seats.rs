@@ -25,7 +25,7 @@ pub fn with_client_on_each_node(mut estate: Estate) -> Estate {
 }
 
 /// Adds a client on a computer, with the user and permissions of the estate's first client.
-pub fn add_client(
+pub(crate) fn add_client(
     estate: &mut Estate,
     computer: &str,
     node: Option<NodeId>,

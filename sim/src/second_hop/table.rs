@@ -49,7 +49,6 @@ pub fn table(estate: &Estate, mode: KdcMode, selection: &Selection) -> Option<Ve
 }
 
 /// Like [`table`], in the state that `state_of` gives for each assignment of roles to owner nodes.
-#[doc(hidden)]
 pub fn table_in_states(
     estate: &Estate,
     mode: KdcMode,

@@ -109,7 +109,6 @@ impl StoreTarget {
     }
 
     /// Returns the id of the store; `None` if the target leads to none.
-    #[doc(hidden)]
     pub fn store(self) -> Option<StoreId> {
         self.requested_store().1.store()
     }
@@ -127,7 +126,6 @@ impl StoreTarget {
     }
 
     /// Returns the kind of store, with which its name begins.
-    #[doc(hidden)]
     pub fn noun(self) -> &'static str {
         match self {
             StoreTarget::Msdb(_) | StoreTarget::Broken(FolderRef { kind: StoreName::Msdb, .. }) => "msdb",
@@ -137,7 +135,6 @@ impl StoreTarget {
     }
 
     /// Returns the instance or node with which its name ends, such as `on N1`.
-    #[doc(hidden)]
     pub fn place(self, estate: &Estate) -> Option<String> {
         Some(match self {
             StoreTarget::Msdb(SqlTarget::Clustered { resource, .. }) => {
@@ -177,7 +174,7 @@ impl StoreTarget {
     }
 
     /// Returns the name of the file server, if the store is a file share.
-    pub fn file_server(self, estate: &Estate) -> Option<String> {
+    pub(crate) fn file_server(self, estate: &Estate) -> Option<String> {
         match self {
             StoreTarget::Share(store) => names::file_server(folder_path(estate, store)).map(str::to_owned),
             _ => None,

@@ -15,7 +15,7 @@ const KDC_NOT_NEEDED: &str = "not needed, because both services run on one node"
 
 /// Returns the keyword for the KDC's answer: `allowed`, `not-asked`, the name of a Kerberos error, or
 /// `refused` for any other error.
-pub fn kdc_word(path: Option<&CredentialPath>) -> &'static str {
+pub(crate) fn kdc_word(path: Option<&CredentialPath>) -> &'static str {
     let is_asked =
         |path: &&CredentialPath| path.kind != CredentialPathKind::OneMachine || !path.reaches_package_store();
     let Some(path) = path.filter(is_asked) else { return NOT_ASKED };

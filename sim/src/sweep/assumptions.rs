@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::model::assumptions::{AllowedValues, Assumption, Assumptions};
 
 /// The maximum number of combinations of assumption values to try.
-pub const MAX_COMBINATIONS: usize = 256;
+pub(crate) const MAX_COMBINATIONS: usize = 256;
 
 /// A value for each assumption (a behavior that Microsoft does not document) that is varied.
 pub type Combination = BTreeMap<Assumption, String>;
@@ -37,7 +37,7 @@ pub struct AssumptionSensitivity {
 
 /// Returns the values to try for an assumption, the estate's own first. A duration is also tried as zero and
 /// doubled.
-pub fn values(stated: &Assumptions, assumption: Assumption) -> Vec<String> {
+pub(crate) fn values(stated: &Assumptions, assumption: Assumption) -> Vec<String> {
     let own = stated.text(assumption);
     let others: Vec<String> = match assumption.info().domain {
         AllowedValues::Words(words) => words.iter().map(|word| (*word).to_owned()).collect(),

@@ -54,7 +54,7 @@ impl RoleCoupling {
 
     /// Returns which roles can affect each other's outcomes once `action` has happened too: a hung resource
     /// DLL makes every role depend on its role. The action must not change a setting.
-    pub fn after_action(&self, estate: &Estate, action: &Action) -> RoleCoupling {
+    pub(crate) fn after_action(&self, estate: &Estate, action: &Action) -> RoleCoupling {
         let hung = role_with_hung_dll(estate, action).and_then(|role| self.set_representative_by_role[role]);
         let first =
             self.set_representative_by_role.iter().map(|first| first.filter(|first| Some(*first) != hung));
@@ -72,7 +72,7 @@ impl RoleCoupling {
     }
 
     /// Returns whether a role depends on nothing but the cluster itself, and nothing depends on it.
-    pub fn is_independent(&self, role: GroupId) -> bool {
+    pub(crate) fn is_independent(&self, role: GroupId) -> bool {
         self.set_representative_by_role[role].is_some_and(|first| self.coupled_set_sizes[first] == 1)
     }
 

@@ -66,7 +66,7 @@ impl<'a> StateEncoder<'a> {
     /// Encodes a simulation state twice: in full, and without its history. The second keeps only which roles
     /// had failovers and which nodes lost membership, and drops the timing of health checks that detect
     /// nothing.
-    pub fn encode_with_and_without_history(&self, world: &World) -> (Encoded, Encoded) {
+    pub(crate) fn encode_with_and_without_history(&self, world: &World) -> (Encoded, Encoded) {
         let (mut parts, ages) = self.encode_without_history(world);
         let mut without =
             StateChunkWriter { encoded_state: parts.encoded_state.clone(), collected_times: None };
@@ -264,7 +264,7 @@ impl Encoded {
 
     /// Appends `part` to the serialized simulation state as one more chunk, so that otherwise equal states
     /// can be told apart by it.
-    pub fn add(&mut self, part: &impl Hash) {
+    pub(crate) fn add(&mut self, part: &impl Hash) {
         let mut parts = StateChunkWriter { encoded_state: std::mem::take(self), collected_times: None };
         part.hash(&mut parts);
         parts.end_chunk();
@@ -272,7 +272,7 @@ impl Encoded {
     }
 
     /// Iterates over the byte strings that make up the encoded state.
-    pub fn parts(&self) -> impl Iterator<Item = &[u8]> {
+    pub(crate) fn parts(&self) -> impl Iterator<Item = &[u8]> {
         let starts = std::iter::once(0).chain(self.chunk_end_offsets.iter().copied());
         starts.zip(&self.chunk_end_offsets).map(|(start, end)| &self.bytes[start as usize..*end as usize])
     }

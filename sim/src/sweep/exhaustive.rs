@@ -91,39 +91,39 @@ impl Exhaustive {
     }
 
     /// Replaces the options that the enumerator takes first. They must begin with those already taken.
-    pub fn extend_prefix(&mut self, options: &[u32]) {
+    pub(crate) fn extend_prefix(&mut self, options: &[u32]) {
         self.forced_options.clear();
         self.forced_options.extend_from_slice(options);
     }
 
     /// Returns the option taken at each random choice that had several.
-    pub fn options(&self) -> Vec<u32> {
+    pub(crate) fn options(&self) -> Vec<u32> {
         self.taken_options.iter().map(|taken| taken.option_index).collect()
     }
 
     /// Returns how many random choices the run has made so far, not counting those with only one option.
-    pub fn branching_count(&self) -> usize {
+    pub(crate) fn branching_count(&self) -> usize {
         self.taken_options.len()
     }
 
     /// Returns the number of random choices whose option was fixed before the run began.
-    pub fn prefix_len(&self) -> usize {
+    pub(crate) fn prefix_len(&self) -> usize {
         self.forced_options.len()
     }
 
     /// Returns the number of random choices made so far, including those with only one option.
-    pub fn choice_count(&self) -> usize {
+    pub(crate) fn choice_count(&self) -> usize {
         self.choice_count
     }
 
     /// Returns each random choice of the run that did not take its first option or nominal duration, with its
     /// index in the sequence of the run's random choices.
-    pub fn deviations(&self) -> &[(usize, Decision)] {
+    pub(crate) fn deviations(&self) -> &[(usize, Decision)] {
         &self.non_default_decisions
     }
 
     /// Returns the enumerator for the next combination of random outcomes; `None` after the last.
-    pub fn next(&self) -> Option<Exhaustive> {
+    pub(crate) fn next(&self) -> Option<Exhaustive> {
         let mut decisions = self.taken_options.clone();
         advance_combination(&mut decisions).then(|| Exhaustive {
             forced_options: decisions.iter().map(|taken| taken.option_index).collect(),

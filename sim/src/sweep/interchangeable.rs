@@ -22,7 +22,6 @@ mod groups;
 pub mod like_faults;
 mod nodes;
 
-#[doc(hidden)]
 pub use availability_groups::{is_independent_availability_group, like_availability_groups};
 
 /// The nodes and groups that are interchangeable by their configuration alone.
@@ -57,7 +56,7 @@ impl InterchangeableParts {
     }
 
     /// Returns whether no two nodes or groups are interchangeable.
-    pub fn has_no_symmetry(&self) -> bool {
+    pub(crate) fn has_no_symmetry(&self) -> bool {
         let own = |index: usize, first: usize| index == first;
         self.node_representatives.iter().enumerate().all(|(index, first)| own(index, first.index()))
             && self.group_representatives.iter().enumerate().all(|(index, first)| own(index, first.index()))
@@ -93,7 +92,7 @@ impl<'a> Classes<'a> {
 
     /// Returns whether a fault's target represents its class of interchangeable nodes or groups, so that the
     /// fault must be simulated.
-    pub fn is_representative(&self, action: &Action) -> bool {
+    pub(crate) fn is_representative(&self, action: &Action) -> bool {
         let (node, group) = self.fault_target(action);
         let is_first_node =
             |node: NodeId| self.node_representatives.get(node.index()).is_none_or(|first| *first == node);
@@ -104,7 +103,7 @@ impl<'a> Classes<'a> {
     }
 
     /// Returns the number of equivalent faults that a fault represents, itself included.
-    pub fn represented_count(&self, action: &Action) -> usize {
+    pub(crate) fn represented_count(&self, action: &Action) -> usize {
         let (node, group) = self.fault_target(action);
         let nodes =
             node.map_or(1, |node| self.node_representatives.iter().filter(|first| **first == node).count());

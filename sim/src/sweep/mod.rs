@@ -24,7 +24,7 @@ mod replayer;
 pub mod side_by_side;
 pub mod sweep_run;
 mod timing;
-pub mod visited;
+pub(crate) mod visited;
 pub mod vocabulary;
 pub mod weak_points;
 

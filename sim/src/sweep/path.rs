@@ -24,7 +24,7 @@ pub enum RecoveryStage {
 impl RecoveryStage {
     /// Returns when the next fault is injected if it comes at this stage of the recovery from the previous
     /// fault: at once, at the next event, or after the cluster has settled.
-    pub fn fault_timing(self) -> FaultTiming {
+    pub(crate) fn fault_timing(self) -> FaultTiming {
         match self {
             RecoveryStage::Struck => FaultTiming::AtOnce,
             RecoveryStage::Moments(_) => FaultTiming::Next,
@@ -76,7 +76,7 @@ pub struct SearchNode {
 
 impl SearchNode {
     /// Creates the root of the search tree for the initial state with this index.
-    pub fn start(number: u16) -> SearchNode {
+    pub(crate) fn start(number: u16) -> SearchNode {
         let link = FaultSequenceStep { fault: number, options: Box::default(), stage: RecoveryStage::Rest };
         SearchNode { before: None, link, only_losses: true, history_free_state: None }
     }
@@ -167,7 +167,7 @@ impl Path {
 
     /// Simulates the fault sequence, and returns its final state, the time of each fault, and the random
     /// choices that did not take their default outcome.
-    pub fn replay(
+    pub(crate) fn replay(
         &self,
         scenario: &Scenario,
         starts: &[SweepInitialState],
@@ -213,7 +213,7 @@ pub(super) fn continue_to_stage(
 
 /// The result of simulating a fault sequence ([`Path`]) again.
 #[derive(Debug, Clone)]
-pub struct ReplayedPath {
+pub(crate) struct ReplayedPath {
     /// The simulation state at the end of the fault sequence.
     pub world: World,
     /// The time and script index of each fault.
@@ -233,7 +233,7 @@ impl ReplayedPath {
     }
 
     /// Returns the replayed faults, with their times, as the script of a scenario.
-    pub fn script(&self, scenario: &Scenario) -> Vec<ScriptStep> {
+    pub(crate) fn script(&self, scenario: &Scenario) -> Vec<ScriptStep> {
         let line = |(at, fault): &(SimTime, u16)| {
             let action = scenario.script[usize::from(*fault)].action.clone();
             ScriptStep { at: *at, action }

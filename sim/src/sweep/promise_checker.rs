@@ -19,7 +19,7 @@ pub struct PromiseViolation {
 
 /// Checks, during one simulated run, the estate's promises that apply after its faults.
 #[derive(Debug, Clone)]
-pub struct PromiseChecker {
+pub(crate) struct PromiseChecker {
     unbroken_promises: Vec<(usize, Option<SimTime>)>,
     has_cluster_settled: bool,
 }
@@ -27,7 +27,7 @@ pub struct PromiseChecker {
 impl PromiseChecker {
     /// Starts checking the estate's promises with these indexes. Their time limits count from `fault`, the
     /// time of the last fault.
-    pub fn after(estate: &Estate, promises: impl Iterator<Item = usize>, fault: SimTime) -> Self {
+    pub(crate) fn after(estate: &Estate, promises: impl Iterator<Item = usize>, fault: SimTime) -> Self {
         let limit = |promise: usize| estate.promises[promise].within.map(|within| fault + within);
         PromiseChecker {
             unbroken_promises: promises.map(|promise| (promise, limit(promise))).collect(),
@@ -37,7 +37,7 @@ impl PromiseChecker {
 
     /// Returns whether checking can stop in a settled cluster: no promise still has a time limit at or after
     /// `next`, the time of the next scheduled event.
-    pub fn is_checking_finished(&self, next: Option<SimTime>) -> bool {
+    pub(crate) fn is_checking_finished(&self, next: Option<SimTime>) -> bool {
         self.latest_deadline().is_none_or(|limit| next.is_none_or(|next| next > limit))
     }
 
@@ -48,7 +48,12 @@ impl PromiseChecker {
 
     /// Checks the promises that are due against the current simulation state, which lasts until the next
     /// event. Returns the new violations.
-    pub fn observe(&mut self, estate: &Estate, run: &SweepRun<'_>, at_rest: bool) -> Vec<PromiseViolation> {
+    pub(crate) fn observe(
+        &mut self,
+        estate: &Estate,
+        run: &SweepRun<'_>,
+        at_rest: bool,
+    ) -> Vec<PromiseViolation> {
         let (world, next) = (&run.world, run.world.queue.next_due());
         let has_just_settled = at_rest && !self.has_cluster_settled;
         self.has_cluster_settled |= at_rest;
@@ -73,7 +78,7 @@ impl PromiseChecker {
 
     /// Returns the index of each promise that is not violated yet, with the milliseconds until its deadline.
     /// Two runs count as duplicates only if they agree in this too.
-    pub fn time_left_per_promise(&self, now: SimTime) -> Vec<(usize, Option<u64>)> {
+    pub(crate) fn time_left_per_promise(&self, now: SimTime) -> Vec<(usize, Option<u64>)> {
         self.unbroken_promises
             .iter()
             .map(|(promise, limit)| (*promise, limit.map(|limit| limit.since(now).0)))

@@ -78,7 +78,7 @@ impl<'a> SweepRun<'a> {
     }
 
     /// Restarts the run from another state, reusing its memory.
-    pub fn begin_again(&mut self, world: &World, choices: Exhaustive) {
+    pub(crate) fn begin_again(&mut self, world: &World, choices: Exhaustive) {
         self.world.clone_from(world);
         (self.choices, self.knobs, self.step_count) = (choices, AssumptionSet::default(), 0);
         self.depends_on_past_events = false;

@@ -9,7 +9,7 @@ use super::encoding::Encoded;
 /// The set of simulation states that a sweep has visited, each with a small number (tag) that says how it was
 /// reached.
 #[derive(Debug, Clone, Default)]
-pub struct Visited {
+pub(crate) struct Visited {
     chunk_interner: BytesInterner,
     pair_interner: PairInterner,
     tagged_states: PairInterner,
@@ -18,7 +18,7 @@ pub struct Visited {
 impl Visited {
     /// Marks a simulation state as visited under `tag`, a number with which the caller keeps visits of the
     /// same state apart. Returns whether this combination of state and tag is new.
-    pub fn insert(&mut self, state: &Encoded, tag: u32) -> bool {
+    pub(crate) fn insert(&mut self, state: &Encoded, tag: u32) -> bool {
         let number = self.intern(state);
         self.tagged_states.intern(number, tag).1
     }
@@ -38,7 +38,7 @@ impl Visited {
 
     /// Returns whether a simulation state was marked as visited under any of the given tags; see
     /// [`Self::insert`].
-    pub fn contains(&self, state: &Encoded, tag: &[u32]) -> bool {
+    pub(crate) fn contains(&self, state: &Encoded, tag: &[u32]) -> bool {
         let seen = |known| tag.iter().any(|tag| self.tagged_states.find(known, *tag).is_ok());
         self.find_id(state).is_some_and(seen)
     }
@@ -58,17 +58,12 @@ impl Visited {
 
     /// Returns the number of visited states. A state that was reached in several ways counts once for each of
     /// its tags.
-    pub fn len(&self) -> usize {
+    pub(crate) fn len(&self) -> usize {
         self.tagged_states.pairs.len()
     }
 
-    /// Returns whether the set is empty.
-    pub fn is_empty(&self) -> bool {
-        self.tagged_states.pairs.is_empty()
-    }
-
     /// Returns the memory used by the set, in bytes.
-    pub fn bytes(&self) -> usize {
+    pub(crate) fn bytes(&self) -> usize {
         self.chunk_interner.memory_bytes()
             + self.pair_interner.memory_bytes()
             + self.tagged_states.memory_bytes()

@@ -43,13 +43,13 @@ impl WeakPoint {
 
     /// Returns a sort key, worst first: a wrong configuration, then a permanent outage, then by outage
     /// length.
-    pub fn rank(&self) -> impl Ord + use<> {
+    pub(crate) fn rank(&self) -> impl Ord + use<> {
         let outage = self.outage.map_or(u64::MAX, |outage| outage.0);
         (std::cmp::Reverse((self.wrong.is_some(), outage)), self.fault, self.resource)
     }
 
     /// Combines two results for the same fault and resource, keeping the worse of each value.
-    pub fn merge_keeping_worst(self, other: WeakPoint) -> WeakPoint {
+    pub(crate) fn merge_keeping_worst(self, other: WeakPoint) -> WeakPoint {
         let outage = self.outage.zip(other.outage).map(|(one, other)| one.max(other));
         let total_outage = |point: &WeakPoint| point.outage.or(point.outage_until_retry);
         let until_retry = total_outage(&self)
@@ -81,7 +81,7 @@ pub(super) fn keep_worst_weak_points(points: &mut Vec<WeakPoint>) {
 
 /// Returns the resources whose outages are measured: databases, file servers and other services. In a group
 /// without any, it is the resources that nothing depends on.
-pub fn resources_to_watch(estate: &Estate) -> Vec<ResourceId> {
+pub(crate) fn resources_to_watch(estate: &Estate) -> Vec<ResourceId> {
     let serves = |resource: &ResourceId| {
         let info = &estate.resources[*resource];
         matches!(info.kind, ResourceKind::SqlServer { .. } | ResourceKind::GenericService { .. })
@@ -196,7 +196,7 @@ impl<'a> OutageWatch<'a> {
     }
 
     /// Updates the outages with the current state.
-    pub fn observe(&mut self, estate: &Estate, world: &World) {
+    pub(crate) fn observe(&mut self, estate: &Estate, world: &World) {
         let Some((seen, positions)) = &mut self.change_detection_state else {
             for (resource, state) in self.resources.iter().zip(&mut self.outages) {
                 state.observe(world.now, world.serving(estate, *resource), &mut self.roles);
@@ -223,7 +223,7 @@ impl<'a> OutageWatch<'a> {
     }
 
     /// Returns the effects of the fault on the watched resources, once the cluster has settled.
-    pub fn weak_points(
+    pub(crate) fn weak_points(
         &self,
         estate: &Estate,
         fault: u16,
@@ -309,7 +309,7 @@ impl<'a> OutageWatch<'a> {
 
     /// Returns, for each watched resource, whether it was ever up and for how many milliseconds it has been
     /// down. Two runs count as duplicates only if they agree in this too.
-    pub fn ongoing_outages(&self, now: SimTime) -> Vec<(bool, Option<u64>)> {
+    pub(crate) fn ongoing_outages(&self, now: SimTime) -> Vec<(bool, Option<u64>)> {
         self.outages
             .iter()
             .map(|state| (state.was_ever_up, state.down_since.map(|since| now.since(since).0)))

@@ -52,7 +52,7 @@ pub struct MsdbAccess {
 }
 
 /// Lists the packages in msdb at the end of a run, from every client whose computer is running.
-pub fn measure_msdb_access(
+pub(crate) fn measure_msdb_access(
     probes: &ProbeClients,
     subject: &MeasuredPair,
     run: &MeasuredRun,

@@ -40,7 +40,7 @@ impl NodeLoad {
     }
 
     /// The load above the capacity, in percent of the capacity, rounded up.
-    pub fn excess_percent(&self) -> u64 {
+    pub(crate) fn excess_percent(&self) -> u64 {
         let capacity = self.capacity.unwrap_or(0).max(1);
         self.excess().saturating_mul(100).div_ceil(capacity)
     }

@@ -32,7 +32,7 @@ pub struct MeasuredRun {
 
 impl MeasuredRun {
     /// Simulates one run without faults, then one for the loss of each node that is up.
-    pub fn all(estate: &Estate, subject: &MeasuredPair) -> Vec<MeasuredRun> {
+    pub(crate) fn all(estate: &Estate, subject: &MeasuredPair) -> Vec<MeasuredRun> {
         let before = MeasuredRun::simulate(estate, subject, None);
         let losses: Vec<NodeId> = before.last.view.iter().collect();
         let after = losses.into_iter().map(|node| MeasuredRun::simulate(estate, subject, Some(node)));

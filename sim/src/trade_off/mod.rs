@@ -8,7 +8,7 @@ pub mod measured_run;
 pub mod moving;
 mod needs;
 pub mod overlap;
-pub mod probe_clients;
+pub(crate) mod probe_clients;
 pub mod subject;
 pub mod traffic;
 
@@ -59,7 +59,6 @@ impl TradeOffMeasurements {
     }
 
     /// Measures an estate for a comparison with `first`, with the same instance of SQL Server if SSIS lists it.
-    #[doc(hidden)]
     pub fn beside(
         estate: &Estate,
         first: Option<&TradeOffMeasurements>,

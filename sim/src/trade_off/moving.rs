@@ -33,7 +33,7 @@ pub struct Move {
 }
 
 /// Simulates a move of SSIS to each other node that is up.
-pub fn simulate_ssis_moves(estate: &Estate, subject: &MeasuredPair, ssis: ResourceId) -> Vec<Move> {
+pub(crate) fn simulate_ssis_moves(estate: &Estate, subject: &MeasuredPair, ssis: ResourceId) -> Vec<Move> {
     let start = World::new(&single_action_scenario(estate, None));
     let owner = start.owner_of(estate, ssis);
     start

@@ -14,7 +14,6 @@ const SHARED_VOLUME_DEPTH: usize = 3;
 impl TradeOffMeasurements {
     /// Counts the SSIS resource, the names to which users connect, the storage of the package folders, and all that
     /// these depend on. The rule is the same for every layout.
-    #[doc(hidden)]
     pub fn count_needed_resources(&self) -> usize {
         let estate = self.estate();
         let mut needed = BTreeSet::new();

@@ -40,7 +40,7 @@ pub struct FailureImpact {
 }
 
 /// Simulates the failure of one resource, and measures how long SSIS and SQL Server work without each other.
-pub fn simulate_failure(
+pub(crate) fn simulate_failure(
     probes: &ProbeClients,
     subject: &MeasuredPair,
     resource: ResourceId,

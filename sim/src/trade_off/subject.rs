@@ -127,7 +127,7 @@ impl MeasuredPair {
     }
 
     /// Whether SSIS and SQL Server run on the same node; `None` while one of them is down.
-    pub fn share_a_node(&self, estate: &Estate, world: &World) -> Option<bool> {
+    pub(crate) fn share_a_node(&self, estate: &Estate, world: &World) -> Option<bool> {
         let ssis = self.ssis_nodes(estate, world);
         let sql = self.sql_node(estate, world)?;
         (!ssis.is_empty()).then(|| ssis.contains(sql))

@@ -28,7 +28,7 @@ pub struct PackageTransfer {
 }
 
 /// Measures a load and a save on every node that runs SSIS at the end of a run.
-pub fn measure_transfers(
+pub(crate) fn measure_transfers(
     probes: &ProbeClients,
     subject: &MeasuredPair,
     run: &MeasuredRun,

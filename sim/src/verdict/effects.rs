@@ -64,10 +64,8 @@ pub struct RunEffects {
     /// broken ones first.
     pub regressed_call_chains: Vec<ChainRegression>,
     /// The objections to the nodes that the run takes roles to or restarts, beyond those that it shows itself.
-    #[doc(hidden)]
     pub objections: Vec<MetObjection>,
     /// The last period with two clusters.
-    #[doc(hidden)]
     pub split: Option<SplitPeriod>,
 }
 
@@ -201,7 +199,7 @@ impl RunEffects {
     }
 
     /// Returns whether a failover has happened that can have lost committed data.
-    pub fn loses_data(&self) -> bool {
+    pub(crate) fn loses_data(&self) -> bool {
         self.availability_group_effects.failovers_with_data_loss().next().is_some()
     }
 
@@ -250,7 +248,6 @@ impl RunEffects {
     }
 
     /// Returns each harm of the run with its victim.
-    #[doc(hidden)]
     pub fn harms(&self, estate: &Estate) -> BTreeSet<(HarmKind, HarmedObject)> {
         use HarmedObject::{Client, Cluster, CommittedData, Role};
         let groups = &self.availability_group_effects;
@@ -294,7 +291,6 @@ impl RunEffects {
     }
 
     /// Returns the two clusters with which the run ends, if it does.
-    #[doc(hidden)]
     pub fn lasting_split(&self) -> Option<Split> {
         self.split.filter(|period| period.to.is_none()).map(|period| period.sides)
     }

@@ -9,7 +9,6 @@ use crate::model::resource::RestartAction;
 
 impl OfflineCause {
     /// Returns the change that would have spared a role this outage, if the cause alone tells it.
-    #[doc(hidden)]
     pub fn fix(&self, estate: &Estate, role: GroupId) -> Option<Fix> {
         let is_group =
             estate.groups[role].resources.iter().any(|one| estate.resources[*one].is_availability_group());
@@ -54,7 +53,6 @@ impl OfflineCause {
 
 impl IneligibleReplica {
     /// Returns the fix of its obstacle; `None` if that is a state of the run, or a mode that may be meant so.
-    #[doc(hidden)]
     pub fn fix(&self, estate: &Estate) -> Option<Fix> {
         use FailoverObstacle::*;
         let role = estate.resources[estate.replicas[self.replica].availability_group].group;

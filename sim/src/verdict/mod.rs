@@ -47,12 +47,10 @@ mod unread;
 mod witness_site;
 
 pub use absences::{Absence, ReplicaAbsence};
-#[doc(hidden)]
 pub use assessment::waits::{Wait, WaitingRole};
 pub use assessment::{Assessment, AssessmentOptions, CiFailureConditions, DecidingRandomChoice, Verdict};
 pub use causes::OfflineCause;
 pub use chain_sweep::{CallChainBreak, CallChainSweep};
-#[doc(hidden)]
 pub use effects::HarmKind;
 pub use effects::{ClusterStop, HarmedObject, OfflineRole, RunEffects};
 pub use failures::{CommandFailure, ResourceFailure};

@@ -37,12 +37,12 @@ pub trait Choices {
 }
 
 /// The range of quantiles of an exponential distribution, in millionths.
-pub const QUANTILES: RangeInclusive<Millis> = Millis(1)..=Millis(999_999);
+pub(crate) const QUANTILES: RangeInclusive<Millis> = Millis(1)..=Millis(999_999);
 /// The quantile at which an exponential distribution has its mean, in millionths.
 const MEAN_QUANTILE: Millis = Millis(632_121);
 
 /// The value of an exponential distribution at a quantile, which is given in millionths.
-pub fn exponential(mean: Millis, quantile: Millis) -> Millis {
+pub(crate) fn exponential(mean: Millis, quantile: Millis) -> Millis {
     if quantile == MEAN_QUANTILE {
         return mean;
     }
@@ -93,7 +93,7 @@ impl Choices for Seeded {
 
 /// A [`Choices`] that draws from a borrowed random number generator.
 #[derive(Debug)]
-pub struct BorrowedRngChoices<'a>(pub &'a mut ChaCha12Rng);
+pub(crate) struct BorrowedRngChoices<'a>(pub &'a mut ChaCha12Rng);
 
 impl Choices for BorrowedRngChoices<'_> {
     fn pick(&mut self, _: ChoicePoint, weights: &[u32]) -> usize {

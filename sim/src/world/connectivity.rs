@@ -4,7 +4,7 @@ use crate::model::ids::{Id, NodeId, NodeSet};
 
 /// The connected component of `from` among `members`, using only two-way links. `deaf_to` gives the nodes
 /// whose heartbeats a member does not receive.
-pub fn component(from: NodeId, members: NodeSet, deaf_to: impl Fn(NodeId) -> NodeSet) -> NodeSet {
+pub(crate) fn component(from: NodeId, members: NodeSet, deaf_to: impl Fn(NodeId) -> NodeSet) -> NodeSet {
     if !members.contains(from) {
         return NodeSet::EMPTY;
     }
@@ -27,7 +27,7 @@ const MAX_CLIQUES: u32 = 200_000;
 
 /// The largest set of members that all receive each other's heartbeats. Ties go to the set with the lowest
 /// ids.
-pub fn largest_clique(members: NodeSet, hear: impl Fn(NodeId, NodeId) -> bool) -> NodeSet {
+pub(crate) fn largest_clique(members: NodeSet, hear: impl Fn(NodeId, NodeId) -> bool) -> NodeSet {
     let mut peers = [NodeSet::EMPTY; NodeSet::CAPACITY];
     for node in members.iter() {
         peers[node.index()] = members

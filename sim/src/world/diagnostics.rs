@@ -34,7 +34,7 @@ pub struct ServerDiagnosticsResult {
 
 impl Diagnostics {
     /// Creates the diagnostics state of a SQL Server instance that has just come online.
-    pub fn started(now: SimTime, components: DiagnosticsComponentErrors) -> Diagnostics {
+    pub(crate) fn started(now: SimTime, components: DiagnosticsComponentErrors) -> Diagnostics {
         let at = now;
         Diagnostics {
             hung: false,
@@ -84,7 +84,7 @@ impl Diagnostics {
     }
 
     /// Marks the instance as not responding from `now` on.
-    pub fn hang(&mut self, phase: SimTime, interval: Millis, now: SimTime) {
+    pub(crate) fn hang(&mut self, phase: SimTime, interval: Millis, now: SimTime) {
         self.last_result_before_hang = self.last(phase, interval, now).at;
         self.hung = true;
         // An earlier hang that missed no result has no effect, but would make equivalent states compare
@@ -95,13 +95,13 @@ impl Diagnostics {
     }
 
     /// Marks the instance as responding again from `now` on.
-    pub fn recover(&mut self, now: SimTime) {
+    pub(crate) fn recover(&mut self, now: SimTime) {
         self.hung = false;
         self.recovered_at = now;
     }
 
     /// Changes the component errors that `sp_server_diagnostics` reports from `now` on.
-    pub fn set_component_errors(
+    pub(crate) fn set_component_errors(
         &mut self,
         phase: SimTime,
         interval: Millis,

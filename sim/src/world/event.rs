@@ -96,7 +96,7 @@ pub enum Event {
 
 impl Event {
     /// The resource whose timer this event is, if any. A resource has at most one timer.
-    pub fn timed_resource(self) -> Option<ResourceId> {
+    pub(crate) fn timed_resource(self) -> Option<ResourceId> {
         match self {
             Event::OnlineCompleted(resource)
             | Event::OfflineCompleted(resource)

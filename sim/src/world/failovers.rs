@@ -85,20 +85,20 @@ impl Failovers {
     }
 
     /// The owner changes that may still count toward the failover threshold, oldest first.
-    pub fn recent(&self) -> impl Iterator<Item = (SimTime, MoveCause)> + '_ {
+    pub(crate) fn recent(&self) -> impl Iterator<Item = (SimTime, MoveCause)> + '_ {
         self.recent_owner_changes.iter().copied()
     }
 
     /// Counts the owner changes with this cause in the last `period`. One exactly `period` ago no longer
     /// counts.
-    pub fn count_in_period(&mut self, now: SimTime, period: Millis, cause: MoveCause) -> u32 {
+    pub(crate) fn count_in_period(&mut self, now: SimTime, period: Millis, cause: MoveCause) -> u32 {
         self.drop_expired(now, period);
         self.counts_by_cause[cause as usize]
     }
 
     /// Counts the consecutive failovers after resource failures, up to `now`, that were each less than
     /// `period` apart.
-    pub fn count_consecutive(&self, now: SimTime, period: Millis) -> u32 {
+    pub(crate) fn count_consecutive(&self, now: SimTime, period: Millis) -> u32 {
         match self.last_failure {
             Some(last) if now.since(last) < period => self.consecutive_failures,
             _ => 0,

@@ -24,7 +24,7 @@ pub struct Faults {
 
 impl Faults {
     /// Whether a health check on the node `owner` would detect none of the resource's faults.
-    pub fn would_pass_health_check(&self, owner: NodeId) -> bool {
+    pub(crate) fn would_pass_health_check(&self, owner: NodeId) -> bool {
         self.dll_hangs.is_none() && !self.no_path.contains(owner) && !self.corrupt
     }
 }

@@ -18,7 +18,7 @@ pub struct Links {
 
 impl Links {
     /// Whether no link is cut and no machine is frozen.
-    pub fn is_intact(&self) -> bool {
+    pub(crate) fn is_intact(&self) -> bool {
         self.cut_networks.is_empty()
             && self.cut_adapters.is_empty()
             && self.cut_routes.is_empty()
@@ -26,7 +26,7 @@ impl Links {
     }
 
     /// Whether `self` and `other` have the same disconnected links within one cluster network.
-    pub fn has_same_cuts_in(&self, other: &Links, network: NetworkId) -> bool {
+    pub(crate) fn has_same_cuts_in(&self, other: &Links, network: NetworkId) -> bool {
         let of = |links: &Links| -> (bool, Vec<NodeId>, Vec<Route>) {
             let adapters = links.cut_adapters.iter().filter(|(of, _)| *of == network).map(|(_, node)| *node);
             let routes = links.cut_routes.iter().filter(|route| route.via == Some(network)).copied();
@@ -47,7 +47,7 @@ impl Links {
     }
 
     /// Disconnects the network links within the scope `reach`, such as a whole network or one node's adapter.
-    pub fn cut(&mut self, cluster: &Cluster, reach: &LinkSelection) {
+    pub(crate) fn cut(&mut self, cluster: &Cluster, reach: &LinkSelection) {
         match *reach {
             LinkSelection::Everything => {}
             LinkSelection::Network(network) => drop(self.cut_networks.insert(network)),
@@ -61,7 +61,7 @@ impl Links {
     }
 
     /// Reconnects the network links within the scope `reach`, including those that were cut one by one.
-    pub fn reconnect(&mut self, cluster: &Cluster, reach: &LinkSelection) {
+    pub(crate) fn reconnect(&mut self, cluster: &Cluster, reach: &LinkSelection) {
         match *reach {
             LinkSelection::Everything => {
                 *self = Links { frozen_nodes: self.frozen_nodes, ..Links::default() }
@@ -95,7 +95,7 @@ impl Links {
     }
 
     /// Whether two nodes can communicate, because some route between them carries heartbeats.
-    pub fn can_communicate(&self, cluster: &Cluster, a: NodeId, b: NodeId) -> bool {
+    pub(crate) fn can_communicate(&self, cluster: &Cluster, a: NodeId, b: NodeId) -> bool {
         if self.is_intact() || a == b {
             return true;
         }
@@ -124,7 +124,7 @@ impl Links {
     }
 
     /// Whether a node has a working adapter left (`wsfc:W-NODE-14`).
-    pub fn has_adapter(&self, cluster: &Cluster, node: NodeId) -> bool {
+    pub(crate) fn has_adapter(&self, cluster: &Cluster, node: NodeId) -> bool {
         let mut networks = cluster.networks_of(node).peekable();
         networks.peek().is_none() || networks.any(|network| !self.cut_adapters.contains(&(network, node)))
     }
@@ -145,7 +145,7 @@ impl Links {
     }
 
     /// The nodes whose interface in a network has no link, because their cable or the whole network is cut.
-    pub fn unplugged(&self, cluster: &Cluster, network: NetworkId) -> NodeSet {
+    pub(crate) fn unplugged(&self, cluster: &Cluster, network: NetworkId) -> NodeSet {
         let nodes = cluster.networks[network].nodes;
         match self.cut_networks.contains(&network) {
             true => nodes,
@@ -156,7 +156,12 @@ impl Links {
     /// The nodes whose interface in a network has failed: it has no link, or reaches none of the members that
     /// are reachable over other networks. If a peer in the same site loses its link, a node can tell that its
     /// own interface works; across sites it can't (`observed:O-041`).
-    pub fn failed_interfaces(&self, cluster: &Cluster, network: NetworkId, members: NodeSet) -> NodeSet {
+    pub(crate) fn failed_interfaces(
+        &self,
+        cluster: &Cluster,
+        network: NetworkId,
+        members: NodeSet,
+    ) -> NodeSet {
         let unplugged = self.unplugged(cluster, network);
         let is_lost = |one: NodeId, other: NodeId| {
             let (here, there) = (&cluster.nodes[one], &cluster.nodes[other]);
@@ -215,7 +220,7 @@ impl Links {
     }
 
     /// The state of a network, derived from its interfaces.
-    pub fn state(&self, cluster: &Cluster, network: NetworkId) -> NetworkState {
+    pub(crate) fn state(&self, cluster: &Cluster, network: NetworkId) -> NetworkState {
         let nodes = cluster.networks[network].nodes;
         if !nodes.is_empty() && self.unplugged(cluster, network) == nodes {
             NetworkState::Down

@@ -1,10 +1,9 @@
 //! The simulation state: everything that changes during a run. It is cheap to clone, comparable and hashable,
 //! and holds no strings.
 
-#[doc(hidden)]
 pub mod changes;
 pub mod choices;
-pub mod connectivity;
+pub(crate) mod connectivity;
 mod copying;
 pub mod diagnostics;
 pub mod event;
@@ -40,7 +39,6 @@ use crate::world::failovers::Failovers;
 pub use crate::world::failovers::MoveCause;
 use crate::world::faults::Faults;
 use crate::world::links::{Links, NetworkState};
-#[doc(hidden)]
 pub use crate::world::partition::Split;
 pub use crate::world::partition::{Partition, Votes};
 use crate::world::queue::{Queue, Timer};
@@ -48,7 +46,7 @@ use crate::world::restarts::Restarts;
 pub use crate::world::waiting::*;
 
 /// The length of a day.
-pub const DAY: Millis = Millis::hours(24);
+pub(crate) const DAY: Millis = Millis::hours(24);
 
 /// The registry values that each registry checkpoint has saved, in one copy of the cluster database.
 pub type SavedCheckpoints = CowIdVec<CheckpointId, Option<Vec<Option<DataId>>>>;
@@ -314,7 +312,7 @@ pub struct ResourceWorld {
 
 impl ResourceWorld {
     /// Clears the faults that end when the resource's process ends.
-    pub fn clear_process_faults(&mut self) {
+    pub(crate) fn clear_process_faults(&mut self) {
         self.broken = false;
         self.stalled = false;
         self.faults.lease_expired = false;
@@ -549,8 +547,7 @@ impl World {
     }
 
     /// Whether an availability group is Online and reachable, but lacks the secondaries to commit.
-    #[doc(hidden)]
-    pub fn cannot_commit(&self, estate: &Estate, resource: ResourceId) -> bool {
+    pub(crate) fn cannot_commit(&self, estate: &Estate, resource: ResourceId) -> bool {
         self.resources[resource].faults.is_commit_blocked && self.answers_clients(estate, resource)
     }
 

@@ -53,7 +53,6 @@ impl Partition {
 }
 
 /// The members of two clusters that run side by side.
-#[doc(hidden)]
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Split {
     /// The side on which quorum was forced.
@@ -62,7 +61,6 @@ pub struct Split {
     pub yielding: NodeSet,
 }
 
-#[doc(hidden)]
 impl World {
     /// Returns the two clusters, if there are two.
     #[inline]

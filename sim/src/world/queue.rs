@@ -40,7 +40,7 @@ const EMPTY_HEAP_ROOT_KEY: u64 = 0;
 const HEAP_ARITY: usize = 4;
 
 /// The latest time that the queue can represent, which is more than a century.
-pub const MAX_EVENT_TIME: SimTime = SimTime((1 << (u64::BITS - TIEBREAK_BITS)) - 1);
+pub(crate) const MAX_EVENT_TIME: SimTime = SimTime((1 << (u64::BITS - TIEBREAK_BITS)) - 1);
 
 fn due_time_from_sort_key(key: u64) -> SimTime {
     SimTime(key >> TIEBREAK_BITS)
@@ -96,7 +96,7 @@ impl Queue {
     }
 
     /// Cancels an event. It does nothing if the event has already fired.
-    pub fn cancel(&mut self, timer: Timer) {
+    pub(crate) fn cancel(&mut self, timer: Timer) {
         let is_it =
             |due: &HeapEntry| due_time_from_sort_key(due.sort_key) == timer.due && due.event == timer.event;
         let first = usize::from(self.is_root_vacant);
@@ -129,7 +129,7 @@ impl Queue {
     }
 
     /// Returns the next scheduled event and its time, without removing it.
-    pub fn peek(&self) -> Option<(SimTime, Event)> {
+    pub(crate) fn peek(&self) -> Option<(SimTime, Event)> {
         self.occupied_entries()
             .iter()
             .take(HEAP_ARITY)
@@ -179,7 +179,7 @@ impl Queue {
     }
 
     /// Whether any scheduled event satisfies `wanted`.
-    pub fn has(&self, wanted: impl Fn(Event) -> bool) -> bool {
+    pub(crate) fn has(&self, wanted: impl Fn(Event) -> bool) -> bool {
         self.events().any(wanted)
     }
 

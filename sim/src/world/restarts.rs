@@ -25,7 +25,7 @@ impl Restarts {
     }
 
     /// Drops the restarts that are at least `period` old.
-    pub fn drop_expired(&mut self, now: SimTime, period: Millis) {
+    pub(crate) fn drop_expired(&mut self, now: SimTime, period: Millis) {
         while self.recent_restart_times.front().is_some_and(|at| now.since(*at) >= period) {
             self.recent_restart_times.pop_front();
         }
@@ -33,13 +33,13 @@ impl Restarts {
 
     /// Counts the restarts in a sliding window of the last `period`. One exactly `period` ago no longer
     /// counts.
-    pub fn count_in_sliding_window(&mut self, now: SimTime, period: Millis) -> u32 {
+    pub(crate) fn count_in_sliding_window(&mut self, now: SimTime, period: Millis) -> u32 {
         self.drop_expired(now, period);
         u32::try_from(self.recent_restart_times.len()).unwrap_or(u32::MAX)
     }
 
     /// Counts the restarts in a fixed window of length `period` that began with the first restart.
-    pub fn count_in_fixed_window(&self, now: SimTime, period: Millis) -> u32 {
+    pub(crate) fn count_in_fixed_window(&self, now: SimTime, period: Millis) -> u32 {
         match self.window_start {
             Some(first) if now.since(first) < period => self.count_in_window,
             _ => 0,

@@ -345,7 +345,6 @@ fn remedies_for_encryption(account: &str, mismatch: CipherMismatch) -> Vec<Candi
 }
 
 /// Returns the short host name that stands for a new DNS alias of the service of a call.
-#[doc(hidden)]
 pub fn proposed_alias(hop_index: usize) -> String {
     format!("alias{}", hop_index + 1)
 }

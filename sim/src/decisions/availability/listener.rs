@@ -13,7 +13,7 @@ use crate::world::{ResourceState, World};
 pub const OFFLINE_ADDRESS_TIMEOUT: Millis = Millis::seconds(21);
 
 /// Returns the IP address resources that an availability group listener depends on.
-pub fn listener_addresses(estate: &Estate, listener: ResourceId) -> impl Iterator<Item = ResourceId> {
+pub(crate) fn listener_addresses(estate: &Estate, listener: ResourceId) -> impl Iterator<Item = ResourceId> {
     let providers = estate.resources[listener].depends_on.providers();
     providers.filter(|provider| matches!(estate.resources[*provider].kind, ResourceKind::IpAddress { .. }))
 }
@@ -61,7 +61,7 @@ impl DnsRegistration {
 
     /// Returns the delay that a client has when it connects to the listener, if it has cached the addresses
     /// of the DNS registration `earlier`. That may be the current registration.
-    pub fn client_delay(
+    pub(crate) fn client_delay(
         &self,
         earlier: &DnsRegistration,
         multi_subnet_failover: bool,

@@ -2,10 +2,10 @@
 
 pub mod catalog;
 pub mod duties;
-pub mod failover;
+pub(crate) mod failover;
 pub mod fitness;
 pub mod listener;
-pub mod owners;
+pub(crate) mod owners;
 pub mod recovery;
 pub mod upgrade;
 

@@ -69,7 +69,11 @@ pub(crate) fn possible_owners_in_role(
 /// Returns the current preferred owner nodes of a role, best first. For an availability group, SQL Server may
 /// have overwritten those of the estate.
 #[inline]
-pub fn current_preferred_owners<'a>(estate: &'a Estate, world: &World, role: GroupId) -> Cow<'a, [NodeId]> {
+pub(crate) fn current_preferred_owners<'a>(
+    estate: &'a Estate,
+    world: &World,
+    role: GroupId,
+) -> Cow<'a, [NodeId]> {
     match availability_group_of_role(estate, world, role)
         .filter(|_| !keeps_configured_preferred_owners(estate, world, role))
     {

@@ -59,7 +59,6 @@ impl RequestVerdict {
     ];
 
     /// Iterates over the results that a scenario can expect.
-    #[doc(hidden)]
     pub fn known() -> impl Iterator<Item = RequestVerdict> {
         RequestVerdict::ALL.into_iter().chain([RequestVerdict::DeniedLogon])
     }
@@ -124,12 +123,10 @@ pub struct Answer {
     /// The SSIS package that the client's request saved, if any, with the store that it went to.
     pub saved: Option<(StoreId, PackageId)>,
     /// The requested store, if the request fails because SSIS does not serve it to anybody.
-    #[doc(hidden)]
     pub unserved: Option<UnservedStore>,
     #[doc(hidden)]
     pub caveat: Option<Caveat>,
     /// Whether the configuration has several folders of this kind, so that a message must say which one is meant.
-    #[doc(hidden)]
     pub is_one_of_several: bool,
 }
 
@@ -196,7 +193,7 @@ impl Answer {
 
     /// Describes the result of a client's request and its cause in words. For a denied request it says only
     /// that it was denied and why, without the kind of denial.
-    pub fn human_readable(&self) -> String {
+    pub(crate) fn human_readable(&self) -> String {
         let verdict = match self.verdict {
             RequestVerdict::DeniedDoubleHop
             | RequestVerdict::DeniedDcom

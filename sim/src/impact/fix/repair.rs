@@ -106,7 +106,7 @@ impl Repair {
     }
 
     /// Returns the grant of what SYSTEM lacks on a replica; of all that it needs, if that was not read.
-    pub fn of_system(estate: &Estate, replica: ReplicaId) -> Repair {
+    pub(crate) fn of_system(estate: &Estate, replica: ReplicaId) -> Repair {
         let replica = &estate.replicas[replica];
         let all = || SystemPermission::NAMED.iter().map(|(_, permission)| *permission).collect();
         Repair::GrantSystem {

@@ -143,7 +143,7 @@ pub struct FullLog {
 
 impl FullLog {
     /// Lists the full logs of one group on the volumes of its primary.
-    pub fn find(logs: &GroupLogs, disks: &[DiskSpace]) -> Vec<FullLog> {
+    pub(crate) fn find(logs: &GroupLogs, disks: &[DiskSpace]) -> Vec<FullLog> {
         let (volumes, positions) = distinct_volumes(&[GrowingLogs { logs, disks, only: None }]);
         let rooms = logs.read.iter().filter_map(|log| Room::of(log, &positions[0], &volumes));
         let full = rooms.filter(Room::is_full);

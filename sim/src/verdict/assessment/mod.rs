@@ -15,7 +15,7 @@ use super::trial::{Budget, Coverage, Outcome, Trial, outcomes};
 use super::unread::{self, SettingInfluence, UnknownSetting};
 use crate::chain::{self, WhatIfSequence, WhatIfSequenceOutcome};
 use crate::impact::readiness::MetObjection;
-use crate::impact::{Overload, Risk, RunConsequences};
+use crate::impact::{Overload, Risk};
 use crate::model::assumptions::{AllowedValues, Assumption, AssumptionSet};
 use crate::model::decision::ChoicePoint;
 use crate::model::fault_class::FaultClass;
@@ -283,26 +283,6 @@ impl<W: BorrowMut<WhatIfSequence>> Trial<W> {
         let simulated = self.simulate(&mut Nominal).expect("no action has a stated time").simulated;
         let assessment = Assessment::from_trial(self, &simulated, &mut Nominal, options);
         (simulated, assessment)
-    }
-}
-
-impl RunConsequences {
-    /// Computes the wrong configurations, overloads, broken promises and risks that a what-if leaves behind;
-    /// see [`Assessment::from_step_chain`].
-    pub fn of_chain(
-        what_if: &mut WhatIfSequence,
-        simulated: &WhatIfSequenceOutcome,
-        choices: &mut impl Choices,
-    ) -> RunConsequences {
-        Assessment::from_step_chain(what_if, simulated, choices, AssessmentOptions::default())
-            .effects
-            .lasting_consequences
-    }
-
-    /// Computes the wrong configurations, overloads, broken promises and risks that the run of a scenario
-    /// leaves behind; see [`Assessment::from_run`].
-    pub fn of_run(scenario: &Scenario, run: &Run, choices: &mut impl Choices) -> RunConsequences {
-        Assessment::from_run(scenario, run, choices, &[]).effects.lasting_consequences
     }
 }
 

@@ -64,8 +64,7 @@ struct Script<'a> {
 
 impl Assessment {
     /// Adds the worst wait for the end of a fault. If that is too long, the verdict is that of a permanent fault.
-    #[doc(hidden)]
-    pub fn judge_waits(&mut self, what_if: &WhatIfSequence, simulated: &WhatIfSequenceOutcome) {
+    pub(crate) fn judge_waits(&mut self, what_if: &WhatIfSequence, simulated: &WhatIfSequenceOutcome) {
         let Some(script) = Script::with_repairs(what_if, simulated) else { return };
         let tolerable = script.estate().assumptions.time(Assumption::TolerableWait);
         let still_down = roles_down(script.estate(), self);

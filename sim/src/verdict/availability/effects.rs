@@ -24,7 +24,6 @@ pub struct AvailabilityGroupEffects {
     /// For each availability group, the failover with the worst data loss; see [`worst_failovers`].
     pub failovers: Vec<Failover>,
     /// Every failover in order, followed by those that are still needed.
-    #[doc(hidden)]
     pub all_failovers: Vec<Failover>,
     /// The availability groups that change their node although the estate states neither replicas nor
     /// possible owners.
@@ -187,7 +186,6 @@ fn done_and_needed(run: &Run) -> impl Iterator<Item = Failover> {
 }
 
 /// Like [`worst_failovers`], for a selection of failovers.
-#[doc(hidden)]
 pub fn worst_per_group(failovers: impl IntoIterator<Item = Failover>) -> Vec<Failover> {
     let rank = |failover: &Failover| (failover.has_lost_data(), failover.data_loss);
     let mut worst: BTreeMap<ResourceId, Failover> = BTreeMap::new();

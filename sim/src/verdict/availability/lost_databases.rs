@@ -19,7 +19,6 @@ pub struct LostDatabases {
     /// The replica to which SQL Server would accept a planned failover.
     pub failover_target: Option<ReplicaId>,
     /// A secondary that has all the data, and could take over after a fix.
-    #[doc(hidden)]
     pub unfit_partner: Option<(ReplicaId, Unfitness)>,
 }
 

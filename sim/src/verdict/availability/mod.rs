@@ -12,7 +12,6 @@ mod upgrade;
 
 pub use data_loss::worst_data_loss;
 pub(super) use effects::groups_with_data_at_risk;
-#[doc(hidden)]
 pub use effects::worst_per_group;
 pub use effects::{AvailabilityGroupEffects, SuspendedReplicas, worst_failovers};
 pub use lost_databases::LostDatabases;

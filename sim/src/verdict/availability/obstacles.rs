@@ -62,7 +62,6 @@ impl FailoverObstacle {
     }
 
     /// Returns the error that SQL Server gives for this obstacle alone, if it has one of its own.
-    #[doc(hidden)]
     pub fn sql_error(self) -> Option<u16> {
         match self {
             FailoverObstacle::SystemAccountLacksPermissions => Some(41131),

@@ -41,7 +41,7 @@ pub struct UpgradeFailover {
 
 impl RollingUpgrade {
     /// Recognizes a rolling upgrade in a script; `None` if the estate has no replicas, or no node is patched.
-    pub fn from_steps(estate: &Estate, steps: &[ScriptStep]) -> Option<RollingUpgrade> {
+    pub(crate) fn from_steps(estate: &Estate, steps: &[ScriptStep]) -> Option<RollingUpgrade> {
         if estate.replicas.is_empty() {
             return None;
         }

@@ -53,22 +53,16 @@ pub enum Defect {
     /// A link of this availability group to another cluster is disconnected, unhealthy or far behind.
     BrokenLink(ResourceId, Link),
     /// A log on this primary is full and cannot grow.
-    #[doc(hidden)]
     LogFull(ReplicaId, FullLog),
     /// A log on this primary is nearly full, and the next log backup will not free it.
-    #[doc(hidden)]
     LogNearlyFull(ReplicaId, NearlyFullLog),
     /// These logins are needed, and do not work on this primary.
-    #[doc(hidden)]
     LockedOut(ReplicaId, Vec<Gap>),
     /// This database is suspect, or otherwise not online, on this primary.
-    #[doc(hidden)]
     DatabaseUnusable(ReplicaId, String),
     /// SSIS does not serve this store on the node to which its clients connect.
-    #[doc(hidden)]
     PackagesUnserved(UnservedStore),
     /// This instance is stopped. It is the failover partner of a group whose replicas were not read.
-    #[doc(hidden)]
     PartnerStopped(ResourceId, String),
 }
 
@@ -86,7 +80,6 @@ pub enum Urgency {
 
 impl Defect {
     /// Returns whether clients cannot connect, log in or write now.
-    #[doc(hidden)]
     pub fn is_outage(&self, estate: &Estate) -> bool {
         match self {
             Defect::NoQuorum | Defect::LogFull(..) | Defect::LockedOut(..) | Defect::DatabaseUnusable(..) => {
@@ -111,7 +104,6 @@ impl Defect {
     }
 
     /// Lists the offline resources that clients use. They do not use SQL Server Agent, or the cluster's own name.
-    #[doc(hidden)]
     pub fn resources_missed_by_clients(&self, estate: &Estate) -> Vec<ResourceId> {
         let Defect::Offline(_, resources) = self else { return Vec::new() };
         let is_used = |one: &ResourceId| {
@@ -141,7 +133,6 @@ impl Defect {
     }
 
     /// Returns the role that is broken; `None` for a defect of a node or of the whole cluster.
-    #[doc(hidden)]
     pub fn role(&self, estate: &Estate) -> Option<GroupId> {
         let resource = match *self {
             Defect::Offline(role, _) => return Some(role),
@@ -168,7 +159,6 @@ impl Defect {
     }
 
     /// Returns the database on the primary that is broken, if it is one.
-    #[doc(hidden)]
     pub fn database(&self) -> Option<&str> {
         if let Defect::LogFull(_, FullLog { database, .. })
         | Defect::LogNearlyFull(_, NearlyFullLog { log: FullLog { database, .. }, .. })
@@ -181,7 +171,6 @@ impl Defect {
     }
 
     /// Returns the lockout that some gaps of a replica cause now: they are logins, and the replica is the primary.
-    #[doc(hidden)]
     pub fn of_gaps(estate: &Estate, replica: ReplicaId, gaps: &[Gap]) -> Option<Defect> {
         if !is_primary(estate, replica) {
             return None;
@@ -271,7 +260,6 @@ fn stopped_partners(estate: &Estate) -> impl Iterator<Item = Defect> {
 }
 
 /// Returns whether an availability group is Online in the stated state, but lacks the secondaries to commit.
-#[doc(hidden)]
 pub fn cannot_commit(estate: &Estate, resource: ResourceId) -> bool {
     estate.availability_group(resource).is_some_and(|group| group.required_synchronized_secondaries > 0)
         && World::new(&Scenario::without_script(estate.clone())).cannot_commit(estate, resource)

@@ -49,7 +49,6 @@ fn counted_on(estate: &Estate, group: &AvailabilityGroup) -> Vec<ReplicaId> {
 }
 
 /// Returns the secondary to which a group would go first, by itself or by hand.
-#[doc(hidden)]
 pub fn intended_partner(estate: &Estate, group: &AvailabilityGroup) -> Option<ReplicaId> {
     group.replicas.iter().copied().filter(|id| *id != group.initial_primary).min_by_key(|id| {
         let modes = estate.replicas[*id].modes;

@@ -137,7 +137,6 @@ impl<'a> Grid<'a> {
     }
 
     /// Lists the clients that lose their access when a role moves to a node.
-    #[doc(hidden)]
     pub fn clients_refused_after_move(&mut self, role: GroupId, node: NodeId) -> BTreeSet<ClientId> {
         let outcome = self.simulate(&self.move_action(role, node));
         outcome.iter().flat_map(|one| &one.effects.new_client_refusals).map(|answer| answer.client).collect()

@@ -45,7 +45,6 @@ pub struct Consequence {
     /// Whether it is a limit of the design, and so no mistake.
     pub is_by_design: bool,
     /// The store that a refused client loses because SSIS no longer serves it.
-    #[doc(hidden)]
     pub unserved: Option<UnservedStore>,
     /// The services that stay offline, if the rest of their role comes back.
     pub offline_part: Vec<ResourceId>,

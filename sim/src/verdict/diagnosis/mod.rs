@@ -15,11 +15,9 @@ mod targets;
 
 use std::sync::atomic::AtomicBool;
 
-#[doc(hidden)]
 pub use self::defects::Urgency;
 pub use self::defects::{Defect, cannot_commit, find_defects};
 pub use self::gaps::IncompleteReplica;
-#[doc(hidden)]
 pub use self::gaps::intended_partner;
 pub use self::intent::{Intent, is_built_to_survive, is_meant_for_one_node};
 pub use self::losses::{Consequence, Damage, Doubt, Loss, lost_nodes};
@@ -112,7 +110,6 @@ impl Diagnosis {
     }
 
     /// Diagnoses an estate without trying any failure, which a cluster of any size can afford.
-    #[doc(hidden)]
     pub fn without_failures(estate: &Estate, intent: &Intent) -> Diagnosis {
         let defects = unaccepted_defects(estate, intent);
         let mut unfit_targets = targets::find(defects::repair(estate, &defects).as_ref().unwrap_or(estate));

@@ -40,7 +40,7 @@ pub struct Breach {
 
 impl PromiseResults {
     /// Returns whether a fault was found that breaks the promise with this index.
-    pub fn is_broken(&self, promise: usize) -> bool {
+    pub(crate) fn is_broken(&self, promise: usize) -> bool {
         self.breaches.iter().any(|breach| breach.promise == promise)
     }
 

@@ -23,7 +23,6 @@ pub struct UnfitTarget {
     /// The reason.
     pub obstacle: Obstacle,
     /// The objection behind the reason; `None` if only a move has shown it.
-    #[doc(hidden)]
     pub objection: Option<Objection>,
 }
 
@@ -40,7 +39,6 @@ pub enum Obstacle {
     /// This service comes online there with a wrong configuration.
     WrongConfiguration(ResourceId),
     /// Any other objection that makes a target unfit.
-    #[doc(hidden)]
     Objection(Objection),
 }
 

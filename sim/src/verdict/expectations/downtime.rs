@@ -38,7 +38,7 @@ impl Downtime {
 }
 
 /// Returns the resources without which a workload does not work.
-pub fn needed_resources(estate: &Estate, of: Workload) -> Vec<ResourceId> {
+pub(crate) fn needed_resources(estate: &Estate, of: Workload) -> Vec<ResourceId> {
     match of {
         Workload::Resource(resource) => vec![resource],
         Workload::Role(role) => {

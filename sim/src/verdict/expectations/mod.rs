@@ -5,8 +5,8 @@ mod misleading;
 
 use std::collections::BTreeSet;
 
+pub use self::downtime::Downtime;
 use self::downtime::Ending;
-pub use self::downtime::{Downtime, needed_resources};
 pub use self::misleading::{Blindness, MisleadingExpectation, find_misleading};
 use super::assessment::{Alternatives, Assessment, AssessmentOptions, Verdict};
 use super::effects::{HarmKind, HarmedObject, RunEffects};

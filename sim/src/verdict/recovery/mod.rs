@@ -6,7 +6,6 @@
 
 mod candidates;
 mod fixed_targets;
-#[doc(hidden)]
 pub mod fixes;
 mod reunion;
 mod search;
@@ -49,13 +48,10 @@ pub struct Way {
     /// What follows a forced recovery, once the lost components can return.
     pub way_back: Option<WayBack>,
     /// The services that work at the start, and go offline on the way.
-    #[doc(hidden)]
     pub interrupts: Vec<ResourceId>,
     /// The roles that are still offline at the end.
-    #[doc(hidden)]
     pub left_offline: BTreeSet<GroupId>,
     /// The way in which two clusters become one, if there are two.
-    #[doc(hidden)]
     pub reunion: Option<Reunion>,
 }
 
@@ -94,7 +90,6 @@ pub struct Step {
     /// The state in which the step begins.
     pub before: World,
     /// The fix of a failover target that the step makes, if it is one.
-    #[doc(hidden)]
     pub fix: Option<Fix>,
     costs: Costs,
 }
@@ -118,7 +113,6 @@ impl Recovery {
     }
 
     /// Returns whether a way brings a role back with all its data, even if no failed component returns.
-    #[doc(hidden)]
     pub fn keeps_data_of(&self, role: GroupId) -> bool {
         self.ways
             .iter()
@@ -172,7 +166,6 @@ impl Path {
     }
 
     /// Returns whether a step overrides a protection of the cluster or of SQL Server.
-    #[doc(hidden)]
     pub fn uses_force(&self) -> bool {
         self.forces_quorum()
             || self.gives_up_secondaries()
@@ -180,13 +173,11 @@ impl Path {
     }
 
     /// Returns whether a step lets a group commit without its secondaries.
-    #[doc(hidden)]
     pub fn gives_up_secondaries(&self) -> bool {
         self.steps.iter().any(|step| step.fix.is_none() && matches!(step.actions[0], Action::Set(_)))
     }
 
     /// Returns the replicas that become primary although they can lack committed data.
-    #[doc(hidden)]
     pub fn incomplete_primaries(&self) -> impl Iterator<Item = ReplicaId> {
         self.steps.iter().flat_map(|step| &step.costs.incomplete_primaries).copied()
     }

@@ -75,11 +75,6 @@ impl Trial {
     pub fn new(estate: Estate) -> Trial {
         Trial::of(WhatIfSequence::idle(estate))
     }
-
-    /// Returns the estate, for the ids in the results.
-    pub fn into_estate(self) -> Estate {
-        self.what_if.scenario.estate
-    }
 }
 
 impl<W: BorrowMut<WhatIfSequence>> Trial<W> {

@@ -204,7 +204,6 @@ pub(in crate::verdict) fn maintained_equal_nodes(scenario: &Scenario) -> Option<
 }
 
 /// Returns whether the nodes differ in nothing but their names, and hold nothing that a role could need.
-#[doc(hidden)]
 pub fn are_nodes_identical(estate: &Estate) -> bool {
     // Without `..`, so that a new fact about a node cannot be forgotten here.
     fn facts(node: &Node) -> impl PartialEq {
