@@ -1,7 +1,7 @@
 //! Computes when a resource's health checks run and what they detect (`wsfc:W-HP-01`, `W-HP-04`).
 //!
 //! LooksAlive, IsAlive, `sp_server_diagnostics` results and disk reservation renewals are all timed from when
-//! the resource came online. A check that detects nothing is not queued as an event: [`next_detection_time`]
+//! the resource came online. A check that detects nothing is not queued as an event: `next_detection_time`
 //! computes the first one that will, assuming nothing changes. [`HealthCheckMode::Every`] simulates every
 //! check instead, and must give the same result.
 

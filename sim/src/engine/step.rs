@@ -27,8 +27,8 @@ pub fn step(scenario: &Scenario, world: &mut World, choices: &mut impl Choices) 
     step_into(scenario, world, choices, &mut output).then_some(output)
 }
 
-/// Simulates the next scheduled event like [`step`], but overwrites a reusable [`Step`] instead of allocating
-/// one. Returns whether there was an event.
+/// Simulates the next scheduled event like [`step`], but overwrites a reusable [`StepOutput`] instead of
+/// allocating one. Returns whether there was an event.
 pub fn step_into(
     scenario: &Scenario,
     world: &mut World,

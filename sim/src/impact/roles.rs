@@ -76,7 +76,7 @@ pub(crate) fn downtime_per_role(estate: &Estate, run: &Run) -> Vec<RoleImpact> {
 }
 
 /// Returns the downtime of the services that come back, in the roles of which another resource stays offline.
-/// [`downtime_per_role`] has only that other resource.
+/// `downtime_per_role` has only that other resource.
 pub fn downtime_beside_lasting_outages(estate: &Estate, run: &Run) -> Vec<RoleImpact> {
     let of_role = |(role, mut outages): (GroupId, Vec<Outage>)| {
         let lasting: Vec<ResourceId> =

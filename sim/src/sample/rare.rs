@@ -44,7 +44,7 @@ pub struct RareOutageSimulator<'a> {
 /// up exactly.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub struct RareTally {
-    /// The number of sampled runs, each of at most [`CYCLES`] failure-and-repair cycles.
+    /// The number of sampled runs, each of at most `CYCLES` failure-and-repair cycles.
     pub runs: u64,
     /// The number of failure-and-repair cycles in all runs.
     pub cycles: u64,

@@ -30,7 +30,7 @@ pub trait Choices {
         false
     }
 
-    /// Picks an exponentially distributed duration, by drawing a quantile from [`QUANTILES`].
+    /// Picks an exponentially distributed duration, by drawing a quantile from `QUANTILES`.
     fn exponential(&mut self, site: ChoicePoint, mean: Millis) -> Millis {
         exponential(mean, self.duration(site, MEAN_QUANTILE, QUANTILES))
     }

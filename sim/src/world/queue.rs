@@ -47,7 +47,7 @@ fn due_time_from_sort_key(key: u64) -> SimTime {
 }
 
 impl Queue {
-    /// Schedules an event. Times after [`MAX_EVENT_TIME`] are clamped to it.
+    /// Schedules an event. Times after `MAX_EVENT_TIME` are clamped to it.
     pub fn schedule(&mut self, due: SimTime, event: Event) -> Timer {
         let due = due.min(MAX_EVENT_TIME);
         let key = due.0 << TIEBREAK_BITS | self.next_tiebreak_key(event);

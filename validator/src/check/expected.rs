@@ -149,7 +149,8 @@ pub(super) fn parse_expected_findings(
 /// their effect: a resource fails. Existing scenarios simulate such faulty clusters on purpose.
 const ERRORS_VISIBLE_IN_SIMULATION: [&str; 5] = ["CLU028", "CLU031", "CLU032", "CLU033", "CLU034"];
 
-/// Like [`judge_findings`], but the `tolerated` findings may be present or not.
+/// Checks that every expected finding occurred, and that no other finding is at or above `fail_on`.
+/// The `tolerated` findings may be present or not.
 pub fn judge_untolerated_findings(
     report: &Report,
     expected: &[ExpectedFinding],

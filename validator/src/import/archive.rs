@@ -80,7 +80,7 @@ pub(crate) fn visit_archived_files(
     })
 }
 
-/// Like [`visit_archived_files`], without holding any unpacked file in memory.
+/// Like `visit_archived_files`, without holding any unpacked file in memory.
 pub fn stream_archived_files(
     source: ArchiveSource<'_>,
     name: &str,

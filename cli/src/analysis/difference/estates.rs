@@ -82,7 +82,7 @@ fn hangs_newly_read_group(earlier: &Estate, later: &Estate, fault: &Action) -> b
 pub(crate) const NO_FAULT: &str = "nothing happens";
 
 /// Returns the single faults of an estate, keyed by their text in a scenario script. The extra key
-/// [`NO_FAULT`] maps to `None`.
+/// `NO_FAULT` maps to `None`.
 pub fn faults(estate: &Estate) -> Result<BTreeMap<String, Option<Action>>, TooManyFaults> {
     let faults = all_faults(estate);
     if faults.len() > MAX_FAULTS + 1 { Err(TooManyFaults(faults.len() - 1)) } else { Ok(faults) }
@@ -94,8 +94,7 @@ pub(crate) fn all_faults(estate: &Estate) -> BTreeMap<String, Option<Action>> {
     [(NO_FAULT.to_owned(), None)].into_iter().chain(faults).collect()
 }
 
-/// Returns a simulation of the estate with no faults scheduled yet, which [`simulate_fault`] reuses for each
-/// fault.
+/// Returns a simulation of the estate with no faults scheduled yet, which is reused for each fault.
 pub fn idle_simulation(estate: Estate) -> WhatIfSequence {
     WhatIfSequence::idle(estate)
 }

@@ -1,6 +1,6 @@
 //! Finds what starts and what stops working between two estates or two runs.
 //!
-//! The unit of comparison is an [`EndState`], which comes from a simulation or from a stored JSON result.
+//! The unit of comparison is an `EndState`, which comes from a simulation or from a stored JSON result.
 
 pub(crate) mod causes;
 pub(crate) mod chains;

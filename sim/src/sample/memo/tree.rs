@@ -36,7 +36,7 @@ pub(in crate::sample) enum DrawDistribution {
 }
 
 impl DrawDistribution {
-    /// Draws a value, using the generator exactly as [`crate::world::choices::Drawn`] does.
+    /// Draws a value, using the generator exactly as [`crate::world::choices::BorrowedRngChoices`] does.
     pub(in crate::sample) fn sample(&self, random: &mut ChaCha12Rng) -> u64 {
         match self {
             DrawDistribution::WeightedChoice(weights) => {

@@ -47,7 +47,7 @@ pub enum Verdict {
     /// out.
     Yes,
     /// Everything works afterwards, provided that nothing in
-    /// [`Aftermath::risks`](crate::impact::Aftermath::risks) fails too. It is also the best verdict on a run that
+    /// [`risks`](crate::impact::RunConsequences::risks) fails too. It is also the best verdict on a run that
     /// had two clusters for a while.
     YesUnlessAnotherFailure,
     /// The result depends on a random choice or missing information, or something that matters is not
