@@ -15,7 +15,8 @@ use super::junit::{describe_findings, escape_multiline_xml, failure_status, new_
 use super::strip_dot_slash;
 use crate::text::printable;
 
-/// Writes the same for scenarios that were simulated with a seed.
+/// Writes the results of scenarios as JUnit XML. A scenario that could not be simulated is a JUnit error, not
+/// a failure.
 pub(crate) fn write_with_seed(
     outcomes: &[Outcome],
     unreadable: &[(String, Report)],
