@@ -310,7 +310,7 @@ impl LoadedPlan {
         if let Some(lack) = evidence.check_age(export.estate(), io.clock).or(undated) {
             match self.hold_for(lack, result.as_ref().map_or(0, |progress| progress.done)) {
                 Ok(warnings) => {
-                    result.iter_mut().for_each(|progress| progress.remarks.extend(warnings.clone()))
+                    result.iter_mut().for_each(|progress| progress.remarks.extend(warnings.clone()));
                 }
                 Err(refusal) => {
                     return Ok(Err(Refusal { answer: refusal.answer.with(clock_note), ..refusal }));
