@@ -57,6 +57,11 @@ pub(crate) fn listed_name(path: &str) -> Option<&'static str> {
     SSIS_LAYOUTS.iter().find(|(name, file, _)| [*name, *file].contains(&path)).map(|(name, ..)| *name)
 }
 
+/// Returns the short file name of each SSIS layout, with the name under which it is listed.
+pub(crate) fn ssis_file_names() -> impl Iterator<Item = (&'static str, &'static str)> {
+    SSIS_LAYOUTS.into_iter().map(|(name, path, _)| (short_file_name(path), name))
+}
+
 /// Replaces the paths of the examples in a text by the names under which they are listed.
 pub(crate) fn with_listed_names(text: String) -> String {
     if !text.contains(BUILT_IN_FILE_PREFIX) {

@@ -63,6 +63,12 @@ fn list(lists_all: bool, io: &mut Io<'_>) -> Result<(), Error> {
         exports.into(),
         usize::MAX,
     ))?;
+    if lists_all {
+        writeln!(io.out, "\nThe SSIS examples also go by the names of their files:")?;
+        for (file, listed) in library::ssis_file_names() {
+            writeln!(io.out, "  {file} is {listed}")?;
+        }
+    }
     writeln!(io.out, "\nTry one: callboard report shipped:NAME\nCopy one: callboard example NAME")?;
     if !others.is_empty() {
         writeln!(io.out, "List {} more: callboard example --all", others.len())?;
