@@ -141,7 +141,7 @@ pub fn simulate(
 }
 
 /// Simulates a what-if like [`simulate`], but from a precomputed initial state of its estate.
-pub fn simulate_from_state(
+pub(crate) fn simulate_from_state(
     initial: InitialState,
     what_if: &WhatIfSequence,
     choices: &mut impl Choices,
@@ -251,10 +251,4 @@ fn is_settled_before_batch(what_if: &WhatIfSequence, world: &World, turn: usize)
 
 fn is_script_step_next(world: &World) -> bool {
     matches!(world.queue.peek(), Some((_, Event::ScriptStepDue(_))))
-}
-
-renamed! {
-    Chain => WhatIfSequence, ChainOutcome => WhatIfSequenceOutcome, Ends => StopCondition,
-    Overtaken => MissedStartError, Played => WhatIfSequenceOutcome, Start => BatchStartTime,
-    Turn => ScriptStepBatch, play => simulate,
 }

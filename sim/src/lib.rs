@@ -22,16 +22,12 @@
 //! programs. All entry points drive one transition function, [`step::step`]. Nothing here reads a file, a
 //! clock or the environment, and nothing prints.
 
-#[macro_use]
-mod renamed;
-
 pub mod call_chain;
 pub mod chain;
-mod compat;
 pub mod containers;
 pub mod decisions;
 pub mod delegation;
-pub mod engine;
+mod engine;
 pub mod history;
 pub mod impact;
 pub mod judge;
@@ -46,17 +42,11 @@ pub mod verdict;
 pub mod world;
 
 // Short paths for library users.
-pub use containers::{shared, sparse};
 pub use decisions::{
-    affinity, clients, eligibility, placement, polls, properties, quiescence, quorum, ssis, status,
-    transitions, why,
+    clients, eligibility, placement, polls, properties, quiescence, quorum, ssis, status, why,
 };
 pub use engine::{canonical, due, step};
-pub use history::{record, record_text, windows_events};
+pub use history::{record, record_text};
 pub use judge::promise;
 pub use model::states;
-pub use world::{
-    choices, connectivity, diagnostics, event, failovers, faults, links, partition, queue, reason, restarts,
-};
-
-renamed! { telling => record_text }
+pub use world::{choices, event, queue, reason};

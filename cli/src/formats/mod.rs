@@ -1,14 +1,14 @@
 //! Output formats for tools: SARIF, JUnit, CSV, GitHub annotations and trace lines. They only serialize; all
 //! filtering happens earlier.
 
-pub mod csv;
-pub mod github;
-pub mod junit;
-pub mod junit_of_runs;
-pub mod lines;
+pub(crate) mod csv;
+pub(crate) mod github;
+pub(crate) mod junit;
+pub(crate) mod junit_of_runs;
+pub(crate) mod lines;
 pub(crate) mod patch;
 pub(crate) mod problems;
-pub mod sarif;
+pub(crate) mod sarif;
 
 use callboard_validator::finding::{Finding, Report, Severity};
 use callboard_validator::rule::Rule;
@@ -137,5 +137,3 @@ fn strip_dot_slash(path: &str) -> &str {
 fn repository_path(path: &str) -> String {
     repository::path_in_repository(path).unwrap_or_else(|| strip_dot_slash(path).to_owned())
 }
-
-renamed! { Checked => ValidationResults, Format => FindingsFormat }

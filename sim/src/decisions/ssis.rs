@@ -226,7 +226,7 @@ fn missing_registry_information(
 
 /// Returns the information that the estate lacks, if the configuration of a running SSIS service is
 /// [`EffectiveConfig::Unknown`].
-pub fn missing_config_information(
+pub(crate) fn missing_config_information(
     estate: &Estate,
     world: &World,
     resource: ResourceId,
@@ -265,7 +265,7 @@ pub fn is_loaded_config_stale(estate: &Estate, world: &World, resource: Resource
 
 /// Resolves the `ServerName` of an SSIS package folder to a SQL Server instance, as seen from a node. The
 /// result depends on whether the service sees the node's name or a network name.
-pub fn sql_target(
+pub(crate) fn sql_target(
     estate: &Estate,
     folder: &FolderStore,
     by: Option<ResourceId>,
@@ -311,11 +311,4 @@ fn config_refers_to_folder(configuration: &Configuration, node: NodeId, wanted: 
         FolderStore::FileSystem { folder: Some(path), .. } => path.on(node) == wanted,
         _ => false,
     })
-}
-
-renamed! {
-    Effective => EffectiveConfig, Gap => MissingInformation, effective => effective_config,
-    gap => missing_config_information, gap_on_any_owner => missing_information_on_any_owner,
-    running => running_service_and_config, stale => is_loaded_config_stale,
-    would_read => config_if_started_now,
 }

@@ -27,8 +27,8 @@ pub fn step(scenario: &Scenario, world: &mut World, choices: &mut impl Choices) 
     step_into(scenario, world, choices, &mut output).then_some(output)
 }
 
-/// Simulates the next scheduled event like [`step`], but overwrites a reusable [`Step`] instead of allocating
-/// one. Returns whether there was an event.
+/// Simulates the next scheduled event like [`step`], but overwrites a reusable [`StepOutput`] instead of
+/// allocating one. Returns whether there was an event.
 pub fn step_into(
     scenario: &Scenario,
     world: &mut World,
@@ -182,9 +182,4 @@ fn dispatch_event(cx: &mut StepContext<'_>, event: Event) {
         Event::ReplicaCaughtUp(replica) => sessions::on_replica_caught_up(cx, replica),
         Event::PackageFinished(number) => packages::on_package_finished(cx, number),
     }
-}
-
-renamed! {
-    Step => crate::history::record::StepOutput, play_line_at => simulate_script_step_at,
-    strike => simulate_script_step_at,
 }

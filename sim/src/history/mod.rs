@@ -5,6 +5,4 @@ pub(crate) mod membership;
 pub(crate) mod overlaps;
 pub mod record;
 pub mod record_text;
-pub mod windows_events;
-
-renamed! { telling => record_text }
+pub(crate) mod windows_events;

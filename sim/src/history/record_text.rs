@@ -108,7 +108,7 @@ fn time_of_day_text(time: Millis) -> String {
 }
 
 /// Returns the verb that describes a group's move with the given cause, such as "failed over".
-pub fn cause_text(cause: MoveCause) -> &'static str {
+pub(crate) fn cause_text(cause: MoveCause) -> &'static str {
     match cause {
         MoveCause::NodeDown | MoveCause::ResourceFailure | MoveCause::WitnessFailure => "failed over",
         MoveCause::Operator | MoveCause::Drain => "moved",
@@ -547,9 +547,4 @@ pub fn target_text(answer: &Answer) -> String {
 /// The name and the current value of an assumption, for reports.
 pub fn assumption_text(estate: &Estate, assumption: Assumption) -> (&'static str, String) {
     (assumption.name(), estate.assumptions.text(assumption))
-}
-
-renamed! {
-    Telling => RecordText, knob_text => assumption_text, tell => describe,
-    values_text => ssis_configuration_text,
 }

@@ -25,7 +25,7 @@ pub fn with_client_on_each_node(mut estate: Estate) -> Estate {
 }
 
 /// Adds a client on a computer, with the user and permissions of the estate's first client.
-pub fn add_client(
+pub(crate) fn add_client(
     estate: &mut Estate,
     computer: &str,
     node: Option<NodeId>,
@@ -69,5 +69,3 @@ pub(crate) fn copy_client_permissions(estate: &mut Estate, first: Option<ClientI
         }
     }
 }
-
-renamed! { add => add_client, with_node_seats => with_client_on_each_node }

@@ -24,7 +24,7 @@ mod replayer;
 pub mod side_by_side;
 pub mod sweep_run;
 mod timing;
-pub mod visited;
+pub(crate) mod visited;
 pub mod vocabulary;
 pub mod weak_points;
 
@@ -276,9 +276,4 @@ fn run_sweep(
         unbroken_promise_flags: vec![true; estate.promises.len()],
     };
     explore::run_search(&mut sweep)
-}
-
-renamed! {
-    Broken => BrokenPromise, course => sweep_run, explore_and_look => explore_with_observer,
-    judging => promise_checker, twins => interchangeable,
 }

@@ -52,7 +52,7 @@ pub struct MsdbAccess {
 }
 
 /// Lists the packages in msdb at the end of a run, from every client whose computer is running.
-pub fn measure_msdb_access(
+pub(crate) fn measure_msdb_access(
     probes: &ProbeClients,
     subject: &MeasuredPair,
     run: &MeasuredRun,
@@ -81,5 +81,3 @@ pub fn measure_msdb_access(
     }
     by_answer.into_values().collect()
 }
-
-renamed! { Access => MsdbAccess, Seat => ClientLocation, ask => measure_msdb_access }

@@ -40,7 +40,7 @@ pub struct FailureImpact {
 }
 
 /// Simulates the failure of one resource, and measures how long SSIS and SQL Server work without each other.
-pub fn simulate_failure(
+pub(crate) fn simulate_failure(
     probes: &ProbeClients,
     subject: &MeasuredPair,
     resource: ResourceId,
@@ -121,5 +121,3 @@ impl UptimeTracker<'_> {
         self.latest_state = Some((now, working));
     }
 }
-
-renamed! { Overlap => FailureImpact, fail => simulate_failure }

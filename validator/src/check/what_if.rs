@@ -85,7 +85,6 @@ pub struct ValidatedWhatIf {
     /// configuration.
     pub new_findings: Vec<Finding>,
     /// The `[[script]]` tables of a scenario with the same steps.
-    #[doc(hidden)]
     pub script_tables: Vec<Table>,
 }
 
@@ -224,9 +223,4 @@ fn simulation_end_time(
         )),
         Some(time) => Ok((SimTime(time.0), StopCondition::AtHorizon)),
     }
-}
-
-renamed! {
-    Misspoken => InvalidArgument, Question => ValidatedWhatIf, Refusal => WhatIfError, Until => EndTimeOption,
-    question => read_and_validate,
 }

@@ -20,7 +20,7 @@ use super::comparison::{Comparison, UnmatchedItemKind};
 use super::outcomes::{self, DifferingEndStates, EstatePair};
 
 /// Compares two estates after each fault that applies to both.
-pub fn compare(a: Estate, b: Estate) -> Result<Comparison, TooManyFaults> {
+pub(crate) fn compare(a: Estate, b: Estate) -> Result<Comparison, TooManyFaults> {
     compare_ignoring(a, b, &[])
 }
 
@@ -79,10 +79,10 @@ fn hangs_newly_read_group(earlier: &Estate, later: &Estate, fault: &Action) -> b
 }
 
 /// The name of the case in which two estates are compared without any fault.
-pub const NO_FAULT: &str = "nothing happens";
+pub(crate) const NO_FAULT: &str = "nothing happens";
 
 /// Returns the single faults of an estate, keyed by their text in a scenario script. The extra key
-/// [`NO_FAULT`] maps to `None`.
+/// `NO_FAULT` maps to `None`.
 pub fn faults(estate: &Estate) -> Result<BTreeMap<String, Option<Action>>, TooManyFaults> {
     let faults = all_faults(estate);
     if faults.len() > MAX_FAULTS + 1 { Err(TooManyFaults(faults.len() - 1)) } else { Ok(faults) }
@@ -94,15 +94,9 @@ pub(crate) fn all_faults(estate: &Estate) -> BTreeMap<String, Option<Action>> {
     [(NO_FAULT.to_owned(), None)].into_iter().chain(faults).collect()
 }
 
-/// Returns a simulation of the estate with no faults scheduled yet, which [`simulate_fault`] reuses for each
-/// fault.
+/// Returns a simulation of the estate with no faults scheduled yet, which is reused for each fault.
 pub fn idle_simulation(estate: Estate) -> WhatIfSequence {
     WhatIfSequence::idle(estate)
-}
-
-/// Simulates one fault with typical durations instead of random ones, and returns the end state.
-pub fn simulate_fault(what_if: &mut WhatIfSequence, fault: Option<&Action>) -> EndState {
-    typical_end(&mut Trial::of(what_if), fault)
 }
 
 fn typical_end(trial: &mut Trial<impl BorrowMut<WhatIfSequence>>, fault: Option<&Action>) -> EndState {
@@ -110,5 +104,3 @@ fn typical_end(trial: &mut Trial<impl BorrowMut<WhatIfSequence>>, fault: Option<
     let run = trial.simulate(&mut Nominal).expect("no action has a stated time").simulated.run;
     outcomes::end_of_run(trial.estate(), &run).to_end_state(trial.estate())
 }
-
-renamed! { NOTHING => NO_FAULT, after => simulate_fault, course => simulate_fault, idle => idle_simulation }

@@ -12,7 +12,7 @@ mod types;
 use callboard_validator::finding::Grade;
 use callboard_validator::rules::RULES;
 
-pub use page::page;
+pub(crate) use page::page;
 
 /// A rule of Windows clustering or availability groups, and how callboard covers it.
 #[derive(Debug)]
@@ -129,5 +129,3 @@ impl ClusteringRule {
         RULES.iter().filter(move |rule| rule.sources.iter().any(is_this_rule)).map(|rule| rule.code)
     }
 }
-
-renamed! { Claim => ClusteringRule, Fate => RuleCoverage, claims => clustering_rules }

@@ -12,7 +12,6 @@ mod nodes;
 mod replicas;
 mod resource_tracker;
 pub mod setting;
-#[doc(hidden)]
 pub mod short_forms;
 mod shorthands;
 mod upgrade;
@@ -357,5 +356,3 @@ pub(crate) fn parse_sim_time(reader: &mut Reader<'_>, field: &Field<Quantity>) -
     }
     time.map(|time| SimTime(time.0))
 }
-
-renamed! { Line => TimedScriptStep }
