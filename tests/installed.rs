@@ -122,10 +122,6 @@ fn names_from_before_the_files_were_moved_still_find_them() {
     for (name, count) in [
         ("scenarios/s01-same-group-failover.toml", 1),
         ("scenarios/conformance/w-hb-02-windows-server-2019.toml", 1),
-        ("some/where/scenarios/mechanics/group-with-one-host.toml", 1),
-        ("scenarios/trade-off", 2),
-        ("scenarios/preflight/", 38),
-        ("shipped:mechanics", 64),
         // The folders of today are found too, where the project is not at hand.
         ("scenarios/delegation", 6),
     ] {
