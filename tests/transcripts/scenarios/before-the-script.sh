@@ -32,7 +32,7 @@ halfway() { sed "s/AUTOMATIC/MANUAL/; s/^name = .$1./&\nstate = 'Paused'/; s/own
 halfway N2 N1; callboard apply plan.json --current now.toml | labelled Verdict 'To do'
 #> STALE  the export shows a new problem that affects the plan
 #> To do    the steps before step 6 interrupt nothing, and may still run:
-#>            .\apply.ps1 -StopBefore 6
+#>            .\apply.ps1 -StopBefore 6,7
 halfway N1 N2; callboard apply plan.json --current now.toml | labelled Verdict Warning Result
 #> READY  rehearsed again, and nothing blocks the plan: 11 steps
 #> Result       no scenario passes after the change

@@ -113,20 +113,24 @@ impl LoadedPlan {
         let Lack { applied, clause, problems, advice } = lack;
         let is_halfway = self.has_begun(done) && done < self.regenerated_json.steps.len();
         let held = held_steps(&self.rehearsed_plan, &self.regenerated_json, StopCause::Unproved);
-        let first_held = held.into_iter().find(|step| *step > done);
+        let first_held = held.iter().copied().find(|step| *step > done);
 
         if self.run_state == RunState::Unguarded || is_halfway && first_held.is_none() {
             let warnings = problems.into_iter().map(|problem| problem.with_label(LabelV1::Warning));
             return Ok(warnings.collect());
         }
-        let harmless = first_held.filter(|step| is_halfway && *step > done + 1).map(advise_harmless_steps);
+        let harmless = first_held
+            .filter(|step| is_halfway && *step > done + 1)
+            .map(|step| advise_harmless_steps(step, &held));
         let answer = ApplyAnswer::new(applied, clause).with(problems).with(harmless).with([advice]);
         Err(Refusal { answer, differences: Vec::new() })
     }
 }
 
-/// Tells how to run the steps of a begun change up to the first one that is held.
-pub(super) fn advise_harmless_steps(held: usize) -> Statement {
-    Statement::to_do(format!("the steps before step {held} interrupt nothing, and may still run"))
-        .with_commands([CommandV1::on_server(format!(r".\apply.ps1 -StopBefore {held}"))])
+/// Tells how to run the steps of a begun change up to the `first` one that is held. The command names the later ones
+/// too, because the run may have come further than the export shows.
+pub(super) fn advise_harmless_steps(first: usize, held: &[usize]) -> Statement {
+    let steps = Vec::from_iter(held.iter().filter(|step| **step >= first).map(usize::to_string)).join(",");
+    Statement::to_do(format!("the steps before step {first} interrupt nothing, and may still run"))
+        .with_commands([CommandV1::on_server(format!(r".\apply.ps1 -StopBefore {steps}"))])
 }

@@ -63,7 +63,7 @@ impl LoadedPlan {
 
         if !worse.is_empty() && self.has_begun(done) && done < steps.len() {
             let held = held_steps(&self.rehearsed_plan, &self.regenerated_json, StopCause::Unproved);
-            match held.into_iter().find(|step| *step > done) {
+            match held.iter().copied().find(|step| *step > done) {
                 None => {
                     retest.stops_plan = false;
                     retest.problems = state(LabelV1::Warning);
@@ -72,7 +72,7 @@ impl LoadedPlan {
                         "the change has begun, and the remaining steps only finish it",
                     ));
                 }
-                Some(step) if step > done + 1 => retest.problems.push(advise_harmless_steps(step)),
+                Some(step) if step > done + 1 => retest.problems.push(advise_harmless_steps(step, &held)),
                 Some(_) => {}
             }
         }
