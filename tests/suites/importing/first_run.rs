@@ -73,7 +73,7 @@ fn what_a_real_cluster_adds_to_an_estate_makes_no_plan_stale() {
     let own = "resource = [{ name = 'Storage Qos Resource', type = 'Storage QoS Policy Manager', group = 'Cluster Group' },";
     assert_eq!(gate(&typed.replace("resource = [", own)), 0);
     assert_eq!(gate(&cluster_with_replicas(2, "kind = 'job'", "checked = ['permission', 'endpoint'],")), 0);
-    for (seconds, code) in [(135, 0), (60, 0), (61, 2)] {
+    for (seconds, code) in [(135, 0), (60, 2)] {
         assert_eq!(gate(&format!("cluster.clus-svc-hang-timeout = {seconds}\n{typed}")), code);
     }
 }

@@ -179,7 +179,9 @@ proptest! {
         let Some(moments) = moments.collect::<Option<Vec<u64>>>() else { return Ok(()) };
         let end = asked["end"]["at_ms"].as_u64().unwrap();
         put_scenario(&mut files, &lines, &moments, SimTime(end + 600_000));
-        let played = parse_clean_output(&callboard_on(files.clone(), &["run", SCENARIO, "--format", "json"]));
+        // The scenario only replays the steps, so `run` says that it has tested nothing.
+        let replay = callboard_on(files.clone(), &["run", SCENARIO, "--format", "json"]);
+        let played: Value = serde_json::from_str(&replay.out).unwrap();
         let (asked, played) = (asked["run"]["trace"].as_array().unwrap(), played["runs"][0]["trace"].as_array().unwrap());
         prop_assert!(asked.len() <= played.len());
         prop_assert_eq!(asked.as_slice(), &played[..asked.len()], "{:?}", &all);

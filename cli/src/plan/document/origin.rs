@@ -10,6 +10,7 @@ use callboard_validator::source::text::{Encoding, decode, encode};
 
 use crate::json::plan::decisions::DecisionsV1;
 use crate::json::plan::{EmbeddedEstateV1, PlanInputsV1, PlanTraitsV1};
+use crate::plan::planner::series::GroupOrder;
 use crate::plan::planner::{self, Plan, PlanGoal};
 
 const UTF_16_MARKER: &str = "\u{feff}";
@@ -125,5 +126,25 @@ impl PlanInputsV1 {
         let all = [&self.current].into_iter().chain(&self.desired).chain(scenarios);
         let mut files = all.flat_map(|one| one.to_memory_files().0.into_values());
         files.any(|bytes| decode(bytes).is_ok_and(|file| secrets::mask(&file.text) != file.text))
+    }
+}
+
+impl PlanTraitsV1 {
+    pub(super) fn of(plan: &Plan, inputs: &PlanInputsV1) -> PlanTraitsV1 {
+        PlanTraitsV1 {
+            sets_modes_by_node: plan.is_patch_night(),
+            orders_groups_by_work: GroupOrder::choose(plan.initial_cluster.description())
+                == GroupOrder::ByWork,
+            has_defaults_of_2022: plan.changes_settings(),
+            keeps_unread: plan.changes_settings(),
+            makes_repairs: plan.is_fix,
+            copies_packages: plan.desires_ssis,
+            copies_from_all_nodes: plan.desires_ssis,
+            renews_checkpoints: plan.desires_ssis,
+            accounts_for_edits: inputs.is_edited(),
+            accounts_for_stores: true,
+            checks_each_step: true,
+            fails_stopped_primaries: true,
+        }
     }
 }
