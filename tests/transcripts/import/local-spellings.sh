@@ -76,3 +76,9 @@ callboard import roles.json | labelled Warning
 read_node '01/05/2027 11:00:00' 0,5 1.8E+04
 #> Warning  n1.json:1: `Time` was not read, because its day and month could be swapped; import the file as it was first written, with whole columns
 #>          n1.json:2: `BuildNumber` was not read, because a number in it is damaged; import the file as it was first written, with whole columns; likewise for `NodeWeight`
+
+## A keyword that is damaged is named, and not taken for the default
+respelled '\1-\2-\3T\4:\5:\6'
+sed -i 's/\tNO\t/\tＡＬＬ\t/' respelled/*
+callboard import respelled -o prod | labelled Warning
+#> Warning  respelled/n1.txt:2: `secondary_role_allow_connections_desc` was not read, because a value in it is not one of its keywords; import the file as it was first written, with whole columns

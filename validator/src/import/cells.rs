@@ -1,4 +1,4 @@
-//! Reads every date and number in the results of the query, once for the whole file.
+//! Reads every date, number and keyword of a setting in the results of the query, once for the whole file.
 //!
 //! A cell that has no meaning, or two, becomes a finding that names its column. Later stages can then treat a missing
 //! value as NULL, because the estate says what was not read. Columns that decide nothing are left alone.
@@ -11,6 +11,7 @@ use jiff::Timestamp;
 use super::instances::fact::{InstanceFact, NO_VALUE, Subject};
 use super::numbers::{find_decimal_mark, parse_number, parse_whole, strip_zero_decimals};
 use super::record::{ExportRecord, ObjectKind, ParsedExport, PropertyValue, RecordProperty};
+use super::replicas::is_unknown_keyword;
 use super::results;
 use super::times::{DateOrders, StatedTime, TimeError};
 use super::views::{SCRIPT_MARKER, View};
@@ -45,6 +46,7 @@ const NUMBER_COLUMNS: [&str; 19] = [
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum CellError {
     Number,
+    Keyword,
     Time(TimeError),
 }
 
@@ -68,6 +70,7 @@ impl fmt::Display for UnreadColumn {
         let rows = self.keyword.map(|keyword| format!(" of {keyword}")).unwrap_or_default();
         let reason = match self.error {
             CellError::Number => "a number in it is damaged",
+            CellError::Keyword => "a value in it is not one of its keywords",
             CellError::Time(TimeError::Unreadable) => "a value in it is no whole date and time",
             CellError::Time(TimeError::Ambiguous) => "its day and month could be swapped",
         };
@@ -182,6 +185,8 @@ impl Spelling {
                 self.read_time(text).map(|stated| row.read_at = Some(stated.time))
             } else if NUMBER_COLUMNS.iter().any(|column| is_named(cell, column)) {
                 self.rewrite_number(cell)
+            } else if is_unknown_keyword(&cell.normalized_name, text) {
+                Err(CellError::Keyword)
             } else {
                 continue;
             };

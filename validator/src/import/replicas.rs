@@ -86,6 +86,17 @@ impl Setting {
     }
 }
 
+/// Whether a column of the query names a setting by a keyword, and this text is none of them.
+pub(super) fn is_unknown_keyword(column: &str, text: &str) -> bool {
+    let tables = [(TableKind::Resource, &GROUP_SETTINGS[..]), (TableKind::Replica, &REPLICA_SETTINGS[..])];
+    let value_type = tables.into_iter().find_map(|(table, settings)| {
+        let setting =
+            settings.iter().find(|one| column.ends_with("desc") && one.columns.contains(&column))?;
+        Some(table.key(setting.key)?.row().value_type)
+    });
+    matches!(value_type, Some(ValueType::NamedEnum(keywords)) if canonical_keyword(text, keywords).is_none())
+}
+
 /// One result row of the T-SQL query for availability replicas, which describes one database on one replica.
 struct ReplicaRow<'a> {
     record: &'a ExportRecord,
