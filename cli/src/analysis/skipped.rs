@@ -7,7 +7,7 @@ use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{NodeId, NodeSet};
 use callboard_sim::model::object::Object;
 use callboard_sim::model::resource::ResourceKind;
-use callboard_sim::model::unknown::UnknownFact;
+use callboard_sim::model::unknown::{ImportWarning, UnknownFact, WarningKind};
 use callboard_validator::words::names::same_name;
 
 /// The servers that a verdict needs, and that neither the collector nor another file has read.
@@ -53,11 +53,18 @@ fn lacks_sql_server(estate: &Estate, has_skipped_node: bool) -> bool {
     let mut groups = estate.resources.pairs().filter(|(_, one)| one.is_availability_group());
 
     // An instance that has answered may have named no folder, but it has told its release.
-    let is_unasked = has_skipped_node || estate.sql_server.is_none();
+    let is_unasked = has_skipped_node
+        || estate.sql_server.is_none()
+        || estate.import_warnings.iter().any(is_about_unasked);
     is_unasked && instances.any(|instance| instance.checked_on.folders.is_empty())
         || groups.any(|(id, _)| {
             !estate.replicas.iter().any(|replica| replica.availability_group == id && was_queried(replica))
         })
+}
+
+/// Whether it is the import's record that only SSIS has told the release.
+pub(crate) fn is_about_unasked(warning: &ImportWarning) -> bool {
+    warning.state.as_ref().is_some_and(|state| state.kind == WarningKind::Unasked)
 }
 
 /// Results of an older query have no time.

@@ -35,6 +35,7 @@ impl DownState {
             | WarningKind::Suspended
             | WarningKind::Stalled
             | WarningKind::Stopped
+            | WarningKind::Unasked
             | WarningKind::NoConnectGrant => None,
         });
         let is_service_stopped = estate.services.iter().any(|service| {

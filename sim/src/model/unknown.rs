@@ -44,6 +44,8 @@ pub enum WarningKind {
     Stalled,
     /// The instance is stopped, and the replicas of its group were not read.
     Stopped,
+    /// No instance has answered, so the estate's release of SQL Server is only that of SSIS.
+    Unasked,
 }
 
 impl WarningKind {
@@ -56,6 +58,7 @@ impl WarningKind {
         ("no-connect-grant", Self::NoConnectGrant),
         ("stalled", Self::Stalled),
         ("stopped", Self::Stopped),
+        ("unasked", Self::Unasked),
     ];
 
     pub fn name(self) -> &'static str {

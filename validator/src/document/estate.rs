@@ -131,7 +131,7 @@ pub struct ImportWarningDocument {
     /// 0 if no verdict on this cluster needs what was not read. It is then listed as not checked. Default 1.
     pub could_decide: Field<super::values::Flag>,
     /// The state that it reports: "down", "quarantined" or "isolated" for a node, "disconnected",
-    /// "suspended", "stalled", "stopped" or "no-connect-grant" for a replica.
+    /// "suspended", "stalled", "stopped" or "no-connect-grant" for a replica, "unasked" for a clustered instance.
     /// Default: none.
     pub kind: Field<String>,
     /// The node or instance that is in this state, or was not read. Default: none.

@@ -12,7 +12,7 @@ use jiff::tz::Offset;
 
 use super::links;
 use super::wording::{format_node, simulation_disclaimer};
-use crate::analysis::skipped::Skipped;
+use crate::analysis::skipped::{Skipped, is_about_unasked};
 use crate::answer::{Answer, Statement};
 use crate::json::parts::LabelV1;
 use crate::plan::export_age::readings;
@@ -44,7 +44,8 @@ pub(crate) fn state_skipped(estate: &Estate) -> Option<Statement> {
 
 /// Names what an import could not read and no verdict needs, or has left out on purpose.
 pub(crate) fn harmless_gaps(estate: &Estate) -> impl Iterator<Item = String> {
-    let gaps = estate.import_warnings.iter().filter(|warning| !warning.could_decide);
+    let gaps =
+        estate.import_warnings.iter().filter(|warning| !warning.could_decide && !is_about_unasked(warning));
     gaps.map(|gap| printable(gap.text.trim_end_matches('.')).into_owned())
 }
 

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 use std::net::Ipv4Addr;
 
 use callboard_sim::model::platform::Platform;
+use callboard_sim::model::unknown::{WarnedState, WarningKind};
 use callboard_sim::model::version::{SqlVersion, WindowsVersion, ssis_versions_of_service};
 use jiff::Timestamp;
 
@@ -19,6 +20,7 @@ use crate::import::inventory::{
     ALL_SERVICES_KNOWN_PROPERTY, COLLECTION_TIME_PROPERTY, DEFAULTS_OMITTED_PROPERTY, FactValue,
     InventoryObject,
 };
+use crate::import::notes::Note;
 use crate::import::record::ObjectKind;
 use crate::import::views::MEMBER_STATE_PROPERTY;
 use crate::survey::keys::CONFIGURATION_VALUE;
@@ -75,6 +77,7 @@ impl EstateBuilder<'_> {
         top.set_text("windows-server", self.windows.map(WindowsVersion::name));
         let resources = inventory.objects_of_kind(ObjectKind::Resource);
         self.sql_server = self.detect_sql_version(&resources);
+        self.note_unasked_instance(&resources);
         top.set_text("sql-server", self.sql_server.map(|release| release.ssis_names().name));
         top.mark_unknown_if_missing(&["windows-server"]);
         let is_platform = |word: &&str| Platform::NAMED.iter().any(|(name, _)| name == word);
@@ -167,6 +170,26 @@ impl EstateBuilder<'_> {
         let is_from_procedure = ssis.is_none() && typed == SqlVersion::Sql2005;
         let is_collected = of_kind(ObjectKind::Node).any(|node| node.has_fact(COLLECTION_TIME_PROPERTY));
         engine.filter(|_| is_collected || is_from_procedure).or(ssis).or(Some(typed))
+    }
+
+    /// Keeps the release of SSIS from passing for an answer of SQL Server, which the collector may have skipped.
+    fn note_unasked_instance(&mut self, resources: &[&InventoryObject]) {
+        let of_kind = |kind| self.inventory.objects_of_kind(kind).into_iter();
+        let is_unasked = self.sql_server.is_some()
+            && of_kind(ObjectKind::Instance).all(|instance| sql_release_of(instance).is_none())
+            && of_kind(ObjectKind::Node).any(|node| node.has_fact(COLLECTION_TIME_PROPERTY));
+        let instance = resources.iter().find(|one| resource_type_of(one) == Some(ResourceType::SqlServer));
+        let Some(instance) = instance.filter(|_| is_unasked) else { return };
+
+        let text = "no instance has answered, so `sql-server` is the release of SSIS".to_owned();
+        let state = WarnedState {
+            kind: WarningKind::Unasked,
+            object: instance.name().to_owned(),
+            availability_group: None,
+        };
+        self.notes.states.insert(text.clone(), state);
+        let place = EstateSection::from_object("[[resource]]", instance).source_file_and_line;
+        self.notes.exclusions.push(Note { place, text });
     }
 
     /// Determines the Windows Server version of the cluster. During a rolling upgrade it behaves like the
