@@ -66,7 +66,7 @@ pub(super) fn spn_to_search(spn: &str, to: ServiceEndpoint<'_>, call: &Call) -> 
 }
 
 pub(super) fn sqlcmd(server: ServiceEndpoint<'_>, query: &str) -> String {
-    format!("sqlcmd -S {} -E -C -Q '{query}'", literal(&sql_address(server)))
+    format!("sqlcmd -S {} -E -N -C -Q '{query}'", literal(&sql_address(server)))
 }
 
 /// Returns a SQL Server as a connection string names it.

@@ -13,8 +13,8 @@ pub(crate) const TRACE_KERBEROS: &str = "env KRB5_TRACE=/dev/stderr PROGRAM";
 pub(crate) const READ_REFUSED_LOGONS: &str = "Get-WinEvent -LogName Security -FilterXPath '*[System[EventID=4625]]' -MaxEvents 5 | Format-List Message";
 pub(super) const READ_ALLOWED_CIPHERS: &str =
     r"Get-ItemProperty HKLM:\SOFTWARE\Microsoft\Windows\CurrentVersion\Policies\System\Kerberos\Parameters";
-pub(super) const READ_LOGINS: &str = "sqlcmd -S {instance} -E -C -Q 'SELECT name, IS_SRVROLEMEMBER(''securityadmin'') AS sees_all, is_disabled FROM sys.server_principals'";
-pub(super) const READ_CONNECTIONS: &str = "sqlcmd -S {instance} -E -C -Q 'SELECT @@SERVERNAME AS server_name, local_net_address, client_net_address, net_transport, auth_scheme FROM sys.dm_exec_connections'";
+pub(super) const READ_LOGINS: &str = "sqlcmd -S {instance} -E -N -C -Q 'SELECT name, IS_SRVROLEMEMBER(''securityadmin'') AS sees_all, is_disabled FROM sys.server_principals'";
+pub(super) const READ_CONNECTIONS: &str = "sqlcmd -S {instance} -E -N -C -Q 'SELECT @@SERVERNAME AS server_name, local_net_address, client_net_address, net_transport, auth_scheme FROM sys.dm_exec_connections'";
 pub(crate) const READ_CLOCK: &str =
     r#"w32tm /stripchart "/computer:$((Get-CimInstance Win32_ComputerSystem).Domain)" /samples:1 /dataonly"#;
 pub(crate) const READ_IMPERSONATION: &str = r#"Get-WebConfiguration system.web/identity "IIS:\Sites\$(Read-Host Site)" | Format-List PSPath, Location, imp*, user*"#;
