@@ -103,7 +103,7 @@ function Skip-DownNode([hashtable[]]$Stores) {
 }
 
 function Read-Arrival([hashtable[]]$From, [hashtable]$To) {
-    # Checks a copy that a person has made. Only an empty new folder stops the run.
+    # Checks packages that the script has not copied. Only an empty new folder stops the run.
     Skip-DownNode $From
     $found = Compare-Store $From $To
     $absent = @($found.Due | Where-Object { $_.Hash -ne 'folder' })

@@ -76,6 +76,10 @@ Row 'folder: remove an empty one' '' { Remove-EmptyFolder N2 $d; Read-Folder N2 
 Row 'folder: remove a full one' 'error: it has a.dtsx' { Put "$d\a.dtsx"; Remove-EmptyFolder N2 $d }
 Row 'folder: count packages' '2 True' { 'a.dtsx', 's\b.dtsx', 'c.dtsConfig' | ForEach-Object { Put "$d\old\$_" }; Measure-Package $old; Test-Package N2 $d }
 Row 'folder: count none' '0 False' { Measure-Package (Find-PackageFolder N2 $d); Test-Package N2 $d }
+Row 'folder: packages that have not arrived' 'none copied' {
+    Put "$d\old\a.dtsx"; $null = New-Folder N2 "$d\new"; (Read-Arrival $old $new) -replace ', although there are some in .*'
+    Put "$d\new\a.dtsx"; Read-Arrival $old $new
+}
 Row 'folder: free space for a new one' 'True' { (Get-FreeSpace N2 "$d\a\b").Free -gt 1MB }
 
 Row 'text: UTF-8 with a blank line' (Get-PlannedHash "<$ae>`n`n<b>") { $null = Set-TextFile N2 "$d\n\a.xml" UTF8 "<$ae>", '', '<b>'; Read-TextFile N2 "$d\n\a.xml" }

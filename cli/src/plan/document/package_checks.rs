@@ -29,8 +29,7 @@ pub(super) fn add_to_steps(steps: &mut [SimulatedPlanStepV1], plan: &Plan) {
     for moved in &plan.store_moves {
         let arrival =
             |read: &PowerShellCall| condition(format!("Packages in {}", moved.to), "copied", read.clone());
-        let copy = copies(plan).find(|(_, own)| own.to == moved.to);
-        let scripted = copy.filter(|(_, own)| own.is_scripted);
+        let scripted = copies(plan).find(|(_, own)| own.to == moved.to).filter(|(_, own)| own.is_scripted);
 
         if let Some((copied_at, own)) = scripted
             && let Some(call) = call_with_folders("Sync-Package", own, plan)
@@ -44,10 +43,7 @@ pub(super) fn add_to_steps(steps: &mut [SimulatedPlanStepV1], plan: &Plan) {
                 }
             }
         } else if let Some(read) = call_with_folders("Read-Arrival", moved, plan) {
-            // The script must not go on with an empty folder, whatever a person has confirmed.
-            if let Some((at, _)) = copy {
-                steps[at].results.push(arrival(&read));
-            }
+            // The packages come with their disk, and SSIS must not start with an empty folder.
             starts().for_each(|(at, _)| steps[at].requires.push(arrival(&read)));
         }
     }
