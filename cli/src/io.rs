@@ -50,6 +50,9 @@ pub struct Io<'a> {
     /// Whether `--force` lets a result replace a file without a copy.
     #[doc(hidden)]
     pub is_forced: bool,
+    /// Set by a command that is a check, so that it refuses a folder whose newest export it could not use.
+    #[doc(hidden)]
+    pub is_check: bool,
     /// Set by a command whose result may hold a password, so that only its owner can read the file of `--output`.
     #[doc(hidden)]
     pub is_result_private: bool,
@@ -89,6 +92,7 @@ impl<'a> Io<'a> {
             answer_file: std::env::var_os("CALLBOARD_ANSWER_HTML").map(Into::into),
             clock: Clock::System,
             is_forced: false,
+            is_check: false,
             is_result_private: false,
             notices: None,
             progress: ProgressClock::default(),
@@ -117,6 +121,7 @@ impl<'a> Io<'a> {
             answer_file: None,
             clock: Clock::System,
             is_forced: false,
+            is_check: false,
             is_result_private: false,
             notices: None,
             progress: ProgressClock::default(),

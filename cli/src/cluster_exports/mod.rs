@@ -23,6 +23,7 @@ use crate::io::Io;
 use crate::library::{self, BuiltInFileOrFolder};
 use crate::notices::{Notice, NoticeKind};
 use crate::text::phrases::quote_argument;
+use crate::text::printable;
 use crate::workers;
 
 /// The suffix of the virtual file name of an estate that was imported in memory. It tells the estate apart
@@ -183,8 +184,17 @@ pub(crate) fn is_recognized_export(bytes: &[u8]) -> bool {
 /// Imports an export or a folder of exports, and returns the name under which [`Io::files`] serves the
 /// estate.
 pub(crate) fn import_as_virtual_estate(path: &Path, io: &mut Io<'_>) -> Result<Option<String>, Error> {
-    unimported::warn(path, io)?;
+    if io.is_check {
+        unimported::refuse(path, io)?;
+    } else {
+        unimported::warn(path, io)?;
+    }
     let Some((name, imported)) = import_if_export(path, io)? else { return Ok(None) };
+    if let Some(file) = imported.notes.unread_files.first().filter(|_| io.is_check) {
+        let why =
+            format!("{} was not read: {}; export it again, or take it out of {name}", file.place, file.text);
+        return Err(Error::Refused { why: printable(&why).into_owned() });
+    }
     mount_with_warnings(&name, imported, io).map(Some)
 }
 

@@ -31,13 +31,6 @@ pub(crate) fn list(folder: &Path, io: &Io<'_>) -> Vec<String> {
 }
 
 pub(super) fn warn(folder: &Path, io: &mut Io<'_>) -> Result<(), Error> {
-    if journal::is_unfinished(folder) {
-        let name = portable_file_name(folder);
-        let text =
-            format!("an import into {name} was interrupted, so its files may not fit together; run it again");
-        io.notify(NoticeKind::Warning, text)?;
-    }
-
     if let Some(text) = describe(folder, io) {
         io.notify(NoticeKind::Warning, text)?;
     }
@@ -50,6 +43,13 @@ pub(crate) fn refuse(folder: &Path, io: &Io<'_>) -> Result<(), Error> {
 }
 
 fn describe(folder: &Path, io: &Io<'_>) -> Option<String> {
+    if journal::is_unfinished(folder) {
+        let name = portable_file_name(folder);
+        return Some(format!(
+            "an import into {name} was interrupted, so its files may not fit together; run it again"
+        ));
+    }
+
     let exports = Some(list(folder, io)).filter(|exports| !exports.is_empty())?;
     Some(format!(
         "only {ESTATE_FILE_NAME} is used, and it differs from {}; to update it: callboard import {1} -o {1}",

@@ -28,7 +28,6 @@ use super::accepted::Accepted;
 use super::{read_estate_cluster_optional, report_cannot_simulate, what_if};
 use crate::analysis::difference::summary::ComparisonSummary;
 use crate::analysis::difference::{EndState, chains, estates, runs};
-use crate::cluster_exports::unimported;
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::inputs;
@@ -102,10 +101,9 @@ fn reopen_lapsed_causes(
 /// Runs `callboard diff`.
 pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     io.cache_standard_input();
-    if !args.fail_on.is_empty() {
-        unimported::refuse(&args.b, io)?;
-    }
-    let (a, b) = (inputs::resolve_estate(&args.a, io)?, inputs::resolve_estate(&args.b, io)?);
+    let a = inputs::resolve_estate(&args.a, io)?;
+    io.is_check = !args.fail_on.is_empty();
+    let b = inputs::resolve_estate(&args.b, io)?;
     let mut services = BTreeSet::new();
     let mut changed = Vec::new();
     let mut ignored = Vec::new();

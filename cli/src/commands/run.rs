@@ -78,6 +78,7 @@ enum RunsFormat {
 /// Runs `callboard run`.
 pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     io.cache_standard_input();
+    io.is_check = true;
     let names = find_scenarios(&args.scenarios, io)?;
     let given = args.estate.as_ref().map(|path| read_given_estate(path, io)).transpose()?;
     let mut resolver = EstateResolver::default();
@@ -157,7 +158,6 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
 
 /// Reports the errors of `--estate` once, and not for each scenario.
 fn read_given_estate(path: &Path, io: &mut Io<'_>) -> Result<String, Error> {
-    unimported::refuse(path, io)?;
     let name = inputs::resolve_estate(path, io)?;
     read_estate(&name, io)?;
     Ok(name)

@@ -145,9 +145,10 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     if let Some(file) = &args.counterexample {
         inputs::ensure_not_built_in(&portable_file_name(file))?;
     }
+    io.is_check = !args.fail_on.is_empty();
     let path = inputs::resolve_estate(&args.estate, io)?;
     let (estate, report) = read_estate(&path, io)?;
-    if !args.fail_on.is_empty() || !estate.promises.is_empty() {
+    if !io.is_check && !estate.promises.is_empty() {
         unimported::refuse(&args.estate, io)?;
     }
     if let Some(file) = &args.counterexample {

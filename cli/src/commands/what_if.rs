@@ -30,7 +30,6 @@ use crate::analysis::checkup::accepted::Review;
 use crate::analysis::difference::lasting_changes;
 use crate::answer::checkup::accepted;
 use crate::answer::what_if::{Stated, add_patch_plan, add_saved_scenario, scenario_title, what_if_answer};
-use crate::cluster_exports::unimported;
 use crate::commands::options::view::{AnswerFormat, VerbosityOptions, set_show_values};
 use crate::disk::{STANDARD_INPUT, portable_file_name};
 use crate::error::Error;
@@ -163,9 +162,7 @@ fn action_verbs_help() -> String {
 pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     io.cache_standard_input();
     check_argument_order(args)?;
-    if !args.fail_on.is_empty() {
-        unimported::refuse(&args.estate, io)?;
-    }
+    io.is_check = !args.fail_on.is_empty();
     let name = inputs::resolve_estate(&args.estate, io)?;
     if let Some(path) = &args.save_scenario {
         check_scenario_path(path, &name)?;

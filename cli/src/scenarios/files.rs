@@ -65,6 +65,7 @@ impl EstateResolver {
         if !self.0.contains_key(&named) {
             let estate = match open_export_or_folder(&named, io) {
                 Ok(estate) => estate,
+                Err(refusal @ Error::Refused { .. }) if io.is_check => return Err(refusal),
                 // One such scenario must not stop the others of a suite.
                 Err(error) => writeln!(io.err, "error: {error}").map(|()| None)?,
             };
@@ -84,8 +85,9 @@ impl EstateResolver {
         if !inputs::has_extension(&named, &["toml"]) && !self.0.contains_key(&named) {
             // The faults of an old export are no news about the cluster that is tested.
             let pending = io.notices.replace(PendingNotices::default());
+            let is_check = std::mem::take(&mut io.is_check);
             self.0.insert(named.clone(), open_export_or_folder(&named, io).ok().flatten());
-            io.notices = pending;
+            (io.notices, io.is_check) = (pending, is_check);
         }
         let estate = self.0.get(&named).and_then(Option::as_ref).unwrap_or(&named);
         let typed = [(origin == FileNameOrigin::Typed).then_some(scenario), None];

@@ -20,12 +20,31 @@ sed 's/2027-01-05T/2027-01-06T/g; s/"AUTOMATIC"/"MANUAL"/' complete.json > prod/
 callboard what-if prod lose N1 | labelled Exit
 #>
 callboard what-if prod lose N1 --fail-on no; callboard run s.toml | labelled Exit; callboard run s.toml --estate prod | labelled Exit
+callboard plan prod --change patch
 #> error: only estate.toml is used, and it differs from prod/new.json; to update it: callboard import prod -o prod
 #> [exit 2]
 #> error: only estate.toml is used, and it differs from prod/new.json; to update it: callboard import prod -o prod
 #> [exit 2]
 #> error: only estate.toml is used, and it differs from prod/new.json; to update it: callboard import prod -o prod
 #> [exit 2]
+#> error: only estate.toml is used, and it differs from prod/new.json; to update it: callboard import prod -o prod
+#> [exit 2]
+
+## Nor does it pass on the older export, if the newer one is cut off
+mkdir exports; cp "$PROJECT/tests/fixtures/unread/complete.json" exports/monday.json
+callboard what-if exports lose N1 --save-scenario s.toml > /dev/null
+head -c 9000 exports/monday.json > exports/tuesday.json
+callboard what-if exports lose N1 | labelled Caution Exit
+callboard run s.toml; callboard plan exports --change patch; callboard what-if exports lose N1 --fail-on no
+callboard run s.toml --estate exports/monday.json | labelled Verdict Exit
+#> Caution  import warning at exports/tuesday.json: it was not read: the JSON is damaged or cut off at line 94
+#> error: exports/tuesday.json was not read: the JSON is damaged or cut off at line 94; export it again, or take it out of exports
+#> [exit 2]
+#> error: exports/tuesday.json was not read: the JSON is damaged or cut off at line 94; export it again, or take it out of exports
+#> [exit 2]
+#> error: exports/tuesday.json was not read: the JSON is damaged or cut off at line 94; export it again, or take it out of exports
+#> [exit 2]
+#> PASS  The cluster survives if N1 loses power: 4 of 4 expectations met
 
 ## An acknowledgment ends by the clock, or by the date of the export if that is later
 { pair -e 's/"AUTOMATIC"/"MANUAL"/'; printf '%s\n' '[[acknowledge]]' "rule = 'CLU042'" "reason = 'Agreed'" "until = '2026-06-30'"; } > estate.toml

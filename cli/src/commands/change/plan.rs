@@ -241,6 +241,7 @@ impl Args {
 pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let args = &args.with_named_change();
     args.check_options()?;
+    io.is_check = true;
     io.cache_standard_input();
     let file = args.plan_output_file().map(|path| prepare_output_file(path, io)).transpose()?;
     if let Some(PendingWrite { path, expected_old_content: Some(bytes), .. }) = &file

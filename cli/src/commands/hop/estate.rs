@@ -27,7 +27,6 @@ use crate::answer::hop::package_stores;
 use crate::answer::logon::HopOpinion;
 use crate::answer::phrases::packages::describe_assumed_users;
 use crate::answer::{self, Answer};
-use crate::cluster_exports::unimported;
 use crate::commands::accepted::Accepted;
 use crate::commands::options::view::{AnswerFormat, VerbosityOptions, set_show_values};
 use crate::commands::read_estate_cluster_optional;
@@ -136,9 +135,7 @@ enum HopsFormat {
 /// result.
 pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let Some(path) = &args.estate else { return Ok(Exit::CouldNot) };
-    if !args.fail_on.is_empty() {
-        unimported::refuse(path, io)?;
-    }
+    io.is_check = !args.fail_on.is_empty();
     let name = inputs::resolve_estate(path, io)?;
     let message =
         args.error.as_ref().map(|argument| super::message::read(argument, &name, io)).transpose()?;

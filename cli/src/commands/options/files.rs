@@ -95,6 +95,7 @@ impl FileOptions {
             answer_file: None,
             clock,
             is_forced: self.force,
+            is_check: false,
             is_result_private: false,
             notices: None,
             progress: progress.clone(),
