@@ -78,6 +78,16 @@ cmp apply.ps1 approved.ps1
 #> error: cannot write `apply.ps1`: it belongs to another plan, or was edited: choose another folder with -o
 #> [exit 2]
 
+## The page and a new plan name the begun run too
+gzip -dc "$PROJECT/tests/released/files/written-d0b8ea07/ssis-plan.json.gz" > plan.json
+take tests/released/files/written-d0b8ea07/progress/progress-947098aef47e.txt
+callboard report plan.json -o page.html
+callboard plan plan.json -o new-plan.json | grep -A 1 begun
+#> error: this version of callboard plans the change differently. The change has begun, so finish it or roll it back with its own apply.ps1.
+#> [exit 2]
+#> Caution      a run of the stored plan has begun, and the new plan starts from the cluster before it; finish or roll back that run with its own apply.ps1
+#> Result       your scenario fails today, and passes after the change
+
 ## Without that script, the approved commands and their rollback are printed
 gzip -dc "$PROJECT/tests/released/files/written-d0b8ea07/ssis-plan.json.gz" > plan.json
 callboard apply plan.json --backend script | sed -n '/^# /,/^### Step 2/p; /^### Roll back step 1:/,$p'
@@ -138,3 +148,12 @@ callboard apply plan.json --backend script | labelled Verdict Warning Exit
 #> READY  rehearsed again, and nothing blocks the plan: 3 steps
 #> WRITTEN  the script is apply.ps1, with checklist.md and ansible.yml beside it
 #> Warning  Afterwards SSIS no longer serves msdb of DWHOST, and no step copies its packages.
+
+## A plan that is refused today still names its script, and prints its commands
+gzip -dc "$PROJECT/tests/fixtures/stored-plans/unknown-target.json.gz" > plan.json
+callboard apply plan.json --backend script 2>&1 | grep -E '^(error|\[exit|### Step [12]:|### Roll back step 1:)'
+#> ### Step 1: Set replica N3 of Orders AG to synchronous commit
+#> ### Step 2: Fail Orders AG over to N3
+#> ### Roll back step 1: Set replica N3 of Orders AG to synchronous commit
+#> error: there is no node, replica or site Gone; choose N1, N2, N3, Main or Recovery; make a new plan from a fresh export. A run that has begun goes on or rolls back with its own apply.ps1, which callboard 0.2.1 can write again
+#> [exit 2]

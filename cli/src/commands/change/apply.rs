@@ -91,7 +91,7 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
 
     let (name, file) = open_plan_file(&args.plan, io)?;
     let run_files = RunFiles::find(&file.hash, &[args.folder(), args.plan.parent().unwrap_or(Path::new(""))]);
-    let lacks_script = !run_files.has_script && (run_files.records_work || args.has_output_folder());
+    let lacks_script = !run_files.has_script && (run_files.record.has_begun() || args.has_output_folder());
     let checklist = lacks_script.then(|| printable_lines(&render_stored_checklist(&file)));
     let mut stored = match LoadedPlan::rehearse(name, file, run_files, args.folder(), io) {
         Ok(stored) => stored,

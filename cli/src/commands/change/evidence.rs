@@ -44,18 +44,24 @@ pub(super) struct Evidence<'a> {
     /// `None` if the age does not matter.
     max_age: Option<SignedDuration>,
     pub(super) allows_unchecked: bool,
+    /// Whether the user has brought it, so that it may be older than the last run of the script.
+    pub(super) is_given: bool,
 }
 
 impl EvidenceOptions {
     /// For an export that the user brings. A shipped example has no age.
     pub(super) fn for_given(self, export: &Path) -> Evidence<'_> {
         let is_shipped = portable_file_name(export).starts_with(BUILT_IN_FILE_PREFIX);
-        Evidence { max_age: (!is_shipped).then_some(self.max_age), ..self.for_collected(export) }
+        Evidence {
+            max_age: (!is_shipped).then_some(self.max_age),
+            is_given: true,
+            ..self.for_collected(export)
+        }
     }
 
     /// For an export that this call has collected, whatever the clocks of the servers say.
     pub(super) fn for_collected(self, export: &Path) -> Evidence<'_> {
-        Evidence { export, max_age: None, allows_unchecked: self.unchecked }
+        Evidence { export, max_age: None, allows_unchecked: self.unchecked, is_given: false }
     }
 }
 
@@ -127,10 +133,14 @@ impl LoadedPlan {
     }
 }
 
-/// Tells how to run the steps of a begun change up to the `first` one that is held. The command names the later ones
-/// too, because the run may have come further than the export shows.
+/// Tells how to run the steps of a begun change up to the `first` one that is held.
 pub(super) fn advise_harmless_steps(first: usize, held: &[usize]) -> Statement {
-    let steps = Vec::from_iter(held.iter().filter(|step| **step >= first).map(usize::to_string)).join(",");
     Statement::to_do(format!("the steps before step {first} interrupt nothing, and may still run"))
-        .with_commands([CommandV1::on_server(format!(r".\apply.ps1 -StopBefore {steps}"))])
+        .with_commands([command_up_to(first, held)])
+}
+
+/// The command names the later steps too, because the run may have come further than the export shows.
+pub(super) fn command_up_to(first: usize, held: &[usize]) -> CommandV1 {
+    let steps = Vec::from_iter(held.iter().filter(|step| **step >= first).map(usize::to_string)).join(",");
+    CommandV1::on_server(format!(r".\apply.ps1 -StopBefore {steps}"))
 }

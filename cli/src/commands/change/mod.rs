@@ -14,5 +14,6 @@ mod powershell;
 mod progress;
 mod real_run;
 mod retest;
+mod run_record;
 mod script_folder;
 pub(super) mod stored;

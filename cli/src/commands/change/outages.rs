@@ -3,15 +3,17 @@
 use callboard_sim::model::estate::Estate;
 use callboard_sim::verdict::diagnosis::find_defects;
 
+use super::evidence::command_up_to;
 use super::retest::RunState;
 use super::stored::LoadedPlan;
 use crate::answer::checkup::outages::{
     describe_assumed_recoveries, describe_briefly, describe_defects, for_headline,
 };
 use crate::answer::{Priority, Statement};
-use crate::json::parts::{CommandV1, LabelV1};
+use crate::json::parts::LabelV1;
 use crate::plan::outages::{self, Hold, Onset};
 use crate::plan::planner::position::Position;
+use crate::plan::stops::{StopCause, held_steps};
 
 /// What the outages in an export mean for the remaining steps.
 #[derive(Default)]
@@ -66,13 +68,12 @@ impl LoadedPlan {
                 check.refusal =
                     Some(format!("step {step} would disrupt a role that has a new outage: {words}"));
             }
-            Some((Hold::Later(step), _)) => check.remarks.push(
-                Statement::next(
-                    Priority::Proceed,
-                    format!("finish the work that has begun, and end the outage before step {step}"),
-                )
-                .with_commands([CommandV1::on_server(format!(r".\apply.ps1 -StopBefore {step}"))]),
-            ),
+            Some((Hold::Later(step), _)) => {
+                let held = held_steps(plan, &self.regenerated_json, StopCause::Unproved);
+                let advice = format!("finish the work that has begun, and end the outage before step {step}");
+                let next = Statement::next(Priority::Proceed, advice);
+                check.remarks.push(next.with_commands([command_up_to(step, &held)]));
+            }
             None => {}
         }
         check

@@ -39,7 +39,7 @@ impl LoadedPlan {
 
     /// A new plan would start from the cluster before the change, so a begun run is sent to its own script.
     fn advise_next_step(&self) -> Vec<Statement> {
-        if self.run_state == RunState::Unrecorded && !self.run_files.records_work {
+        if self.run_state == RunState::Unrecorded && !self.run_files.record.is_halfway() {
             let note = "if the change has begun, continue or roll back with its own apply.ps1, which callboard never replaces";
             return vec![self.replan_advice(), Statement::new(LabelV1::Note, note)];
         }

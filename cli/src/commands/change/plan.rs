@@ -14,6 +14,7 @@ use callboard_validator::source::text::decode;
 use clap::ValueEnum;
 use jiff::Timestamp;
 
+use super::run_record::RunRecord;
 use super::script_folder::suggest_free_folder;
 use super::{decisions, stored};
 use crate::analysis::checkup::Checkup;
@@ -39,6 +40,7 @@ use crate::json::plan::{
     DrTestV1, EmbeddedEstateV1, PlanInputsV1, PlanTraitsV1, ScenarioResultV1, SsisChangeV1,
 };
 use crate::json::write_json;
+use crate::notices::NoticeKind;
 use crate::plan::checklist::render_checklist;
 use crate::plan::outcome::split_by_blocking;
 use crate::plan::planner::{Plan, cluster_identity_mismatch};
@@ -535,7 +537,14 @@ fn read_stored_plan_inputs(args: &Args, io: &mut Io<'_>) -> Result<PlanInputsV1,
     }
     };
     let origin = match stored::read_plan_file(&args.current, io) {
-        Ok((_, Ok(file))) => file.origin,
+        Ok((_, Ok(file))) => {
+            if RunRecord::read(args.current.parent().unwrap_or(Path::new("")), &file.hash).is_halfway() {
+                let warning = "a run of the stored plan has begun, and the new plan starts from the cluster before it; \
+                               finish or roll back that run with its own apply.ps1";
+                io.notify(NoticeKind::Warning, warning)?;
+            }
+            file.origin
+        }
         Err(error) if inputs::has_extension(&portable_file_name(&args.current), &["json"]) => {
             return Err(error);
         }

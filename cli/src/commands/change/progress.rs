@@ -36,7 +36,7 @@ impl LoadedPlan {
         let plan = &self.rehearsed_plan;
         let position = position::locate(plan, export);
         let refusal = if !position.mismatches.is_empty() {
-            self.refuse_stale_plan(&position.mismatches, export)
+            self.refuse_stale_plan(&position, export)
         } else if let Some(node) =
             position::find_blocking_pending_restart(plan, position.done, pending_restarts)
         {
@@ -145,8 +145,10 @@ impl LoadedPlan {
         Ok(())
     }
 
-    fn refuse_stale_plan(&self, all: &[SettingMismatch], export: &LiveCluster) -> Refusal {
-        let answer = if all.iter().all(|one| one.actual == Value::Unknown) {
+    fn refuse_stale_plan(&self, position: &Position<'_>, export: &LiveCluster) -> Refusal {
+        let all = &position.mismatches;
+        let is_unread = all.iter().all(|one| one.actual == Value::Unknown);
+        let answer = if is_unread {
             ApplyAnswer::new(Applied::Stale, "the export does not show how far the plan has come").with([
                 Statement::next(
                     Priority::Fetch,
@@ -192,7 +194,12 @@ impl LoadedPlan {
             .iter()
             .any(|one| one.expects_fault && one.actual != Value::Unknown)
             .then(|| Statement::next(Priority::Proceed, "make a new plan from this export"));
-        Refusal { answer: answer.with(problems).with(replan), differences }
+        let record = &self.run_files.record;
+        let looks_halfway =
+            self.has_begun(position.done) && position.done < self.regenerated_json.steps.len();
+        let way_on =
+            (!is_unread && (record.is_halfway() || looks_halfway)).then(|| record.advise_after_drift());
+        Refusal { answer: answer.with(problems).with(way_on).with(replan), differences }
     }
 }
 

@@ -2,6 +2,7 @@
 
 use std::path::Path;
 
+use super::run_record::RunRecord;
 use super::stored::LoadedPlan;
 use crate::answer::Statement;
 use crate::commands::write_files_to_folder;
@@ -67,27 +68,19 @@ pub(super) fn suggest_free_folder(folder: &Path, hash: &str) -> Option<String> {
 }
 
 /// The traces of a plan's run in the folders where its script may lie.
-#[derive(Clone, Copy)]
 pub(super) struct RunFiles {
     pub(super) has_script: bool,
-    pub(super) records_work: bool,
+    pub(super) record: RunRecord,
 }
 
 impl RunFiles {
     pub(super) fn find(hash: &str, folders: &[&Path]) -> RunFiles {
+        let mut records = folders.iter().map(|folder| RunRecord::read(folder, hash));
         RunFiles {
             has_script: folders.iter().any(|folder| read(&folder.join(CHANGE_SCRIPT_FILE)).contains(hash)),
-            records_work: folders.iter().any(|folder| records_work(folder, hash)),
+            record: records.find(RunRecord::has_begun).unwrap_or_default(),
         }
     }
-}
-
-/// Whether the progress file shows that the script has made a change, or has asked for one.
-pub(super) fn records_work(folder: &Path, hash: &str) -> bool {
-    let progress = read(&folder.join(script::progress_file_name(hash)));
-    progress
-        .lines()
-        .any(|line| ["change ", "own ", "began ", "asked=signoff"].iter().any(|mark| line.starts_with(mark)))
 }
 
 /// Returns the text of a file; nothing if there is none.

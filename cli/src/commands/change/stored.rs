@@ -9,7 +9,8 @@ use callboard_validator::import::ESTATE_FILE_NAME;
 
 use super::evidence::Evidence;
 use super::retest::{RunState, state_scenarios};
-use super::script_folder::{RunFiles, records_work};
+use super::run_record::RunRecord;
+use super::script_folder::RunFiles;
 use crate::answer::apply::{Applied, ApplyAnswer, state_export_age};
 use crate::answer::simulation::harms::PLAN_WORDING;
 use crate::answer::{Priority, Statement};
@@ -147,7 +148,7 @@ impl LoadedPlan {
         })?;
 
         let planned = PlanV1::from_plan(&plan, stored_plan.origin.clone(), PLAN_WORDING);
-        let has_begun = records_work(folder, &stored_plan.hash);
+        let has_begun = RunRecord::read(folder, &stored_plan.hash).has_work;
         Ok(LoadedPlan {
             file_name,
             regenerated_json: stored_plan.adopt(planned),
@@ -169,8 +170,14 @@ impl LoadedPlan {
             return Ok(());
         }
         let sentences = ["this version of callboard plans the change differently.".to_owned()].into_iter();
+        let advice = if self.run_files.record.is_halfway() {
+            let advice = "the change has begun, so finish it or roll it back with its own apply.ps1";
+            Statement::next(Priority::Proceed, advice)
+        } else {
+            self.replan_advice()
+        };
         let why = sentences
-            .chain(self.gate_reasons().chain([self.replan_advice()]).map(|one| one.to_sentence()))
+            .chain(self.gate_reasons().chain([advice]).map(|one| one.to_sentence()))
             .collect::<Vec<_>>()
             .join(" ");
         Err(Error::Refused { why })
@@ -335,6 +342,10 @@ impl LoadedPlan {
             let unshown = other_source::describe_unshown(&export, planned[0]);
             progress.remarks.extend(unshown.map(|phrase| Statement::new(LabelV1::NotChecked, phrase)));
             progress.remarks.extend(decisions);
+            let record = Some(&self.run_files.record).filter(|_| evidence.is_given);
+            progress.remarks.extend(
+                record.and_then(|one| one.compare_with_export(&self.regenerated_json, progress.done)),
+            );
             progress.remarks.push(state_export_age(&age));
             progress.remarks.extend(clock_note);
         }
