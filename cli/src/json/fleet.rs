@@ -79,12 +79,6 @@ pub(crate) struct ClusterRowV1 {
     /// The lines of its own report, with the fixes.
     #[serde(skip_deserializing)]
     pub(crate) lines: Vec<LineV1>,
-    /// All that a stored report without facts says about the cluster.
-    #[serde(skip)]
-    pub(crate) stored_texts: Vec<String>,
-    /// For a report before 0.2.7, the doubts in its lines, which its `unknown` may lack.
-    #[serde(skip)]
-    pub(crate) unlisted_doubts: Option<Vec<String>>,
 }
 
 /// The causes that a cluster would show if its estate acknowledged no rule.
@@ -250,6 +244,10 @@ impl ClusterCauseV1 {
 }
 
 impl ClusterRowV1 {
+    pub(crate) fn find_cause(&self, id: &CauseId) -> Option<&ClusterCauseV1> {
+        self.causes.iter().find(|cause| cause.id().as_ref() == Some(id))
+    }
+
     pub(crate) fn is_called(&self, name: &str) -> bool {
         self.nodes.iter().chain([&self.name]).any(|own| same_name(own, name))
     }

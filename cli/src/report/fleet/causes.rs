@@ -5,17 +5,16 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use callboard_sim::impact::cause::{CauseId, CauseKind};
 
-use super::older_reports::{self, OlderReport};
 use super::row::Row;
+use super::stored::{self, EarlierRow, Signs};
 use crate::analysis::checkup::causes::{
     self, CauseSnapshot, CauseStatus, Check, ClusterObject, Evidence, Presence, Stage, State, Weight, keys,
 };
-use crate::answer::fleet::reasons::{EXPORT, RESULT, is_undecided, missing_part, server_of};
+use crate::answer::fleet::reasons::{RESULT, is_undecided, missing_part, server_of};
 use crate::json::fleet::{CauseFactV1, CauseStateV1, ClusterCauseV1, ClusterRowV1};
 
 fn to_fault(cause: &ClusterCauseV1) -> CauseStatus {
-    let stage = cause.stage.as_deref().map_or_else(|| older_reports::stage_of(cause), Stage::named);
-    CauseStatus { stage, ..CauseStatus::new(Weight::of_problem(cause.broken_now)) }
+    CauseStatus { stage: stored::stage_of(cause), ..CauseStatus::new(Weight::of_problem(cause.broken_now)) }
 }
 
 fn to_faults(row: &ClusterRowV1, evidence: Evidence) -> CauseSnapshot {
@@ -42,42 +41,39 @@ fn restore_evidence(before: &ClusterRowV1, today: &ClusterRowV1) -> Evidence {
     )
 }
 
-pub(super) fn compare(row: &mut Row, before: &ClusterRowV1) {
+pub(super) fn compare(row: &mut Row, stored_row: &EarlierRow) {
+    let before = &stored_row.json;
     if !row.was_read() {
         row.json.masked.clone_from(&before.masked);
         row.json.unread_checks.clone_from(&before.unread_checks);
     }
     let mut earlier = to_faults(before, restore_evidence(before, &row.json));
-    if before.objects.is_empty() {
-        // Reports before 0.2.6 called every suspension `stopped`.
-        let stopped = earlier.shown.values_mut().filter(|one| one.stage == Some(Stage::Stopped));
-        stopped.for_each(|one| one.stage = Some(Stage::SuspendedBySystem));
-    }
+    stored_row.widen_stages(&mut earlier);
     let later = to_faults(&row.json, row.evidence.clone());
-    if has_withheld_fixes(before) || lacks_same_servers(&row.json, before) {
+    if stored_row.has_withheld_fixes() || lacks_same_servers(&row.json, before) {
         earlier.forget_returned(&later);
     }
-    let open = Vec::from_iter(before.causes.iter().filter(|cause| cause.state < CauseStateV1::Fixed));
-    // An older report gives only a part of an identity, which is enough to ask whether its cause is gone.
-    let partial = open.iter().filter_map(|old| Some((older_reports::identify(old)?, to_fault(old))));
+    let open = Vec::from_iter(stored_row.open_causes());
+    // A cause without `fact` has only a part of an identity, which is enough to ask whether it is gone.
+    let partial = open.iter().filter_map(|old| Some((stored::identify(old)?, to_fault(old))));
     earlier.unconfirmed.extend(partial.filter(|(id, _)| !later.shown.contains_key(id)));
     let states = BTreeMap::from_iter(
         causes::compare(&earlier, &later).into_iter().map(|change| (change.id, change.state)),
     );
     let state_of = |id: Option<&CauseId>| states.get(id?).copied();
     let by_id = BTreeMap::from_iter(open.iter().filter_map(|cause| Some((cause.id()?, *cause))));
-    let older = OlderReport::new(before, &open);
-    // The keys under which an older report would list the causes of today.
+    let unidentified = stored_row.unidentified_causes();
+    // The keys that the causes of today would have among the unidentified ones.
     let mut taken = BTreeSet::new();
     for cause in &mut row.json.causes {
         let id = cause.id();
-        let plain = older_reports::Signs::of_key(&cause.key);
+        let plain = Signs::of_key(&cause.key);
         let signs = id.as_ref().and_then(|id| row.signs.get(id)).unwrap_or(&plain);
         let twin = id.as_ref().and_then(|id| by_id.get(id)).copied();
-        let is_shown = twin.is_none() && older.shows(signs);
+        let is_shown = twin.is_none() && unidentified.shows(signs);
         let is_known = state_of(id.as_ref()) == Some(State::Same)
-            || is_shown && (!cause.broken_now || older.shows_harm(signs));
-        let twin = twin.or(older.find(signs).filter(|_| is_shown));
+            || is_shown && (!cause.broken_now || unidentified.shows_harm(signs));
+        let twin = twin.or(unidentified.find(signs).filter(|_| is_shown));
         if let Some(twin) = twin {
             cause.key.clone_from(&twin.key);
         }
@@ -88,18 +84,19 @@ pub(super) fn compare(row: &mut Row, before: &ClusterRowV1) {
             // Nobody has been told of it yet, so it stays new although the cluster may be no worse.
             cause.was_not_checked = state_of(id.as_ref()) == Some(State::NotRead);
             cause.may_have_been_masked = twin.is_none()
-                && (older.may_mask(signs) || id.is_some_and(|id| earlier.may_have_hidden(&later, &id)));
+                && (unidentified.may_mask(signs)
+                    || id.is_some_and(|id| earlier.may_have_hidden(&later, &id)));
         }
         taken.extend(signs.keys.iter().cloned());
     }
 
-    let missing = compare_objects(row, before);
+    let missing = compare_objects(row, stored_row);
     for old in &open {
         let id = match old.id() {
             Some(id) if later.shown.contains_key(&id) => continue,
             Some(id) => Some(id),
-            None if taken.contains(&old.key) || older.is_second_key(old) => continue,
-            None => older_reports::identify(old),
+            None if taken.contains(&old.key) || unidentified.is_second_key(old) => continue,
+            None => stored::identify(old),
         };
         let is_fixed = state_of(id.as_ref()) == Some(State::Fixed)
             && id.as_ref().is_some_and(|id| !row.json.unknown.iter().any(|reason| may_hide(row, reason, id)));
@@ -131,10 +128,11 @@ pub(super) fn split_stalled_replicas(before: &mut ClusterRowV1, today: &ClusterR
     for whole in showed.difference(&shows).filter(|id| id.kind == CauseKind::NotSynchronizing) {
         let is_whole = |cause: &&ClusterCauseV1| cause.id().as_ref() == Some(whole);
         let Some(old) = before.causes.iter().find(is_whole).cloned() else { continue };
-        let parts =
-            Vec::from_iter(shows.difference(&showed).filter(|id| {
-                (*id).clone().about("") == *whole && older_reports::may_be_about(&old, &id.item)
-            }));
+        let parts = Vec::from_iter(
+            shows
+                .difference(&showed)
+                .filter(|id| (*id).clone().about("") == *whole && stored::may_be_about(&old, &id.item)),
+        );
         if parts.is_empty() || to_fault(&old).stage >= Some(Stage::Disconnected) {
             continue;
         }
@@ -143,13 +141,6 @@ pub(super) fn split_stalled_replicas(before: &mut ClusterRowV1, today: &ClusterR
         let of_part = |id: &CauseId| ClusterCauseV1 { fact: Some(id.into()), ..old.clone() };
         before.causes.extend(parts.into_iter().map(of_part));
     }
-}
-
-/// Returns whether an older version has missed an export that it had, and so has called nothing fixed.
-fn has_withheld_fixes(before: &ClusterRowV1) -> bool {
-    before.unlisted_doubts.is_some()
-        && matches!(&before.unknown[..], [only] if missing_part(only) == Some((EXPORT, "")))
-        && before.readings.iter().any(|reading| reading.part == EXPORT && !reading.server.is_empty())
 }
 
 /// Returns whether the earlier report was incomplete only because of servers that are still unread.
@@ -192,20 +183,15 @@ fn may_hide(row: &Row, reason: &ClusterCauseV1, id: &CauseId) -> bool {
 }
 
 /// Records the objects that have gone, keeps those that were not read for the next report, and returns both.
-fn compare_objects(row: &mut Row, before: &ClusterRowV1) -> Vec<(ClusterObject, Presence)> {
-    if row.excludes_result_of(before) {
+fn compare_objects(row: &mut Row, before: &EarlierRow) -> Vec<(ClusterObject, Presence)> {
+    if row.excludes_result_of(&before.json) {
         return Vec::new();
-    }
-    let mut earlier = before.objects.clone();
-    if earlier.is_empty() {
-        let open = before.causes.iter().filter(|cause| cause.state < CauseStateV1::Fixed);
-        earlier = ClusterObject::named_by(open.filter_map(ClusterCauseV1::id));
     }
 
     if row.unreadable.is_empty() {
         row.inventory.hosts.extend(row.instances.all.iter().cloned());
     }
-    let missing = row.inventory.missing(&earlier);
+    let missing = row.inventory.missing(&before.objects());
     for (object, presence) in &missing {
         match presence {
             Presence::Gone => row.json.gone.push(object.clone()),

@@ -5,6 +5,7 @@ use std::sync::atomic::AtomicBool;
 
 use super::causes;
 use super::row::Row;
+use super::stored::EarlierRow;
 use crate::analysis::checkup::Checkup;
 use crate::analysis::checkup::accepted::Review;
 use crate::analysis::checkup::causes::{Stage, keys};
@@ -72,19 +73,20 @@ impl Row {
 ///
 /// All causes of problems are compared as one list. So a problem whose rule has been acknowledged since is neither
 /// fixed nor new.
-pub(super) fn compare(row: &mut Row, before: &ClusterRowV1) {
-    let known = before.acknowledged.clone().unwrap_or_default();
+pub(super) fn compare(row: &mut Row, before: &EarlierRow) {
+    let known = before.json.acknowledged.clone().unwrap_or_default();
     let mut earlier = before.clone();
-    causes::split_stalled_replicas(&mut earlier, &row.json);
+    causes::split_stalled_replicas(&mut earlier.json, &row.json);
     earlier
+        .json
         .causes
         .extend(known.problems.into_iter().map(|cause| ClusterCauseV1 { is_acknowledged: true, ..cause }));
 
     let AcknowledgedV1 { problems, mut warnings } = row.json.acknowledged.take().unwrap_or_default();
-    let state = if before.acknowledged.is_some() { CauseStateV1::New } else { CauseStateV1::Same };
+    let state = if before.json.acknowledged.is_some() { CauseStateV1::New } else { CauseStateV1::Same };
     row.json.causes.extend(problems.into_iter().map(|cause| ClusterCauseV1 { state, ..cause }));
     causes::compare(row, &earlier);
-    reopen(&mut row.json, &earlier);
+    reopen(&mut row.json, &earlier.json);
     keep_entries_of_unchecked(row);
 
     if row.was_read() {
@@ -96,7 +98,7 @@ pub(super) fn compare(row: &mut Row, before: &ClusterRowV1) {
     }
 
     let problems = row.json.causes.extract_if(.., |cause| cause.is_acknowledged).collect();
-    let is_known = row.was_read() || before.acknowledged.is_some();
+    let is_known = row.was_read() || before.json.acknowledged.is_some();
     row.json.acknowledged = is_known.then_some(AcknowledgedV1 { problems, warnings });
 }
 

@@ -6,6 +6,7 @@ use callboard_sim::impact::cause::CauseId;
 use callboard_sim::model::server_object::Cost;
 
 use super::row::Row;
+use super::stored::EarlierRow;
 use crate::analysis::checkup::Checkup;
 use crate::analysis::checkup::accepted::ListedCause;
 use crate::analysis::checkup::causes::{IdleJob, Stage, jobs_stopped_on_primaries, keys};
@@ -29,13 +30,12 @@ impl Row {
     }
 }
 
-/// Makes a job new if the replica that lacks it has become the primary. Reports before 0.2.7 do not show that.
-pub(super) fn reopen_stopped(row: &mut ClusterRowV1, before: &ClusterRowV1) {
+/// Makes a job new if the replica that lacks it has become the primary.
+pub(super) fn reopen_stopped(row: &mut ClusterRowV1, before: &EarlierRow) {
     for cause in
         row.causes.iter_mut().filter(|cause| cause.is_on_primary && cause.state == CauseStateV1::Same)
     {
-        let old = cause.id().and_then(|id| find(&before.causes, &id));
-        if before.unlisted_doubts.is_none() && old.is_some_and(|old| !old.is_on_primary) {
+        if cause.id().is_some_and(|id| before.was_only_on_secondaries(&id)) {
             cause.state = CauseStateV1::New;
         }
     }
@@ -43,19 +43,15 @@ pub(super) fn reopen_stopped(row: &mut ClusterRowV1, before: &ClusterRowV1) {
 }
 
 /// Adds a cause for each idle job that the earlier report shows to be needed.
-pub(super) fn add_lost(row: &mut Row, before: &ClusterRowV1) {
+pub(super) fn add_lost(row: &mut Row, before: &EarlierRow) {
     for job in std::mem::take(&mut row.idle_jobs) {
         let id = job.id();
-        let is_open = find(&before.causes, &id).is_some_and(|old| {
-            // Versions before 0.2.7 called the job fixed in the week of the failover.
-            let was_never_fixed = old.state < CauseStateV1::Fixed || before.unlisted_doubts.is_some();
-            was_never_fixed && (job.is_on_primary || old.runs_nowhere)
-        });
-        let is_acknowledged =
-            before.acknowledged.as_ref().is_some_and(|all| find(&all.problems, &id).is_some());
-        if (is_open || job.is_lost(&before.needed_jobs))
+        let is_open = before.find_unfixed_job(&id).is_some_and(|old| job.is_on_primary || old.runs_nowhere);
+        let mut acknowledged = before.json.acknowledged.iter().flat_map(|all| &all.problems);
+        let is_acknowledged = acknowledged.any(|cause| cause.id().as_ref() == Some(&id));
+        if (is_open || job.is_lost(&before.json.needed_jobs))
             && !is_acknowledged
-            && find(&row.json.causes, &id).is_none()
+            && row.json.find_cause(&id).is_none()
         {
             add_cause(row, &job);
         }
@@ -63,14 +59,10 @@ pub(super) fn add_lost(row: &mut Row, before: &ClusterRowV1) {
 
     // A week in which the jobs were not compared must not erase what is known of them.
     if row.json.lacks_comparison || !row.json.unknown.is_empty() {
-        for (group, jobs) in &before.needed_jobs {
+        for (group, jobs) in &before.json.needed_jobs {
             row.json.needed_jobs.entry(group.clone()).or_default().extend(jobs.iter().cloned());
         }
     }
-}
-
-fn find<'a>(causes: &'a [ClusterCauseV1], id: &CauseId) -> Option<&'a ClusterCauseV1> {
-    causes.iter().find(|cause| cause.id().as_ref() == Some(id))
 }
 
 fn add_cause(row: &mut Row, job: &IdleJob) {

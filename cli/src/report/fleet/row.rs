@@ -13,7 +13,7 @@ use callboard_validator::import::ClusterInstances;
 use callboard_validator::words::names::{folded, same_name, short_computer_name};
 use jiff::Timestamp;
 
-use super::older_reports::Signs;
+use super::stored::Signs;
 use crate::analysis::checkup::accepted::Acceptances;
 use crate::analysis::checkup::causes::calls::FailingCalls;
 use crate::analysis::checkup::causes::{Evidence, IdleJob, Inventory, needed_jobs};
@@ -36,7 +36,7 @@ pub(crate) struct Row {
     pub(super) evidence: Evidence,
     pub(super) inventory: Inventory,
     pub(super) idle_jobs: Vec<IdleJob>,
-    /// How an older report would show each cause.
+    /// The signs by which each cause is found among stored causes that have no `fact`.
     pub(super) signs: BTreeMap<CauseId, Signs>,
     /// The folded names of the nodes and replicas; `None` if the cluster could not be read.
     pub(super) servers: Option<BTreeSet<String>>,
@@ -78,8 +78,6 @@ impl Row {
             needed_jobs: BTreeMap::new(),
             lost_jobs: Vec::new(),
             disabled_jobs: Vec::new(),
-            stored_texts: Vec::new(),
-            unlisted_doubts: None,
             unknown: Vec::new(),
             readings: Vec::new(),
             witness: None,

@@ -8,6 +8,7 @@ use callboard_validator::words::names::{folded, same_name};
 use jiff::{SignedDuration, Timestamp};
 
 use super::row::{Row, parse_time};
+use super::stored::EarlierRow;
 use super::{causes, decisions, jobs, unknown};
 use crate::answer::checkup;
 use crate::answer::fleet::reasons::{self, EXPORT, RESULT};
@@ -20,21 +21,21 @@ const STALE_AGE: SignedDuration = SignedDuration::from_hours(48);
 
 /// Compares the rows with the earlier ones, adds those that are missing, and puts the worst first.
 /// `is_one_collection` says that all results should be of the same day.
-pub(crate) fn compare(rows: Vec<Row>, earlier: &[ClusterRowV1], is_one_collection: bool) -> Vec<Row> {
+pub(crate) fn compare(rows: Vec<Row>, earlier: &[EarlierRow], is_one_collection: bool) -> Vec<Row> {
     let newest = rows.iter().flat_map(Row::times).max();
     let mut all = Vec::new();
     for (mut row, before) in pair(rows, earlier) {
         row.json.readings.sort();
         let oldest = row.times().min();
         row.json.read_at = oldest.map(|time| time.to_string());
-        let stale = find_stale(&row, before, newest.filter(|_| is_one_collection));
+        let stale = find_stale(&row, before.map(|before| &before.json), newest.filter(|_| is_one_collection));
         let is_stale = stale.is_some();
         row.json.unknown.extend(stale);
         for cause in &mut row.json.causes {
             cause.first_seen.clone_from(&row.json.read_at);
         }
         if let Some(before) = before {
-            carry_readings(&mut row, before);
+            carry_readings(&mut row, &before.json);
         }
         unknown::add_doubts(&mut row);
 
@@ -43,7 +44,7 @@ pub(crate) fn compare(rows: Vec<Row>, earlier: &[ClusterRowV1], is_one_collectio
             decisions::compare(&mut row, before);
             jobs::reopen_stopped(&mut row.json, before);
             // The causes of an excluded instance leave the history, but nobody has fixed them.
-            if row.excludes_result_of(before) {
+            if row.excludes_result_of(&before.json) {
                 row.json.causes.retain(|cause| cause.state != CauseStateV1::Fixed);
             }
         }
@@ -73,16 +74,16 @@ fn conclude(row: &mut ClusterRowV1, is_stale: bool) {
 }
 
 /// Finds the earlier row of each cluster, and adds a row for each earlier cluster that was not read.
-fn pair(rows: Vec<Row>, earlier: &[ClusterRowV1]) -> Vec<(Row, Option<&ClusterRowV1>)> {
+fn pair(rows: Vec<Row>, earlier: &[EarlierRow]) -> Vec<(Row, Option<&EarlierRow>)> {
     let (read, mut unread): (Vec<Row>, Vec<Row>) = rows.into_iter().partition(Row::was_read);
     let mut by_name: BTreeMap<String, Vec<usize>> = BTreeMap::new();
     for (at, row) in earlier.iter().enumerate() {
-        by_name.entry(folded(&row.name)).or_default().push(at);
+        by_name.entry(folded(&row.json.name)).or_default().push(at);
     }
     let mut candidates = Vec::new();
     for (at, Row { json: row, .. }) in read.iter().enumerate() {
         for &old in by_name.get(&folded(&row.name)).into_iter().flatten() {
-            let before = &earlier[old];
+            let before = &earlier[old].json;
             let shared =
                 row.nodes.iter().filter(|node| before.nodes.iter().any(|one| same_name(one, node))).count();
             if shared > 0 || before.nodes.is_empty() {
@@ -91,18 +92,19 @@ fn pair(rows: Vec<Row>, earlier: &[ClusterRowV1]) -> Vec<(Row, Option<&ClusterRo
         }
     }
     candidates.sort();
-    let mut pairs: Vec<(Row, Option<&ClusterRowV1>)> = read.into_iter().map(|row| (row, None)).collect();
-    let mut left: Vec<Option<&ClusterRowV1>> = earlier.iter().map(Some).collect();
+    let mut pairs: Vec<(Row, Option<&EarlierRow>)> = read.into_iter().map(|row| (row, None)).collect();
+    let mut left: Vec<Option<&EarlierRow>> = earlier.iter().map(Some).collect();
     for (_, at, old) in candidates {
         if pairs[at].1.is_none() {
             pairs[at].1 = left[old].take();
         }
     }
-    for before in left.into_iter().flatten() {
+    for stored in left.into_iter().flatten() {
+        let before = &stored.json;
         let files: Vec<Row> = unread.extract_if(.., |files| are_files_of(files, before)).collect();
         let was_cluster = !before.nodes.is_empty() || !before.causes.is_empty() || before.unknown.is_empty();
         if was_cluster || !files.is_empty() {
-            pairs.push((not_read_again(before, files), Some(before)));
+            pairs.push((not_read_again(before, files), Some(stored)));
         }
     }
     pairs.extend(unread.into_iter().map(|row| (row, None)));

@@ -3,8 +3,8 @@
 use callboard_sim::impact::readiness::FlawCheck;
 use callboard_validator::words::names::folded;
 
-use super::older_reports;
 use super::row::Row;
+use super::stored::EarlierRow;
 use crate::analysis::checkup::causes::Check;
 use crate::answer::fleet::reasons::{self, EXPORT, RESULT, is_undecided, missing_part, server_of};
 use crate::cluster_exports::grouping::is_named_after;
@@ -36,12 +36,13 @@ pub(super) fn add_doubts(Row { json: row, doubts, unreadable, .. }: &mut Row) {
 }
 
 /// Marks a reason as the same if the earlier report lacked those facts too.
-pub(super) fn compare(reason: &mut ClusterCauseV1, before: &ClusterRowV1) {
+pub(super) fn compare(reason: &mut ClusterCauseV1, earlier: &EarlierRow) {
+    let before = &earlier.json;
     let same = before.unknown.iter().find(|old| old.key == reason.key);
     if let Some(known) = same.or_else(|| before.unknown.iter().find(|old| includes(before, old, reason))) {
         reason.state = CauseStateV1::Same;
         reason.first_seen.clone_from(&known.first_seen);
-    } else if is_undecided(reason) && older_reports::had_doubt(before, server_of(reason)) {
+    } else if is_undecided(reason) && earlier.had_unlisted_doubt(server_of(reason)) {
         reason.state = CauseStateV1::Same;
         reason.first_seen.clone_from(&before.read_at);
     }

@@ -12,14 +12,12 @@ use callboard_sim::model::estate::Estate;
 use callboard_sim::model::flaw::FlawKind;
 use callboard_sim::verdict::HarmedObject;
 use callboard_validator::rules::by_code;
-use callboard_validator::words::names::same_name;
 use serde_json::Value as Json;
 
 use crate::analysis::checkup::causes::keys::GAP_RULE;
 use crate::analysis::checkup::causes::{Cause, Part, Stage};
 use crate::analysis::checkup::{Symptom, WrongSetting, is_primary};
-use crate::answer::fleet::reasons::RESULT;
-use crate::json::fleet::{ClusterCauseV1, ClusterRowV1};
+use crate::json::fleet::ClusterCauseV1;
 
 /// Stands for any words in a phrase.
 const ANY: &str = "\u{1}";
@@ -55,9 +53,9 @@ impl Phrase {
 
 /// How an older report shows one cause.
 #[derive(Default)]
-pub(super) struct Signs {
+pub(in crate::report::fleet) struct Signs {
     /// The keys of its symptoms and effects.
-    pub(super) keys: Vec<String>,
+    pub(in crate::report::fleet) keys: Vec<String>,
     /// Whether the first key is proof enough.
     has_own_key: bool,
     phrases: Vec<Phrase>,
@@ -68,11 +66,11 @@ pub(super) struct Signs {
 }
 
 impl Signs {
-    pub(super) fn of_key(key: &str) -> Signs {
+    pub(in crate::report::fleet) fn of_key(key: &str) -> Signs {
         Signs { keys: vec![key.to_owned()], has_own_key: true, ..Signs::default() }
     }
 
-    pub(super) fn of(estate: &Estate, cause: &Cause<'_>) -> Signs {
+    pub(in crate::report::fleet) fn of(estate: &Estate, cause: &Cause<'_>) -> Signs {
         let role = match cause.symptom.victim(estate) {
             Some(HarmedObject::Role(role)) => estate.groups[role].name.clone(),
             _ => String::new(),
@@ -185,7 +183,7 @@ fn is_unjoined(estate: &Estate, cause: &Cause<'_>) -> bool {
 }
 
 /// Collects what a stored report says about the cluster at a position: its lines, and its full report if it has one.
-pub(crate) fn texts_of(report: &Json, at: usize) -> Vec<String> {
+pub(super) fn texts_of(report: &Json, at: usize) -> Vec<String> {
     fn list(value: &Json) -> impl Iterator<Item = &Json> {
         value.as_array().into_iter().flatten()
     }
@@ -231,32 +229,19 @@ pub(crate) fn texts_of(report: &Json, at: usize) -> Vec<String> {
 }
 
 /// Collects the lines of the stored cluster at a position which say that something was not read.
-pub(crate) fn doubts_of(report: &Json, at: usize) -> Vec<String> {
+pub(super) fn doubts_of(report: &Json, at: usize) -> Vec<String> {
     let lines = report["clusters"][at]["lines"].as_array().into_iter().flatten();
     let doubts = lines.filter(|line| line["label"] == "unknown" || line["label"] == "caution");
     doubts.filter_map(|line| line["text"].as_str()).map(words).collect()
 }
 
-/// Returns whether a report before 0.2.7 had not read a server, or without one, whether it had any doubt. Beside a
-/// problem, such a report gave no reason for that.
-pub(super) fn had_doubt(before: &ClusterRowV1, server: Option<&str>) -> bool {
-    /// The most doubts that those reports named.
-    const MAX_LISTED: usize = 3;
-    let Some(doubts) = &before.unlisted_doubts else { return false };
-    let Some(server) = server else { return !doubts.is_empty() };
-
-    // A clustered instance without a replica has no readings, so only the lines tell.
-    let host = server.split('\\').next().unwrap_or(server);
-    let lacks_reading = before.nodes.iter().any(|node| same_name(node, host))
-        && !before
-            .readings
-            .iter()
-            .any(|reading| reading.part == RESULT && same_name(&reading.server, server));
-    lacks_reading || doubts.len() > MAX_LISTED || doubts.iter().any(|doubt| Phrase::new(server).is_in(doubt))
+/// Returns whether a line of [`doubts_of`] names a server.
+pub(super) fn names(doubt: &str, server: &str) -> bool {
+    Phrase::new(server).is_in(doubt)
 }
 
 /// The causes of a stored row that have no `fact`, and its sentences.
-pub(super) struct OlderReport<'a> {
+pub(in crate::report::fleet) struct UnidentifiedCauses<'a> {
     by_key: BTreeMap<&'a str, &'a ClusterCauseV1>,
     texts: Vec<String>,
 }
@@ -269,41 +254,39 @@ fn kind_of(key: &str) -> &str {
     key.split('/').next().unwrap_or(key)
 }
 
-impl<'a> OlderReport<'a> {
-    pub(super) fn new(row: &ClusterRowV1, open: &[&'a ClusterCauseV1]) -> OlderReport<'a> {
-        let by_key = BTreeMap::from_iter(
-            open.iter().filter(|one| one.id().is_none()).map(|one| (one.key.as_str(), *one)),
-        );
-        let texts = by_key
-            .values()
-            .copied()
-            .map(words_of)
-            .chain(row.stored_texts.iter().map(|text| words(text)))
-            .collect();
-        OlderReport { by_key, texts }
+impl<'a> UnidentifiedCauses<'a> {
+    pub(super) fn new(
+        open: impl Iterator<Item = &'a ClusterCauseV1>,
+        texts: &[String],
+    ) -> UnidentifiedCauses<'a> {
+        let by_key =
+            BTreeMap::from_iter(open.filter(|one| one.id().is_none()).map(|one| (one.key.as_str(), one)));
+        let texts =
+            by_key.values().copied().map(words_of).chain(texts.iter().map(|text| words(text))).collect();
+        UnidentifiedCauses { by_key, texts }
     }
 
     fn says(&self, phrase: &Phrase) -> bool {
         self.texts.iter().any(|text| phrase.is_in(text))
     }
 
-    pub(super) fn find(&self, signs: &Signs) -> Option<&'a ClusterCauseV1> {
+    pub(in crate::report::fleet) fn find(&self, signs: &Signs) -> Option<&'a ClusterCauseV1> {
         signs.keys.iter().find_map(|key| self.by_key.get(key.as_str())).copied()
     }
 
-    pub(super) fn shows(&self, signs: &Signs) -> bool {
+    pub(in crate::report::fleet) fn shows(&self, signs: &Signs) -> bool {
         signs.has_own_key && self.by_key.contains_key(signs.keys[0].as_str())
             || signs.phrases.iter().any(|phrase| self.says(phrase))
     }
 
     /// Returns whether a cause did harm already.
-    pub(super) fn shows_harm(&self, signs: &Signs) -> bool {
+    pub(in crate::report::fleet) fn shows_harm(&self, signs: &Signs) -> bool {
         signs.keys.iter().filter_map(|key| self.by_key.get(key.as_str())).any(|old| old.broken_now)
             || signs.of_lockout.as_ref().is_some_and(|phrase| self.says(phrase))
     }
 
     /// Returns whether it has a problem with the key or the role of a cause that it does not show.
-    pub(super) fn may_mask(&self, signs: &Signs) -> bool {
+    pub(in crate::report::fleet) fn may_mask(&self, signs: &Signs) -> bool {
         let role = Phrase::new(&signs.role);
         let mut outages =
             self.by_key.values().filter(|old| ["outage", "offline", "takeover"].contains(&kind_of(&old.key)));
@@ -311,7 +294,7 @@ impl<'a> OlderReport<'a> {
     }
 
     /// Returns whether it has another key for the same cause.
-    pub(super) fn is_second_key(&self, cause: &ClusterCauseV1) -> bool {
+    pub(in crate::report::fleet) fn is_second_key(&self, cause: &ClusterCauseV1) -> bool {
         BESIDE_TAKEOVER.contains(&kind_of(&cause.key))
             && self
                 .by_key
@@ -322,7 +305,7 @@ impl<'a> OlderReport<'a> {
 
 /// Returns whether the cause of a whole replica can stand for a database. Before 0.2.7, only its sentence named those
 /// that were suspended on the primary.
-pub(super) fn may_be_about(cause: &ClusterCauseV1, database: &str) -> bool {
+pub(in crate::report::fleet) fn may_be_about(cause: &ClusterCauseV1, database: &str) -> bool {
     let says = |name| {
         Phrase::new(&format!("suspended{ANY}for{ANY}{name}{ANY}on the primary")).is_in(&words(&cause.text))
     };
@@ -341,7 +324,7 @@ pub(super) fn stage_of(cause: &ClusterCauseV1) -> Option<Stage> {
 }
 
 /// Returns as much of the identity of a stored cause as it takes to ask whether its facts were read again.
-pub(super) fn identify(cause: &ClusterCauseV1) -> Option<CauseId> {
+pub(in crate::report::fleet) fn identify(cause: &ClusterCauseV1) -> Option<CauseId> {
     let (kind, rest) = cause.key.split_once('/').filter(|_| cause.fact.is_none())?;
     if kind == GAP_RULE {
         let (kind, rest) = rest.split_once('/')?;
