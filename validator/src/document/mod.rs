@@ -13,4 +13,5 @@ pub mod scenario;
 pub mod secrets;
 pub mod space;
 pub(crate) mod spelling;
+pub(crate) mod stored;
 pub mod values;

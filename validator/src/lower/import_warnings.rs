@@ -3,6 +3,7 @@
 use callboard_sim::model::unknown::{ImportWarning, WarnedState, WarningKind};
 
 use super::Lowering;
+use crate::document::stored;
 use crate::survey::replicas::parse_sql_keyword;
 
 impl Lowering<'_, '_> {
@@ -21,26 +22,9 @@ impl Lowering<'_, '_> {
                 text: text.to_owned(),
                 could_decide: table.could_decide.value().is_none_or(|flag| flag.0),
                 server: table.object.text().map(str::to_owned),
-                state: stated.or_else(|| state_in_older_warning(text)),
+                state: stated.or_else(|| stored::warned_state(text)),
             });
         }
         warnings
-    }
-}
-
-/// Versions up to 0.2.3 wrote no `kind`. These are their phrases, which must not follow a rewording.
-fn state_in_older_warning(text: &str) -> Option<WarnedState> {
-    match Vec::from_iter(text.splitn(5, '`'))[..] {
-        ["", node, " is down, and was not read"] => Some(WarnedState::of_node(WarningKind::Down, node)),
-        ["node ", node, rest] if rest.starts_with(" is Quarantined") => {
-            Some(WarnedState::of_node(WarningKind::Quarantined, node))
-        }
-        ["replica ", server, " of ", group, rest] if rest.starts_with(" is DISCONNECTED") => {
-            Some(WarnedState::of_replica(WarningKind::Disconnected, server, group))
-        }
-        ["on replica ", server, " of ", group, rest] if rest.starts_with(", data movement is suspended") => {
-            Some(WarnedState::of_replica(WarningKind::Suspended, server, group))
-        }
-        _ => None,
     }
 }
