@@ -21,16 +21,10 @@ function Open-Record {
     if ($Plan.IsDrTest) { Open-Test }
     foreach ($s in $Steps) { foreach ($change in $s.Changes) { $change.Step = $s } }
     $marks = $Progress.Marks
-    # A progress file of an earlier version has no position, and leaves the date to the log.
+    # Without a recorded position, only the log tells whether and when the plan has ended.
     if ($marks.made -or $Plan.IsDrTest) { $Run.Ended = "$($marks.finished)$($marks.ended)"; $Run.HasHistory = $false }
     $Run.Nearest = if ($marks.finished) { 0 } else { Get-RecordedPosition }
     $Deviations.IsFirstRun = -not $Run.Nearest
-}
-
-function Get-RecordedPosition {
-    $made = "$($Progress.Marks.made)" -replace '^$', 'none' -as [int]
-    if ($null -eq $made) { $made = ($Changes | Where-Object { $_.Mark -eq 'done' } | Select-Object -Last 1).Number }
-    [Math]::Min([int]$made, $Changes.Count)
 }
 
 function Save-Position {

@@ -36,6 +36,13 @@ function Read-WorkMark([hashtable[]]$Changes, [string]$Direction) {
     }
 }
 
+function Get-RecordedPosition {
+    # In a file without a position, the last change that is done stands for it.
+    $made = "$($Progress.Marks.made)" -replace '^$', 'none' -as [int]
+    if ($null -eq $made) { $made = ($Changes | Where-Object { $_.Mark -eq 'done' } | Select-Object -Last 1).Number }
+    [Math]::Min([int]$made, $Changes.Count)
+}
+
 function Save-Mark([switch]$Needed) {
     if ($Preview) { return }
     $lines = @($Changes | Where-Object { $_.Mark } | ForEach-Object { "change $($_.Number)=$($_.Mark)" })

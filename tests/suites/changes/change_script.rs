@@ -213,6 +213,16 @@ fn a_run_resumes_where_readings_and_marks_put_it() {
 }
 
 #[test]
+#[cfg_attr(not(thorough), ignore = "in .ci/run")]
+fn every_stored_progress_file_gives_its_position_and_keeps_its_marks() {
+    let Some(mut shell) = powershell::or_skip("stored-progress.ps1") else { return };
+    let folder = tempfile::tempdir().unwrap();
+    shell.arg("-File").arg(powershell::file("stored-progress.ps1")).arg(folder.path());
+    let output = shell.output().unwrap();
+    assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
+}
+
+#[test]
 fn no_name_is_code() {
     let long = "x".repeat(260);
     let names = [
