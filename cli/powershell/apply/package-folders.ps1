@@ -20,7 +20,7 @@ function Get-StoreItem([hashtable]$Store, [hashtable]$Except) {
     # An item with an empty Name stands for the whole folder.
     $skipped = @("$($Store.Path)\System Volume Information", "$($Store.Path)\`$RECYCLE.BIN")
     if ($Except.Node -eq $Store.Node) { $skipped += $Except.Path }
-    # The second name is that of callboard 0.2.4, whose script may have begun this plan.
+    # An interrupted run of this plan may have left an unfinished copy under either name.
     $partial = "^$(Get-PartialName)$|\.callboard-$($Plan.Id.Substring(0, 12))\.tmp$"
 
     $lines = try {

@@ -187,6 +187,7 @@ impl StoredPlan {
     /// Fills in what the files of earlier versions lack.
     fn convert(&mut self, file: &Json) {
         let Some(problems) = &mut self.origin.problems else { return };
+        // The record came with this field, in the middle of 0.2.3, so the version does not tell.
         self.has_script_without_record = file["origin"]["makes_repairs"].is_null();
         for problem in problems.broken_now.iter_mut().chain(&mut problems.mistakes) {
             if problem.summary.is_empty() {

@@ -277,7 +277,7 @@ pub(super) fn execute_machine_request(
         "write-data" => return data_files::set(cluster, &volume?, path, Some(text)),
         "write-configuration" => return data_files::set_configuration(cluster, &volume?, path, text),
         "delete-data" => return data_files::set(cluster, &volume?, path, None),
-        // The state files of versions before 0.2.5 have this request.
+        // No cmdlet sends this request, but a stored state can contain it.
         "write-file" => (
             Setting::File(volume?, path),
             Value::File(TextFile { text, is_utf16: request.0["utf16"] == true }),

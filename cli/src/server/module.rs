@@ -17,8 +17,8 @@ pub(crate) fn module_files() -> Vec<(String, Vec<u8>)> {
         .collect()
 }
 
-/// Decides whether an existing file may be overwritten when the PowerShell module is installed. Files of an
-/// older callboard module may. The manifest of another module of the same name, such as Microsoft's, gives an
+/// Decides whether an existing file may be overwritten when the PowerShell module is installed. The files of
+/// callboard's own module may. The manifest of another module of the same name, such as Microsoft's, gives an
 /// error.
 pub(crate) fn may_overwrite_module_file(old: &[u8], new: &[u8]) -> Result<bool, &'static str> {
     let is_ours = |manifest: &[u8]| String::from_utf8_lossy(manifest).contains("callboard");

@@ -10,7 +10,7 @@ use crate::words::names::{folded, same_name};
 use crate::words::resource_types::ResourceType;
 
 const MARK: &str = "from-answers";
-/// The only mark in the files of earlier versions.
+/// The first words of such an estate, which mark it if it lacks the key.
 const HEADER: &str = "# Written by `callboard new`";
 
 const TOP_LEVEL_KEYS: [&str; 3] = ["name", "windows-server", MARK];

@@ -152,8 +152,8 @@ pub(super) fn harmless<'a>(
     texts
 }
 
-/// Lists the parts that a file lacks, although today's collector would have run them. Somebody has deleted their
-/// blocks, or the file is from an earlier version. The estate itself shows what `-ThisNode` has left out.
+/// Lists the parts that a file lacks, although today's collector would have run them. Their facts were not
+/// collected. The estate itself shows what `-ThisNode` has left out.
 pub(super) fn skipped_parts(has: impl Fn(&str) -> bool, windows_build: Option<u32>) -> Vec<&'static str> {
     const NOT_WITH_THIS_NODE: [&str; 4] = ["other_nodes", "sql_server", "sql_folders", "sql_installations"];
     const WINDOWS_2016: u32 = 14393;

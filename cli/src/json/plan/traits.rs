@@ -1,5 +1,5 @@
 //! The fields of `origin` that only describe a plan. Documented JSON fields stay, so they are written and count for
-//! the hash. They follow from the request, and are never read back.
+//! the hash. They follow from the request, and the planner never reads them.
 
 use std::ops::Not;
 

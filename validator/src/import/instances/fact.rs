@@ -37,9 +37,9 @@ pub(in crate::import) enum Subject {
     AdminSession,
     /// The id of the group; nothing; the computer.
     DirectClient,
-    /// `engine` or `other`, and nothing in earlier results; nothing; the account.
+    /// `engine` or `other`, if that was collected; nothing; the account.
     ServiceAccount,
-    /// Nothing; the time, and nothing in earlier results; the part whose rows are all there.
+    /// Nothing; the time, if that was collected; the part whose rows are all there.
     WasRead,
     /// `NUMBER:LINE` of an error, if any; the same time; the part that was refused, then `: ` and the message.
     NotRead,

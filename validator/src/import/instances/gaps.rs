@@ -115,7 +115,7 @@ fn report_incomplete(instance: &Instance, notes: &mut Notes) {
     if let Some(refused) = Affected::find(instance, lacks_right) {
         let ends = instance.all_listings().filter(|listing| lacks_right(listing)).flat_map(|one| &one.rows);
         let mut rights: BTreeSet<&str> = ends.filter_map(Right::lacking_in).map(Right::name).collect();
-        // An earlier version stored no row with a refusal.
+        // Without a row that names the right, each refused part needs its usual one.
         if rights.is_empty() {
             rights.extend(refused.parts.iter().map(|info| info.right.name()));
         }

@@ -57,7 +57,8 @@ pub(in crate::import) fn read_listings(
     let cells = Cells::new(facts().chain(earlier.iter().flat_map(|listing| &listing.rows)));
     let import =
         earlier.iter().map(|listing| listing.origin.import.saturating_add(1)).max().unwrap_or_default();
-    let has_earlier_query = facts().any(|fact| fact.subject == Subject::WasRead && fact.detail == NO_VALUE);
+    // A query that does not date the ends of its parts does not mark the end of the users either.
+    let lacks_end_of_users = facts().any(|fact| fact.subject == Subject::WasRead && fact.detail == NO_VALUE);
     let mut all = Vec::new();
     for export in exports {
         for mut result in results::split(export) {
@@ -65,7 +66,7 @@ pub(in crate::import) fn read_listings(
             let mut rows: Vec<_> = result.facts.iter().map(|at| export.instance_facts[*at].clone()).collect();
             cells.mark_truncated(&mut rows);
             let is_grid = rows.iter().all(|row| row.subject.part() == Some(Part::Users));
-            let has_all_users = is_grid && has_earlier_query;
+            let has_all_users = is_grid && lacks_end_of_users;
             all.extend(
                 ResultReader { result: &result, has_all_users, listings: Vec::new() }.read(rows, notes),
             );
@@ -76,8 +77,8 @@ pub(in crate::import) fn read_listings(
 
 struct ResultReader<'a> {
     result: &'a QueryResult,
-    /// Earlier versions of the query do not mark the end of the users. Their list is complete if it is a grid
-    /// of its own, or if the next part follows.
+    /// Whether the list of users is complete without an end mark, because it is a grid of its own. It is also
+    /// complete if the next part follows.
     has_all_users: bool,
     listings: Vec<Listing>,
 }

@@ -176,8 +176,8 @@ pub(super) fn add_readers(group: &Group<'_>, inventory: &mut Inventory) {
     }
 }
 
-/// Returns the accounts under which the database engine may run. Earlier versions of the query list those of all
-/// services alike.
+/// Returns the accounts under which the database engine may run. That includes each account whose kind of service
+/// was not collected.
 pub(super) fn engine_accounts(listing: &Listing) -> Vec<&str> {
     let rows = listing
         .rows(Subject::ServiceAccount)

@@ -79,7 +79,7 @@ impl Stored {
     /// Keeps the differences that nothing has refuted, and the evidence of sessions that have ended since.
     pub(super) fn inherit(&mut self, earlier: Stored, sides: &[Side<'_>], notes: &mut Notes) {
         let side_of = |replica: &str| sides.iter().find(|side| same_name(side.replica, replica));
-        // The folders of earlier versions have the result of a comparison, but not its listings.
+        // A folder can have the result of a comparison without the listings that were compared.
         let unlisted: Vec<String> =
             earlier.compared.into_iter().filter(|replica| side_of(replica).is_none()).collect();
         let is_compared_again = unlisted.is_empty() && sides.len() > 1;

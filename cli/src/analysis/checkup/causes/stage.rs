@@ -72,7 +72,7 @@ impl Stage {
         self >= other && (self, other) != (Stage::Unsent, Stage::RedoBehind)
     }
 
-    /// Returns whether an entry must state the stage of a cause. Entries of 0.2.5 had none for the other causes.
+    /// Returns whether an entry must state the stage of a cause. For the others, one without a stage accepts all.
     pub(crate) fn is_required_for(id: &CauseId) -> bool {
         matches!(id.kind, CauseKind::Gap(_) | CauseKind::Flaw(_))
             || id.kind == CauseKind::NotSynchronizing && !id.item.is_empty()
