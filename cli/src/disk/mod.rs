@@ -85,7 +85,7 @@ pub struct CachedInput<'a> {
 
 impl<'a> CachedInput<'a> {
     /// Wraps a reader, with an empty cache.
-    pub fn new(files: Box<dyn Files + 'a>) -> Self {
+    pub(crate) fn new(files: Box<dyn Files + 'a>) -> Self {
         CachedInput { inner_reader: files, cached_pipes: RefCell::default() }
     }
 }

@@ -10,7 +10,7 @@ use crate::analysis::checkup::causes::Stage;
 
 /// The owner's decision to live with a cause.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-pub struct AcceptanceV1 {
+pub(crate) struct AcceptanceV1 {
     /// The reason that the entry gives.
     pub(crate) reason: String,
     /// The last day on which the entry applies, as `YYYY-MM-DD`; null if it has no end.

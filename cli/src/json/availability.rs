@@ -16,22 +16,22 @@ use super::reasons::offline_cause_keyword;
 /// failovers, the one with the worst loss is shown. One that has lost data comes first, and then has the
 /// greatest estimate of all.
 #[derive(Debug, Clone, Serialize, JsonSchema)]
-pub struct DataLossV1 {
+pub(crate) struct DataLossV1 {
     /// The role of the availability group.
-    pub role: String,
+    pub(crate) role: String,
     /// The node of the new primary.
-    pub to: String,
+    pub(crate) to: String,
     /// The kind of failover: `automatic`, `planned` or `forced`.
-    pub failover: &'static str,
+    pub(crate) failover: &'static str,
     /// Whether the failover has happened. If not, somebody must start it.
-    pub done: bool,
+    pub(crate) done: bool,
     /// The loss of committed transactions: `none`, `possible` or `unknown`.
-    pub loss: &'static str,
+    pub(crate) loss: &'static str,
     /// The estimated lag of the new primary, if a loss is possible. It is not an upper bound; null if
     /// unknown.
-    pub estimate_ms: Option<u64>,
+    pub(crate) estimate_ms: Option<u64>,
     /// The databases of the group; null if they are unknown.
-    pub databases: Option<Vec<String>>,
+    pub(crate) databases: Option<Vec<String>>,
 }
 
 impl DataLossV1 {

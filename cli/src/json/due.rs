@@ -11,18 +11,18 @@ use serde::Serialize;
 #[schemars(rename = "DueV1")]
 pub struct PendingEventV1 {
     /// The time at which the event will happen.
-    pub at_ms: u64,
+    pub(crate) at_ms: u64,
     /// The name of the affected object.
-    pub object: String,
+    pub(crate) object: String,
     /// A description of the event.
-    pub text: String,
+    pub(crate) text: String,
     /// The ids of the rules that determine the event's time.
-    pub rules: Vec<&'static str>,
+    pub(crate) rules: Vec<&'static str>,
 }
 
 impl PendingEventV1 {
     /// Converts a pending event to JSON, with ids resolved to names.
-    pub fn of(estate: &Estate, due: &UpcomingEvent) -> PendingEventV1 {
+    pub(crate) fn of(estate: &Estate, due: &UpcomingEvent) -> PendingEventV1 {
         PendingEventV1 {
             at_ms: due.at.0,
             object: record_text::object_name(estate, due.object),

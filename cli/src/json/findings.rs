@@ -11,47 +11,47 @@ use super::accepted::AcceptanceV1;
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct FindingsV1 {
     /// The format identifier, always `findings/1`.
-    pub schema: &'static str,
+    pub(crate) schema: &'static str,
     /// The findings, sorted by file and position.
-    pub findings: Vec<FindingV1>,
+    pub(crate) findings: Vec<FindingV1>,
     /// Rules that were not checked, and why.
-    pub not_checked: Vec<SkippedRuleV1>,
+    pub(crate) not_checked: Vec<SkippedRuleV1>,
     /// The number of findings of each severity.
-    pub summary: SummaryV1,
+    pub(crate) summary: SummaryV1,
 }
 
 /// A problem or note that a rule reports.
 #[derive(Debug, Clone, Serialize, JsonSchema)]
 pub struct FindingV1 {
     /// The code of the rule, such as `SSIS001`.
-    pub rule: &'static str,
+    pub(crate) rule: &'static str,
     /// The severity: `error`, `warning` or `info`.
-    pub severity: &'static str,
+    pub(crate) severity: &'static str,
     /// A description of the problem.
-    pub message: String,
+    pub(crate) message: String,
     /// The name of the affected object, such as a resource or a file.
-    pub object: String,
+    pub(crate) object: String,
     /// The path of the file that contains the problem.
-    pub path: Option<String>,
+    pub(crate) path: Option<String>,
     /// The line number, from 1.
-    pub line: Option<usize>,
+    pub(crate) line: Option<usize>,
     /// The column in characters, from 1.
-    pub column: Option<usize>,
+    pub(crate) column: Option<usize>,
     /// Advice on how to fix the problem.
-    pub help: Option<String>,
+    pub(crate) help: Option<String>,
     /// The strength of the evidence: `documented`, `observed`, `derived`, `secondary` or `assumed`.
-    pub grade: &'static str,
+    pub(crate) grade: &'static str,
     /// The ids of the sources that the finding is based on.
-    pub sources: Vec<&'static str>,
+    pub(crate) sources: Vec<&'static str>,
     /// Other source locations that are relevant to the finding.
-    pub related: Vec<RelatedLocationV1>,
+    pub(crate) related: Vec<RelatedLocationV1>,
     /// The reason from the estate's `[[acknowledge]]` entry, if that downgraded this warning to `info`.
-    pub acknowledged: Option<String>,
+    pub(crate) acknowledged: Option<String>,
     /// The decision in `callboard-accepted.toml` that downgraded this warning to `info`; missing if there is none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub accepted: Option<AcceptanceV1>,
+    pub(crate) accepted: Option<AcceptanceV1>,
     /// Whether `validate --suggest` has an automatic fix.
-    pub has_suggestion: bool,
+    pub(crate) has_suggestion: bool,
 }
 
 /// A further place in a file that is relevant to a finding.
@@ -59,13 +59,13 @@ pub struct FindingV1 {
 #[schemars(rename = "RelatedV1")]
 pub struct RelatedLocationV1 {
     /// The path of the file.
-    pub path: String,
+    pub(crate) path: String,
     /// The line number, from 1.
-    pub line: usize,
+    pub(crate) line: usize,
     /// The column in characters, from 1.
-    pub column: usize,
+    pub(crate) column: usize,
     /// A note on how this location relates to the finding.
-    pub label: String,
+    pub(crate) label: String,
 }
 
 /// A rule that was not checked.
@@ -73,24 +73,24 @@ pub struct RelatedLocationV1 {
 #[schemars(rename = "NotCheckedV1")]
 pub struct SkippedRuleV1 {
     /// The code of the rule, such as `SSIS001`.
-    pub rule: &'static str,
+    pub(crate) rule: &'static str,
     /// The object that the rule would have checked.
-    pub object: String,
+    pub(crate) object: String,
     /// Why the rule was not checked: `not-applicable`, `unknown` or `needs-an-estate`.
-    pub why: &'static str,
+    pub(crate) why: &'static str,
     /// Why the rule was not checked, in words, such as the fact that is missing.
-    pub detail: String,
+    pub(crate) detail: String,
 }
 
 /// The number of findings of each severity.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct SummaryV1 {
     /// The number of errors.
-    pub error: usize,
+    pub(crate) error: usize,
     /// The number of warnings.
-    pub warning: usize,
+    pub(crate) warning: usize,
     /// The number of notes.
-    pub info: usize,
+    pub(crate) info: usize,
 }
 
 impl FindingsV1 {

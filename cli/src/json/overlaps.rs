@@ -8,18 +8,18 @@ use serde::Serialize;
 /// A period in which an isolated node kept running a role that the cluster had moved to another node.
 #[derive(Debug, Clone, Serialize, JsonSchema)]
 #[schemars(rename = "OverlapV1")]
-pub struct OwnershipOverlapV1 {
+pub(crate) struct OwnershipOverlapV1 {
     /// The name of the role.
-    pub role: String,
+    pub(crate) role: String,
     /// The isolated node that kept running the role outside the cluster.
-    pub node: String,
+    pub(crate) node: String,
     /// The time from which both nodes considered themselves the role's owner.
-    pub from_ms: u64,
+    pub(crate) from_ms: u64,
     /// The time from which the role was online on both nodes; null if that never happened.
-    pub online_from_ms: Option<u64>,
+    pub(crate) online_from_ms: Option<u64>,
     /// The time at which the two nodes stopped running the same role; null if that lasts to the end of the
     /// run.
-    pub to_ms: Option<u64>,
+    pub(crate) to_ms: Option<u64>,
 }
 
 impl OwnershipOverlapV1 {

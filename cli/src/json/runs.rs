@@ -42,183 +42,183 @@ pub(crate) struct RunsV1<'a> {
 
 /// The result of simulating one scenario.
 #[derive(Debug, Default, Serialize, JsonSchema)]
-pub struct RunV1<'a> {
+pub(crate) struct RunV1<'a> {
     /// The title from the scenario file.
-    pub title: String,
+    pub(crate) title: String,
     /// The path of the scenario file.
-    pub path: String,
+    pub(crate) path: String,
     /// The overall result: `pass`, `fail`, `unknown`, or `untested` if the scenario expects nothing.
-    pub verdict: &'static str,
+    pub(crate) verdict: &'static str,
     /// Whether the scenario was simulated. False if Windows would reject the cluster, or if `findings` says
     /// why the file can't be read.
-    pub played: bool,
+    pub(crate) played: bool,
     /// The findings of the validation that precedes the simulation.
-    pub findings: Vec<FindingV1>,
+    pub(crate) findings: Vec<FindingV1>,
     /// The scenario's expectations, each with its result.
-    pub expectations: Vec<ExpectationV1>,
+    pub(crate) expectations: Vec<ExpectationV1>,
     /// The state of the cluster at the end.
     #[serde(rename = "final")]
-    pub last: StatusV1<'a>,
+    pub(crate) last: StatusV1<'a>,
     /// The requests that clients made, with their results.
-    pub clients: Vec<ClientRequestV1>,
+    pub(crate) clients: Vec<ClientRequestV1>,
     /// The periods in which resources were offline.
-    pub outages: Vec<OutageV1>,
+    pub(crate) outages: Vec<OutageV1>,
     /// The periods in which clients could not use a role, or one of its services.
     #[serde(default)]
-    pub role_outages: Vec<RoleOutageV1>,
+    pub(crate) role_outages: Vec<RoleOutageV1>,
     /// The SSIS packages that were aborted while they ran.
-    pub lost_work: Vec<AbortedPackageV1>,
+    pub(crate) lost_work: Vec<AbortedPackageV1>,
     /// The values that Microsoft does not document, and that were assumed in this run.
-    pub assumptions: Vec<AssumptionV1>,
+    pub(crate) assumptions: Vec<AssumptionV1>,
     /// Every event of the simulation, in order.
-    pub trace: Vec<RecordV1>,
+    pub(crate) trace: Vec<RecordV1>,
     /// The topics that the simulation does not cover.
-    pub not_modelled: Vec<String>,
+    pub(crate) not_modelled: Vec<String>,
     /// For each SSIS resource, how callboard determined which configuration it is supposed to load.
-    pub intended: BTreeMap<String, String>,
+    pub(crate) intended: BTreeMap<String, String>,
     /// The short id that the scenario file gives itself.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub id: Option<&'a str>,
+    pub(crate) id: Option<&'a str>,
     /// The note in the scenario file on what the scenario teaches.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub lesson: Option<&'a str>,
+    pub(crate) lesson: Option<&'a str>,
     /// The periods in which both sides of a split cluster ran the same role.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub overlaps: Vec<OwnershipOverlapV1>,
+    pub(crate) overlaps: Vec<OwnershipOverlapV1>,
     /// The availability groups that fail over or wait for a failover, with the data that each can lose.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub data_loss: Vec<DataLossV1>,
+    pub(crate) data_loss: Vec<DataLossV1>,
     /// The resources that can be offline without harm because another replaces them, such as one IP address
     /// per subnet.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub alternatives: Vec<String>,
+    pub(crate) alternatives: Vec<String>,
 }
 
 /// An expectation of a scenario, with its result.
 #[derive(Debug, Clone, Serialize, JsonSchema)]
-pub struct ExpectationV1 {
+pub(crate) struct ExpectationV1 {
     /// The expectation as the scenario file states it.
-    pub text: String,
+    pub(crate) text: String,
     /// Whether the expectation was met.
-    pub held: bool,
+    pub(crate) held: bool,
     /// The simulated time at which the result was decided.
-    pub at_ms: Option<u64>,
+    pub(crate) at_ms: Option<u64>,
     /// A description of the simulated state that the scenario's expectation was checked against.
-    pub detail: String,
+    pub(crate) detail: String,
     /// Why the expectation was not met, if `detail` does not say so.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub cause: Option<String>,
+    pub(crate) cause: Option<String>,
 }
 
 /// A client's request to an SSIS package store, with its result.
 #[derive(Debug, Serialize, JsonSchema)]
 #[schemars(rename = "ClientV1")]
-pub struct ClientRequestV1 {
+pub(crate) struct ClientRequestV1 {
     /// The simulated time of the request.
-    pub at_ms: u64,
+    pub(crate) at_ms: u64,
     /// The name of the client.
-    pub client: String,
+    pub(crate) client: String,
     /// The kind of request: `list`, `load` or `save`.
-    pub action: &'static str,
+    pub(crate) action: &'static str,
     /// The SSIS package store that the client asked for, and the location that its name resolved to.
-    pub target: String,
+    pub(crate) target: String,
     /// The result of connecting to SSIS: `ok`, `denied-dcom` or `unavailable`.
-    pub connect: &'static str,
+    pub(crate) connect: &'static str,
     /// The result according to Microsoft's documented rules, such as `allowed` or `denied-double-hop`.
-    pub verdict: &'static str,
+    pub(crate) verdict: &'static str,
     /// The expected answer of a Windows domain controller (Kerberos KDC); null if none is involved.
-    pub kdc: Option<String>,
+    pub(crate) kdc: Option<String>,
     /// Microsoft's statement about delegation by SSIS, if it is relevant to the client's request.
-    pub vendor: Option<&'static str>,
+    pub(crate) vendor: Option<&'static str>,
     /// The authentication protocol of the last hop: `kerberos`, `ntlm` or `local`.
-    pub protocol: Option<&'static str>,
+    pub(crate) protocol: Option<&'static str>,
     /// The account that the package store sees.
-    pub seen_as: Option<String>,
+    pub(crate) seen_as: Option<String>,
     /// The ids of the rules that determined the verdict.
-    pub rules: Vec<&'static str>,
+    pub(crate) rules: Vec<&'static str>,
     /// The reason for the verdict, in words.
-    pub detail: &'static str,
+    pub(crate) detail: &'static str,
 }
 
 /// A period in which a resource was offline.
 #[derive(Debug, Serialize, JsonSchema)]
-pub struct OutageV1 {
+pub(crate) struct OutageV1 {
     /// The name of the resource.
-    pub object: String,
+    pub(crate) object: String,
     /// The start of the outage.
-    pub from_ms: u64,
+    pub(crate) from_ms: u64,
     /// The end of the outage; null if it lasts to the end of the run.
-    pub to_ms: Option<u64>,
+    pub(crate) to_ms: Option<u64>,
 }
 
 /// A period in which clients could not use a role.
 #[derive(Debug, Serialize, JsonSchema)]
-pub struct RoleOutageV1 {
+pub(crate) struct RoleOutageV1 {
     /// The name of the role.
-    pub role: String,
+    pub(crate) role: String,
     /// The services of the role that were interrupted.
-    pub resources: Vec<String>,
+    pub(crate) resources: Vec<String>,
     /// The start of the outage.
-    pub from_ms: u64,
+    pub(crate) from_ms: u64,
     /// The end of the outage; null if it lasts to the end of the run.
-    pub to_ms: Option<u64>,
+    pub(crate) to_ms: Option<u64>,
 }
 
 /// An SSIS package that was aborted while it ran.
 #[derive(Debug, Serialize, JsonSchema)]
 #[schemars(rename = "LostWorkV1")]
-pub struct AbortedPackageV1 {
+pub(crate) struct AbortedPackageV1 {
     /// The name of the package.
-    pub package: String,
+    pub(crate) package: String,
     /// The node that ran the package.
-    pub node: Option<String>,
+    pub(crate) node: Option<String>,
     /// The time at which the package started.
-    pub started_ms: u64,
+    pub(crate) started_ms: u64,
     /// The time at which the package was aborted.
-    pub lost_ms: u64,
+    pub(crate) lost_ms: u64,
 }
 
 /// A value that callboard assumes because Microsoft does not document it.
 #[derive(Debug, Serialize, JsonSchema)]
-pub struct AssumptionV1 {
+pub(crate) struct AssumptionV1 {
     /// The name of the assumption.
-    pub name: &'static str,
+    pub(crate) name: &'static str,
     /// The value used in this run.
-    pub value: String,
+    pub(crate) value: String,
 }
 
 /// One event in the trace of a simulation.
 #[derive(Debug, Serialize, JsonSchema)]
-pub struct RecordV1 {
+pub(crate) struct RecordV1 {
     /// The simulated time of the event.
-    pub t_ms: u64,
+    pub(crate) t_ms: u64,
     /// The keyword for the kind of event.
-    pub kind: &'static str,
+    pub(crate) kind: &'static str,
     /// The name of the affected object.
-    pub object: String,
+    pub(crate) object: String,
     /// The node on which the event happened.
-    pub node: Option<String>,
+    pub(crate) node: Option<String>,
     /// The state or value before the event.
-    pub from: Option<String>,
+    pub(crate) from: Option<String>,
     /// The state or value after the event.
-    pub to: Option<String>,
+    pub(crate) to: Option<String>,
     /// The cause of the event, in words.
-    pub reason: String,
+    pub(crate) reason: String,
     /// The ids of the rules that caused the event.
-    pub rules: Vec<&'static str>,
+    pub(crate) rules: Vec<&'static str>,
     /// The entries that Windows would write to its event logs.
-    pub events: Vec<EventV1>,
+    pub(crate) events: Vec<EventV1>,
 }
 
 /// An entry of a Windows event log.
 #[derive(Debug, Serialize, JsonSchema)]
-pub struct EventV1 {
+pub(crate) struct EventV1 {
     /// The event source.
-    pub source: &'static str,
+    pub(crate) source: &'static str,
     /// The event ID.
-    pub id: u16,
+    pub(crate) id: u16,
     /// The node that logs the event.
-    pub node: String,
+    pub(crate) node: String,
 }
 
 /// The topics that no simulation covers.

@@ -16,43 +16,43 @@ use serde::Serialize;
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, JsonSchema)]
 pub struct StatusV1<'a> {
     /// The state of each role (resource group), by name.
-    pub groups: BTreeMap<&'a str, GroupV1<'a>>,
+    pub(crate) groups: BTreeMap<&'a str, GroupV1<'a>>,
     /// The state of each resource, by name.
-    pub resources: BTreeMap<&'a str, ResourceV1<'a>>,
+    pub(crate) resources: BTreeMap<&'a str, ResourceV1<'a>>,
     /// The state of each node, by name.
-    pub nodes: BTreeMap<&'a str, NodeV1>,
+    pub(crate) nodes: BTreeMap<&'a str, NodeV1>,
     /// The state of the quorum.
-    pub quorum: QuorumV1,
+    pub(crate) quorum: QuorumV1,
 }
 
 /// The state of a role (resource group).
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, JsonSchema)]
 pub struct GroupV1<'a> {
     /// The role's state, such as `Online`.
-    pub state: &'static str,
+    pub(crate) state: &'static str,
     /// The node that owns the role.
-    pub owner: &'a str,
+    pub(crate) owner: &'a str,
     /// The `StatusInformation` flags that are set: `queued for move`, `waiting to start`,
     /// `anti-affinity conflict`.
-    pub status: Vec<&'static str>,
+    pub(crate) status: Vec<&'static str>,
 }
 
 /// The state of a cluster resource.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, JsonSchema)]
 pub struct ResourceV1<'a> {
     /// The resource's state, such as `Online`.
-    pub state: &'static str,
+    pub(crate) state: &'static str,
     /// The node that owns the resource's role.
-    pub node: &'a str,
+    pub(crate) node: &'a str,
     /// The `StatusInformation` flags that are set: `locked`.
-    pub status: Vec<&'static str>,
+    pub(crate) status: Vec<&'static str>,
     /// The configuration that an online SSIS service has loaded: `as-intended`, `wrong-file`, `wrong-values`,
     /// `defaults` or `default-file`.
-    pub effective: Option<&'static str>,
+    pub(crate) effective: Option<&'static str>,
     /// Whether a restart of the SSIS service would load a different configuration.
-    pub stale: Option<bool>,
+    pub(crate) stale: Option<bool>,
     /// The configuration values that the SSIS service is using.
-    pub in_force: Option<LoadedConfigurationV1<'a>>,
+    pub(crate) in_force: Option<LoadedConfigurationV1<'a>>,
 }
 
 /// The configuration that a running SSIS service has loaded.
@@ -60,34 +60,34 @@ pub struct ResourceV1<'a> {
 #[schemars(rename = "InForceV1")]
 pub struct LoadedConfigurationV1<'a> {
     /// The file or default that the configuration was loaded from.
-    pub source: String,
+    pub(crate) source: String,
     /// Every `ServerName` of the SSIS configuration, as the file has it.
-    pub server_names: Vec<&'a str>,
+    pub(crate) server_names: Vec<&'a str>,
     /// Every `StorePath` of the SSIS configuration, as the file has it.
-    pub store_paths: Vec<&'a str>,
+    pub(crate) store_paths: Vec<&'a str>,
 }
 
 /// The state of a cluster node.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, JsonSchema)]
 pub struct NodeV1 {
     /// The node's state, such as `Up`.
-    pub state: &'static str,
+    pub(crate) state: &'static str,
     /// The node's current quorum vote: 0 or 1.
-    pub vote: u8,
+    pub(crate) vote: u8,
     /// The node's `StatusInformation`, such as `Normal`, `DrainInProgress`, `DrainCompleted` or
     /// `DrainFailed`.
-    pub status: &'static str,
+    pub(crate) status: &'static str,
 }
 
 /// The state of the cluster's quorum.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, JsonSchema)]
 pub struct QuorumV1 {
     /// Whether the cluster has quorum and is running.
-    pub held: bool,
+    pub(crate) held: bool,
     /// The number of votes that the running cluster holds.
-    pub votes: u32,
+    pub(crate) votes: u32,
     /// The number of votes needed for a majority.
-    pub needed: u32,
+    pub(crate) needed: u32,
 }
 
 impl<'a> StatusV1<'a> {

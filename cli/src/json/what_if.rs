@@ -17,17 +17,17 @@ use crate::text::quoted_words;
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct WhatIfV1<'a> {
     /// The format identifier, always `what-if/1`.
-    pub schema: &'static str,
+    pub(crate) schema: &'static str,
     /// The requested faults and actions, in order.
-    pub asked: Vec<RequestedActionV1>,
+    pub(crate) asked: Vec<RequestedActionV1>,
     /// The state just before the first action. With `--diff`, only the entries that differ from `after`.
-    pub before: StatusV1<'a>,
+    pub(crate) before: StatusV1<'a>,
     /// The simulated run, in the format of `runs/1`.
-    pub run: RunV1<'a>,
+    pub(crate) run: RunV1<'a>,
     /// The state at the end. With `--diff`, only the entries that differ from `before`.
-    pub after: StatusV1<'a>,
+    pub(crate) after: StatusV1<'a>,
     /// The end time, and whether the cluster was stable by then.
-    pub end: SimulationEndV1,
+    pub(crate) end: SimulationEndV1,
 }
 
 /// A requested fault or action.
@@ -35,12 +35,12 @@ pub struct WhatIfV1<'a> {
 #[schemars(rename = "AskedV1")]
 pub struct RequestedActionV1 {
     /// The verb with its targets and arguments, as given on the command line.
-    pub text: String,
+    pub(crate) text: String,
     /// The simulated time at which the requested action started; null if the action was skipped because the
     /// cluster did not become stable in time.
-    pub at_ms: Option<u64>,
+    pub(crate) at_ms: Option<u64>,
     /// Whether the action waited until the cluster was stable.
-    pub once_settled: bool,
+    pub(crate) once_settled: bool,
 }
 
 /// The time at which a `what-if` simulation ended, and what was still pending then.
@@ -48,18 +48,18 @@ pub struct RequestedActionV1 {
 #[schemars(rename = "EndV1")]
 pub struct SimulationEndV1 {
     /// The time of the last event.
-    pub at_ms: u64,
+    pub(crate) at_ms: u64,
     /// The cluster's activity: `settled` (nothing is pending), `waiting` (only timers are pending) or
     /// `under-way` (still changing).
-    pub rest: &'static str,
+    pub(crate) rest: &'static str,
     /// The pending events, soonest first.
-    pub due: Vec<PendingEventV1>,
+    pub(crate) due: Vec<PendingEventV1>,
 }
 
 impl<'a> WhatIfV1<'a> {
     /// Converts a `what-if` request and its result to JSON. With `differences`, the cluster states before and
     /// after keep only the entries that differ.
-    pub fn of(
+    pub(crate) fn of(
         path: &str,
         asked: &[RequestedAction],
         chain: &'a WhatIfSequence,

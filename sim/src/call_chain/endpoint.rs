@@ -21,7 +21,7 @@ pub struct ServiceEndpoint<'a> {
     /// The DNS name of the computer's domain.
     pub dns_name: Option<&'a str>,
     /// The domains of the estate.
-    pub trusts: &'a Trusts,
+    pub(crate) trusts: &'a Trusts,
 }
 
 impl<'a> ServiceEndpoint<'a> {

@@ -42,7 +42,7 @@ pub enum Exclusion {
 
 impl<'a> Eligibility<'a> {
     /// Prepares the eligibility check for a group in the current state.
-    pub fn new(estate: &'a Estate, world: &'a World, group: GroupId) -> Self {
+    pub(crate) fn new(estate: &'a Estate, world: &'a World, group: GroupId) -> Self {
         Self::with_possible_owners(estate, world, group, possible_owners_now(estate, world, group))
     }
 
@@ -69,7 +69,7 @@ impl<'a> Eligibility<'a> {
     }
 
     /// Returns the nodes that may become the group's owner.
-    pub fn nodes(&self) -> NodeSet {
+    pub(crate) fn nodes(&self) -> NodeSet {
         let members =
             self.world.view.intersection(self.possible_owners).difference(self.nodes_missing_heartbeats);
         let connected = match self.is_owner_running && !self.world.links.is_intact() {

@@ -80,7 +80,7 @@ pub struct ServedStores<'a> {
 }
 
 impl<'a> ServedStores<'a> {
-    pub fn new(estate: &'a Estate, world: &'a World) -> ServedStores<'a> {
+    pub(crate) fn new(estate: &'a Estate, world: &'a World) -> ServedStores<'a> {
         ServedStores { estate, world, listed: BTreeMap::new() }
     }
 

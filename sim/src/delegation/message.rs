@@ -12,7 +12,7 @@ pub struct Message {
     /// The text as Windows or SQL Server prints it.
     pub text: String,
     /// The ids of the documented delegation rules that explain the error message.
-    pub rules: &'static [&'static str],
+    pub(crate) rules: &'static [&'static str],
 }
 
 const SSMS_DISPLAY_NAME: &str = "Management Studio";

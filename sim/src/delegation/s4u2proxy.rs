@@ -53,13 +53,13 @@ pub(crate) fn delegation_permission(
 #[derive(Debug, Clone, Copy)]
 pub struct S4u2Proxy<'a> {
     /// The service's own TGT.
-    pub own: &'a Ticket,
+    pub(crate) own: &'a Ticket,
     /// The user's Kerberos ticket to the requesting service (the evidence ticket).
-    pub evidence: &'a Ticket,
+    pub(crate) evidence: &'a Ticket,
     /// The SPN of the target service.
-    pub spn: &'a str,
+    pub(crate) spn: &'a str,
     /// The resource-based bit of PA-PAC-OPTIONS; Windows sets it from Server 2012 on (`delegation:D-24`).
-    pub resource_based: bool,
+    pub(crate) resource_based: bool,
 }
 
 impl<'a> Kdc<'a> {

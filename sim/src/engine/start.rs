@@ -29,7 +29,7 @@ pub struct InitialState(World);
 
 impl InitialState {
     /// Builds the initial simulation state of a scenario's estate. The script is not read.
-    pub fn new(scenario: &Scenario) -> InitialState {
+    pub(crate) fn new(scenario: &Scenario) -> InitialState {
         InitialState(World::unscripted(scenario))
     }
 

@@ -8,9 +8,9 @@ use crate::world::{Split, World};
 #[doc(hidden)]
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct StopPeriod {
-    pub from: SimTime,
+    pub(crate) from: SimTime,
     /// `None` if it lasts to the end of the run.
-    pub to: Option<SimTime>,
+    pub(crate) to: Option<SimTime>,
 }
 
 /// A period with two clusters.

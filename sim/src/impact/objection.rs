@@ -119,13 +119,13 @@ pub struct Meaning {
     pub state: ConditionState,
     /// For `what-if`, `plan` and `gate`, by [`Occasion`].
     pub planned_move: Gravity,
-    pub failure: Gravity,
+    pub(crate) failure: Gravity,
     pub restart: Gravity,
     /// Whether `gate` refuses a move for which it is new, although it is only a caution.
     pub needs_approval: bool,
     /// Whether a simulated move shows it by itself, as a refusal, a side effect or missing evidence. Every other
     /// objection is added to the run from this table.
-    pub is_simulated: bool,
+    pub(crate) is_simulated: bool,
     pub report: Listing,
     /// For `diff`, if only the later estate has it.
     pub diff: Gravity,
@@ -329,7 +329,7 @@ pub enum Scope {
 /// The row of a kind of flaw.
 #[derive(Debug, Clone, Copy)]
 pub struct FlawMeaning {
-    pub meaning: Meaning,
+    pub(crate) meaning: Meaning,
     pub check: FlawCheck,
     pub scope: Scope,
     /// The kind that stands for all bad states of one thing, so that going from one to another fixes nothing.

@@ -129,18 +129,18 @@ pub(crate) fn describe_violation(estate: &Estate, world: &World, promise: &Promi
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct ScriptFaults {
     /// The number of faults in the scenario's script.
-    pub count: usize,
+    pub(crate) count: usize,
     /// Whether every fault in the script is the loss of a node.
-    pub only_losses: bool,
+    pub(crate) only_losses: bool,
     /// The time of the last fault.
-    pub last: SimTime,
+    pub(crate) last: SimTime,
     /// Whether any fault in the script is the loss of a site.
-    pub has_site_loss: bool,
+    pub(crate) has_site_loss: bool,
 }
 
 impl ScriptFaults {
     /// Summarizes the faults in a scenario's script.
-    pub fn of(scenario: &Scenario) -> ScriptFaults {
+    pub(crate) fn of(scenario: &Scenario) -> ScriptFaults {
         let classes =
             scenario.script.iter().filter_map(|step| Some((step.at, FaultClass::of(&step.action)?)));
         let mut faults =

@@ -64,7 +64,7 @@ pub struct StatedAccount {
 #[derive(Debug, Clone, Default)]
 pub struct DirectoryWithDefaults {
     /// The accounts that the estate lists, plus default ones for nodes, network names and users.
-    pub directory: Directory,
+    pub(crate) directory: Directory,
     /// Sentences that describe what was assumed about accounts where the estate is silent.
     pub assumed: Vec<String>,
 }

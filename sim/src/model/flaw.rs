@@ -39,10 +39,10 @@ pub enum FlawEffect {
 pub struct FlawInfo {
     /// The keyword in JSON.
     pub keyword: &'static str,
-    pub condition: TakeoverCondition,
+    pub(crate) condition: TakeoverCondition,
     pub effect: FlawEffect,
     /// The ids of the sources.
-    pub sources: &'static [&'static str],
+    pub(crate) sources: &'static [&'static str],
     /// A clause without names, for the trace.
     pub summary: &'static str,
     /// Makes the clause for what is wrong, from the subject and the node.

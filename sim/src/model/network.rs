@@ -31,11 +31,11 @@ pub enum NetworkRole {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Route {
     /// The network that both nodes of the route are in; `None` for a routed connection.
-    pub via: Option<NetworkId>,
+    pub(crate) via: Option<NetworkId>,
     /// The node at one end of the heartbeat route: the one with the lower id.
-    pub a: NodeId,
+    pub(crate) a: NodeId,
     /// The node at the other end of the heartbeat route: the one with the higher id.
-    pub b: NodeId,
+    pub(crate) b: NodeId,
 }
 
 /// The network links that `network-cut` disconnects or `network-heal` reconnects.

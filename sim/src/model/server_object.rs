@@ -29,7 +29,7 @@ pub struct KindInfo {
     /// Whether an object can be disabled.
     pub can_be_disabled: bool,
     /// The predicate for an object that is not the same as on the other replicas.
-    pub differs: &'static str,
+    pub(crate) differs: &'static str,
     /// The clause for what a primary without the object costs.
     pub harm: &'static str,
     /// The dbatools command that copies one object; `None` if a copy would not stay the same.

@@ -101,11 +101,11 @@ pub struct RefusalMessages {
     /// The error message when the service cannot decrypt the Kerberos ticket.
     pub wrong_ticket_key_message: &'static str,
     /// The error message when NTLM is needed but not allowed.
-    pub ntlm_refused_message: &'static str,
+    pub(crate) ntlm_refused_message: &'static str,
     /// The error message for a refusal that has no more specific message.
     pub other_refusal_message: &'static str,
     /// The error message when the caller's account lacks permission; `{account}` stands for that account.
-    pub no_permission_message: &'static str,
+    pub(crate) no_permission_message: &'static str,
 }
 
 /// One row of the service type table: how a type of service authenticates callers and delegates their
@@ -121,7 +121,7 @@ pub struct ServiceTypeProperties {
     /// estate must give it.
     pub spn_class: Option<&'static str>,
     /// The form of the host name in the service principal name (SPN).
-    pub spn_host: SpnHost,
+    pub(crate) spn_host: SpnHost,
     /// The port or instance name that follows the host in the service principal name (SPN).
     pub spn_suffix: SpnSuffix,
     /// The class of the service principal names (SPNs) that the service registers by itself, and that are
@@ -140,31 +140,31 @@ pub struct ServiceTypeProperties {
     pub computer_account_requests_tickets: bool,
     /// Whether a clustered service of this type can be reached only under the network name of its role, and
     /// not under a node's name (`chains:C-23`).
-    pub is_scoped_to_network_name: bool,
+    pub(crate) is_scoped_to_network_name: bool,
     /// The authentication protocols that the service type accepts by default.
-    pub accepted_protocols: AcceptedProtocols,
+    pub(crate) accepted_protocols: AcceptedProtocols,
     /// The authentication protocols that the service accepts by default when it runs under a domain account,
     /// if they differ (`chains:C-60`).
-    pub protocols_under_domain_account: Option<AcceptedProtocols>,
+    pub(crate) protocols_under_domain_account: Option<AcceptedProtocols>,
     /// Whether the service, by default, impersonates its caller when it calls other services (`chains:C-16`).
     pub impersonates_caller: bool,
     /// Whether the service connects anonymously over NTLM when it gets no Kerberos ticket for its caller
     /// (`delegation:D-41`, `chains:C-73`).
-    pub falls_back_to_ntlm: bool,
+    pub(crate) falls_back_to_ntlm: bool,
     /// Whether the service sees a caller without credentials as ANONYMOUS LOGON, instead of failing before
     /// the logon.
     pub sees_anonymous_logon: bool,
     /// Whether the service can be configured to make a call under its own account.
-    pub can_call_with_own_account: bool,
+    pub(crate) can_call_with_own_account: bool,
     /// Whether the service can be configured to make a call with a stored login.
-    pub can_store_login: bool,
+    pub(crate) can_store_login: bool,
     /// Whether the service accepts SQL Server logins (`chains:C-30`, `C-31`).
     pub has_sql_logins: bool,
     /// Whether the service runs its caller's package in a process of its own. That needs a Windows login, and
     /// passes the caller on only with a password or a forwarded TGT (`chains:T-30`, `T-35`).
     pub runs_packages: bool,
     /// The limits on Kerberos delegation from this service type, by the type of the called service.
-    pub delegation_limits: &'static [(ServiceType, DelegationLimit)],
+    pub(crate) delegation_limits: &'static [(ServiceType, DelegationLimit)],
     /// The error messages with which the service refuses a caller.
     pub refusal_messages: RefusalMessages,
     /// The error messages with which the service reports that it could not act as its caller, by the type of
@@ -173,7 +173,7 @@ pub struct ServiceTypeProperties {
     /// The part of the service to restart after a configuration change; `None` for the whole service.
     pub part_to_restart: Option<&'static str>,
     /// The ids of the documented rules that describe the service type.
-    pub rule_ids: &'static [&'static str],
+    pub(crate) rule_ids: &'static [&'static str],
 }
 
 impl ServiceType {

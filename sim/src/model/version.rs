@@ -171,9 +171,9 @@ pub struct SsisReleaseNames {
     pub configuration_key: &'static str,
     /// Whether this SQL Server release's SSIS registry key is only extrapolated from earlier releases. Its
     /// service name and other strings are confirmed.
-    pub by_pattern: bool,
+    pub(crate) by_pattern: bool,
     /// The source of the SSIS service's events in the Application log, such as `SQLISService130`.
-    pub event_source: &'static str,
+    pub(crate) event_source: &'static str,
 }
 
 macro_rules! literals {

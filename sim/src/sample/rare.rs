@@ -89,12 +89,6 @@ impl<'a> RareOutageSimulator<'a> {
     }
 
     /// Simulates one importance-sampled run. `seed` and the run's index `number` determine its random
-    /// numbers.
-    pub fn run(&mut self, seed: u64, number: u64) -> RareTally {
-        self.run_unless_stopped(seed, number, &AtomicBool::new(false)).expect("nobody stops it")
-    }
-
-    /// Simulates one importance-sampled run. `seed` and the run's index `number` determine its random
     /// numbers. Returns `None` once `stop` is set.
     pub fn run_unless_stopped(&mut self, seed: u64, number: u64, stop: &AtomicBool) -> Option<RareTally> {
         let mut run = SimulatedRun::new(self.sampled_estate, self.initial_world.clone(), seed, number, stop);

@@ -27,7 +27,7 @@ pub struct AssumptionSensitivity {
     /// violated under it.
     pub played: BTreeMap<Combination, Vec<bool>>,
     /// The assumptions that were varied.
-    pub knobs: BTreeSet<Assumption>,
+    pub(crate) knobs: BTreeSet<Assumption>,
     /// The assumptions for which a change of that one value can change whether a promise is violated.
     pub that_matter: BTreeSet<Assumption>,
     /// The number of combinations of assumption values that were skipped: beyond the limit, or invalid for

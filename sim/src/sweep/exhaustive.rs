@@ -16,7 +16,7 @@ use crate::world::choices::{ChoicePoint, Choices, Decision};
 pub struct Exhaustive {
     /// Whether only the default outcome of each random choice is tried: its first option, or its nominal
     /// duration.
-    pub textbook: bool,
+    pub(crate) textbook: bool,
     /// A filter for the kinds of random choice whose options are enumerated; `None` enumerates all.
     choice_point_filter: Option<fn(ChoicePoint) -> bool>,
     forced_options: Vec<u32>,

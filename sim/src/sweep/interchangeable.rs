@@ -35,7 +35,7 @@ pub struct InterchangeableParts {
 
 impl InterchangeableParts {
     /// Finds the interchangeable nodes and groups of an estate.
-    pub fn of(estate: &Estate) -> InterchangeableParts {
+    pub(crate) fn of(estate: &Estate) -> InterchangeableParts {
         InterchangeableParts {
             node_representatives: nodes::node_representatives(estate),
             group_representatives: groups::group_representatives(estate),
@@ -75,7 +75,7 @@ pub struct Classes<'a> {
 impl<'a> Classes<'a> {
     /// Finds the nodes and groups that are interchangeable in one simulation state. Unless the cluster has
     /// settled, none are.
-    pub fn of(
+    pub(crate) fn of(
         estate: &'a Estate,
         representatives: &InterchangeableParts,
         timing: FaultTiming,

@@ -64,11 +64,11 @@ impl FaultSequenceStep {
 pub struct SearchNode {
     /// The index of the parent node in the search tree; `None` for a root. A root keeps the index of its
     /// initial state in `link.fault`.
-    pub before: Option<u32>,
+    pub(crate) before: Option<u32>,
     /// The fault and random choices that lead from the parent state to this one.
-    pub link: FaultSequenceStep,
+    pub(crate) link: FaultSequenceStep,
     /// Whether all faults that led to this state were losses of nodes.
-    pub only_losses: bool,
+    pub(crate) only_losses: bool,
     /// The id of this simulation state without its past failovers and membership losses, as a key for the
     /// outcome cache; `None` unless the last fault of a sequence is injected here and caching is on.
     pub(super) history_free_state: Option<HistoryFreeStateId>,

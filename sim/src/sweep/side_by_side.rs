@@ -18,7 +18,7 @@ use crate::model::ids::GroupId;
 pub struct RunLimitReached {
     /// The roles that affect each other and had too many combinations of outcomes; empty if that was not the
     /// cause.
-    pub coupled_roles: Vec<GroupId>,
+    pub(crate) coupled_roles: Vec<GroupId>,
 }
 
 /// Calls `run` repeatedly with different random choices, until each set of roles that affect each other has

@@ -48,7 +48,7 @@ pub struct SweepRun<'a> {
     /// The source of the run's random choices.
     pub choices: Exhaustive,
     /// The assumptions that have affected the run.
-    pub knobs: AssumptionSet,
+    pub(crate) knobs: AssumptionSet,
     /// Whether the run's result depended on earlier failovers or membership losses, or on when the next
     /// health check was due. Such a result can't be cached.
     pub(super) depends_on_past_events: bool,

@@ -157,7 +157,7 @@ impl ResourceOutages {
 
 impl<'a> OutageWatch<'a> {
     /// Starts tracking the outages of `resources`, from the state before the fault.
-    pub fn new(estate: &Estate, resources: &'a [ResourceId], world: &World) -> Self {
+    pub(crate) fn new(estate: &Estate, resources: &'a [ResourceId], world: &World) -> Self {
         let mut slots = BTreeMap::new();
         let mut slot = |resource: ResourceId| {
             let (next, helper) = (slots.len(), estate.is_helper(resource).then_some(resource));

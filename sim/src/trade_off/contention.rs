@@ -57,7 +57,7 @@ pub struct Contention {
 
 impl Contention {
     /// Sums the load of the online resources at the end of a run.
-    pub fn of(estate: &Estate, subject: &MeasuredPair, run: &MeasuredRun) -> Contention {
+    pub(crate) fn of(estate: &Estate, subject: &MeasuredPair, run: &MeasuredRun) -> Contention {
         let model = LoadModel { estate, subject, uses_assumed_loads: uses_default_loads(estate) };
         let world = &run.last;
         let of_node = |node| Units::NAMED.map(|unit| model.node_load(world, node, unit));

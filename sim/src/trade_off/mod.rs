@@ -54,11 +54,7 @@ pub struct TradeOffMeasurements {
 
 impl TradeOffMeasurements {
     /// Runs the simulations that measure msdb access, node load, package traffic, failures and moves.
-    pub fn of(estate: &Estate) -> Result<TradeOffMeasurements, MissingComponent> {
-        TradeOffMeasurements::beside(estate, None)
-    }
-
-    /// Measures an estate for a comparison with `first`, with the same instance of SQL Server if SSIS lists it.
+    /// For a comparison with `first`, it measures the same instance of SQL Server if SSIS lists it.
     pub fn beside(
         estate: &Estate,
         first: Option<&TradeOffMeasurements>,

@@ -13,12 +13,12 @@ use crate::second_hop::seats::add_client;
 #[derive(Debug, Clone)]
 pub struct ProbeClients {
     /// The estate with the test clients added. They copy the settings of its first client.
-    pub estate: Estate,
+    pub(crate) estate: Estate,
     /// The clients to report, grouped so that those of one list always get the same answer about msdb. They
     /// are the estate's own, at least one outside the cluster, and one on each node.
-    pub shown: Vec<Vec<ClientId>>,
+    pub(crate) shown: Vec<Vec<ClientId>>,
     /// For each node, a client there that connects to the node's own SSIS service.
-    pub local: IdVec<NodeId, ClientId>,
+    pub(crate) local: IdVec<NodeId, ClientId>,
     /// Whether the client outside the cluster was added, because the estate has none.
     pub third_is_assumed: bool,
     /// The server name assumed for clients for which the estate states none.
@@ -27,7 +27,7 @@ pub struct ProbeClients {
 
 impl ProbeClients {
     /// Copies an estate and adds the test clients.
-    pub fn of(estate: &Estate, subject: &MeasuredPair) -> ProbeClients {
+    pub(crate) fn of(estate: &Estate, subject: &MeasuredPair) -> ProbeClients {
         let mut estate = estate.clone();
         let assumed_name = (estate.clients.iter().filter(|client| client.has_assumed_server))
             .find_map(|client| Some(client.connects_to.as_ref()?.name.clone()));

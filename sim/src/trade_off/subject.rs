@@ -48,7 +48,7 @@ pub struct MeasuredPair {
 impl MeasuredPair {
     /// Selects the first clustered SSIS service by name, or else the non-clustered ones, and the SQL Server
     /// instance that it uses.
-    pub fn of(estate: &Estate) -> Result<MeasuredPair, MissingComponent> {
+    pub(crate) fn of(estate: &Estate) -> Result<MeasuredPair, MissingComponent> {
         let is_sql = |resource: &ResourceId| {
             matches!(estate.resources[*resource].kind, ResourceKind::SqlServer { .. })
         };

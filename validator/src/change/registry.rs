@@ -126,12 +126,12 @@ impl Registry {
     }
 
     /// Looks up a value by key path and value name, ignoring case.
-    pub fn get(&self, key: &str, name: &str) -> Option<&RegistryData> {
+    pub(crate) fn get(&self, key: &str, name: &str) -> Option<&RegistryData> {
         Some(&self.0.get(&key.to_lowercase())?.values.get(&name.to_lowercase())?.1)
     }
 
     /// Whether both registries have the same values, ignoring case.
-    pub fn has_same_values(&self, other: &Registry) -> bool {
+    pub(crate) fn has_same_values(&self, other: &Registry) -> bool {
         self.values().count() == other.values().count()
             && other.values().all(|(key, name, data)| {
                 self.get(key, name).is_some_and(|own| own.text.eq_ignore_ascii_case(&data.text))

@@ -59,23 +59,23 @@ pub(crate) struct KdcDocument {
 #[serde(default)]
 pub struct AccountDocument {
     /// The userAccountControl flags by name. They replace the default flags.
-    pub flags: Field<Vec<Located<String>>>,
+    pub(crate) flags: Field<Vec<Located<String>>>,
     /// The service principal names (SPNs) registered on the account.
-    pub spns: Vec<Located<String>>,
+    pub(crate) spns: Vec<Located<String>>,
     /// The account's service principal names (SPNs) that another account has too.
-    pub duplicate_spns: Vec<Located<String>>,
+    pub(crate) duplicate_spns: Vec<Located<String>>,
     /// msDS-AllowedToDelegateTo: the SPNs allowed for constrained delegation.
-    pub allowed_to_delegate_to: Vec<Located<String>>,
+    pub(crate) allowed_to_delegate_to: Vec<Located<String>>,
     /// The accounts that may delegate to this one (msDS-AllowedToActOnBehalfOfOtherIdentity).
-    pub allowed_to_act: Vec<Located<String>>,
+    pub(crate) allowed_to_act: Vec<Located<String>>,
     /// Whether the account is in the group Protected Users.
-    pub protected: Field<bool>,
+    pub(crate) protected: Field<bool>,
     /// The account's Kerberos encryption types (msDS-SupportedEncryptionTypes). 0 removes the attribute.
-    pub enctypes: Field<u32>,
+    pub(crate) enctypes: Field<u32>,
     /// Whether the account has AES keys.
-    pub aes_keys: Field<bool>,
+    pub(crate) aes_keys: Field<bool>,
     /// A state that stops a logon: "locked-out", "expired" or "password-expired".
-    pub state: Field<String>,
+    pub(crate) state: Field<String>,
 }
 
 /// An attempted double hop: a user connects to a front service, which connects to a back service.

@@ -17,35 +17,35 @@ use crate::syntax::field::{Entries, Field};
 #[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
 pub struct ScenarioDocument {
     /// A short name for the scenario, such as "S01".
-    pub id: Field<String>,
+    pub(crate) id: Field<String>,
     /// The claim that the scenario tests, as a sentence that can be true or false. Required.
-    pub title: Field<String>,
+    pub(crate) title: Field<String>,
     /// The purposes of the scenario: "R" rehearsal, "P" pre-flight failure, "L" lesson. Not checked.
-    pub uses: Vec<Located<String>>,
+    pub(crate) uses: Vec<Located<String>>,
     /// The ids of the documented statements that the scenario demonstrates, such as "seed:059" or
     /// "tension:T1". `callboard rules --coverage` lists them.
-    pub sources: Vec<Located<String>>,
+    pub(crate) sources: Vec<Located<String>>,
     /// The estate file, an export or a folder of exports, relative to this file. Required, unless `run --estate`
     /// or `plan --scenarios` supplies the cluster.
-    pub estate: Field<String>,
+    pub(crate) estate: Field<String>,
     /// The roles that the script is meant to hit, each with its owner node. If one runs elsewhere, the scenario is
     /// judged after a move to that node. Default: the owner nodes in `estate`.
-    pub hit_roles: Entries<String>,
+    pub(crate) hit_roles: Entries<String>,
     /// The end of the simulation, where `final` is checked: at most 100 years. A bare number is milliseconds.
     /// Default: ten minutes after the last time that the script or an expectation names.
-    pub horizon: Field<Quantity>,
+    pub(crate) horizon: Field<Quantity>,
     /// Overrides for keys of the estate, in this scenario only.
     #[serde(skip_deserializing)]
-    pub change: EstateOverrides,
+    pub(crate) change: EstateOverrides,
     /// The faults, commands and client requests to simulate.
-    pub script: Vec<Located<ScriptDocument>>,
+    pub(crate) script: Vec<Located<ScriptDocument>>,
     /// Fixed outcomes for the simulation's random choices. All other choices take a typical value, or a
     /// random one with `--seed`. `callboard sweep` writes them into a counterexample.
-    pub choice: Vec<Located<ChoiceDocument>>,
+    pub(crate) choice: Vec<Located<ChoiceDocument>>,
     /// The results that the scenario expects.
-    pub expect: ExpectDocument,
+    pub(crate) expect: ExpectDocument,
     /// The takeaway of the scenario, shown with its result.
-    pub lesson: LessonDocument,
+    pub(crate) lesson: LessonDocument,
 }
 
 /// Adds the key `change` (a scenario's overrides of its estate) to the JSON Schema. The derive skips that
@@ -117,59 +117,59 @@ impl JsonSchema for EstateOverrides {
 pub struct ScriptDocument {
     /// The time of the step, since the start. A bare number is milliseconds. Default: once the cluster is stable
     /// after the step above, or 0 for the first step.
-    pub at: Field<Quantity>,
+    pub(crate) at: Field<Quantity>,
     /// The fault, command or request, such as `lose`: any verb of `what-if`. Required.
     #[serde(rename = "do")]
-    pub verb: Field<String>,
+    pub(crate) verb: Field<String>,
     /// The name or path of the node, role, resource or other object that the script step acts on.
-    pub target: Field<String>,
+    pub(crate) target: Field<String>,
     /// Several targets, in place of `target`. They are hit at the same moment; `patch` takes them in turn.
-    pub targets: Vec<Located<String>>,
+    pub(crate) targets: Vec<Located<String>>,
     /// The destination node (`move`, `drain`, `failover`).
-    pub to: Field<String>,
+    pub(crate) to: Field<String>,
     /// The variant of the verb: "cluster-service" (default) or "shutdown" for `node-stop`; "normal"
     /// (default), "force-quorum", "prevent-quorum" or "clear-quarantine" for `node-start`; "one-way" for
     /// `network-cut`.
-    pub how: Field<String>,
+    pub(crate) how: Field<String>,
     /// The node on which the verb acts (`service-kill`, `service-hang`, `package-run` without a resource,
     /// `file-edit` of a local file, `disk-path-loss`, `service-start`), or the node of a replica (`resume`,
     /// `set`).
-    pub node: Field<String>,
+    pub(crate) node: Field<String>,
     /// A registry key relative to HKEY_LOCAL_MACHINE (`registry-edit`, `checkpoint-add`,
     /// `checkpoint-remove`).
-    pub key: Field<String>,
+    pub(crate) key: Field<String>,
     /// The name of a registry value (`registry-edit`). Default: the key's default value.
-    pub value_name: Field<String>,
+    pub(crate) value_name: Field<String>,
     /// The new data of a registry value; without it the value is deleted (`registry-edit`).
-    pub data: Field<String>,
+    pub(crate) data: Field<String>,
     /// A file with the new content, relative to this file; without it the target is deleted (`file-edit`).
-    pub from: Field<String>,
+    pub(crate) from: Field<String>,
     /// The name of an SSIS package (`package-run`, `client-list`, `client-load`, `client-save`).
-    pub package: Field<String>,
+    pub(crate) package: Field<String>,
     /// How long a package runs (`package-run`), or a fault lasts; without it a fault lasts to the end.
-    pub lasts: Field<Quantity>,
+    pub(crate) lasts: Field<Quantity>,
     /// The package store: "msdb" or "file-system" (`client-list`, `client-load`, `client-save`).
-    pub store: Field<String>,
+    pub(crate) store: Field<String>,
     /// The two sides between which the network is cut or restored, each a node, a site or a list of them
     /// (`network-cut`, `network-heal`).
-    pub between: Field<Vec<Located<Side>>>,
+    pub(crate) between: Field<Vec<Located<Side>>>,
     /// The only cluster network that the step cuts or restores (`network-cut`, `network-heal`).
-    pub on: Field<String>,
+    pub(crate) on: Field<String>,
     /// Whether drained roles return: "no", "immediate" or "policy" (`resume`). Default: the assumption
     /// `resume-failback`.
-    pub failback: Field<String>,
+    pub(crate) failback: Field<String>,
     /// Whether roles that cannot move are stopped (`drain`).
-    pub force: Field<bool>,
+    pub(crate) force: Field<bool>,
     /// The estate key to change on the running cluster (`set`).
-    pub property: Field<String>,
+    pub(crate) property: Field<String>,
     /// The property's new value, as an estate would state it (`set`).
-    pub value: Field<AnyValue>,
+    pub(crate) value: Field<AnyValue>,
     /// The cluster's local time, such as "22:30" (`clock`).
-    pub time_of_day: Field<String>,
+    pub(crate) time_of_day: Field<String>,
     /// Whether the failover is forced, as with FORCE_FAILOVER_ALLOW_DATA_LOSS (`failover`).
-    pub allow_data_loss: Field<Flag>,
+    pub(crate) allow_data_loss: Field<Flag>,
     /// The verb of the fault that ends, such as "disk-path-loss" (`repair`).
-    pub fault: Field<String>,
+    pub(crate) fault: Field<String>,
 }
 
 /// A fixed outcome for one random choice of the simulation.
@@ -177,14 +177,14 @@ pub struct ScriptDocument {
 #[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
 pub struct ChoiceDocument {
     /// The position of this random choice among all random choices of the simulation, from 0.
-    pub number: Field<u32>,
+    pub(crate) number: Field<u32>,
     /// The kind of random choice: "placement", "tie-breaker-vote", "online-time", "offline-time",
     /// "node-boot", "heartbeat-phase", "failover", "restart" or "manual-restart". The entry is ignored if the
     /// simulation makes another kind of choice at the position `number`.
-    pub what: Field<String>,
+    pub(crate) what: Field<String>,
     /// The outcome to force on the random choice. For the choice of a node or vote, the index of the option,
     /// from 0. For a time, milliseconds. For an exponentially distributed time, its quantile in millionths.
-    pub takes: Field<u32>,
+    pub(crate) takes: Field<u32>,
 }
 
 /// The results that the scenario expects.
@@ -193,42 +193,42 @@ pub struct ChoiceDocument {
 pub struct ExpectDocument {
     /// The expected findings of validation, as "CODE:severity" or "CODE". Any other finding at or above
     /// `--fail-on` fails the scenario.
-    pub validate: Vec<Located<String>>,
+    pub(crate) validate: Vec<Located<String>>,
     /// The findings that may be present or not, as "CODE", or "CODE: NAME" for one object.
-    pub tolerate: Vec<Located<String>>,
+    pub(crate) tolerate: Vec<Located<String>>,
     /// Limits for the downtime that `what-if` shows, in the worst random outcome. Online but not working counts as
     /// down.
-    pub downtime: Vec<Located<DowntimeDocument>>,
+    pub(crate) downtime: Vec<Located<DowntimeDocument>>,
     /// The roles and resources that must work at the end of every random outcome, after any downtime.
-    pub works: Vec<Located<String>>,
+    pub(crate) works: Vec<Located<String>>,
     /// The answer of `what-if` to the same steps: "yes", which includes YES, IF, or "no".
-    pub verdict: Field<String>,
+    pub(crate) verdict: Field<String>,
     /// The expected final states of nodes, roles and resources, by name: "Online", "Online@N2", "Failed",
     /// "Online (wrong configuration)", "Online (wrong-file)".
     #[serde(rename = "final")]
-    pub last: Entries<String>,
+    pub(crate) last: Entries<String>,
     /// The expected states of nodes, roles and resources that must begin at, or hold at, a given time.
-    pub by: Vec<Located<TimedStateDocument>>,
+    pub(crate) by: Vec<Located<TimedStateDocument>>,
     /// The states that nodes, roles and resources must never have for longer than an instant.
-    pub never: Vec<Located<ForbiddenStateDocument>>,
+    pub(crate) never: Vec<Located<ForbiddenStateDocument>>,
     /// The expected answers to client requests of the script.
-    pub client: Vec<Located<ClientExpectDocument>>,
+    pub(crate) client: Vec<Located<ClientExpectDocument>>,
     /// The expected interruptions of resources.
-    pub outage: Vec<Located<OutageDocument>>,
+    pub(crate) outage: Vec<Located<OutageDocument>>,
     /// Whether the estate's promises for the script's faults are all "kept", or one is "broken". Their time
     /// limits count from the last fault. The expectation fails if no promise applies to those faults.
-    pub promises: Field<String>,
+    pub(crate) promises: Field<String>,
     /// Windows events or SQL Server messages that a node must log.
-    pub event: Vec<Located<EventDocument>>,
+    pub(crate) event: Vec<Located<EventDocument>>,
     /// The nodes that must have a quorum vote at the end, and `witness` if it must have one. No others may.
-    pub votes: Vec<Located<String>>,
+    pub(crate) votes: Vec<Located<String>>,
     /// The expected states of availability group replicas.
-    pub replica: Vec<Located<ReplicaExpectDocument>>,
+    pub(crate) replica: Vec<Located<ReplicaExpectDocument>>,
     /// The worst expected data loss of any availability group failover, including one that is still pending
     /// when the simulation ends: "none", "possible" or "unknown".
-    pub data_loss: Field<String>,
+    pub(crate) data_loss: Field<String>,
     /// The expected estimate of the data that a failover may lose, in s. It must match exactly.
-    pub estimated_data_loss: Field<Quantity>,
+    pub(crate) estimated_data_loss: Field<Quantity>,
 }
 
 /// A limit for the downtime of a role or a resource.
@@ -236,9 +236,9 @@ pub struct ExpectDocument {
 #[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
 pub struct DowntimeDocument {
     /// The role or resource. If both have this name, the role.
-    pub object: Field<String>,
+    pub(crate) object: Field<String>,
     /// The longest acceptable total of its outages, with redo, such as "60s". It needs a unit.
-    pub at_most: Field<Quantity>,
+    pub(crate) at_most: Field<Quantity>,
 }
 
 /// The expected role or synchronization state of a replica, or both.
@@ -246,15 +246,15 @@ pub struct DowntimeDocument {
 #[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
 pub struct ReplicaExpectDocument {
     /// The name of the availability group.
-    pub object: Field<String>,
+    pub(crate) object: Field<String>,
     /// The replica to check, given by its node or by its server name.
-    pub node: Field<String>,
+    pub(crate) node: Field<String>,
     /// The expected role of the replica: "PRIMARY", "SECONDARY" or "RESOLVING".
-    pub role: Field<String>,
+    pub(crate) role: Field<String>,
     /// The expected state of the replica: "SYNCHRONIZED", "SYNCHRONIZING" or "NOT SYNCHRONIZING".
-    pub synchronization_state: Field<String>,
+    pub(crate) synchronization_state: Field<String>,
     /// The time at which the replica is checked. Default: the end.
-    pub at: Field<Quantity>,
+    pub(crate) at: Field<Quantity>,
 }
 
 /// An expected state of a node, role or resource that must begin at a given time (`at`), or hold at it
@@ -264,15 +264,15 @@ pub struct ReplicaExpectDocument {
 #[schemars(rename = "ByDocument")]
 pub struct TimedStateDocument {
     /// The node, role or resource to check.
-    pub object: Field<String>,
+    pub(crate) object: Field<String>,
     /// The expected state, such as `Online@N2`.
-    pub state: Field<String>,
+    pub(crate) state: Field<String>,
     /// The exact time at which the state must begin.
-    pub at: Field<Quantity>,
+    pub(crate) at: Field<Quantity>,
     /// The time at which the state must hold.
-    pub within: Field<Quantity>,
+    pub(crate) within: Field<Quantity>,
     /// The tolerance for `at`: how much earlier or later the expected state may begin.
-    pub tolerance: Field<Quantity>,
+    pub(crate) tolerance: Field<Quantity>,
 }
 
 /// A state that a node, role or resource must never have for longer than an instant.
@@ -281,9 +281,9 @@ pub struct TimedStateDocument {
 #[schemars(rename = "NeverDocument")]
 pub struct ForbiddenStateDocument {
     /// The node, role or resource to check.
-    pub object: Field<String>,
+    pub(crate) object: Field<String>,
     /// The state that must not occur, such as `Failed`.
-    pub state: Field<String>,
+    pub(crate) state: Field<String>,
 }
 
 /// The expected answer to a client request of the script.
@@ -292,22 +292,22 @@ pub struct ForbiddenStateDocument {
 pub struct ClientExpectDocument {
     /// The time of the client's request. Default: its last request to `store` or, if the script has none, one at
     /// the end.
-    pub at: Field<Quantity>,
+    pub(crate) at: Field<Quantity>,
     /// The kind of request, without `at`: "list" (default), "load" or "save".
-    pub request: Field<String>,
+    pub(crate) request: Field<String>,
     /// The client that makes the request.
-    pub client: Field<String>,
+    pub(crate) client: Field<String>,
     /// The SSIS package store, "msdb" or "file-system", of the client request to check, if the client makes
     /// several at the same time. If several match, the first counts.
-    pub store: Field<String>,
+    pub(crate) store: Field<String>,
     /// The expected answer: "allowed", "denied-double-hop", "denied-dcom", "denied-permission",
     /// "denied-logon", "unavailable", "wrong-store" or "missing-package".
-    pub verdict: Field<String>,
+    pub(crate) verdict: Field<String>,
     /// The expected result of connecting to the SSIS service: "ok", "denied-dcom" or "unavailable".
-    pub connect: Field<String>,
+    pub(crate) connect: Field<String>,
     /// The expected answer of a Windows KDC: "allowed", "not-asked", "refused", or a Kerberos error such as
     /// "KDC_ERR_BADOPTION".
-    pub kdc: Field<String>,
+    pub(crate) kdc: Field<String>,
 }
 
 /// An expected interruption of a resource.
@@ -315,12 +315,12 @@ pub struct ClientExpectDocument {
 #[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
 pub struct OutageDocument {
     /// The resource that is interrupted.
-    pub object: Field<String>,
+    pub(crate) object: Field<String>,
     /// The exact time at which the resource's outage must begin. Default: there must be no outage at all.
-    pub from: Field<Quantity>,
+    pub(crate) from: Field<Quantity>,
     /// The exact time at which the resource's outage must end. Default: the outage must last to the end of
     /// the simulation.
-    pub to: Field<Quantity>,
+    pub(crate) to: Field<Quantity>,
 }
 
 /// A Windows event or SQL Server message that a node must log.
@@ -328,13 +328,13 @@ pub struct OutageDocument {
 #[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
 pub struct EventDocument {
     /// The event ID, such as 1135.
-    pub id: Field<u16>,
+    pub(crate) id: Field<u16>,
     /// The node that must log the event.
-    pub node: Field<String>,
+    pub(crate) node: Field<String>,
     /// The earliest time at which the event may be logged. Default: the start.
-    pub from: Field<Quantity>,
+    pub(crate) from: Field<Quantity>,
     /// The latest time at which the event may be logged. Default: the end.
-    pub to: Field<Quantity>,
+    pub(crate) to: Field<Quantity>,
 }
 
 /// The takeaway of the scenario, shown with its result.
@@ -342,5 +342,5 @@ pub struct EventDocument {
 #[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
 pub struct LessonDocument {
     /// The takeaway of the scenario, in one sentence.
-    pub text: Field<String>,
+    pub(crate) text: Field<String>,
 }

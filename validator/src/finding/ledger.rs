@@ -20,7 +20,7 @@ type RuleAndFile = (&'static str, Option<SourceId>);
 
 /// Collects the findings of one validation, without duplicates and with a limit per rule and file.
 #[derive(Debug, Clone, Default)]
-pub struct FindingCollector {
+pub(crate) struct FindingCollector {
     kept_findings: Vec<Finding>,
     seen_finding_hashes: HashSet<u64>,
     counts_by_rule_and_file: BTreeMap<RuleAndFile, FindingCounts>,

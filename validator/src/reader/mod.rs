@@ -34,13 +34,13 @@ const MAX_TOTAL_BYTES: usize = 4 * MAX_FILE_SIZE;
 pub struct Reader<'a> {
     files: &'a dyn Files,
     /// The files that were loaded so far.
-    pub sources: Sources,
+    pub(crate) sources: Sources,
     /// The findings that were reported so far.
-    pub findings: FindingCollector,
+    pub(crate) findings: FindingCollector,
     /// The validation rules that were skipped so far.
-    pub not_checked: Vec<NotChecked>,
+    pub(crate) not_checked: Vec<NotChecked>,
     /// The day that the user has named, in place of that of the files. It decides whether an acknowledgment has expired.
-    pub today: Option<Date>,
+    pub(crate) today: Option<Date>,
     loaded_files: BTreeMap<String, Option<SourceId>>,
     registry_cache: BTreeMap<String, Option<RegistryValues>>,
     remaining_input_bytes: usize,
@@ -100,7 +100,7 @@ impl<'a> Reader<'a> {
 
     /// Reports a problem in an input file under the syntax rule `code`, such as `SYN003`. Returns the
     /// finding, so that help can be added.
-    pub fn report(
+    pub(crate) fn report(
         &mut self,
         code: &str,
         object: impl Into<String>,

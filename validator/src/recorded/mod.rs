@@ -35,7 +35,7 @@ pub struct Case {
     /// The unique name of the test case.
     pub id: String,
     /// The position of the case in its file.
-    pub place: Place,
+    pub(crate) place: Place,
     /// The domain accounts as the test case sets them up.
     pub directory: Directory,
     /// The Kerberos double hop that the test case attempts.
@@ -59,9 +59,9 @@ pub enum ExpectedResult {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ObservedResult {
     /// Whether the double hop succeeded.
-    pub ok: bool,
+    pub(crate) ok: bool,
     /// The delegation mechanism that the middle service used.
-    pub mechanism: Option<Mechanism>,
+    pub(crate) mechanism: Option<Mechanism>,
     /// The Kerberos exchange that failed on the real KDC, if any.
     pub failed_step: Option<StepKind>,
     /// The name of the error with which the Kerberos exchange failed.
@@ -69,37 +69,37 @@ pub struct ObservedResult {
     /// The account in the ticket that reached SQL Server.
     pub sql_sees: Option<String>,
     /// The Kerberos exchanges that were observed, in order.
-    pub steps: Vec<ObservedStep>,
+    pub(crate) steps: Vec<ObservedStep>,
 }
 
 /// One Kerberos exchange, as observed on a real KDC.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ObservedStep {
     /// The kind of Kerberos exchange.
-    pub kind: StepKind,
+    pub(crate) kind: StepKind,
     /// Whether the Kerberos exchange succeeded.
-    pub ok: bool,
+    pub(crate) ok: bool,
     /// The flags of the ticket that the exchange returned, if any.
-    pub flags: Option<Vec<String>>,
+    pub(crate) flags: Option<Vec<String>>,
     /// The encryption type of the returned ticket, if it was recorded.
-    pub cipher: Option<String>,
+    pub(crate) cipher: Option<String>,
 }
 
 /// The result of a Kerberos test case that follows from Microsoft's documents.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct DocumentedResult {
     /// Whether the double hop succeeds.
-    pub ok: bool,
+    pub(crate) ok: bool,
     /// The Kerberos exchange that fails according to Microsoft's documents, if any.
     pub failed_step: Option<StepKind>,
     /// The name of the error with which the Kerberos exchange fails, if Microsoft's documents state it.
     pub error: Option<String>,
     /// The NTSTATUS code that comes with the Kerberos error, if Microsoft's documents state one.
-    pub ntstatus: Option<String>,
+    pub(crate) ntstatus: Option<String>,
     /// The account in the ticket that reaches SQL Server.
     pub sql_sees: Option<String>,
     /// Whether the S4U2Self ticket is forwardable, if the documents state it.
-    pub s4u2self_forwardable: Option<bool>,
+    pub(crate) s4u2self_forwardable: Option<bool>,
     /// The encryption type of the last ticket, if the documents state it.
-    pub cipher: Option<String>,
+    pub(crate) cipher: Option<String>,
 }

@@ -11,7 +11,7 @@ const MAX_PSEUDONYM_LEN: usize = 80;
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PrivateList {
     /// The format identifier, `private-list/1`.
-    pub schema: String,
+    pub(crate) schema: String,
     /// One entry for each replaced name.
     pub replacements: Vec<Replacement>,
 }
@@ -20,9 +20,9 @@ pub struct PrivateList {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Replacement {
     /// The pseudonym in the redacted copy.
-    pub stand_in: String,
+    pub(crate) stand_in: String,
     /// The original name, in one of its spellings.
-    pub original: String,
+    pub(crate) original: String,
 }
 
 impl PrivateList {

@@ -32,7 +32,7 @@ pub struct Edit {
 }
 
 impl StatedSettings {
-    pub fn read(files: &dyn Files, estate: &str) -> StatedSettings {
+    pub(crate) fn read(files: &dyn Files, estate: &str) -> StatedSettings {
         StatedSettings(read_settings(files, estate))
     }
 

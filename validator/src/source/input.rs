@@ -56,7 +56,7 @@ impl FileFormat {
     }
 
     /// Returns the name of the format for use in messages.
-    pub fn name(self) -> &'static str {
+    pub(crate) fn name(self) -> &'static str {
         match self {
             FileFormat::Toml => "TOML",
             FileFormat::Xml => "XML",

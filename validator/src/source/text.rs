@@ -44,7 +44,7 @@ pub struct Undecodable {
     /// The offset in the file of the first invalid byte.
     pub offset: usize,
     /// The conversion that makes text of the bytes, if their encoding is all that is wrong.
-    pub conversion: Option<Conversion>,
+    pub(crate) conversion: Option<Conversion>,
 }
 
 impl Undecodable {

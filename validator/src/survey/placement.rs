@@ -24,7 +24,7 @@ impl Placement {
     }
 
     /// Returns the keyword for this SSIS placement in estate files.
-    pub fn name(self) -> &'static str {
+    pub(crate) fn name(self) -> &'static str {
         match self {
             Placement::SameGroup => "same-group",
             Placement::DifferentGroup => "different-group",

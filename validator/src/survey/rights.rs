@@ -9,17 +9,17 @@ use crate::words::names::same_name;
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub struct Rights {
     /// Whether the folder right List Folders is granted.
-    pub list: bool,
+    pub(crate) list: bool,
     /// Whether the folder right Read is granted.
-    pub read: bool,
+    pub(crate) read: bool,
     /// Whether the folder right Write is granted.
-    pub write: bool,
+    pub(crate) write: bool,
 }
 
 impl Rights {
     /// Parses the name of a Windows folder right. Modify and Full Control include listing, reading and
     /// writing.
-    pub fn of(word: &str) -> Rights {
+    pub(crate) fn of(word: &str) -> Rights {
         let (list, read, write) = match canonical_keyword(word, RIGHTS) {
             Some("Modify" | "Full Control") => (true, true, true),
             Some(READ_AND_EXECUTE) => (true, true, false),

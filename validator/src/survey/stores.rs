@@ -7,24 +7,21 @@ use super::package_stores::StoreServer;
 use super::paths::{PathKind, canonical, file_name};
 use super::{ResourceType, Survey};
 use crate::document::estate::ShareDocument;
-use crate::source::Place;
 
 /// A package folder (`StorePath`) on a disk in the role of the SSIS resource.
 #[derive(Debug, Clone, Copy)]
 pub struct StoreFolder<'a> {
     /// The resource index of the disk that holds the folder.
-    pub disk: usize,
+    pub(crate) disk: usize,
     /// The package folder's path, as the SSIS configuration file spells it.
-    pub path: &'a str,
-    /// The source location of the path in the configuration file.
-    pub place: Place,
+    pub(crate) path: &'a str,
     /// The folder listed in the estate that equals or contains the `StorePath`, if there is one.
-    pub folder: Option<&'a FolderFacts>,
+    pub(crate) folder: Option<&'a FolderFacts>,
 }
 
 impl StoreFolder<'_> {
     /// Returns the last component of the folder's path.
-    pub fn name(&self) -> &str {
+    pub(crate) fn name(&self) -> &str {
         let of_folder = self.folder.map_or(self.path, |folder| &folder.path.value);
         file_name(of_folder)
     }
@@ -48,12 +45,7 @@ impl Survey {
             let resolved = configured.resolved.shared()?;
             let FileLocation::Disk(disk) = resolved.at else { return None };
             let folder = self.folder_containing(disk, &resolved.path);
-            Some(StoreFolder {
-                disk,
-                path: &configured.written.value,
-                place: configured.written.place,
-                folder,
-            })
+            Some(StoreFolder { disk, path: &configured.written.value, folder })
         })
     }
 

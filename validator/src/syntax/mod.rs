@@ -32,7 +32,7 @@ pub struct Complaint {
     pub help: Option<String>,
     /// The number of errors that this record stands for: 1, except in the one record that sums up all errors
     /// past the limit per rule and file.
-    pub times: usize,
+    pub(crate) times: usize,
 }
 
 impl Complaint {

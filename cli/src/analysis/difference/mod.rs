@@ -48,11 +48,11 @@ pub(crate) struct EndState {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct FinalResourceState {
     /// The name of the resource's final state, such as `Online`.
-    pub state: String,
+    pub(crate) state: String,
     /// The node that owns the resource.
-    pub node: String,
+    pub(crate) node: String,
     /// For an SSIS service, the configuration that it has loaded: `as-intended`, `wrong-file`, ...
-    pub effective: Option<String>,
+    pub(crate) effective: Option<String>,
 }
 
 impl FinalResourceState {
@@ -67,7 +67,7 @@ impl FinalResourceState {
     }
 
     /// Formats a resource's state and owner node for a report, such as `Online@N1`.
-    pub fn text(&self) -> String {
+    pub(crate) fn text(&self) -> String {
         match self.effective.as_deref() {
             None | Some("as-intended") => format!("{}@{}", self.state, self.node),
             Some("unknown") => format!("{}@{} (configuration unknown)", self.state, self.node),

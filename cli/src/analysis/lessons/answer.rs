@@ -34,7 +34,7 @@ pub struct Answer {
     /// The title of the scenario or Kerberos delegation example that was simulated to answer the question.
     pub title: String,
     /// The setup that the question starts from, and the actions that are applied to it.
-    pub stage: QuestionSetup,
+    pub(crate) stage: QuestionSetup,
     /// The simulated events that concern the question, in order.
     pub timeline: Vec<TimelineEntry>,
 }

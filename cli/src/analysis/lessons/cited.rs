@@ -10,7 +10,7 @@ use crate::reference::coverage::Source;
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct CitedStatement {
     /// The text of the cited rule or statement.
-    pub says: &'static str,
+    pub(crate) says: &'static str,
     /// The strength of the evidence for the statement; `None` where Microsoft's page makes two conflicting
     /// statements, neither of which can be trusted alone.
     pub grade: Option<Grade>,

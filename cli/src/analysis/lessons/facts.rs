@@ -16,15 +16,15 @@ use super::narration::{AuthExchange, SQL_SERVER_NAME, narrate_request};
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct TimelineEntry {
     /// The time of the event, in milliseconds since the start of the run.
-    pub at_ms: u64,
+    pub(crate) at_ms: u64,
     /// The time of the event as display text or, in a Kerberos exchange, the name of the step.
-    pub at: String,
+    pub(crate) at: String,
     /// The name of the node on which the event happened; empty if it has none.
-    pub node: String,
+    pub(crate) node: String,
     /// The sentence that describes the event.
-    pub text: String,
+    pub(crate) text: String,
     /// The ids of the documented rules of Windows behavior that explain why the event happened.
-    pub rules: Vec<&'static str>,
+    pub(crate) rules: Vec<&'static str>,
 }
 
 impl TimelineEntry {
@@ -79,9 +79,9 @@ pub(super) fn timeline_of(estate: &Estate, record: &Record) -> Vec<TimelineEntry
 pub struct QuestionSetup {
     /// The lines that describe a lesson's setup: one per computer with what runs on it, or one per account
     /// with its Kerberos delegation settings.
-    pub parts: Vec<String>,
+    pub(crate) parts: Vec<String>,
     /// The faults and administrator actions that are applied to the setup.
-    pub done: Vec<TimelineEntry>,
+    pub(crate) done: Vec<TimelineEntry>,
 }
 
 /// Builds a question's setup from a scenario: the roles on each node, the named client if there is one, and

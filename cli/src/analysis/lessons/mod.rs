@@ -64,9 +64,9 @@ pub fn load_lesson(name: &str) -> Option<Result<Lesson, UnreadableLesson>> {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct UnreadableLesson {
     /// The name of the lesson that cannot be parsed.
-    pub name: String,
+    pub(crate) name: String,
     /// The error messages from parsing the lesson.
-    pub why: Vec<String>,
+    pub(crate) why: Vec<String>,
 }
 
 impl fmt::Display for UnreadableLesson {

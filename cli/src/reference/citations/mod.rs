@@ -17,11 +17,11 @@ const CITED_PAGES_TABLE: &str = include_str!("pages.txt");
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Citation<'a> {
     /// The title of the cited page; empty if only its address is known.
-    pub title: &'a str,
+    pub(crate) title: &'a str,
     /// The web address of the cited page, if one is known.
-    pub url: Option<&'a str>,
+    pub(crate) url: Option<&'a str>,
     /// The cited passages of the page, such as "procedure 2, step 7".
-    pub cited_passages: Vec<&'a str>,
+    pub(crate) cited_passages: Vec<&'a str>,
 }
 
 impl<'a> Citation<'a> {

@@ -56,7 +56,7 @@ pub struct Statement {
     /// The kinds of coverage that the statement needs, such as a validation rule or a scenario.
     pub kinds: &'static [StatementKind],
     /// A paraphrase of the statement on Microsoft's page on clustering SSIS.
-    pub says: &'static str,
+    pub(crate) says: &'static str,
 }
 
 /// A point on which Microsoft's page on clustering SSIS contradicts itself or the behavior of Windows.
@@ -65,9 +65,9 @@ pub struct PageConflict {
     /// The id of the contradiction in Microsoft's page on clustering SSIS, such as `tension:T4`.
     pub id: &'static str,
     /// A description of the contradiction in Microsoft's page on clustering SSIS.
-    pub says: &'static str,
+    pub(crate) says: &'static str,
     /// The way in which callboard resolves the contradiction in Microsoft's page on clustering SSIS.
-    pub decided: &'static str,
+    pub(crate) decided: &'static str,
 }
 
 /// A recommendation about clustered SSIS from another Microsoft page, or from practice.
@@ -76,7 +76,7 @@ pub struct Advice {
     /// The recommendation's id, such as `ssis:D-09`.
     pub id: &'static str,
     /// A paraphrase of the recommendation.
-    pub says: &'static str,
+    pub(crate) says: &'static str,
 }
 
 /// A validation rule, scenario, test, message or lesson that covers a documented statement.
@@ -134,13 +134,13 @@ const STATEMENT_TEST_NAMES: &str = include_str!("tests.txt");
 #[derive(Debug)]
 pub struct Source {
     /// The source's id, such as `seed:059`.
-    pub id: &'static str,
+    pub(crate) id: &'static str,
     /// A paraphrase of the cited statement, recommendation or rule.
-    pub says: &'static str,
+    pub(crate) says: &'static str,
     /// The way in which callboard resolves a contradiction in Microsoft's page; `None` for other sources.
-    pub decided: Option<&'static str>,
+    pub(crate) decided: Option<&'static str>,
     /// The strength of the evidence for a clustering rule or an observation; `None` for other sources.
-    pub grade: Option<Grade>,
+    pub(crate) grade: Option<Grade>,
 }
 
 impl Source {

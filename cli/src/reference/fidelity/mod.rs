@@ -22,7 +22,7 @@ pub struct ClusteringRule {
     /// The strength of the evidence for the rule.
     pub grade: Grade,
     /// A one-sentence paraphrase of the clustering rule.
-    pub statement: &'static str,
+    pub(crate) statement: &'static str,
     /// Whether callboard simulates, checks or ignores the clustering rule.
     pub fate: RuleCoverage,
 }

@@ -6,7 +6,7 @@ use callboard_sim::model::service_type::ServiceType;
 /// The relations of an entry to others, and the conditions of its advice.
 #[derive(Debug, Clone, Copy)]
 pub struct Traits {
-    pub kind: MessageKind,
+    pub(crate) kind: MessageKind,
     /// The places at which the message quotes another error.
     pub carries: &'static [InnerPlace],
     /// The inner errors for which the entry's own advice is written.
@@ -67,7 +67,7 @@ pub struct LogonSymptom {
     /// The kinds of service that give the message; empty for all.
     pub targets: &'static [ServiceType],
     /// The phrases of which the text must have one; empty if there is no condition.
-    pub conditions: &'static [&'static str],
+    pub(crate) conditions: &'static [&'static str],
 }
 
 /// Marks a logon message that says why the logon failed. `hop --error` puts that first.

@@ -48,16 +48,16 @@ pub struct Deadline {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Headroom {
     /// The limits that are reached at the average rates, the earliest first. Empty if no rate is known.
-    pub deadlines: Vec<Deadline>,
+    pub(crate) deadlines: Vec<Deadline>,
     /// The earliest time if every database writes as in its busiest hour.
     pub at_peak: Option<Millis>,
     /// The least that any one log can still take, and what ends it.
     pub room: u64,
-    pub room_limit: Limit,
+    pub(crate) room_limit: Limit,
     /// Whether the true time may be shorter even at an even rate.
     pub is_upper_bound: bool,
-    pub uses_backups: bool,
-    pub uses_counters: bool,
+    pub(crate) uses_backups: bool,
+    pub(crate) uses_counters: bool,
     /// The databases that the result leaves out, for lack of a size, a volume or a rate.
     pub left_out: Vec<String>,
 }

@@ -41,7 +41,7 @@ pub struct AvailabilityGroupSweep {
     /// The number of fault sequences that were skipped, for lack of budget or because the search was stopped.
     pub skipped_sequence_count: usize,
     /// The number of simulated sequences that have more random outcomes than were tried.
-    pub partial_sequence_count: usize,
+    pub(crate) partial_sequence_count: usize,
 }
 
 /// A sequence of one or two faults.

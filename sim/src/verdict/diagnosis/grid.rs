@@ -23,15 +23,15 @@ use crate::world::choices::Nominal;
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct MoveResult {
     /// The first resource that fails on the node, wherever the role ends.
-    pub failure: Option<ResourceFailure>,
+    pub(crate) failure: Option<ResourceFailure>,
     /// The first service that is offline at the end.
     pub offline: Option<ResourceId>,
     /// The first service that comes online on the node with a wrong configuration.
     pub misconfigured: Option<ResourceId>,
     /// Whether a client or a chain of calls is refused although the role is online.
-    pub locks_clients_out: bool,
+    pub(crate) locks_clients_out: bool,
     /// The first store that clients lose because SSIS outside the cluster does not serve it there.
-    pub unserved: Option<UnservedStore>,
+    pub(crate) unserved: Option<UnservedStore>,
 }
 
 /// Judges the targets of one estate.

@@ -43,7 +43,7 @@ pub struct Consequence {
     /// Whether some random outcome spares the object.
     pub is_by_chance: bool,
     /// Whether it is a limit of the design, and so no mistake.
-    pub is_by_design: bool,
+    pub(crate) is_by_design: bool,
     /// The store that a refused client loses because SSIS no longer serves it.
     pub unserved: Option<UnservedStore>,
     /// The services that stay offline, if the rest of their role comes back.

@@ -63,7 +63,7 @@ pub struct Case<'a, T> {
     /// The effect that the faults have in common.
     pub damage: DamageByRole,
     /// The verdict of a what-if of the first fault; `None` if none was simulated.
-    pub verdict: Option<Verdict>,
+    pub(crate) verdict: Option<Verdict>,
     /// The what-if of the first fault; `None` if the budget did not reach it.
     pub replay: Option<Replay<T>>,
 }

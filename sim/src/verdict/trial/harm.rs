@@ -29,7 +29,7 @@ impl Harm {
     }
 
     /// Ranks a result of a sweep, which does not follow the data.
-    pub fn of(point: &WeakPoint) -> Harm {
+    pub(crate) fn of(point: &WeakPoint) -> Harm {
         match (point.outage, point.outage_until_retry, point.wrong) {
             (None, None, _) => Harm::Offline,
             (.., Some(_)) => Harm::WrongConfiguration,

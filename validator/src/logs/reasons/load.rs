@@ -29,7 +29,7 @@ pub enum Meter {
 
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub struct Load {
-    pub meter: Meter,
+    pub(crate) meter: Meter,
     pub cpu_percent: f32,
     pub sql_cpu_percent: Option<f32>,
     pub free_mb: Option<f32>,
@@ -40,10 +40,10 @@ pub struct Load {
 /// The load of a node at one moment before its failure.
 #[derive(Debug, Clone)]
 pub struct Sample {
-    pub load: Load,
-    pub lead_ms: i64,
+    pub(crate) load: Load,
+    pub(crate) lead_ms: i64,
     /// It has the time of the sample, not that of its line.
-    pub observation: Observation,
+    pub(crate) observation: Observation,
 }
 
 impl Load {
