@@ -123,7 +123,7 @@ fn fall_back_to_alias<'a>(name: &str, opened: Result<OpenFile<'a>, String>) -> R
 }
 
 /// Returns the text of a built-in file; `None` if it does not exist or is not UTF-8.
-pub fn text(name: &str) -> Option<&'static str> {
+pub(crate) fn text(name: &str) -> Option<&'static str> {
     std::str::from_utf8(built_in_file_bytes(name)?).ok()
 }
 

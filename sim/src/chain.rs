@@ -5,7 +5,7 @@
 //! same result.
 
 use crate::decisions::quiescence::{self, Quiescence};
-pub use crate::engine::start::InitialState;
+pub(crate) use crate::engine::start::InitialState;
 use crate::model::estate::Estate;
 use crate::model::scenario::{Scenario, ScriptStep};
 use crate::model::time::{Millis, SimTime};

@@ -78,7 +78,7 @@ pub(crate) fn read_to_end(files: &dyn Files, name: &str, origin: FileNameOrigin)
 }
 
 /// A file reader that caches standard input and pipes, so that they can be read more than once.
-pub struct CachedInput<'a> {
+pub(crate) struct CachedInput<'a> {
     inner_reader: Box<dyn Files + 'a>,
     cached_pipes: RefCell<BTreeMap<String, Result<Vec<u8>, String>>>,
 }

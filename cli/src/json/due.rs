@@ -9,7 +9,7 @@ use serde::Serialize;
 /// An event that is still scheduled when the simulation ends.
 #[derive(Debug, Serialize, JsonSchema)]
 #[schemars(rename = "DueV1")]
-pub struct PendingEventV1 {
+pub(crate) struct PendingEventV1 {
     /// The time at which the event will happen.
     pub(crate) at_ms: u64,
     /// The name of the affected object.

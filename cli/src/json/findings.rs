@@ -22,7 +22,7 @@ pub struct FindingsV1 {
 
 /// A problem or note that a rule reports.
 #[derive(Debug, Clone, Serialize, JsonSchema)]
-pub struct FindingV1 {
+pub(crate) struct FindingV1 {
     /// The code of the rule, such as `SSIS001`.
     pub(crate) rule: &'static str,
     /// The severity: `error`, `warning` or `info`.
@@ -57,7 +57,7 @@ pub struct FindingV1 {
 /// A further place in a file that is relevant to a finding.
 #[derive(Debug, Clone, Serialize, JsonSchema)]
 #[schemars(rename = "RelatedV1")]
-pub struct RelatedLocationV1 {
+pub(crate) struct RelatedLocationV1 {
     /// The path of the file.
     pub(crate) path: String,
     /// The line number, from 1.
@@ -71,7 +71,7 @@ pub struct RelatedLocationV1 {
 /// A rule that was not checked.
 #[derive(Debug, Serialize, JsonSchema)]
 #[schemars(rename = "NotCheckedV1")]
-pub struct SkippedRuleV1 {
+pub(crate) struct SkippedRuleV1 {
     /// The code of the rule, such as `SSIS001`.
     pub(crate) rule: &'static str,
     /// The object that the rule would have checked.
@@ -84,7 +84,7 @@ pub struct SkippedRuleV1 {
 
 /// The number of findings of each severity.
 #[derive(Debug, Serialize, JsonSchema)]
-pub struct SummaryV1 {
+pub(crate) struct SummaryV1 {
     /// The number of errors.
     pub(crate) error: usize,
     /// The number of warnings.
@@ -114,7 +114,7 @@ impl FindingsV1 {
 }
 
 /// Converts the findings of one report to JSON.
-pub fn findings(report: &Report) -> Vec<FindingV1> {
+pub(crate) fn findings(report: &Report) -> Vec<FindingV1> {
     report.findings.iter().map(|one| finding_to_json(one, &report.sources)).collect()
 }
 

@@ -27,7 +27,7 @@ pub struct StatusV1<'a> {
 
 /// The state of a role (resource group).
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, JsonSchema)]
-pub struct GroupV1<'a> {
+pub(crate) struct GroupV1<'a> {
     /// The role's state, such as `Online`.
     pub(crate) state: &'static str,
     /// The node that owns the role.
@@ -39,7 +39,7 @@ pub struct GroupV1<'a> {
 
 /// The state of a cluster resource.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, JsonSchema)]
-pub struct ResourceV1<'a> {
+pub(crate) struct ResourceV1<'a> {
     /// The resource's state, such as `Online`.
     pub(crate) state: &'static str,
     /// The node that owns the resource's role.
@@ -58,7 +58,7 @@ pub struct ResourceV1<'a> {
 /// The configuration that a running SSIS service has loaded.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, JsonSchema)]
 #[schemars(rename = "InForceV1")]
-pub struct LoadedConfigurationV1<'a> {
+pub(crate) struct LoadedConfigurationV1<'a> {
     /// The file or default that the configuration was loaded from.
     pub(crate) source: String,
     /// Every `ServerName` of the SSIS configuration, as the file has it.
@@ -69,7 +69,7 @@ pub struct LoadedConfigurationV1<'a> {
 
 /// The state of a cluster node.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, JsonSchema)]
-pub struct NodeV1 {
+pub(crate) struct NodeV1 {
     /// The node's state, such as `Up`.
     pub(crate) state: &'static str,
     /// The node's current quorum vote: 0 or 1.
@@ -81,7 +81,7 @@ pub struct NodeV1 {
 
 /// The state of the cluster's quorum.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, JsonSchema)]
-pub struct QuorumV1 {
+pub(crate) struct QuorumV1 {
     /// Whether the cluster has quorum and is running.
     pub(crate) held: bool,
     /// The number of votes that the running cluster holds.

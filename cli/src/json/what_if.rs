@@ -7,7 +7,7 @@ use callboard_validator::asked::RequestedAction;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-pub use super::due::PendingEventV1;
+pub(crate) use super::due::PendingEventV1;
 
 use super::runs::RunV1;
 use super::status::StatusV1;
@@ -15,7 +15,7 @@ use crate::text::quoted_words;
 
 /// The result of a `what-if` simulation.
 #[derive(Debug, Serialize, JsonSchema)]
-pub struct WhatIfV1<'a> {
+pub(crate) struct WhatIfV1<'a> {
     /// The format identifier, always `what-if/1`.
     pub(crate) schema: &'static str,
     /// The requested faults and actions, in order.
@@ -46,7 +46,7 @@ pub struct RequestedActionV1 {
 /// The time at which a `what-if` simulation ended, and what was still pending then.
 #[derive(Debug, Serialize, JsonSchema)]
 #[schemars(rename = "EndV1")]
-pub struct SimulationEndV1 {
+pub(crate) struct SimulationEndV1 {
     /// The time of the last event.
     pub(crate) at_ms: u64,
     /// The cluster's activity: `settled` (nothing is pending), `waiting` (only timers are pending) or

@@ -30,11 +30,6 @@ pub(crate) fn list<'a>(
     writeln!(out, "For the lab in a browser: callboard lesson double-hop -o lab.html")
 }
 
-/// Writes the heading and the explanation of one lesson step.
-pub fn step(number: usize, step: &LessonStep, out: &mut dyn Write) -> io::Result<()> {
-    LessonWriter::new(out, None).write_step(number, step)
-}
-
 /// Writes a whole lesson. If `with_answers` is true, the answers follow at the end.
 pub fn page(
     lesson: &Lesson,

@@ -9,7 +9,7 @@ use crate::world::{ClusterService, NodeWorld, World};
 /// A check of which nodes may own one group, based on what the cluster knows. A crashed node stays eligible
 /// until the crash is detected.
 #[derive(Debug, Clone, Copy)]
-pub struct Eligibility<'a> {
+pub(crate) struct Eligibility<'a> {
     estate: &'a Estate,
     world: &'a World,
     current_owner: NodeId,

@@ -73,7 +73,7 @@ impl UnservedCause {
 }
 
 /// The stores that each running SSIS service lists, in one state of a cluster.
-pub struct ServedStores<'a> {
+pub(crate) struct ServedStores<'a> {
     estate: &'a Estate,
     world: &'a World,
     listed: BTreeMap<ServiceId, BTreeSet<StoreId>>,

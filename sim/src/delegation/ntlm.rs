@@ -68,7 +68,7 @@ pub(crate) fn anonymous_refused(is_sql_server: bool) -> Refusal {
 
 /// The identity that a service can use after a client has logged on to it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Impersonation {
+pub(crate) enum Impersonation {
     /// The service connects as its client.
     AsClient,
     /// The service connects under its own account (`delegation:D-42`, `D-53`).

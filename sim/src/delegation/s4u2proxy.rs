@@ -51,7 +51,7 @@ pub(crate) fn delegation_permission(
 
 /// An S4U2Proxy request, in which a service asks for a ticket to another service in a user's name.
 #[derive(Debug, Clone, Copy)]
-pub struct S4u2Proxy<'a> {
+pub(crate) struct S4u2Proxy<'a> {
     /// The service's own TGT.
     pub(crate) own: &'a Ticket,
     /// The user's Kerberos ticket to the requesting service (the evidence ticket).

@@ -25,7 +25,7 @@ use crate::world::*;
 /// The initial simulation state of an estate, for callers that simulate it many times. Building it takes
 /// longer than a short run of a large cluster, and a copy is cheap.
 #[derive(Debug, Clone)]
-pub struct InitialState(World);
+pub(crate) struct InitialState(World);
 
 impl InitialState {
     /// Builds the initial simulation state of a scenario's estate. The script is not read.

@@ -127,7 +127,7 @@ pub(crate) fn describe_violation(estate: &Estate, world: &World, promise: &Promi
 
 /// A summary of the faults in a script, for deciding which promises apply to it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct ScriptFaults {
+pub(crate) struct ScriptFaults {
     /// The number of faults in the scenario's script.
     pub(crate) count: usize,
     /// Whether every fault in the script is the loss of a node.

@@ -29,7 +29,7 @@ pub enum NetworkRole {
 
 /// A heartbeat route between two nodes: over a shared network, or routed if they share none (`wsfc:W-HB-01`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Route {
+pub(crate) struct Route {
     /// The network that both nodes of the route are in; `None` for a routed connection.
     pub(crate) via: Option<NetworkId>,
     /// The node at one end of the heartbeat route: the one with the lower id.

@@ -70,7 +70,7 @@ pub enum SpnSuffix {
 
 /// The host name that a client puts into a service principal name (SPN).
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum SpnHost {
+pub(crate) enum SpnHost {
     /// The service principal name contains the host name as it was typed (`chains:C-40`).
     AsTyped,
     /// The service principal name contains the host name as it was typed, or its target if it is a DNS alias
@@ -83,7 +83,7 @@ pub enum SpnHost {
 
 /// A limit on Kerberos delegation from one type of service to another.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum DelegationLimit {
+pub(crate) enum DelegationLimit {
     /// Microsoft says that no kind of Kerberos delegation works between the two service types
     /// (`chains:C-43`).
     Unsupported,

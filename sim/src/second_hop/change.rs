@@ -11,7 +11,7 @@ use crate::delegation::spn;
 
 /// A change to Active Directory or to a client's settings that can make a double hop work.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Change {
+pub(crate) enum Change {
     /// Registers an SPN for one account, and removes it from all others.
     Register {
         /// The SPN to register.

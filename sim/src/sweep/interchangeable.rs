@@ -26,7 +26,7 @@ pub use availability_groups::{is_independent_availability_group, like_availabili
 
 /// The nodes and groups that are interchangeable by their configuration alone.
 #[derive(Debug, Clone, Default)]
-pub struct InterchangeableParts {
+pub(crate) struct InterchangeableParts {
     /// For each node, the first node that is interchangeable with it; empty if symmetry reduction is off.
     node_representatives: Vec<NodeId>,
     /// For each group, the first group that is interchangeable with it.
@@ -66,7 +66,7 @@ impl InterchangeableParts {
 /// The equivalence classes of nodes and groups in one state: interchangeable parts whose runtime state is
 /// also equal.
 #[derive(Debug, Clone)]
-pub struct Classes<'a> {
+pub(crate) struct Classes<'a> {
     estate: &'a Estate,
     node_representatives: Vec<NodeId>,
     group_representatives: Vec<GroupId>,

@@ -98,7 +98,7 @@ pub(crate) fn resources_to_watch(estate: &Estate) -> Vec<ResourceId> {
 
 /// Tracks the outages of some resources during a run.
 #[derive(Debug, Clone)]
-pub struct OutageWatch<'a> {
+pub(crate) struct OutageWatch<'a> {
     resources: &'a [ResourceId],
     outages: Vec<ResourceOutages>,
     roles: Vec<RoleOutages>,

@@ -72,7 +72,7 @@ pub enum ExportedData {
 }
 
 /// Reads a `.reg` file; a line that cannot be read is reported and left out.
-pub fn read(source: SourceId, text: &str) -> (RegistryExport, Vec<Problem>) {
+pub(crate) fn read(source: SourceId, text: &str) -> (RegistryExport, Vec<Problem>) {
     let mut parser = RegFileParser {
         text,
         lines: LineSpans { text, next_offset: 0 },

@@ -87,7 +87,7 @@ pub(crate) fn unused_folder_name(wanted: &str, folders: &[Folder]) -> String {
 
 /// Parses an SSIS configuration file. Returns no configuration if the service would reject the file, log
 /// event 273 and use its built-in defaults.
-pub fn read(source: SourceId, text: &str) -> (Option<ServiceConfiguration>, Vec<Problem>) {
+pub(crate) fn read(source: SourceId, text: &str) -> (Option<ServiceConfiguration>, Vec<Problem>) {
     let mut parser = ConfigurationParser::new(source);
     let mut xml = XmlReader::new(text);
     loop {

@@ -11,7 +11,7 @@ use crate::syntax::tree::{Node, Tree};
 
 /// Any TOML value, kept unconverted.
 #[derive(Debug, Clone, PartialEq)]
-pub struct AnyValue(pub(crate) Node);
+pub(crate) struct AnyValue(pub(crate) Node);
 
 impl From<Located<AnyValue>> for Tree {
     fn from(value: Located<AnyValue>) -> Tree {

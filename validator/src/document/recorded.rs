@@ -57,7 +57,7 @@ pub(crate) struct KdcDocument {
 /// The delegation settings of an Active Directory account in one test case.
 #[derive(Debug, Clone, Default, Deserialize)]
 #[serde(default)]
-pub struct AccountDocument {
+pub(crate) struct AccountDocument {
     /// The userAccountControl flags by name. They replace the default flags.
     pub(crate) flags: Field<Vec<Located<String>>>,
     /// The service principal names (SPNs) registered on the account.

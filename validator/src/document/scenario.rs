@@ -97,7 +97,7 @@ impl ScenarioDocument {
 /// The schema of `[change]`, which overrides keys of the estate. Entries merge by `name` (files and folders
 /// by `path`). `remove = true` deletes an entry, and `unset = ["key"]` deletes keys.
 #[derive(Debug, Clone, Default)]
-pub struct EstateOverrides;
+pub(crate) struct EstateOverrides;
 
 impl JsonSchema for EstateOverrides {
     fn schema_name() -> Cow<'static, str> {
@@ -114,7 +114,7 @@ impl JsonSchema for EstateOverrides {
 /// One step of the script: a time, a verb, its target and its arguments.
 #[derive(Debug, Clone, Default, Deserialize, JsonSchema)]
 #[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
-pub struct ScriptDocument {
+pub(crate) struct ScriptDocument {
     /// The time of the step, since the start. A bare number is milliseconds. Default: once the cluster is stable
     /// after the step above, or 0 for the first step.
     pub(crate) at: Field<Quantity>,
@@ -175,7 +175,7 @@ pub struct ScriptDocument {
 /// A fixed outcome for one random choice of the simulation.
 #[derive(Debug, Clone, Default, Deserialize, JsonSchema)]
 #[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
-pub struct ChoiceDocument {
+pub(crate) struct ChoiceDocument {
     /// The position of this random choice among all random choices of the simulation, from 0.
     pub(crate) number: Field<u32>,
     /// The kind of random choice: "placement", "tie-breaker-vote", "online-time", "offline-time",
@@ -190,7 +190,7 @@ pub struct ChoiceDocument {
 /// The results that the scenario expects.
 #[derive(Debug, Clone, Default, Deserialize, JsonSchema)]
 #[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
-pub struct ExpectDocument {
+pub(crate) struct ExpectDocument {
     /// The expected findings of validation, as "CODE:severity" or "CODE". Any other finding at or above
     /// `--fail-on` fails the scenario.
     pub(crate) validate: Vec<Located<String>>,
@@ -234,7 +234,7 @@ pub struct ExpectDocument {
 /// A limit for the downtime of a role or a resource.
 #[derive(Debug, Clone, Default, Deserialize, JsonSchema)]
 #[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
-pub struct DowntimeDocument {
+pub(crate) struct DowntimeDocument {
     /// The role or resource. If both have this name, the role.
     pub(crate) object: Field<String>,
     /// The longest acceptable total of its outages, with redo, such as "60s". It needs a unit.
@@ -244,7 +244,7 @@ pub struct DowntimeDocument {
 /// The expected role or synchronization state of a replica, or both.
 #[derive(Debug, Clone, Default, Deserialize, JsonSchema)]
 #[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
-pub struct ReplicaExpectDocument {
+pub(crate) struct ReplicaExpectDocument {
     /// The name of the availability group.
     pub(crate) object: Field<String>,
     /// The replica to check, given by its node or by its server name.
@@ -262,7 +262,7 @@ pub struct ReplicaExpectDocument {
 #[derive(Debug, Clone, Default, Deserialize, JsonSchema)]
 #[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
 #[schemars(rename = "ByDocument")]
-pub struct TimedStateDocument {
+pub(crate) struct TimedStateDocument {
     /// The node, role or resource to check.
     pub(crate) object: Field<String>,
     /// The expected state, such as `Online@N2`.
@@ -279,7 +279,7 @@ pub struct TimedStateDocument {
 #[derive(Debug, Clone, Default, Deserialize, JsonSchema)]
 #[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
 #[schemars(rename = "NeverDocument")]
-pub struct ForbiddenStateDocument {
+pub(crate) struct ForbiddenStateDocument {
     /// The node, role or resource to check.
     pub(crate) object: Field<String>,
     /// The state that must not occur, such as `Failed`.
@@ -289,7 +289,7 @@ pub struct ForbiddenStateDocument {
 /// The expected answer to a client request of the script.
 #[derive(Debug, Clone, Default, Deserialize, JsonSchema)]
 #[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
-pub struct ClientExpectDocument {
+pub(crate) struct ClientExpectDocument {
     /// The time of the client's request. Default: its last request to `store` or, if the script has none, one at
     /// the end.
     pub(crate) at: Field<Quantity>,
@@ -313,7 +313,7 @@ pub struct ClientExpectDocument {
 /// An expected interruption of a resource.
 #[derive(Debug, Clone, Default, Deserialize, JsonSchema)]
 #[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
-pub struct OutageDocument {
+pub(crate) struct OutageDocument {
     /// The resource that is interrupted.
     pub(crate) object: Field<String>,
     /// The exact time at which the resource's outage must begin. Default: there must be no outage at all.
@@ -326,7 +326,7 @@ pub struct OutageDocument {
 /// A Windows event or SQL Server message that a node must log.
 #[derive(Debug, Clone, Default, Deserialize, JsonSchema)]
 #[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
-pub struct EventDocument {
+pub(crate) struct EventDocument {
     /// The event ID, such as 1135.
     pub(crate) id: Field<u16>,
     /// The node that must log the event.
@@ -340,7 +340,7 @@ pub struct EventDocument {
 /// The takeaway of the scenario, shown with its result.
 #[derive(Debug, Clone, Default, Deserialize, JsonSchema)]
 #[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
-pub struct LessonDocument {
+pub(crate) struct LessonDocument {
     /// The takeaway of the scenario, in one sentence.
     pub(crate) text: Field<String>,
 }

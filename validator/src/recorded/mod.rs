@@ -74,7 +74,7 @@ pub struct ObservedResult {
 
 /// One Kerberos exchange, as observed on a real KDC.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct ObservedStep {
+pub(crate) struct ObservedStep {
     /// The kind of Kerberos exchange.
     pub(crate) kind: StepKind,
     /// Whether the Kerberos exchange succeeded.

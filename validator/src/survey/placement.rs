@@ -6,7 +6,7 @@ use crate::source::{Located, Place};
 
 /// Whether SSIS is in the same role as SQL Server (`seed:011`, `seed:012`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Placement {
+pub(crate) enum Placement {
     /// SSIS is in the role of SQL Server.
     SameGroup,
     /// SSIS is in a role without SQL Server.

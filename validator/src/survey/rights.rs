@@ -7,7 +7,7 @@ use crate::words::names::same_name;
 
 /// The folder rights that matter for SSIS packages (`seed:085`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
-pub struct Rights {
+pub(crate) struct Rights {
     /// Whether the folder right List Folders is granted.
     pub(crate) list: bool,
     /// Whether the folder right Read is granted.

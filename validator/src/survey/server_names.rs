@@ -10,7 +10,7 @@ pub(super) const LOCAL_HOST_NAMES: [&str; 5] = [".", "(local)", "localhost", "12
 
 /// The machine or address that the host part of a server name refers to.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Host {
+pub(crate) enum Host {
     /// The local computer, as with `.` or `localhost`.
     Here,
     /// The server name refers to the cluster node with this index.

@@ -10,7 +10,7 @@ use crate::document::estate::ShareDocument;
 
 /// A package folder (`StorePath`) on a disk in the role of the SSIS resource.
 #[derive(Debug, Clone, Copy)]
-pub struct StoreFolder<'a> {
+pub(crate) struct StoreFolder<'a> {
     /// The resource index of the disk that holds the folder.
     pub(crate) disk: usize,
     /// The package folder's path, as the SSIS configuration file spells it.

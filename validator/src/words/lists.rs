@@ -3,7 +3,7 @@
 /// Splits a list that is written as one string: `a, b`, `a; b`, `{a, b}` (PowerShell output), `@("a", "b")`
 /// (PowerShell syntax) or `[a, b]` (what remains of `["a", "b"]` as a program argument in Windows
 /// PowerShell).
-pub fn items(written: &str) -> Vec<&str> {
+pub(crate) fn items(written: &str) -> Vec<&str> {
     let inside = strip_delimiters(written, &[("{", "}"), ("[", "]"), ("@(", ")")]);
     let items = inside.split([',', ';']).map(|item| strip_delimiters(item, &[("\"", "\""), ("'", "'")]));
     items.filter(|item| !item.is_empty()).collect()

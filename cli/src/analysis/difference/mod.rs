@@ -46,7 +46,7 @@ pub(crate) struct EndState {
 
 /// The state of a resource at the end of a run.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct FinalResourceState {
+pub(crate) struct FinalResourceState {
     /// The name of the resource's final state, such as `Online`.
     pub(crate) state: String,
     /// The node that owns the resource.

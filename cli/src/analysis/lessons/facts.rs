@@ -76,7 +76,7 @@ pub(super) fn timeline_of(estate: &Estate, record: &Record) -> Vec<TimelineEntry
 
 /// The setup that a lesson shows before it asks its question: what runs where, and which actions follow.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub struct QuestionSetup {
+pub(crate) struct QuestionSetup {
     /// The lines that describe a lesson's setup: one per computer with what runs on it, or one per account
     /// with its Kerberos delegation settings.
     pub(crate) parts: Vec<String>,

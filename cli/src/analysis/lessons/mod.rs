@@ -15,7 +15,8 @@ use crate::library;
 
 pub use answer::{Answer, LessonMismatch, answer};
 pub use cited::{CitedStatement, find_citation};
-pub use facts::{QuestionSetup, TimelineEntry};
+pub(crate) use facts::QuestionSetup;
+pub use facts::TimelineEntry;
 
 /// The names of the built-in lessons, in the recommended order.
 const LESSON_NAMES: [&str; 6] =

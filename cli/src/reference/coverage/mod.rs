@@ -132,7 +132,7 @@ const STATEMENT_TEST_NAMES: &str = include_str!("tests.txt");
 /// A source that validation findings can cite: a statement or contradiction in Microsoft's documentation, a
 /// recommendation, a clustering rule or an observation.
 #[derive(Debug)]
-pub struct Source {
+pub(crate) struct Source {
     /// The source's id, such as `seed:059`.
     pub(crate) id: &'static str,
     /// A paraphrase of the cited statement, recommendation or rule.

@@ -31,7 +31,7 @@ pub struct Traits {
 
 /// The part that a message has among others, the most telling first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum MessageKind {
+pub(crate) enum MessageKind {
     Cause,
     /// It says which operation failed, and another message says why.
     Wrapper,

@@ -20,7 +20,7 @@ const MAX_CALM_AGE_MS: i64 = 65_000;
 
 /// A source of samples, the finest first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Meter {
+pub(crate) enum Meter {
     /// The performance counters that the cluster logs after a timeout.
     Counters,
     SchedulerMonitor,
@@ -39,7 +39,7 @@ pub struct Load {
 
 /// The load of a node at one moment before its failure.
 #[derive(Debug, Clone)]
-pub struct Sample {
+pub(crate) struct Sample {
     pub(crate) load: Load,
     pub(crate) lead_ms: i64,
     /// It has the time of the sample, not that of its line.

@@ -15,7 +15,8 @@ use super::incident::Incident;
 use super::observation::Observation;
 pub use clue::{Clue, Component};
 pub(super) use evidence::Evidence;
-pub use load::{BUSY_CPU_PERCENT, Load, MAX_GAP_MS, Meter, SLOW_DISK_SECONDS, Sample};
+pub use load::{BUSY_CPU_PERCENT, Load, MAX_GAP_MS, SLOW_DISK_SECONDS};
+pub(crate) use load::{Meter, Sample};
 pub(super) use measurements::{Measure, Measurement, Measurements};
 
 /// The time before a failure from which evidence without a known end counts. It is assumed.

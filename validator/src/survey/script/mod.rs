@@ -131,12 +131,6 @@ pub enum ServiceRef {
     OnNode(usize, usize),
 }
 
-/// Parses all steps of a script. Invalid steps are reported and skipped. A step without `at` gets the time 0,
-/// because only [`check::scenario`](crate::check::scenario) simulates the steps before it.
-pub fn read(lines: &[Located<ScriptDocument>], survey: &Survey, reader: &mut Reader<'_>) -> Script {
-    batches::BatchedScript::from_file(lines, survey, reader, &|_, _| None).script
-}
-
 /// Parses the verb and arguments of one script step, ignoring its time.
 pub(crate) fn parse_step(
     line: &Located<ScriptDocument>,
