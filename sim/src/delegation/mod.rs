@@ -30,7 +30,7 @@ pub mod policy;
 pub mod referral;
 pub mod refusal;
 pub mod rules;
-pub mod s4u2proxy;
+pub(crate) mod s4u2proxy;
 pub mod s4u2self;
 pub mod spn;
 pub mod step;

@@ -5,7 +5,7 @@
 
 #[doc(hidden)]
 pub mod before_and_after;
-pub mod change;
+pub(crate) mod change;
 pub mod conditions;
 pub mod domain;
 pub mod follow;

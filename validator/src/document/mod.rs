@@ -7,7 +7,7 @@ pub mod call;
 pub mod estate;
 pub mod keys;
 pub(crate) mod lesson;
-pub mod recorded;
+pub(crate) mod recorded;
 pub mod replica;
 pub mod scenario;
 pub mod secrets;
