@@ -449,6 +449,7 @@ fn the_collector_runs_in_powershell_and_its_file_is_imported_and_redacted() {
     }
     let [now, then] = [estate, text(&imported(&samples(COLLECTED)))].map(|estate| {
         assert_eq!(estate.matches("\nread-at = ").count(), 1);
+        let (estate, _) = estate.split_once("\n\n[[import-warning]]\nkind = \"unasked\"\n").unwrap();
         estate.lines().filter(|line| !line.starts_with("read-at = ")).collect::<Vec<_>>().join("\n")
     });
     let (then, warning) = then.split_once("\n\n[[import-warning]]\ncould-decide = false\n").unwrap();

@@ -182,8 +182,7 @@ impl Trial {
         let is = |kind: FlawKind| meaning.keyword == kind.info().keyword;
         // The move would leave every other node with an older version, which blocks its plan.
         let planned = if is(FlawKind::NewerVersion) { "NOT READY" } else { planned };
-        // `gate` takes what an export lacks from the plan, and says so.
-        let goes = gated == "GO" || is(FlawKind::NodeNotRead);
+        let goes = gated == "GO";
         let gated =
             if is(FlawKind::NodeNotRead) { "the export lacks facts that the plan had" } else { gated };
         self.expect(&format!("what-if @faulty.toml {question}"), &[asked]);
