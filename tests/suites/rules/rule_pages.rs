@@ -80,7 +80,10 @@ fn every_file_of_a_rule_is_in_the_table() {
     let in_table: BTreeSet<String> = RULES.iter().map(|rule| rule.name.replace('-', "_")).collect();
     let forgotten: Vec<&String> = names
         .iter()
-        .filter(|name| !in_table.contains(*name) && !["mod", "rule", "wording"].contains(&name.as_str()))
+        .filter(|name| {
+            !in_table.contains(*name)
+                && !["dependency_fix", "mod", "rule", "wording"].contains(&name.as_str())
+        })
         .collect();
     assert!(forgotten.is_empty(), "not in the table of validator/src/rules/mod.rs: {forgotten:?}");
     let misnamed: Vec<&String> = in_table.difference(&names).collect();

@@ -12,7 +12,7 @@ use super::releases::Software;
 use super::replicas::ReplicaTask;
 use crate::document::keys::{Key, SettingEffect};
 use crate::source::text::declared_encoding_span;
-use crate::survey::dependencies;
+use crate::words::dependencies;
 use crate::words::names::same_name;
 
 /// The storage that holds a file: a node's local drives or a clustered disk.

@@ -26,6 +26,7 @@ mod database_disk_may_be_absent;
 mod database_disk_not_required;
 mod database_settings_stay_behind;
 mod database_suspect;
+mod dependency_fix;
 mod deprecated_service;
 mod disk_not_required;
 mod disks_outside_the_role;

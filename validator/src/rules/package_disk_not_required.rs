@@ -1,6 +1,5 @@
 //! SSIS007: SSIS must depend on the disks that hold its packages and its configuration file.
 
-use crate::finding::suggestion::Edit;
 use crate::finding::{Findings, Grade, Severity, SkipReason};
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::Survey;
@@ -44,7 +43,7 @@ fn check_ssis_disk_dependencies(survey: &Survey, findings: &mut Findings<'_>) {
                 .report(&facts.name.value, place, message)
                 .about(&provider.value)
                 .help(format!("add `{}` to the dependencies of SSIS", provider.value))
-                .suggest(Edit::depend(resource, &provider.value))
+                .suggest_dependency(survey, resource, disk)
                 .add_related(provider.place, "must be online first");
         }
     }

@@ -1,6 +1,5 @@
 //! CLU016: a resource must have the dependencies that its type requires.
 
-use crate::finding::suggestion::Edit;
 use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::Survey;
@@ -37,7 +36,7 @@ fn check_required_dependencies(survey: &Survey, findings: &mut Findings<'_>) {
             if let [only] =
                 Vec::from_iter(members.filter(|one| survey.resources[*one].kind.name() == missing))[..]
             {
-                finding.suggest(Edit::depend(resource, &survey.resources[only].name.value));
+                finding.suggest_dependency(survey, resource, only);
             }
         }
     }

@@ -2,7 +2,6 @@
 
 use callboard_sim::model::flaw::FlawKind;
 
-use crate::finding::suggestion::Edit;
 use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::rules::wording::report_flaws;
@@ -45,9 +44,10 @@ fn check_dependencies(survey: &Survey, findings: &mut Findings<'_>) {
         for resource in survey.resources_of_type(dependent) {
             let facts = &survey.resources[resource];
             let members = facts.group.into_iter().flat_map(|role| survey.resources_in(role));
-            let candidates =
-                Vec::from_iter(members.filter(is_provider).map(|one| &survey.resources[one].name.value));
-            let Some(&first) = candidates.first() else { continue };
+            let candidates = Vec::from_iter(members.filter(is_provider));
+            let Some(first) = candidates.first().map(|one| &survey.resources[*one].name.value) else {
+                continue;
+            };
             if survey.transitive_dependencies(resource).iter().any(may_provide) {
                 continue;
             }
@@ -58,8 +58,8 @@ fn check_dependencies(survey: &Survey, findings: &mut Findings<'_>) {
                 .report(&facts.name.value, place, message)
                 .only_for("", provider.name())
                 .help(format!("make it depend on its {} resource", provider.name()));
-            if candidates.len() == 1 {
-                finding.suggest(Edit::depend(resource, first));
+            if let [only] = candidates[..] {
+                finding.suggest_dependency(survey, resource, only);
             }
         }
     }

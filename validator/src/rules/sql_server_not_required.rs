@@ -1,6 +1,5 @@
 //! SSIS006: SSIS must depend on the SQL Server in its role.
 
-use crate::finding::suggestion::Edit;
 use crate::finding::{Findings, Grade, Severity, SkipReason};
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::{ResourceType, Survey};
@@ -58,7 +57,7 @@ fn check_sql_server_dependency(survey: &Survey, findings: &mut Findings<'_>) {
                     }
                     None => format!("add `{advised}` to the dependencies of SSIS"),
                 })
-                .suggest(Edit::depend(resource, advised))
+                .suggest_dependency(survey, resource, agent.unwrap_or(sql))
                 .add_related(provider.place, "must be online first");
         }
     }

@@ -1,7 +1,6 @@
 //! CLU035: SQL Server should depend on a disk, if its role has one.
 
 use super::wording::quoted_list;
-use crate::finding::suggestion::Edit;
 use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::{ResourceType, Survey};
@@ -41,7 +40,7 @@ fn check_sql_server_has_disk(survey: &Survey, findings: &mut Findings<'_>) {
             .report(&name.value, place, message)
             .help("make it depend on each disk that holds its files");
         if let [only] = disks[..] {
-            finding.suggest(Edit::depend(sql, &survey.resources[only].name.value));
+            finding.suggest_dependency(survey, sql, only);
         }
     }
 }

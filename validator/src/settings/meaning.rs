@@ -2,8 +2,9 @@
 
 use crate::document::keys::{DefaultValue, Key, StringKind, ValueType};
 use crate::document::values::{Quantity, Unit};
-use crate::survey::{dependencies, paths};
+use crate::survey::paths;
 use crate::syntax::tree::{Node, Tree};
+use crate::words::dependencies;
 use crate::words::names::folded;
 use crate::words::{accounts, lists, times};
 

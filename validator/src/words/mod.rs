@@ -3,6 +3,7 @@
 //! They cover accounts, versions and times too. The row of a key in `document/keys/table.rs` says which it takes.
 
 pub mod accounts;
+pub(crate) mod dependencies;
 pub mod keywords;
 pub mod lists;
 pub mod names;

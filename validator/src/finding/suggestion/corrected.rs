@@ -73,7 +73,10 @@ fn edits_conflict(a: &Edit, b: &Edit) -> bool {
 fn key_overwritten_by_edit(edit: &EstateEdit) -> Option<(EstateTable, &'static str)> {
     match edit {
         EstateEdit::Set { table, key, .. } | EstateEdit::Unset { table, key } => Some((*table, *key)),
-        EstateEdit::Depend { .. } | EstateEdit::Rename { .. } | EstateEdit::Checkpoint { .. } => None,
+        EstateEdit::Depend { .. }
+        | EstateEdit::Detach { .. }
+        | EstateEdit::Rename { .. }
+        | EstateEdit::Checkpoint { .. } => None,
     }
 }
 

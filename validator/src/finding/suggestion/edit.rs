@@ -45,6 +45,13 @@ pub enum EstateEdit {
         /// The name of the resource to add as a dependency.
         on: String,
     },
+    /// Removes a dependency from a resource.
+    Detach {
+        /// The index of the resource whose dependencies are edited.
+        resource: usize,
+        /// The name of the dependency, as the resource spells it.
+        from: String,
+    },
     /// Replaces a name in the dependencies of a resource.
     Rename {
         /// The index of the resource whose dependencies are edited.

@@ -3,7 +3,9 @@
 use toml_edit::{Array, DocumentMut, InlineTable, Item, TableLike, value};
 
 use super::edit::{EstateEdit, EstateTable, EstateValue};
+use crate::words::dependencies::parse_expression;
 use crate::words::lists;
+use crate::words::names::same_name;
 
 /// Applies the edits to a text, skipping those whose table is missing. Returns `None` if the text is not
 /// TOML.
@@ -49,6 +51,11 @@ fn apply_edit(document: &mut DocumentMut, edit: &EstateEdit) {
         EstateEdit::Depend { resource, on } => {
             if let Some(table) = find_table(document, EstateTable::Listed("resource", *resource)) {
                 add_dependency(table, on);
+            }
+        }
+        EstateEdit::Detach { resource, from } => {
+            if let Some(table) = find_table(document, EstateTable::Listed("resource", *resource)) {
+                remove_dependency(table, from);
             }
         }
         EstateEdit::Rename { resource, from, to } => {
@@ -103,10 +110,21 @@ fn nth_table(list: &mut Item, position: usize) -> Option<&mut dyn TableLike> {
 
 const DEPENDS_ON_KEY: &str = "depends-on";
 
-/// Whether a dependency expression starts as `[a] or ...`, without parentheses around the alternatives.
-fn is_unparenthesized_or_list(expression: &str) -> bool {
-    let after_first = expression.strip_prefix('[').and_then(|rest| rest.split_once(']'));
-    after_first.is_some_and(|(_, rest)| rest.trim_start().to_lowercase().starts_with("or"))
+/// Returns the parts of an expression or a list of names, each with its alternatives.
+fn read_parts(written: &str) -> Option<Vec<Vec<String>>> {
+    if written.contains('[') {
+        parse_expression(written).ok()
+    } else {
+        Some(lists::items(written).into_iter().map(|name| vec![name.to_owned()]).collect())
+    }
+}
+
+fn write_parts(table: &mut dyn TableLike, parts: &[Vec<String>]) {
+    let write = |part: &Vec<String>| {
+        let names = format!("[{}]", part.join("] or ["));
+        if part.len() > 1 && parts.len() > 1 { format!("({names})") } else { names }
+    };
+    set_key(table, DEPENDS_ON_KEY, value(Vec::from_iter(parts.iter().map(write)).join(" and ")));
 }
 
 fn add_dependency(table: &mut dyn TableLike, on: &str) {
@@ -117,21 +135,31 @@ fn add_dependency(table: &mut dyn TableLike, on: &str) {
             }
         }
         Some(toml_edit::Value::String(expression)) => {
-            let written = expression.value().trim();
-            let joined = match written {
-                "" => format!("[{on}]"),
-                names if !names.contains('[') => {
-                    format!("[{}] and [{on}]", lists::items(names).join("] and ["))
-                }
-                // A bare OR list needs parentheses as soon as something follows it.
-                only if is_unparenthesized_or_list(only) => {
-                    format!("({only}) and [{on}]")
-                }
-                more => format!("{more} and [{on}]"),
-            };
-            set_key(table, DEPENDS_ON_KEY, value(joined));
+            let Some(mut parts) = read_parts(expression.value()) else { return };
+            // An `or` list with that name is met by it, and Windows lets an expression name a resource only once.
+            parts.retain(|part| !part.iter().any(|name| same_name(name, on)));
+            parts.push(vec![on.to_owned()]);
+            write_parts(table, &parts);
         }
         _ => set_key(table, DEPENDS_ON_KEY, value([on].into_iter().collect::<Array>())),
+    }
+}
+
+fn remove_dependency(table: &mut dyn TableLike, from: &str) {
+    match table.get_mut(DEPENDS_ON_KEY).and_then(Item::as_value_mut) {
+        Some(toml_edit::Value::Array(names)) => {
+            names.retain(|name| name.as_str() != Some(from));
+            if !names.to_string().contains('\n') {
+                names.fmt();
+            }
+        }
+        Some(toml_edit::Value::String(expression)) => {
+            let Some(mut parts) = read_parts(expression.value()) else { return };
+            parts.iter_mut().for_each(|part| part.retain(|name| name != from));
+            parts.retain(|part| !part.is_empty());
+            write_parts(table, &parts);
+        }
+        _ => {}
     }
 }
 
@@ -197,6 +225,12 @@ mod tests {
         assert!(text_after_edit(&edit).contains("\"([x] or [y]) and [C]\""));
         let edit = EstateEdit::Rename { resource: 1, from: "y".to_owned(), to: "z".to_owned() };
         assert!(text_after_edit(&edit).contains("\"[x] or [z]\""));
+    }
+
+    #[test]
+    fn an_expression_names_no_resource_twice() {
+        let [x, y] = ["x", "y"].map(|on| EstateEdit::Depend { resource: 1, on: on.to_owned() });
+        assert!(apply_edits(ESTATE, &[&x, &y]).unwrap().contains("\"[x] and [y]\""));
     }
 
     #[test]

@@ -88,6 +88,17 @@ fn is_sql_server_resource(cluster: &LiveCluster, name: &str) -> bool {
     cluster.resource(name).is_ok_and(|id| is_sql_instance(&cluster.estate().resources[id]))
 }
 
+/// Returns true if an instance waits for a disk only because it depends on SSIS, which is the wrong way round.
+fn is_only_behind_ssis(cluster: &LiveCluster, sql: &str, disk: &str) -> bool {
+    let resources = &cluster.estate().resources;
+    let providers = cluster.resource(sql).into_iter().flat_map(|id| resources[id].depends_on.providers());
+    let leads_to_disk =
+        |name: &str| same_name(name, disk) || contains_name(&required_disks(cluster, name), disk);
+    providers
+        .filter(|id| leads_to_disk(&resources[*id].name))
+        .all(|id| cluster.estate().intended_config(id).is_some())
+}
+
 fn plan_file_migration(differences: &Differences, disk: &str) -> Option<FileMigration> {
     let (old, new) = (differences.current.description(), differences.desired.description());
     let role = old.role_of(disk);
@@ -117,7 +128,9 @@ fn plan_file_migration(differences: &Differences, disk: &str) -> Option<FileMigr
             && !contains_name(&required_disks(&differences.desired, user), disk)
     });
     let has_databases = |user: &String| {
-        is_sql_server_resource(&differences.current, user) && !keeps_files_in_place([old, new], user, disk)
+        is_sql_server_resource(&differences.current, user)
+            && !keeps_files_in_place([old, new], user, disk)
+            && !is_only_behind_ssis(&differences.current, user, disk)
     };
     if !is_undeclared && copies.is_empty() && !users.iter().any(|user| is_retired || has_databases(user)) {
         return None;
