@@ -316,13 +316,13 @@ fn each_way_in_which_a_store_path_or_a_server_name_is_wrong() {
 }
 
 #[test]
-fn another_release_is_skew_unless_both_are_installed() {
+fn the_installed_release_counts_and_not_that_of_the_engine() {
     let services = |name: &str| {
         ["N1", "N2"].map(|node| format!("[[node]]\nname = \"{node}\"\n[[node.service]]\nname = \"{name}\"\nstart-type = \"Manual\"\n")).concat()
     };
     let stated = "sql-server = \"2019\"\n";
     for code in ["SSIS002", "SSIS005", "SSIS009", "SSIS022"] {
-        assert_eq!(worst("k2", stated, code), ERROR, "{code}");
+        assert_eq!(worst("k2", stated, code), None, "{code}");
         let beside = format!("{stated}{}", services("MsDtsServer150"));
         assert_eq!(worst("k2", &beside, code), None, "{code}: 2016 runs beside 2019");
     }
@@ -515,7 +515,11 @@ fn groups_kept_apart_are_counted_where_they_may_run() {
 fn a_missing_ssis_service_is_told_with_what_was_probably_meant() {
     let help =
         |findings: Vec<Finding>| findings.into_iter().filter_map(|finding| finding.help).collect::<Vec<_>>();
-    let of_release = help(found("k2", "sql-server = \"2014\"\n", "SSIS002"));
+    let all_of_2014 = r"sql-server = '2014'
+resource = [{ name = 'SSIS', service-name = 'MsDtsServer120' }]
+checkpoint = [{ resource = 'SSIS', key = 'SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS\ServiceConfigFile', remove = true }]
+";
+    let of_release = help(found("k2", all_of_2014, "SSIS002"));
     assert!(
         of_release.iter().all(|help| help.ends_with("correct `sql-server` if you use `MsDtsServer130`")),
         "{of_release:?}"

@@ -10,7 +10,8 @@ check SSIS012 shipped:k2 "$OWN_EXPORTS"
 #> Fix      the same as above
 
 ## Rules that need the release of SQL Server say that they were skipped without it
-scenario shipped:k2 "change.unset = ['sql-server']" "change.resource = [{ name = 'SSIS', service-name = 'MsDtsSvc' }]"
+scenario shipped:k2 "change.unset = ['sql-server']" "change.resource = [{ name = 'SSIS', service-name = 'MsDtsSvc' }]" \
+    "change.checkpoint = [{ resource = 'SSIS', key = '$ENTRY', remove = true }]"
 findings s.toml --only SSIS002,SSIS009,SSIS010,SSIS022 --show skipped
 #> Unknown  whether the cluster passes 4 more rules (--show skipped)
 #>          to collect it, run the collector on any node and import its output:
@@ -34,7 +35,8 @@ check SSIS009 shipped:k2 "change.resource = [{ name = 'SSIS', service-name = 'Ms
 #> Error    SSIS009 s.toml:3: the SSIS resource has the service name `MsDstServer130`, but the service of this version is `MsDtsServer130`
 #> Fix      set `service-name` to `MsDtsServer130`
 check SSIS009 shipped:k2 "change.resource = [{ name = 'SSIS', service-name = 'Spooler' }]"
-#>
+#> Error    SSIS009 s.toml:3: the SSIS resource has the service name `Spooler`, but the service of this version is `MsDtsServer130`
+#> Fix      set `service-name` to `MsDtsServer130`
 
 ## A checkpoint key that only resembles the right one is told apart from one that Windows refuses
 with_key() {

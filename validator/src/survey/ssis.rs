@@ -10,7 +10,7 @@ use super::paths::{self, PathKind};
 use super::registry::{CheckpointFacts, RegistryValue};
 use super::server_names::server_name_matches;
 use super::unknown::EstateTableRef;
-use super::{NodeFacts, ResourceType, SsisNameProfile, Survey, same_name, ssis_profile_for_release};
+use super::{ResourceType, SsisNameProfile, Survey, same_name, ssis_profile_for_release};
 use crate::document::estate::IntendedSsisConfigDocument;
 use crate::source::Located;
 use crate::syntax::nearest::nearest;
@@ -61,7 +61,7 @@ impl Survey {
         let command = self.document.resource[resource].value.command_line.text();
         let by_checkpoint = || {
             self.resources[resource].kind == ResourceType::GenericService
-                && self.service_name(resource).is_none()
+                && self.service_name(resource).is_none_or(|name| self.installations_of(name.value).is_empty())
                 && self
                     .checkpoints_of(resource)
                     .any(|checkpoint| keys::looks_like_ssis_key(&checkpoint.key.value))
@@ -88,38 +88,40 @@ impl Survey {
         by_name.or(self.sql)
     }
 
-    /// Returns the SSIS release that a resource should run. That is the estate's `sql-server`, unless the
-    /// resource names another release that is installed side by side (`ssis:D-03`). In an export, `sql-server` is
-    /// the release of the database engine, so what is installed decides.
+    /// Returns the SSIS release that a resource should run: the installed one that its service name or else its
+    /// checkpoint shows (`ssis:D-03`). `sql-server` may be the release of the database engine, so it comes last.
     pub(crate) fn intended_version(&self, resource: usize) -> Option<SqlVersion> {
         let own = self.ssis_version(resource);
-        if own.is_some_and(|own| self.is_release_installed_side_by_side(resource, own)) {
-            own
-        } else {
+        let is_named = |version: &SqlVersion| {
+            self.service_name(resource)
+                .is_some_and(|name| same_name(name.value, version.ssis_names().service_name))
+        };
+        let mut shown = own.filter(is_named).into_iter().chain(self.version_of_checkpoint(resource));
+        shown.find(|version| self.is_release_installed(resource, *version)).or_else(|| {
             let installed =
                 self.resources[resource].owners.iter().filter_map(|node| self.ssis_release_on(*node));
             self.is_collected().then(|| installed.max()).flatten().or(self.sql).or(own)
-        }
+        })
     }
 
-    fn is_release_installed_side_by_side(&self, resource: usize, version: SqlVersion) -> bool {
+    /// Returns the release whose key a resource saves, if it names a service that no node has. Microsoft's procedure
+    /// gives the key of 2008 for every release, so that one shows nothing.
+    fn version_of_checkpoint(&self, resource: usize) -> Option<SqlVersion> {
+        let saves = |row: &&SsisReleaseNames| {
+            self.checkpoints_of(resource).any(|one| same_name(&one.key.value, row.configuration_key))
+        };
+        let mut versions = SSIS_RELEASE_NAMES.iter().filter(saves).map(|row| row.version);
+        versions
+            .find(|version| version.ssis_names().number != SqlVersion::Sql2008.ssis_names().number)
+            .filter(|_| self.installations_on_owners(resource).is_empty())
+    }
+
+    fn is_release_installed(&self, resource: usize, version: SqlVersion) -> bool {
         let service = version.ssis_names().service_name;
-        let installed = |node: &usize| {
+        self.resources[resource].owners.iter().any(|node| {
             let is_guess = self.is_collected() && self.is_unknown(EstateTableRef::Node(*node), "service");
             !is_guess && self.nodes[*node].services.iter().any(|known| same_name(&known.name.value, service))
-        };
-        let named = self.service_name(resource).is_some_and(|name| same_name(name.value, service));
-        // Releases are side by side only if the stated one is installed too. Otherwise it is a version
-        // mismatch (SSIS022).
-        let stated = self.sql.map(|stated| stated.ssis_names().service_name);
-        let has_stated_release = stated.is_none_or(|stated| {
-            let has =
-                |node: &NodeFacts| node.services.iter().any(|known| same_name(&known.name.value, stated));
-            self.nodes.iter().any(has)
-        });
-        named
-            && (has_stated_release || self.is_collected())
-            && self.resources[resource].owners.iter().any(installed)
+        })
     }
 
     /// Returns the SSIS service name and registry key to expect for a resource: those of the estate's

@@ -50,11 +50,12 @@ impl Survey {
     /// A resource has a purpose of its own if it can run another version, is on other nodes, or has a file in another role.
     fn has_same_purpose(&self, ssis: usize, other: usize) -> bool {
         let has_own_file = self.files.iter().any(|file| self.is_configuration_on_own_disk(ssis, file));
-        let mut services = self.installations_on_owners(ssis).into_iter();
-        let is_switched_off = services.all(|(node, at)| {
-            let start_type = self.document.node[node].value.service[at].value.start_type.text();
-            start_type.is_some_and(|stated| same_name(stated, "Disabled"))
-        });
+        let services = self.installations_on_owners(ssis);
+        let is_switched_off = !services.is_empty()
+            && services.into_iter().all(|(node, at)| {
+                let start_type = self.document.node[node].value.service[at].value.start_type.text();
+                start_type.is_some_and(|stated| same_name(stated, "Disabled"))
+            });
 
         (self.intended_version(ssis) == self.intended_version(other) || is_switched_off)
             && self.resources[ssis].owners.iter().any(|node| self.resources[other].owners.contains(node))
