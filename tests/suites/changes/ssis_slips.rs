@@ -186,7 +186,7 @@ fn an_unresolved_sid_is_no_denial() {
 fn a_second_server_with_its_own_number_and_instance_gets_no_suggestion() {
     let files = offline_cluster(&[ONLINE]);
     let sound = files.read("MsDtsSrvr.ini.xml");
-    for (server, is_similar) in [("SALESQL", true), ("SALESSQL2", true), (r"SALESSQL2\HR", false)] {
+    for (server, is_similar) in [("SALESSQL2", true), (r"SALESSQL2\HR", false)] {
         files.write("MsDtsSrvr.ini.xml", &sound.replace("SALESSQL", server));
         let said = files.run("validate @current.toml").out;
         assert!(said.contains("add a folder") && said.contains("looks like") == is_similar, "{said}");

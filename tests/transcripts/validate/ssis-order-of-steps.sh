@@ -115,7 +115,7 @@ edit="do = 'registry-edit', target = 'N1', key = '$ENTRY', data = 'S:\b.xml'"
 check SSIS018 shipped:k2 "$(steps "do = 'offline', target = 'Disk S'" "do = 'online', target = 'Disk S'" "$edit" "do = 'restart', target = 'SSIS'")"
 check SSIS025 shipped:k2 "$(steps "do = 'offline', target = 'Disk S'" "do = 'online', target = 'Disk S'" "$edit")"
 #> Warning  SSIS018 shipped:k2/n2.reg: the configuration path on `N2` is `S:\SSIS\MsDtsSrvr.ini.xml`, but on `N1` it is `S:\b.xml`
-#> Fix      set the same path on this node, although the checkpoint restores it at the next failover
+#> Fix      with SSIS offline, remove its checkpoint, set the entry to `S:\SSIS\MsDtsSrvr.ini.xml` on every node, add a checkpoint, and bring SSIS online
 #> Warning  SSIS025 s.toml:6: `SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS\ServiceConfigFile` changes while `SSIS` runs, and takes effect only at the next restart or failover
 #> Fix      restart the resource right after the change
 

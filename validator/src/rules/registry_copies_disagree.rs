@@ -5,6 +5,7 @@ use callboard_sim::model::version::SSIS_RELEASE_NAMES;
 use crate::finding::suggestion::Edit;
 use crate::finding::{Findings, Grade, Severity, SkipReason, Subject};
 use crate::rules::rule::{Check, FilesWithoutEstate, HarmDemonstration, Rule};
+use crate::survey::files::FileLocation;
 use crate::survey::paths::{PathKind, canonical};
 use crate::survey::registry::{RegistryValue, values};
 use crate::survey::script::{Script, find_overwritten_edits};
@@ -117,6 +118,10 @@ fn path_correction_edit(value: &RegistryValue, correct_path: Option<&str>) -> Op
     Some(Edit::registry_data(value.place, correct_path))
 }
 
+fn has_shared_file(survey: &Survey, path: &ConfigurationPathValue<'_>) -> bool {
+    survey.file_at(&path.value.data, path.node).is_some_and(|file| !matches!(file.at, FileLocation::Local(_)))
+}
+
 fn compare_node_paths(
     survey: &Survey,
     ssis: usize,
@@ -158,12 +163,17 @@ fn compare_node_paths(
                     describe_registry_data(&found.value.data),
                     describe_registry_data(&reference.value.data)
                 );
-                findings
-                    .report(&resource.value, found.value.place, message)
-                    .severity(severity)
-                    .help(help)
-                    .suggest(Edit::registry_data(found.value.place, &reference.value.data))
-                    .add_related(reference.value.place, "the other node's value");
+                let finding = findings.report(&resource.value, found.value.place, message);
+                finding.severity(severity).add_related(reference.value.place, "the other node's value");
+
+                // The node whose path leads to a shared file is the model for the other.
+                if has_shared_file(survey, found) && !has_shared_file(survey, reference) {
+                    finding
+                        .help(survey.how_to_set_entry(ssis, Some(&found.value.data)))
+                        .suggest(Edit::registry_data(reference.value.place, &found.value.data));
+                } else {
+                    finding.help(help).suggest(Edit::registry_data(found.value.place, &reference.value.data));
+                }
             }
             Some(_) => {}
             None => {

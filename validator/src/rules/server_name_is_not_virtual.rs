@@ -11,9 +11,9 @@ use crate::artefact::service_configuration::{FolderKind, unused_folder_name};
 use crate::finding::suggestion::Edit;
 use crate::finding::{Finding, Findings, Grade, Severity, SkipReason, Subject};
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
-use crate::survey::Survey;
 use crate::survey::package_stores::{Absence, MsdbFolder, ResolvedConfiguration};
 use crate::survey::server_names::is_local_server_name;
+use crate::survey::{Survey, same_name};
 
 pub(super) static RULE: Rule = rule! {
     code: "SSIS015",
@@ -177,6 +177,14 @@ impl FileCheck<'_> {
         };
         let finding = self.report(folder, &[], format!("{fact}; expected `{wanted}`"), findings);
         if self.replacement(folder) == Some(sql) {
+            return self.suggest_name(finding, folder, &wanted);
+        }
+
+        // The only folder must be the one for this instance. But another number is how people name a second server.
+        let number = |name: &str| String::from_iter(name.chars().filter(char::is_ascii_digit));
+        let is_typo = matches!(fault, Some(NameFault::Similar(meant)) if same_name(meant, &wanted))
+            && number(&folder.resolved.as_written.to_string()) == number(&wanted);
+        if is_typo && self.configuration.msdb_folders.len() == 1 {
             return self.suggest_name(finding, folder, &wanted);
         }
 
