@@ -117,7 +117,7 @@ fn check_existence(
 
     let (place, severity) = match folder.resolved.form {
         PathForm::SharedVolume => ("a Cluster Shared Volume".to_owned(), Severity::Error),
-        PathForm::Share(_) => ("its share".to_owned(), Severity::Warning),
+        PathForm::Share(_) => ("its share".to_owned(), Severity::Error),
         _ => (lacking.join(" and "), Severity::Warning),
     };
     findings
