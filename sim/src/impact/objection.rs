@@ -400,7 +400,7 @@ pub fn meaning_of_flaw(kind: FlawKind) -> FlawMeaning {
         SystemDiskNotRequired | DataDiskStaysBehind | DataOnLocalDrive => {
             row(Meaning { diff: Harm, ..doubt.listed_as(Listing::Problem) }, Cluster, ItemOfResource)
         }
-        DataDiskNotRequired => row(warning, Cluster, ItemOfResource),
+        DataDiskNotRequired => row(warning.listed_as(Listing::Problem), Cluster, ItemOfResource),
         AdapterFailed => row(failure, Cluster, ItemOnNode),
         DnsFailed | KerberosFailed | VirtualServerNameStale | VirtualServerNameEmpty => {
             row(warning, Cluster, Resource)

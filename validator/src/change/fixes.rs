@@ -126,7 +126,8 @@ impl ClusterDescription {
             }
             FlawKind::SystemDiskStaysBehind
             | FlawKind::SystemDiskNotRequired
-            | FlawKind::DataDiskStaysBehind => {
+            | FlawKind::DataDiskStaysBehind
+            | FlawKind::DataDiskNotRequired => {
                 next.set_value(subject, Key::OwnerGroup, json!(self.role_of(resource)));
                 let mut dependencies = self.dependencies(resource);
                 dependencies.retain(|alternatives| *alternatives != [subject]);

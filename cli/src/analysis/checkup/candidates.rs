@@ -245,9 +245,11 @@ fn for_unfit_target(estate: &Estate, target: &UnfitTarget) -> Vec<Fix> {
 
 fn is_worth_trying(estate: &Estate, fix: &Fix) -> bool {
     if let Fix::RemoveFlaw(_, flaw) = fix {
-        // A simulation cannot show what the fix of a mere warning gains. An Agent that does not run is a problem.
-        matches!(flaw.kind, FlawKind::AgentDisabled | FlawKind::AgentNotStarted)
-            || flaw.kind.info().effect != FlawEffect::Warning
+        // A simulation cannot show what the fix of a mere warning gains. These are problems too.
+        matches!(
+            flaw.kind,
+            FlawKind::AgentDisabled | FlawKind::AgentNotStarted | FlawKind::DataDiskNotRequired
+        ) || flaw.kind.info().effect != FlawEffect::Warning
     } else if let Fix::AllowOwner(resource, _) = fix {
         !estate.resources[*resource].is_availability_group()
     } else {

@@ -59,7 +59,9 @@ pub(crate) fn fix_call(estate: &Estate, fix: &Fix) -> Option<(String, String)> {
             let [only] = &Gaps::of(estate, *replica).harmless[..] else { return None };
             Some((only.replica.clone(), Cure::of(only).command?))
         }
-        Fix::RemoveFlaw(id, flaw) if flaw.kind == FlawKind::SystemDiskNotRequired => {
+        Fix::RemoveFlaw(id, flaw)
+            if matches!(flaw.kind, FlawKind::SystemDiskNotRequired | FlawKind::DataDiskNotRequired) =>
+        {
             let instance = object_lookup_command(Kind::Resource, &resource(*id));
             Some((
                 any_node()?,

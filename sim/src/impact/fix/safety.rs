@@ -153,7 +153,7 @@ fn is_fixed_by_settings(estate: &Estate, flaw: &Flaw) -> bool {
     };
     matches!(flaw.kind, FlawKind::AgentDisabled | FlawKind::AgentNotStarted)
         && estate.cluster.nodes[flaw.node].starts_up
-        || flaw.kind == FlawKind::SystemDiskNotRequired
+        || matches!(flaw.kind, FlawKind::SystemDiskNotRequired | FlawKind::DataDiskNotRequired)
         || matches!(flaw.kind, FlawKind::SystemDiskStaysBehind | FlawKind::DataDiskStaysBehind)
             && is_unassigned()
 }
