@@ -32,7 +32,7 @@ pub(crate) fn verdicts_today(estate: &Estate) -> Vec<RequestVerdict> {
 
 /// Moves the roles as `what-if` does, because the order in which resources start decides what clustered SSIS loads.
 /// After a crash a disk comes online later, so that state counts if it is worse. Returns `None` if the order cannot
-/// matter, or a role does not arrive.
+/// matter, or the cluster refuses a move.
 fn after_moves(estate: &Estate, placement: &RolePlacement) -> Option<World> {
     let has_ssis = |role| estate.intended.iter().any(|ssis| estate.resources[ssis.resource].group == role);
     let (role, _) = placement
@@ -41,17 +41,18 @@ fn after_moves(estate: &Estate, placement: &RolePlacement) -> Option<World> {
         .find(|(role, node)| has_ssis(*role) && estate.groups[*role].owner_node != *node)?;
     let node = estate.groups[*role].owner_node;
     let crash = [Action::NodePowerOff(node), Action::NodeStart { node, how: StartKind::Normal }];
-    let planned = arrive(estate, &[], placement)?;
+    let planned = move_roles(estate, &[], placement)?;
+    if !has_arrived(&planned, placement) {
+        return Some(without_stranded_ssis(estate, placement, &planned));
+    }
+
     let wrong = |world: &World| wrong_configurations(estate, world).len();
-    Some(
-        arrive(estate, &crash, placement)
-            .filter(|crashed| wrong(crashed) > wrong(&planned))
-            .unwrap_or(planned),
-    )
+    let is_worse = |crashed: &World| has_arrived(crashed, placement) && wrong(crashed) > wrong(&planned);
+    Some(move_roles(estate, &crash, placement).filter(is_worse).unwrap_or(planned))
 }
 
 /// Returns the state after some actions and the moves that are then left.
-fn arrive(estate: &Estate, first: &[Action], placement: &RolePlacement) -> Option<World> {
+fn move_roles(estate: &Estate, first: &[Action], placement: &RolePlacement) -> Option<World> {
     let mut simulation = Simulation::new(estate.clone());
     for action in first {
         simulation.start_action(action).ok()?;
@@ -63,8 +64,23 @@ fn arrive(estate: &Estate, first: &[Action], placement: &RolePlacement) -> Optio
         }
     }
     simulation.settle(LONGEST_MOVE);
-    let world = simulation.world();
-    placement.0.iter().all(|(role, node)| world.groups[*role].owner == *node).then(|| world.clone())
+    Some(simulation.world().clone())
+}
+
+fn has_arrived(world: &World, placement: &RolePlacement) -> bool {
+    placement.0.iter().all(|(role, node)| world.groups[*role].owner == *node)
+}
+
+/// Returns the placement with SSIS offline in each role that has left its node again, because it failed there.
+fn without_stranded_ssis(estate: &Estate, placement: &RolePlacement, moved: &World) -> World {
+    let mut failed = estate.clone();
+    for ssis in estate.intended.iter().map(|one| one.resource) {
+        let role = estate.resources[ssis].group;
+        if placement.owner(role).is_some_and(|node| moved.groups[role].owner != node) {
+            failed.resources[ssis].starts_online = false;
+        }
+    }
+    placement.world(&failed)
 }
 
 /// Whether a request fails, or may fail, for every user on every computer. Setup's own `ServerName` does not count,
