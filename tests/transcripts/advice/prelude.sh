@@ -41,3 +41,12 @@ replica = [
 ]
 END
 }
+
+# Copies a working SSIS cluster here, and edits its estate by these arguments of sed.
+finance() { take tests/fixtures/finance/MsDtsSrvr.ini.xml tests/fixtures/finance/ssis.reg; sed -e '' "$@" "$PROJECT/tests/fixtures/finance/estate.toml" > estate.toml; }
+
+# Applies the automatic fixes, and prints the first word of the report that follows.
+fixed() { callboard validate estate.toml --suggest --write > /dev/null; callboard report estate.toml -o page.html | sed -n '1s/  .*//p'; }
+
+# Prints the dependencies of a resource.
+dependencies() { sed -n "s/^ *{ name = \"$1\".*depends-on = \(\[[^]]*\]\|\"[^\"]*\"\).*/\1/p" estate.toml; }
