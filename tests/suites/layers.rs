@@ -7,7 +7,6 @@ use callboard_tests::workspace;
 
 /// The folders and files of `sim/src`, from the top down.
 const SIM: &[&str] = &[
-    "compat",
     "live",
     "verdict/diagnosis",
     "verdict/survival",
@@ -61,8 +60,8 @@ const SIM: &[&str] = &[
 
 /// The folders of `validator/src`, from the top down.
 const VALIDATOR: &[&str] = &[
-    "compat", "import", "logs", "redact", "change", "settings", "check", "lower", "rules", "survey",
-    "reader", "recorded", "finding", "document", "artefact", "syntax", "source", "tsql", "words",
+    "import", "logs", "redact", "change", "settings", "check", "lower", "rules", "survey", "reader",
+    "recorded", "finding", "document", "artefact", "syntax", "source", "tsql", "words",
 ];
 
 #[test]
@@ -77,7 +76,6 @@ fn nothing_in_validator_calls_a_layer_above() {
 
 /// The folders and files of `cli/src`, from the top down.
 const CLI: &[&str] = &[
-    "compat",
     "commands",
     "commands/options",
     "server",
