@@ -130,6 +130,14 @@ fn write_parts(table: &mut dyn TableLike, parts: &[Vec<String>]) {
 fn add_dependency(table: &mut dyn TableLike, on: &str) {
     match table.get_mut(DEPENDS_ON_KEY).and_then(Item::as_value_mut) {
         Some(toml_edit::Value::Array(names)) => {
+            // A name that stands twice may be a slip for the missing one, and Windows accepts each only once.
+            let mut seen = Vec::new();
+            names.retain(|name| {
+                let name = name.as_str().map(str::to_lowercase);
+                let is_new = !seen.contains(&name);
+                seen.push(name);
+                is_new
+            });
             if names.iter().all(|name| name.as_str() != Some(on)) {
                 names.push(on);
             }
