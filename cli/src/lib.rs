@@ -49,6 +49,9 @@ mod scenarios;
 // The short answer of each command.
 mod answer;
 
+// The gate that all advice passes.
+mod advice;
+
 // Change plans: planner, script and check list.
 mod plan;
 

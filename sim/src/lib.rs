@@ -9,6 +9,7 @@
 //!
 //! * [`run::run`] simulates a scenario; [`run::Run::verdict`] says whether its expectations were met.
 //! * [`chain::simulate`] simulates a what-if.
+//! * [`working::condition`] says whether a role works in a state.
 //! * [`verdict::Assessment`] evaluates a run for every outcome of its random choices.
 //! * [`call_chain::evaluate_chains`] follows a user's credentials through chains of calls.
 //! * [`live::Simulation`] takes one command at a time, and continues when the estate changes.
@@ -39,6 +40,7 @@ pub mod second_hop;
 pub mod sweep;
 pub mod trade_off;
 pub mod verdict;
+pub mod working;
 pub mod world;
 
 // Short paths for library users.

@@ -2,13 +2,13 @@
 
 use std::collections::BTreeSet;
 
-use callboard_sim::chain::WhatIfSequence;
+use callboard_sim::chain::{WhatIfSequence, WhatIfSequenceOutcome};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{GroupId, NodeId};
 use callboard_sim::model::verb::{Action, StartKind};
-use callboard_sim::verdict::AssessmentOptions;
 use callboard_sim::verdict::recovery::Way;
 use callboard_sim::verdict::trial::{Pace, Trial};
+use callboard_sim::verdict::{Assessment, AssessmentOptions, Verdict};
 
 use super::recovery::WaysOut;
 
@@ -78,14 +78,20 @@ impl BestRecovery {
 
 pub(crate) struct FaultRecoveries<'a> {
     estate: &'a Estate,
+    accepted_outages: &'a [GroupId],
     known: Vec<(Action, BestRecovery)>,
     searches_left: usize,
 }
 
 impl<'a> FaultRecoveries<'a> {
-    pub(crate) fn new(estate: &'a Estate) -> Self {
+    pub(crate) fn new(estate: &'a Estate, accepted_outages: &'a [GroupId]) -> Self {
         let size = (estate.cluster.nodes.len() * estate.resources.len()).max(1);
-        FaultRecoveries { estate, known: Vec::new(), searches_left: (SEARCH_BUDGET / size).max(MIN_SEARCHES) }
+        FaultRecoveries {
+            estate,
+            accepted_outages,
+            known: Vec::new(),
+            searches_left: (SEARCH_BUDGET / size).max(MIN_SEARCHES),
+        }
     }
 
     /// Keeps the result of a what-if of one fault.
@@ -103,10 +109,22 @@ impl<'a> FaultRecoveries<'a> {
             return BestRecovery { step: KeyStep::Other, left_offline: BTreeSet::new() };
         };
         self.searches_left = left;
+        let (trial, outcome, assessment) = self.assess(fault);
+        BestRecovery::of(&WaysOut::of_what_if(trial.what_if(), &outcome, &assessment))
+    }
+
+    /// Returns the verdict of `what-if`, which counts the older outages of the roles that the fault touches.
+    pub(super) fn verdict(&self, fault: &Action) -> Verdict {
+        let (trial, outcome, mut assessment) = self.assess(fault);
+        assessment.judge_as_answer(trial.what_if(), &outcome, self.accepted_outages);
+        assessment.verdict
+    }
+
+    fn assess(&self, fault: &Action) -> (Trial, WhatIfSequenceOutcome, Assessment) {
         let mut trial = Trial::new(self.estate.clone());
         trial.set_up([fault], Pace::Together);
         let (outcome, assessment) = trial
             .assess(AssessmentOptions { roles_with_doubtful_failover: &[], skips_further_failures: true });
-        BestRecovery::of(&WaysOut::of_what_if(trial.what_if(), &outcome, &assessment))
+        (trial, outcome, assessment)
     }
 }

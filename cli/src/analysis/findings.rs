@@ -23,7 +23,9 @@ pub(crate) fn is_problem(finding: &Finding) -> bool {
         (Severity::Error, _) => true,
         (Severity::Warning, Some(kind)) => meaning_of_flaw(kind).is_problem(),
         (Severity::Warning, None) => {
-            blocks_change_plan(finding) || finding.implies(Implication::BreaksFailover)
+            blocks_change_plan(finding)
+                || finding.implies(Implication::BreaksFailover)
+                || finding.strands_client
         }
         (Severity::Info, _) => false,
     }

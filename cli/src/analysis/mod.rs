@@ -23,9 +23,8 @@
 //! * `Unfitness`: Why can a replica not be the primary, even by force?
 //! * `Objection`: Why does a node fail one of the six conditions of a takeover? One table says how each command
 //!   treats it.
-//! * `Obstacle`: Why could a node not run a role in a simulated run?
-//! * `Defect`: What is broken before any further failure?
-//! * `HarmKind`, `Damage`: How is an object harmed: in one run, and in the diagnosis?
+//! * `Defect`: What is broken in one state of the cluster?
+//! * `HarmKind`: How does a run harm an object?
 //! * `Symptom`, `Problem`: In a checkup: one sign of any of these, and all signs with one remedy. In `call_chain`,
 //!   a `Symptom` is a family of logon errors.
 //! * `Cause`, `CauseId`: Which single fact is wrong? Findings, objections and stored reports share the id, and
@@ -52,6 +51,7 @@ pub(crate) mod sampling;
 pub(crate) mod single_failures;
 pub(crate) mod skipped;
 pub(crate) mod ssis_after_run;
+pub(crate) mod ssis_layout;
 pub(crate) mod store_access;
 pub(crate) mod sweep;
 pub(crate) mod sweep_recoveries;

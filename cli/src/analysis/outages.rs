@@ -1,14 +1,14 @@
 //! Selects, from the list of what is broken now, the outages that concern a question.
 
 use std::collections::BTreeSet;
+use std::mem::discriminant;
 
-use callboard_sim::impact::Gap;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{GroupId, NodeId, ResourceId};
 use callboard_sim::model::object::Object;
-use callboard_sim::model::server_object::Cost;
 use callboard_sim::placement::possible_owners;
 use callboard_sim::verdict::diagnosis::Defect;
+use callboard_sim::working::{Condition, condition};
 use callboard_sim::world::World;
 use callboard_validator::words::names::same_name;
 
@@ -73,22 +73,16 @@ impl End<'_> {
         Some(self.world.serving(self.estate, resource))
     }
 
-    /// Returns whether the simulation has ended an outage of `stated`, at least in part.
+    /// Returns whether the simulation has ended an outage of `stated`.
     pub(crate) fn has_ended(self, stated: &Estate, outage: &Defect) -> bool {
-        let serves = |resource: ResourceId| self.serves(&stated.resources[resource].name) == Some(true);
-        let (Defect::LockedOut(primary, _) | Defect::DatabaseUnusable(primary, _)) = *outage else {
-            return outage.resources_missed_by_clients(stated).into_iter().any(serves);
-        };
-
-        // These stay behind on their replica.
-        let old = &stated.replicas[primary];
-        self.estate.replicas.pairs().any(|(id, new)| {
-            let group = &self.estate.resources[new.availability_group];
-            same_name(&group.name, &stated.resources[old.availability_group].name)
-                && !same_name(&new.server_name, &old.server_name)
-                && self.estate.replica_nodes(id).contains(self.world.groups[group.group].owner)
-                && serves(old.availability_group)
-                && Gap::find(self.estate, id, Cost::NotWorking).is_empty()
+        let name = outage.role(stated).map(|role| &stated.groups[role].name);
+        let role = name.and_then(|name| self.estate.groups.find(|one| same_name(&one.name, name)));
+        role.is_some_and(|role| match condition(self.estate, self.world, role) {
+            Condition::Works | Condition::Unknown(_) => true,
+            Condition::Off => false,
+            Condition::Broken(left) => left
+                .iter()
+                .all(|one| discriminant(one) != discriminant(outage) && !matches!(one, Defect::Offline(..))),
         })
     }
 }

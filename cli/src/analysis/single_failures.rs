@@ -8,18 +8,19 @@ use callboard_sim::decisions::availability::fitness::Unfitness;
 use callboard_sim::impact::is_needed_by_clients;
 use callboard_sim::model::availability_group::DataLoss;
 use callboard_sim::model::estate::Estate;
-use callboard_sim::model::ids::{GroupId, ReplicaId, ResourceId};
+use callboard_sim::model::ids::{GroupId, NodeSet, ReplicaId, ResourceId};
 use callboard_sim::model::object::Object;
 use callboard_sim::model::scenario::Scenario;
 use callboard_sim::model::time::Millis;
 use callboard_sim::model::verb::Action;
-use callboard_sim::verdict::OfflineCause;
 use callboard_sim::verdict::availability::AvailabilityGroupDowntime;
-use callboard_sim::verdict::diagnosis::{Consequence, Damage, Loss, lost_nodes};
+use callboard_sim::verdict::diagnosis::{Consequence, Loss, lost_nodes};
 use callboard_sim::verdict::survival::{
     Case, Component, ComponentKind, Survives, is_power_loss, worst_damage_and_outage,
 };
 use callboard_sim::verdict::trial::Harm;
+use callboard_sim::verdict::{HarmKind, OfflineCause, Verdict};
+use callboard_sim::working::{Condition, condition};
 use callboard_sim::world::World;
 
 use super::checkup::Exam;
@@ -100,6 +101,10 @@ pub(crate) fn list<'a, T>(
         row.components.append(&mut new.components);
         row.downtime = row.downtime.max(new.downtime);
     };
+    let world = World::new(&Scenario::without_script(estate.clone()));
+    let broken =
+        estate.groups.ids().filter(|role| matches!(condition(estate, &world, *role), Condition::Broken(_)));
+    let owners_of_broken: NodeSet = broken.map(|role| estate.groups[role].owner_node).collect();
     for loss in exam.diagnosis.losses_now() {
         let is_own = |fault: &Action| is_same_loss((estate, fault), (&exam.estate, &loss.fault));
         let own = components.iter().filter(|part| faults_of(part).any(is_own));
@@ -109,10 +114,22 @@ pub(crate) fn list<'a, T>(
         let downtime = passing.chain(noticed.filter_map(|hit| hit.downtime())).max().unwrap_or_default();
         let mut recovery = recovery_of_loss(loss);
         let mut left_offline = BTreeSet::new();
-        if let RecoveryMode::Manual(step) = &mut recovery
-            && let Some(fault) = sweep.vocabulary.script.iter().find(|one| is_own(&one.action))
+        let fault = sweep.vocabulary.script.iter().map(|step| &step.action).find(|one| is_own(one));
+        // A loss lists only what it makes worse.
+        if recovery <= RecoveryMode::Unknown
+            && let Some(fault) =
+                fault.filter(|one| !lost_nodes(estate, one).intersection(owners_of_broken).is_empty())
         {
-            let best = recoveries.best(&fault.action);
+            recovery = recovery.max(match recoveries.verdict(fault) {
+                Verdict::Yes | Verdict::YesUnlessAnotherFailure => RecoveryMode::Automatic,
+                Verdict::Unknown => RecoveryMode::Unknown,
+                Verdict::No => RecoveryMode::NotWorking,
+            });
+        }
+        if let RecoveryMode::Manual(step) = &mut recovery
+            && let Some(fault) = fault
+        {
+            let best = recoveries.best(fault);
             *step = best.step;
             left_offline = best.left_offline;
         }
@@ -202,9 +219,9 @@ pub(crate) fn is_same_loss((this, one): (&Estate, &Action), (that, other): (&Est
 }
 
 fn recovery_of_loss(loss: &Loss) -> RecoveryMode {
-    let is_outage = |harm: &&Consequence| match &harm.damage {
-        Damage::Outage(cause) => !matches!(cause, Some(OfflineCause::OutOfReach(_))),
-        other => matches!(other, Damage::DataLoss),
+    let is_outage = |harm: &&Consequence| {
+        harm.is_outage() && !matches!(harm.cause, Some(OfflineCause::OutOfReach(_)))
+            || harm.kind == HarmKind::DataLoss
     };
     let outages: Vec<&Consequence> = loss.consequences.iter().filter(is_outage).collect();
     if outages.iter().any(|harm| !harm.is_by_chance) {

@@ -2,7 +2,6 @@
 
 use callboard_sim::clients::{ConnectOutcome, RequestVerdict};
 use callboard_sim::delegation::mode::KdcMode;
-use callboard_sim::impact::wrong_configurations;
 use callboard_sim::live::Simulation;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ssis::SqlTarget;
@@ -11,6 +10,7 @@ use callboard_sim::model::verb::{Action, StartKind};
 use callboard_sim::second_hop::placement::RolePlacement;
 use callboard_sim::second_hop::table::{Row, Selection, table_in_states};
 use callboard_sim::second_hop::target::StoreTarget;
+use callboard_sim::working::condition;
 use callboard_sim::world::World;
 
 const LONGEST_MOVE: Millis = Millis(15 * 60 * 1000);
@@ -31,7 +31,7 @@ pub(crate) fn verdicts_today(estate: &Estate) -> Vec<RequestVerdict> {
 }
 
 /// Moves the roles as `what-if` does, because the order in which resources start decides what clustered SSIS loads.
-/// After a crash a disk comes online later, so that state counts if it is worse. Returns `None` if the order cannot
+/// After a crash a disk comes online later, and other roles come along, so that state counts if it is worse. Returns `None` if the order cannot
 /// matter, or the cluster refuses a move.
 fn after_moves(estate: &Estate, placement: &RolePlacement) -> Option<World> {
     let has_ssis = |role| estate.intended.iter().any(|ssis| estate.resources[ssis.resource].group == role);
@@ -46,7 +46,7 @@ fn after_moves(estate: &Estate, placement: &RolePlacement) -> Option<World> {
         return Some(without_stranded_ssis(estate, placement, &planned));
     }
 
-    let wrong = |world: &World| wrong_configurations(estate, world).len();
+    let wrong = |world: &World| condition(estate, world, *role).into_defects().len();
     let is_worse = |crashed: &World| has_arrived(crashed, placement) && wrong(crashed) > wrong(&planned);
     Some(move_roles(estate, &crash, placement).filter(is_worse).unwrap_or(planned))
 }

@@ -158,7 +158,7 @@ fn advise(condition: &str, cause: &UsualCause, is_verbose: bool) -> Option<State
         cause.fix_of.iter().map(|name| CommandV1::callboard(format!("explain {}", quote_argument(name))));
     let pointer = if cause.fix_of.is_some() { " For the details" } else { "" };
     let place = cause.see.as_ref().map(|see| format!("; see {see}")).unwrap_or_default();
-    let fix = Statement::verbatim(LabelV1::Fix, format!("{condition}: {}{pointer}", cause.advice()?));
+    let fix = Statement::verbatim(LabelV1::Try, format!("{condition}: {}{pointer}", cause.advice()?));
     Some(
         fix.with_commands(commands)
             .with_remarks(is_verbose.then(|| format!("typical sign: {}{place}", cause.typical))),
@@ -202,7 +202,7 @@ fn judged_causes(
     let causes = facts.add_causes(&mut answer, &judged);
 
     let count =
-        if is_verbose { usize::MAX } else { usize::from(!is_found && !answer.has_label(LabelV1::Fix)) };
+        if is_verbose { usize::MAX } else { usize::from(!is_found && answer.fixes().next().is_none()) };
     let open = judged.iter().filter(|(_, standing)| matches!(standing, Standing::NotChecked)).take(count);
     answer.add_all(open.filter_map(|(cause, _)| advise(&format!("if {}", cause.text), cause, is_verbose)));
 

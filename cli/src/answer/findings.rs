@@ -15,12 +15,15 @@ use self::ssis_entries::Entry;
 use super::checkup::ExaminedFile;
 use super::model::fetch::Source;
 use super::{Answer, Citation, Headline, Mention, Priority, Prominence, Statement, Unknown, checkup};
+use crate::advice::{Proved, Refutation, Suggestions};
+use crate::answer::phrases::fixes::describe_refutation;
 use crate::cluster_exports::export_behind;
 use crate::json::accepted::AcceptancesV1;
 use crate::json::answer::{AnswerV1, TableV1};
 use crate::json::checkup::ProblemsV1;
 use crate::json::parts::{CommandV1, LabelV1, ToneV1};
 use crate::text::count_with_noun;
+use crate::text::fixes::describe_suggestion;
 use crate::text::phrases::{join_list, natural_key, quote_argument, singular_or_plural};
 
 const MAX_TABLE_ROWS: usize = 12;
@@ -120,11 +123,13 @@ pub(crate) fn severity_label(severity: Severity) -> &'static str {
     if severity == Severity::Info { "note" } else { severity.name() }
 }
 
-/// `examined` has the problems of each file that is an estate, in the order of `names`.
+/// `examined` has the problems of each file that is an estate, in the order of `names`. `suggestions` is given if the
+/// automatic fixes of the only file were tried.
 pub(crate) fn validation_answer(
     names: &[String],
     reports: &[Report],
     examined: &[Option<ExaminedFile>],
+    suggestions: Option<&Suggestions>,
     acceptances: &[&AcceptancesV1],
 ) -> AnswerV1 {
     let by_file = problems_by_file(names, examined);
@@ -145,10 +150,10 @@ pub(crate) fn validation_answer(
         checkup::add_problems(&mut answer, name, own, checkup::Form::BesideFindings);
     }
     answer.problems = problems;
-    show_findings(&mut answer, reports, examined);
+    show_findings(&mut answer, reports, examined, suggestions);
     answer.extend_headline(&checkup::accepted::count_for_headline(acceptances.iter().copied()));
     checkup::accepted::add_causes(&mut answer, acceptances);
-    propose_next_step(&mut answer, names, reports);
+    propose_next_step(&mut answer, names, reports, suggestions.and_then(Suggestions::proof));
     let rows = findings.iter().map(|(place, finding, _)| {
         vec![
             format!("{} {}", severity_label(finding.severity), finding.code),
@@ -266,7 +271,12 @@ fn headline(reports: &[Report], problems: Option<&ProblemsV1>, files: &str) -> H
 }
 
 /// Shows each finding with its fix. Beside errors or warnings, notes are only counted.
-fn show_findings(answer: &mut Answer, reports: &[Report], examined: &[Option<ExaminedFile>]) {
+fn show_findings(
+    answer: &mut Answer,
+    reports: &[Report],
+    examined: &[Option<ExaminedFile>],
+    suggestions: Option<&Suggestions>,
+) {
     let file_of = |report: &Report| {
         reports.iter().zip(examined).find(|(own, _)| std::ptr::eq(*own, report))?.1.as_ref()
     };
@@ -282,7 +292,7 @@ fn show_findings(answer: &mut Answer, reports: &[Report], examined: &[Option<Exa
         let ListedFinding { finding, report, .. } = entry.listed;
         let is_shown = !has_worse || finding.severity > Severity::Info;
         let weight = if is_shown { Prominence::Normal } else { Prominence::Verbose };
-        let advice = advise(&entry, file_of(report));
+        let advice = advise(&entry, file_of(report), suggestions);
         let import =
             advise_import(finding, report).filter(|_| is_shown && !advice.is_empty() && needs_import);
         needs_import &= import.is_none();
@@ -320,7 +330,11 @@ fn state_finding(Entry { listed, other_codes, .. }: &Entry<'_>) -> Statement {
 }
 
 /// A fix means nothing without its finding, so it is no advice, and stays beside the finding in the sentences too.
-fn advise(entry: &Entry<'_>, file: Option<&ExaminedFile>) -> Vec<Statement> {
+fn advise(
+    entry: &Entry<'_>,
+    file: Option<&ExaminedFile>,
+    suggestions: Option<&Suggestions>,
+) -> Vec<Statement> {
     let finding = entry.listed.finding;
     let say = |label, text: &String| Statement::verbatim(label, text).without_advice();
     let fixes = file.map_or_else(Vec::new, |file| file.fixes_of(finding));
@@ -328,9 +342,32 @@ fn advise(entry: &Entry<'_>, file: Option<&ExaminedFile>) -> Vec<Statement> {
         Some(reason) => vec![say(LabelV1::Accepted, reason)],
         // The answer lists each accepted cause with its reason.
         None if finding.accepted.is_some() || entry.leaves_fix_to_next => Vec::new(),
-        None if fixes.is_empty() => Vec::from_iter(finding.help.as_ref().map(|help| say(LabelV1::Fix, help))),
-        None => fixes,
+        None if !fixes.is_empty() => fixes,
+        None => match suggestions
+            .iter()
+            .flat_map(|all| &all.refuted)
+            .find(|(own, _)| own.place == finding.place && own.is_same(finding))
+        {
+            Some((finding, why)) => vec![say(LabelV1::Note, &describe_refuted(finding, why))],
+            None => {
+                let of_patch =
+                    suggestions.and_then(Suggestions::proof).filter(|_| !finding.suggestion.is_empty());
+                let proof = of_patch.or_else(|| file?.proof_of(finding));
+                Vec::from_iter(finding.help.as_ref().map(|help| say(LabelV1::Try, help).with_proof(proof)))
+            }
+        },
     }
+}
+
+/// Says why the automatic fix of a finding is not offered.
+pub(crate) fn describe_refuted(finding: &Finding, why: &Refutation) -> String {
+    describe_refutation(&[describe_suggestion(finding)], why)
+}
+
+/// Returns whether one of the gravest errors or warnings of a report has an automatic fix.
+pub(crate) fn has_automatic_fix_for_worst(report: &Report) -> bool {
+    let worst = report.findings.iter().map(|one| one.severity).max().filter(|worst| *worst > Severity::Info);
+    report.findings.iter().any(|one| !one.suggestion.is_empty() && Some(one.severity) == worst)
 }
 
 /// An export has no keys to edit, so a fix that names one needs an estate file first.
@@ -341,7 +378,7 @@ fn advise_import(finding: &Finding, report: &Report) -> Option<Statement> {
 
     let import = CommandV1::callboard(format!("import {} -o estate", quote_argument(export)));
     quoted.any(is_key).then(|| {
-        Statement::new(LabelV1::Fix, "to set a key, first turn the export into an estate file")
+        Statement::new(LabelV1::Try, "to set a key, first turn the export into an estate file")
             .without_advice()
             .with_commands([import])
     })
@@ -354,11 +391,10 @@ fn find_shipped_file_with_error<'a>(estate: &str, report: &'a Report) -> Option<
     files.find(|file| file.starts_with(BUILT_IN_FILE_PREFIX) && !estate.starts_with(BUILT_IN_FILE_PREFIX))
 }
 
-fn propose_next_step(answer: &mut Answer, names: &[String], reports: &[Report]) {
+fn propose_next_step(answer: &mut Answer, names: &[String], reports: &[Report], patch: Option<Proved>) {
     let findings = sorted_findings(reports);
     let mut grave =
         findings.iter().map(|(_, finding, _)| finding).filter(|one| one.severity > Severity::Info);
-    let worst_severity = grave.clone().map(|finding| finding.severity).max();
     let only = match (names, reports) {
         ([name], [report]) => Some((quote_argument(name), report)),
         _ => None,
@@ -370,10 +406,9 @@ fn propose_next_step(answer: &mut Answer, names: &[String], reports: &[Report]) 
             "a shipped file has an error: copy it, correct the copy, and refer to the copy in {name}"
         );
         answer.suggest(Priority::Objection, &clause, format!("example {}", quote_argument(file)));
-    } else if let Some((name, _)) = &only
-        && grave
-            .clone()
-            .any(|finding| !finding.suggestion.is_empty() && Some(finding.severity) == worst_severity)
+    } else if let Some((name, report)) = &only
+        && patch.is_some()
+        && has_automatic_fix_for_worst(report)
     {
         answer.suggest(Priority::Proceed, "see the automatic fixes", format!("validate {name} --suggest"));
     } else if let Some(worst) = grave.next() {

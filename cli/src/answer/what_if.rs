@@ -167,7 +167,8 @@ pub(crate) fn scenario_title(
     outcome: &WhatIfSequenceOutcome,
     assessment: &Assessment,
 ) -> String {
-    let mut good = Assessment { verdict: Verdict::Yes, wait: None, ..assessment.clone() };
+    let mut good =
+        Assessment { verdict: Verdict::Yes, wait: None, remaining_defects: Vec::new(), ..assessment.clone() };
     // Line 1 gives a long downtime, which a title must not pin.
     good.effects.interrupted_roles.clear();
     good.effects.split = None;

@@ -8,6 +8,7 @@ use callboard_sim::model::scenario::Scenario;
 use callboard_sim::sweep::counter_example::CounterExample;
 use callboard_sim::sweep::vocabulary::{self, MAX_FAULTS, TooManyFaults};
 use callboard_sim::sweep::{Mode, Settings, explore};
+use callboard_sim::verdict::availability::AvailabilityGroupSweep;
 use callboard_sim::verdict::diagnosis::Known;
 use callboard_sim::verdict::{CallChainSweep, SweepUncertainty, WitnessSiteRisk};
 use callboard_validator::change::ClusterDescription;
@@ -18,22 +19,19 @@ use super::accepted::Accepted;
 use super::read_estate;
 use crate::analysis::checkup::Checkup;
 use crate::analysis::checkup::accepted::Review;
-use crate::analysis::counter_example;
 use crate::analysis::findings::roles_with_unsimulated_problems;
 use crate::analysis::sweep::{SweepResult, steps_that_break_first_promise, sweep_with_other_assumptions};
-use crate::analysis::sweep_recoveries;
-use crate::answer;
+use crate::analysis::{counter_example, sweep_recoveries};
+use crate::answer::checkup::with_proofs;
 use crate::cluster_exports::unimported;
 use crate::commands::options::view::{AnswerOrLinesFormat, VerbosityOptions, set_show_values};
 use crate::disk::{STANDARD_INPUT, portable_file_name, write};
 use crate::error::Error;
 use crate::exit::Exit;
-use crate::inputs;
 use crate::io::Io;
 use crate::progress::ProgressLine;
-use crate::render;
 use crate::report::estate::EstateAnalysis;
-use callboard_sim::verdict::availability::AvailabilityGroupSweep;
+use crate::{answer, inputs, render};
 
 const DEFAULT_MAX_STATES: usize = 1_000_000;
 
@@ -182,8 +180,10 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
             let is_quick = estate.promises.iter().all(|promise| promise.after.most == Some(1));
             if !sweep.found.broken.is_empty() && is_quick && sweep.found.is_complete() {
                 let describe = || ClusterDescription::read(io.files.as_ref(), &sweep.path);
-                let mut checkup =
-                    Checkup::new(&estate, &report.findings, Known::default(), describe, &io.stop);
+                let mut checkup = with_proofs(
+                    Checkup::new(&estate, &report.findings, Known::default(), describe, &io.stop),
+                    &io.stop,
+                );
                 if let Some(accepted) = accepted {
                     Review::new(&checkup, accepted.review.acceptances).withhold_fix_plan(&mut checkup);
                 }

@@ -3,22 +3,18 @@
 use std::io::{BufWriter, Write};
 use std::path::{Path, PathBuf};
 
-use crate::analysis::findings;
-use crate::analysis::recovery::WaysOut;
-use crate::shortcuts;
 use callboard_sim::chain::{self, WhatIfSequence, WhatIfSequenceOutcome};
 use callboard_sim::choices::{Nominal, Seeded};
 use callboard_sim::model::estate::Estate;
-use callboard_sim::model::verb::Verb;
-use callboard_sim::model::verb::{TargetKind, VERBS, VerbInfo};
+use callboard_sim::model::ids::GroupId;
+use callboard_sim::model::verb::{TargetKind, VERBS, Verb, VerbInfo};
 use callboard_sim::verdict::diagnosis::find_defects;
 use callboard_sim::verdict::{Assessment, AssessmentOptions, MissingEvidence, Verdict};
 use callboard_validator::asked::{EVERYDAY_WORDS, RequestedAction};
 use callboard_validator::change::ClusterDescription;
 use callboard_validator::check;
 use callboard_validator::finding::Report;
-use callboard_validator::what_if::ValidatedWhatIf;
-use callboard_validator::what_if::{self, EndTimeOption, InvalidArgument, WhatIfError};
+use callboard_validator::what_if::{self, EndTimeOption, InvalidArgument, ValidatedWhatIf, WhatIfError};
 use callboard_validator::words::keywords::same_word;
 use clap::ValueEnum;
 
@@ -28,22 +24,23 @@ use super::{report_cannot_simulate, warn_about_unrecognized_input, write_files_t
 use crate::analysis::checkup::Checkup;
 use crate::analysis::checkup::accepted::Review;
 use crate::analysis::difference::lasting_changes;
-use crate::answer::checkup::accepted;
+use crate::analysis::findings;
+use crate::analysis::recovery::WaysOut;
+use crate::answer::checkup::{accepted, with_proofs};
 use crate::answer::what_if::{Stated, add_patch_plan, add_saved_scenario, scenario_title, what_if_answer};
 use crate::commands::options::view::{AnswerFormat, VerbosityOptions, set_show_values};
 use crate::disk::{STANDARD_INPUT, portable_file_name};
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::formats::lines;
-use crate::inputs;
 use crate::io::Io;
 use crate::json::what_if::{WhatIfV1, requested_actions};
 use crate::progress::ProgressLine;
-use crate::render;
 use crate::scenarios::patch_night::plan_patch;
 use crate::scenarios::saved::Draft;
 use crate::text::phrases::quote_argument;
 use crate::text::quoted_words;
+use crate::{inputs, render, shortcuts};
 
 /// Show what a fault or an administrator's action does to the cluster
 ///
@@ -184,7 +181,12 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let outcome = simulate_actions(&chain, &verbs, args.seed)?;
     let is_needed =
         args.format != WhatIfFormat::Lines || !args.fail_on.is_empty() || args.save_scenario.is_some();
-    let mut assessment = is_needed.then(|| assess_outcome(&mut chain, &outcome, args.seed, &report, false));
+    let is_affordable = Checkup::is_affordable(&chain.scenario.estate);
+    let accepted = if is_needed && is_affordable { Accepted::read(&name, io) } else { None };
+    let excused =
+        accepted.as_ref().map(|one| one.review.accepted_outages(&chain.scenario.estate)).unwrap_or_default();
+    let mut assessment =
+        is_needed.then(|| assess_outcome(&mut chain, &outcome, args.seed, &report, &excused, false));
     if let Some(assessment) =
         assessment.as_mut().filter(|_| new_findings.iter().any(findings::is_blocking_finding))
     {
@@ -203,9 +205,7 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
             || assessment.wait.is_some()
             || Checkup::is_warranted(&defects, &report.findings, assessment.verdict)
     });
-    let is_affordable = Checkup::is_affordable(&chain.scenario.estate);
     let mut checkup = if is_shown && needs_checkup && is_affordable { check_up(&name, io) } else { None };
-    let accepted = if is_shown && is_affordable { Accepted::read(&name, io) } else { None };
     if let Some((checkup, accepted)) = checkup.as_mut().zip(accepted.as_ref()) {
         Review::new(checkup, accepted.review.acceptances.clone()).withhold_fix_plan(checkup);
     }
@@ -350,6 +350,7 @@ pub(super) fn check_up(name: &str, io: &Io<'_>) -> Option<Checkup> {
     let report = check::estate(io.files.as_ref(), name);
     let describe = || ClusterDescription::read(io.files.as_ref(), name);
     Checkup::unasked(report.estate.as_deref()?, &report.findings, describe, &io.stop)
+        .map(|checkup| with_proofs(checkup, &io.stop))
 }
 
 /// Assesses the impact of a run. `seed` must be the one that the run was simulated with.
@@ -358,6 +359,7 @@ pub(super) fn assess_outcome(
     outcome: &WhatIfSequenceOutcome,
     seed: Option<u64>,
     report: &Report,
+    accepted_outages: &[GroupId],
     skips_risks: bool,
 ) -> Assessment {
     let suspects = findings::roles_with_unsimulated_problems(&chain.scenario.estate, &report.findings);
@@ -367,7 +369,7 @@ pub(super) fn assess_outcome(
         None => Assessment::from_step_chain(chain, outcome, &mut Nominal, options),
         Some(seed) => Assessment::from_step_chain(chain, outcome, &mut Seeded::new(seed), options),
     };
-    assessment.judge_as_answer(chain, outcome);
+    assessment.judge_as_answer(chain, outcome, accepted_outages);
     assessment
 }
 

@@ -16,15 +16,14 @@ use callboard_validator::rules::by_code;
 use callboard_validator::source::{Place, Position};
 use clap::ValueEnum;
 
-use crate::answer;
 use crate::disk::repository;
 use crate::error::Error;
 use crate::io::Io;
 use crate::json::answer::{AnswerV1, WithAnswer};
 use crate::json::findings::FindingsV1;
 use crate::json::write_json;
-use crate::render;
 use crate::render::parts::Detail;
+use crate::{answer, render};
 
 /// The output formats of `validate`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, ValueEnum)]
@@ -67,7 +66,7 @@ impl<'a> ValidationResults<'a> {
 
 /// Writes the findings in the given format.
 pub fn write(format: FindingsFormat, checked: ValidationResults<'_>, io: &mut Io<'_>) -> Result<(), Error> {
-    let answer = answer::findings::validation_answer(checked.names, checked.reports, &[], &[]);
+    let answer = answer::findings::validation_answer(checked.names, checked.reports, &[], None, &[]);
     write_with_answer(format, checked, &answer, Detail::Short, io)
 }
 

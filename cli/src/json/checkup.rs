@@ -6,6 +6,8 @@ use callboard_sim::impact::cause::CauseId;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use crate::advice::proof::SsisPlan;
+
 /// The things to fix in a cluster.
 #[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
 pub(crate) struct ProblemsV1 {
@@ -200,9 +202,9 @@ pub(crate) struct ProblemV1 {
     /// Whether `fix` has the ordered steps that correct all mistakes of SSIS.
     #[serde(skip)]
     pub is_ssis_remedy: bool,
-    /// The word for `--ssis`, if the plan of `--change ssis` would end it.
+    /// The plan of `--change ssis`, if that would end it.
     #[serde(skip)]
-    pub ssis_plan_layout: Option<&'static str>,
+    pub ssis_plan: Option<SsisPlan>,
 }
 
 /// The causes and findings behind the words of a problem.

@@ -127,10 +127,12 @@ pub(crate) enum LabelV1 {
     Change,
     /// The problem that a plan ends.
     Cures,
-    /// The change that prevents the problem.
+    /// The change that prevents the problem. It was simulated.
     Fix,
-    /// What a person does after the failure.
+    /// What a person does after the failure. It was simulated.
     Recover,
+    /// A fix or a recovery that was not simulated.
+    Try,
     /// An alternative to the line before.
     Or,
     /// What a person does to carry out what was asked.
@@ -165,6 +167,11 @@ pub(crate) enum LabelV1 {
 }
 
 impl LabelV1 {
+    /// Returns whether its line says how to end a problem, proved or not.
+    pub(crate) fn is_fix(self) -> bool {
+        matches!(self, LabelV1::Fix | LabelV1::Try)
+    }
+
     /// Returns the label as it is shown.
     pub(crate) fn title(self) -> String {
         match self {

@@ -10,6 +10,7 @@ use callboard_sim::verdict::{
     Assessment, ClusterStop, CommandFailure, FailedCommand, MissingEvidence, OfflineCause, SettingInfluence,
     UnknownSetting,
 };
+use callboard_sim::working::Defect;
 use schemars::JsonSchema;
 use serde::Serialize;
 
@@ -146,6 +147,14 @@ impl VerdictReasonV1 {
                 lost.cause.as_ref().map(offline_cause_keyword),
                 &[role_id_to_object(lost.impact.role)],
             );
+        }
+        for defect in &assessment.remaining_defects {
+            let kind = match defect {
+                Defect::Offline(..) => RoleOffline,
+                Defect::WrongConfiguration(..) => WrongConfiguration,
+                _ => NotWorking,
+            };
+            add(kind, Some("already-broken"), &Vec::from_iter(defect.role(estate).map(role_id_to_object)));
         }
         for wait in assessment.long_waits() {
             add(RoleOffline, Some("waits-for-repair"), &[role_id_to_object(wait.role)]);
@@ -314,7 +323,7 @@ fn describe_missing_information(estate: &Estate, missing: &MissingEvidence) -> (
         MissingEvidence::UncomparedSubstitute(one, on) => {
             ("compared", vec![role_id_to_object(one), node_id_to_object(on)])
         }
-        MissingEvidence::OwnerLostWhileOffline(one) => ("already-offline", vec![role_id_to_object(one)]),
+        MissingEvidence::UnexplainedFailure(one) => ("already-offline", vec![role_id_to_object(one)]),
         MissingEvidence::RoleMayFailOnNode(..)
         | MissingEvidence::DoubtfulFlaw(..)
         | MissingEvidence::ReplicasShareNode(..)

@@ -1,9 +1,10 @@
 //! Decides what the answer of a plan reports: its verdict, and which existing problems block it.
 
 use callboard_sim::impact::SideEffect;
+use callboard_sim::impact::readiness::Objection;
 use callboard_sim::model::estate::Estate;
-use callboard_sim::verdict::diagnosis::{Consequence, Damage, Defect, Obstacle, UnfitTarget};
-use callboard_sim::verdict::{Assessment, AssessmentOptions, HarmedObject};
+use callboard_sim::verdict::diagnosis::{Consequence, Defect, UnfitTarget};
+use callboard_sim::verdict::{Assessment, AssessmentOptions, HarmKind, HarmedObject};
 use callboard_validator::asked::RequestedAction;
 use callboard_validator::change::ESTATE_FILE;
 use callboard_validator::what_if;
@@ -75,10 +76,10 @@ fn explains(plan: &Plan, estate: &Estate, symptom: &Symptom, blocker: &Overridab
     let misconfigures = matches!(
         symptom,
         Symptom::Defect(Defect::WrongConfiguration(..))
-            | Symptom::UnfitTarget(UnfitTarget { obstacle: Obstacle::WrongConfiguration(_), .. })
-            | Symptom::Harm(_, Consequence { damage: Damage::WrongConfiguration { .. }, .. })
+            | Symptom::UnfitTarget(UnfitTarget { objection: Some(Objection::WrongConfiguration(_)), .. })
+            | Symptom::Harm(_, Consequence { kind: HarmKind::WrongConfiguration, .. })
     );
-    let keeps_offline = matches!(symptom, Symptom::Harm(_, Consequence { damage: Damage::Outage(_), .. }));
+    let keeps_offline = matches!(symptom, Symptom::Harm(_, harm) if harm.is_outage());
     match blocker {
         OverridableBlocker::QuorumLost { .. } | OverridableBlocker::QuorumLeftToChance { .. } => {
             victim == Some(HarmedObject::Cluster)

@@ -7,8 +7,7 @@ use super::layout::LayoutWriter;
 use super::parts::{SentencePrinter, print_lines};
 use crate::answer::Headline;
 use crate::io::Io;
-use crate::json::answer::AnswerV1;
-use crate::json::answer::Verdict;
+use crate::json::answer::{AnswerV1, Verdict};
 use crate::json::parts::{LabelV1, LineV1, PartsV1, ToneV1};
 use crate::text::phrases::truncate_chars;
 use crate::text::printable;
@@ -95,8 +94,9 @@ fn reasons(parts: &PartsV1) -> Vec<&LineV1> {
     };
     let reasons = parts.lines().filter(|line| labels.contains(&line.label) && line.commands.is_empty());
     let losses = parts.lines().filter(|line| matches!(line.label, Data | Outage));
-    let advice =
-        parts.lines().find(|line| matches!(line.label, Fix | Recover) && parts.next.commands.is_empty());
+    let advice = parts
+        .lines()
+        .find(|line| matches!(line.label, Fix | Recover | Try) && parts.next.commands.is_empty());
     let effects = parts.lines().filter(|line| line.label == Effect).take(MAX_REASONS);
     reasons.take(MAX_REASONS).chain(losses).chain(effects).chain(advice).collect()
 }

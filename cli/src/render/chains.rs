@@ -8,6 +8,7 @@ use super::format_rule_ids;
 use super::layout::LayoutWriter;
 use super::parts::print_lines;
 use super::said::Said;
+use crate::advice::Proved;
 use crate::answer::Statement;
 use crate::answer::chains::wording::format_chain_path;
 use crate::answer::chains::{chain_summary, describe_owner_nodes};
@@ -67,7 +68,8 @@ fn print_fixes(chain: &ChainV1, said: &Said, layout: &mut LayoutWriter<'_>) -> i
     )?;
     for (number, fix) in (1..).zip(&chain.clauses.fixes) {
         if fix_with_warnings(chain, fix, "").iter().all(|one| is_said(one, said)) {
-            let pointer = Statement::new(LabelV1::Fix, format!("option {number} is shown above"));
+            let pointer =
+                Statement::proved(Proved::by_hop(), LabelV1::Fix, format!("option {number} is shown above"));
             print_statements(&[pointer], layout)?;
             continue;
         }

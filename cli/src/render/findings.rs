@@ -16,8 +16,7 @@ use super::said::Said;
 use crate::answer::findings::{self as short, sorted_findings};
 use crate::io::Io;
 use crate::json::answer::AnswerV1;
-use crate::text::printable;
-use crate::text::{escape_ci_log_commands, is_unprintable};
+use crate::text::{escape_ci_log_commands, is_unprintable, printable};
 
 /// Maximum length of a source line in a snippet. For longer lines only the position is printed.
 const MAX_SNIPPET_LINE_BYTES: usize = 2000;
@@ -28,7 +27,7 @@ pub(crate) const SECTION_NAMES: &[&str] = &["sources", "skipped", super::entries
 
 /// Prints the result of validation: the totals, then each finding with its fix, the most severe first.
 pub fn render(names: &[String], reports: &[Report], io: &mut Io<'_>) -> io::Result<()> {
-    print_findings(&short::validation_answer(names, reports, &[], &[]), Detail::Short, io)
+    print_findings(&short::validation_answer(names, reports, &[], None, &[]), Detail::Short, io)
 }
 
 pub(crate) fn print_findings(answer: &AnswerV1, detail: Detail, io: &mut Io<'_>) -> io::Result<()> {

@@ -76,11 +76,11 @@ pub(crate) fn with_fitting_fixes(parts: &PartsV1) -> PartsV1 {
     const NOTICE: &str = " The fixes of the last warnings are left out.";
     fit(parts, |shorter| {
         let BlockV1::Lines { lines } = shorter.blocks.first_mut()? else { return None };
-        let end = lines.iter().rposition(|line| line.label == LabelV1::Fix)?;
-        let start = lines[..end].iter().rposition(|line| line.label != LabelV1::Fix)? + 1;
+        let end = lines.iter().rposition(|line| line.label.is_fix())?;
+        let start = lines[..end].iter().rposition(|line| !line.label.is_fix())? + 1;
 
         // A fix can be that of an error or a problem above the warning.
-        let mut owners = lines[..start].iter().rev().take_while(|line| line.label != LabelV1::Fix);
+        let mut owners = lines[..start].iter().rev().take_while(|line| !line.label.is_fix());
         owners.all(|line| line.label == LabelV1::Warning || line.label == LabelV1::Caution).then_some(())?;
         lines.drain(start..=end);
 

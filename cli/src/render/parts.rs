@@ -211,7 +211,7 @@ fn label_style(label: LabelV1) -> Style {
     let color = match label {
         Problem | Error => Some(AnsiColor::Red),
         Warning | Caution | Risk | Unknown => Some(AnsiColor::Yellow),
-        Fix | Recover | Cures | Next => Some(AnsiColor::Green),
+        Fix | Recover | Try | Cures | Next => Some(AnsiColor::Green),
         _ => None,
     };
     Style::new().bold().fg_color(color.map(Into::into))

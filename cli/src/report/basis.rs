@@ -98,6 +98,7 @@ impl ReportLimitsV1 {
             std::slice::from_ref(&swept.path),
             std::slice::from_ref(report),
             &[],
+            None,
             &[],
         );
         let types = report

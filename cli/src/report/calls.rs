@@ -9,6 +9,7 @@ use super::connections::ConnectionsV1;
 use super::estate_display_name;
 use super::findings::FindingGroupsV1;
 use super::fleet::row::Row;
+use crate::advice::Proved;
 use crate::answer::{Answer, Headline, Priority, Statement, chains, hop};
 use crate::json::parts::{LabelV1, ToneV1};
 use crate::text::phrases::quote_argument;
@@ -49,7 +50,7 @@ impl ServiceCallsReportV1 {
         hop::statements::add_warnings(&mut answer, &[worst]);
         answer.add_all(hop::statements::repairs(worst));
         if let Some(fix) = worst.clauses.fixes.first() {
-            answer.add(Statement::new(LabelV1::Fix, &fix.change).simulated());
+            answer.add(Statement::proved(Proved::by_hop(), LabelV1::Fix, &fix.change));
             let arguments = format!("hop {}", quote_argument(&self.path));
             answer.suggest(
                 Priority::Fix,

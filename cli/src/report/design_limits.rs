@@ -114,7 +114,10 @@ pub(super) fn describe_condition(estate: &Estate, parts: &[&Component<'_>]) -> S
 
 pub(super) fn recovery_lines(part: &Component<'_>) -> Vec<LineV1> {
     let lines = part.worst_replay().into_iter().flat_map(|replay| replay.kept.answer.parts.lines());
-    lines.filter(|line| matches!(line.label, LabelV1::Recover | LabelV1::Or)).cloned().collect()
+    lines
+        .filter(|line| matches!(line.label, LabelV1::Recover | LabelV1::Or | LabelV1::Try))
+        .cloned()
+        .collect()
 }
 
 fn recovery(part: &Component<'_>) -> Option<String> {

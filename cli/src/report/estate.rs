@@ -132,13 +132,14 @@ impl EstateReportV1 {
         let world = World::new(&Scenario::without_script(estate.clone()));
         let Survival { components: parts, is_complete, is_uncertain } = survival::judge(swept, report, stop);
         let checkup = check_up(swept, report, &parts, describe, stop);
-        let mut recoveries = FaultRecoveries::new(estate);
-        let parts = survival::describe_replays(swept, report, &checkup, parts, &mut recoveries);
+        let review = acceptances.map(|acceptances| Review::new(&checkup, acceptances));
+        let excused = review.as_ref().map(|review| review.accepted_outages(estate)).unwrap_or_default();
+        let mut recoveries = FaultRecoveries::new(estate, &excused);
+        let parts = survival::describe_replays(swept, report, &checkup, &excused, parts, &mut recoveries);
         let mut verdict = describe_caveats(swept, is_complete);
         let roles = roles::reported_roles(estate);
         verdict.extend(statements::build_survival_verdict(estate, &parts));
 
-        let review = acceptances.map(|acceptances| Review::new(&checkup, acceptances));
         let to_do = review.as_ref().map_or(Cow::Borrowed(&checkup), |review| review.to_do(&checkup));
         let accepted = review.as_ref().and_then(|review| checkup::accepted::describe(&checkup, review));
         let mut marked = Cow::Borrowed(report);
@@ -240,7 +241,7 @@ fn check_up(
         swept: Some(Swept { faults, settings, found, evidence }),
         is_quick: false,
     };
-    Checkup::new(&faults.estate, &report.findings, known, describe, stop)
+    checkup::with_proofs(Checkup::new(&faults.estate, &report.findings, known, describe, stop), stop)
 }
 
 /// Returns the caveats that precede the verdict: existing problems, missing facts, and an incomplete search.

@@ -3,6 +3,7 @@
 use std::sync::atomic::AtomicBool;
 
 use callboard_sim::chain::{WhatIfSequence, WhatIfSequenceOutcome};
+use callboard_sim::model::ids::GroupId;
 use callboard_sim::verdict::diagnosis::find_defects;
 use callboard_sim::verdict::survival::{self, ComponentKind, Survival, Survives, Swept};
 use callboard_sim::verdict::trial::Harm;
@@ -48,18 +49,28 @@ pub(super) fn describe_replays<'a>(
     sweep: &SweepResult,
     report: &Report,
     checkup: &Checkup,
-    parts: Vec<BareComponent<'a>>,
+    accepted_outages: &[GroupId],
+    mut parts: Vec<BareComponent<'a>>,
     recoveries: &mut FaultRecoveries<'_>,
 ) -> Vec<Component<'a>> {
+    for part in &mut parts {
+        for survival::Replay { assessment, kept: (what_if, outcome), .. } in
+            part.cases.iter_mut().flat_map(|case| &mut case.replay)
+        {
+            let earlier = assessment.verdict;
+            assessment.judge_as_answer(what_if, outcome, accepted_outages);
+            if assessment.verdict > earlier {
+                let survives =
+                    if assessment.verdict == Verdict::No { Survives::No } else { Survives::Unknown };
+                part.survives = part.survives.max(survives);
+            }
+        }
+    }
     let defects = find_defects(&sweep.vocabulary.estate);
     let is_evident = Checkup::is_warranted(&defects, &report.findings, Verdict::Yes);
     let problems = WordedProblems::of(checkup);
     let mut describe = |(what_if, outcome): (WhatIfSequence, WhatIfSequenceOutcome),
                         assessment: &Assessment| {
-        let mut assessment = assessment.clone();
-        assessment.judge_as_answer(&what_if, &outcome);
-        let assessment = &assessment;
-
         let checkup = (is_evident || assessment.verdict >= Verdict::Unknown || assessment.wait.is_some())
             .then_some(checkup);
         let rerun = checkup.and_then(|checkup| checkup.rerun(&what_if, &outcome.run.last, assessment));

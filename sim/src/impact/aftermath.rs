@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::overload::{self, Overload};
 use super::retries::RetryRounds;
 use super::risk::Risk;
-use super::roles::{is_needed_by_clients, wrong_configurations};
+use super::{is_needed_by_clients, wrong_configurations};
 use crate::decisions::ssis::{self, EffectiveConfig, MissingInformation};
 use crate::engine::start::InitialState;
 use crate::engine::step::step_into;

@@ -1,7 +1,7 @@
 //! The identity of one wrong fact, by which rules, the takeover grid and stored reports agree that they mean the same.
 
+use super::Gap;
 use super::objection::{Objection, Scope, meaning_of_flaw};
-use super::side_effects::Gap;
 use crate::decisions::availability::fitness::Unfitness;
 use crate::model::estate::Estate;
 use crate::model::flaw::{FlawKind, TakeoverCondition};

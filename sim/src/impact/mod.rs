@@ -35,11 +35,10 @@ pub(crate) use packages::lost_access;
 pub(crate) use packages::nodes_with_unknown_stores;
 pub use risk::Risk;
 pub(crate) use roles::downtime_per_role;
-pub use roles::{
-    RoleImpact, RoleOutage, downtime_beside_lasting_outages, is_needed_by_clients, role_outages, services,
-    wrong_configurations,
-};
+pub use roles::{RoleImpact, RoleOutage, downtime_beside_lasting_outages, role_outages};
 pub use side_effects::side_effects_in;
-pub use side_effects::{Gap, GroupSideEffect, SideEffect};
+pub use side_effects::{GroupSideEffect, SideEffect};
 pub(crate) use upgrades::upgraded_databases;
 pub use upgrades::{UpgradedDatabases, release_of_databases};
+
+pub use crate::working::{Gap, is_needed_by_clients, services, wrong_configurations};

@@ -1,7 +1,7 @@
 //! The reasons why a node is not ready for a role, and the one table of what each means to every command.
 
+use super::Gap;
 use super::cause::CauseId;
-use super::side_effects::Gap;
 use crate::decisions::availability::fitness::Unfitness;
 use crate::decisions::served::UnservedStore;
 use crate::model::flaw::{Flaw, FlawKind, TakeoverCondition};

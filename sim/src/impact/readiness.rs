@@ -5,8 +5,7 @@ pub use super::objection::{
     ConditionState, FlawCheck, FlawMeaning, Gravity, Listing, Meaning, Objection, Occasion, Scope,
     meaning_of_flaw,
 };
-use super::roles::services;
-use super::side_effects::Gap;
+use super::{Gap, services};
 use crate::decisions::availability::AvailabilityGroupView;
 use crate::decisions::placement::possible_owners;
 use crate::model::assumptions::Assumption;

@@ -2,13 +2,11 @@
 
 use std::collections::BTreeMap;
 
-use crate::decisions::ssis::{self, EffectiveConfig};
 use crate::model::estate::Estate;
 use crate::model::ids::{GroupId, ResourceId};
-use crate::model::resource::ResourceKind;
 use crate::model::time::{Millis, SimTime};
 use crate::run::{Outage, Run};
-use crate::world::World;
+use crate::working::{is_needed_by_clients, services};
 
 /// The downtime of one role in a run.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -35,33 +33,6 @@ impl RoleImpact {
     pub fn downtime(&self) -> Option<Millis> {
         self.offline.map(|offline| offline + self.redo)
     }
-}
-
-/// Whether clients depend on a resource. They don't depend on the witness, the cluster's own name, or one of
-/// several resources in an OR dependency.
-pub fn is_needed_by_clients(estate: &Estate, resource: ResourceId) -> bool {
-    let info = &estate.resources[resource];
-    match estate.groups[info.group].core {
-        true => matches!(info.kind, ResourceKind::SqlServer { .. } | ResourceKind::GenericService { .. }),
-        false => {
-            !estate.is_alternative(resource)
-                && !estate.database_disks.unneeded.contains(&resource)
-                && estate.cluster.witness.is_none_or(|witness| witness.resource != resource)
-        }
-    }
-}
-
-/// Returns the resources that provide a role's service, such as SQL Server, without its supporting disks,
-/// names, agents and helpers. A role with only supporting resources returns those.
-pub fn services(estate: &Estate, role: GroupId) -> Vec<ResourceId> {
-    let used = estate.groups[role]
-        .resources
-        .iter()
-        .copied()
-        .filter(|resource| is_needed_by_clients(estate, *resource) && !estate.is_helper(*resource));
-    let (services, others): (Vec<_>, Vec<_>) =
-        used.partition(|resource| estate.resources[*resource].is_service());
-    if services.is_empty() { others } else { services }
 }
 
 /// Returns the downtime of each role that a run interrupts: roles that stay offline first, then the longest
@@ -171,12 +142,4 @@ fn role_impact(estate: &Estate, role: GroupId, mut outages: Vec<Outage>, redo: M
     let spans = merge_overlapping_outages(role, &outages);
     let offline = spans.iter().try_fold(Millis::ZERO, |sum, span| Some(sum + span.to?.since(span.from)));
     RoleImpact { role, is_whole: resources == services, resources, offline, outages: spans.len(), redo }
-}
-
-/// The SSIS services that run with another configuration than the intended one.
-pub fn wrong_configurations(estate: &Estate, world: &World) -> Vec<(ResourceId, EffectiveConfig)> {
-    let running = estate.intended.iter().filter_map(|intended| {
-        Some((intended.resource, ssis::effective_config(estate, world, intended.resource)?))
-    });
-    running.filter(|(_, effective)| effective.is_wrong()).collect()
 }

@@ -5,18 +5,18 @@
 //! exactly at the limit is in time.
 
 use crate::decisions::availability::AvailabilityGroupView;
-use crate::decisions::clients;
 use crate::decisions::quiescence::{self, Quiescence};
-use crate::decisions::ssis;
+use crate::decisions::{clients, ssis};
 use crate::judge::{Judgement, is_in_expected_state, state_text};
 use crate::model::estate::Estate;
 use crate::model::expectation::{ConfigurationPattern, StateExpectation, Subject};
 use crate::model::fault_class::FaultClass;
-use crate::model::ids::{GroupId, ResourceId};
+use crate::model::ids::GroupId;
 use crate::model::promise::{Condition, Promise};
 use crate::model::scenario::Scenario;
 use crate::model::states::GroupState;
 use crate::model::time::SimTime;
+use crate::working::defects_while_online;
 use crate::world::World;
 use crate::world::event::Event;
 
@@ -33,7 +33,8 @@ fn is_condition_met(estate: &Estate, world: &World, condition: &Condition) -> bo
         Condition::Is(expected) => match role_promised_online(estate, expected) {
             Some(role) => {
                 expected.pattern.node.is_none_or(|node| node == world.groups[role].owner)
-                    && first_unavailable_resource(estate, world, role).is_none()
+                    && estate.required_resources(role).all(|one| world.serving(estate, one))
+                    && defects_while_online(estate, world, role).is_empty()
             }
             None => is_in_expected_state(estate, world, expected),
         },
@@ -47,10 +48,6 @@ fn role_promised_online(estate: &Estate, expected: &StateExpectation) -> Option<
     let Subject::Group(role) = expected.subject else { return None };
     (expected.pattern.state == GroupState::Online.name() && !estate.groups[role].resources.is_empty())
         .then_some(role)
-}
-
-fn first_unavailable_resource(estate: &Estate, world: &World, role: GroupId) -> Option<ResourceId> {
-    estate.required_resources(role).find(|one| !world.serving(estate, *one))
 }
 
 /// Describes how a promise is violated in this state, if it is. A group that is Online by the `deadline` still
@@ -115,10 +112,14 @@ pub(crate) fn describe_violation(estate: &Estate, world: &World, promise: &Promi
         Condition::Is(expected) => {
             let name = expected.subject.name(estate);
             let is_online = |role: &GroupId| world.group_state(estate, *role) == GroupState::Online;
-            let but = role_promised_online(estate, expected)
-                .filter(is_online)
-                .and_then(|role| first_unavailable_resource(estate, world, role))
-                .map_or(String::new(), |one| format!(", but {} does not answer", estate.resources[one].name));
+            let but = role_promised_online(estate, expected).filter(is_online).and_then(|role| {
+                let silent = estate.required_resources(role).find(|one| !world.serving(estate, *one));
+                let silent =
+                    silent.map(|one| format!(", but {} does not answer", estate.resources[one].name));
+                let has_defect = !defects_while_online(estate, world, role).is_empty();
+                silent.or_else(|| has_defect.then(|| ", but not working".to_owned()))
+            });
+            let but = but.unwrap_or_default();
             format!("{name} is {}{but}", state_text(estate, world, expected.subject))
         }
     });

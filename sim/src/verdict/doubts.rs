@@ -3,7 +3,6 @@
 
 use super::missing_evidence::MissingEvidence;
 use crate::decisions::availability::AvailabilityGroupView;
-use crate::impact;
 use crate::impact::readiness::changes_listener_account;
 use crate::model::availability_group::{AvailabilityGroup, ReplicaInstance};
 use crate::model::estate::Estate;
@@ -62,19 +61,6 @@ pub(super) fn of_substitutes(
         }
     }
     doubts
-}
-
-/// Lists the roles that a fault has left offline before a run, and that the run leaves offline without their owner node.
-pub(super) fn of_stranded_roles(estate: &Estate, before: &World, after: &World) -> Vec<MissingEvidence> {
-    let lost = before.working_members().difference(after.working_members());
-    let is_stranded = |role: &GroupId| {
-        let services = impact::services(estate, *role);
-        lost.contains(before.groups[*role].owner)
-            && estate.groups[*role].resources.iter().any(|one| estate.resources[*one].starts_failed)
-            && !services.is_empty()
-            && services.iter().all(|one| !before.serving(estate, *one) && !after.serving(estate, *one))
-    };
-    estate.groups.ids().filter(is_stranded).map(MissingEvidence::OwnerLostWhileOffline).collect()
 }
 
 /// Lists the availability groups whose primary has come to share its node with another replica.

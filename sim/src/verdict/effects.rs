@@ -2,14 +2,13 @@
 
 use std::collections::BTreeSet;
 
-use super::arrivals;
 use super::availability::AvailabilityGroupEffects;
 use super::causes::{self, OfflineCause};
 use super::completed_run::{CompletedRun, leaves_owner_node};
-use super::doubts;
 use super::failures::{CommandFailure, ResourceFailure};
 use super::missing_evidence::{MissingEvidence, roles_without_resources};
 use super::orders::{self, FailedCommand};
+use super::{arrivals, doubts};
 use crate::call_chain::{ChainRegression, regressions_after_change};
 use crate::decisions::clients::{self, Answer};
 use crate::decisions::ssis;
@@ -230,7 +229,7 @@ impl RunEffects {
             MissingEvidence::RoleResourcesNotImported(of)
             | MissingEvidence::UnknownCallChainResult(of)
             | MissingEvidence::UncomparedSubstitute(of, _)
-            | MissingEvidence::OwnerLostWhileOffline(of) => of == role,
+            | MissingEvidence::UnexplainedFailure(of) => of == role,
             MissingEvidence::UnknownSsisConfiguration(of, _)
             | MissingEvidence::AddressNotRegisteredInDns(of)
             | MissingEvidence::UnknownReplicaNodes(of) => is_own(of),

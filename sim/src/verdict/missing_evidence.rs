@@ -64,9 +64,9 @@ pub enum MissingEvidence {
     /// replica were not compared.
     #[doc(hidden)]
     UncomparedSubstitute(GroupId, NodeId),
-    /// The role is offline already and loses its owner node, so no failover of it was simulated.
+    /// A resource of the role had failed for an unknown reason, and the simulation has started it without any repair.
     #[doc(hidden)]
-    OwnerLostWhileOffline(GroupId),
+    UnexplainedFailure(GroupId),
 }
 
 impl MissingEvidence {

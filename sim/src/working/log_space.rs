@@ -173,7 +173,7 @@ pub struct NearlyFullLog {
 
 impl NearlyFullLog {
     /// Lists such logs of one group on the volumes of its primary, whether or not anything holds them.
-    pub(super) fn find(logs: &GroupLogs, disks: &[DiskSpace]) -> Vec<NearlyFullLog> {
+    pub(crate) fn find(logs: &GroupLogs, disks: &[DiskSpace]) -> Vec<NearlyFullLog> {
         let (volumes, positions) = distinct_volumes(&[GrowingLogs { logs, disks, only: None }]);
         let rooms = logs.read.iter().filter_map(|log| Room::of(log, &positions[0], &volumes));
         let found = rooms.filter(Room::is_nearly_full).map(|room| NearlyFullLog {

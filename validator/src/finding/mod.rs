@@ -10,12 +10,12 @@ use std::borrow::Cow;
 use callboard_sim::impact::cause::{CauseId, CauseKind};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::flaw::FlawKind;
-
-use crate::source::{Located, Place, Sources};
-use crate::words::names::same_name;
 use codes::FindingRuleMetadata;
 use ledger::FindingCollector;
 use suggestion::edit::Edit;
+
+use crate::source::{Located, Place, Sources};
+use crate::words::names::same_name;
 
 /// The severity of a finding.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]
@@ -125,6 +125,9 @@ pub struct Finding {
     /// Whether the rule knows that the fact does no harm in a simulation, unlike its other findings.
     #[doc(hidden)]
     pub has_no_effect: bool,
+    /// Whether a client reaches nothing in the simulation. That is a problem, even where the rule only warns.
+    #[doc(hidden)]
+    pub strands_client: bool,
     /// The wrong facts that it reports; empty if its rule and object say it all. Read them with `causes`.
     #[doc(hidden)]
     pub stated_causes: Vec<CauseId>,
@@ -209,6 +212,7 @@ impl Finding {
             suggestion: Vec::new(),
             manual_step: None,
             has_no_effect: false,
+            strands_client: false,
             stated_causes: Vec::new(),
             flaw: None,
             stated_parts: Vec::new(),

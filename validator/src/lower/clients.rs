@@ -83,7 +83,7 @@ impl Lowering<'_, '_> {
                         ),
                     };
                     let finding = self.reader.report("SYN006", &name.value, name.place, message);
-                    finding.severity(Severity::Warning).help(help);
+                    finding.severity(Severity::Warning).help(help).strands_client = true;
                 }
                 NameTarget::Nothing
             }

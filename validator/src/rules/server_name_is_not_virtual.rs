@@ -150,6 +150,7 @@ impl FileCheck<'_> {
 
         let finding = self.report(folder, fault.nodes(self.configuration), message, findings);
         finding.severity(fault.severity(self.survey, self.configuration, folder));
+        finding.strands_client = matches!(fault, NameFault::Absent { .. });
         match replacement {
             Some(sql) => self.suggest_name(finding, folder, &self.survey.server_name_of(sql)),
             None if matches!(fault, NameFault::Absent { why: Absence::NamedDefault, .. }) => {

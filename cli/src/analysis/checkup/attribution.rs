@@ -7,15 +7,16 @@ use std::collections::BTreeSet;
 use std::mem::{Discriminant, discriminant};
 
 use callboard_sim::decisions::availability::fitness::Unfitness;
+use callboard_sim::impact::readiness::Objection;
 use callboard_sim::impact::{Gap, SideEffect};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{GroupId, NodeSet, ReplicaId, ResourceId};
 use callboard_sim::model::object::Object;
 use callboard_sim::verdict::availability::{FailoverObstacle, GroupOutageCause, IneligibleReplica};
-use callboard_sim::verdict::diagnosis::{Consequence, Damage, Obstacle, UnfitTarget, lost_nodes};
+use callboard_sim::verdict::diagnosis::{Consequence, UnfitTarget, lost_nodes};
 use callboard_sim::verdict::{
-    Assessment, ClusterStop, CommandFailure, CommandFailureCause, FailedCommand, HarmedObject, OfflineCause,
-    ResourceFailure, RunEffects,
+    Assessment, ClusterStop, CommandFailure, CommandFailureCause, FailedCommand, HarmKind, HarmedObject,
+    OfflineCause, ResourceFailure, RunEffects,
 };
 use callboard_sim::world::reason::Reason;
 use callboard_sim::world::{Machine, World};
@@ -67,6 +68,7 @@ pub(crate) enum Mechanism {
 }
 
 /// The harms of a run, in any random outcome.
+#[derive(Default)]
 pub(crate) struct RunHarms {
     keys: Vec<HarmKey>,
     /// The roles that are harmed, or whose recovery needs another replica.
@@ -74,6 +76,8 @@ pub(crate) struct RunHarms {
     /// The roles that the run acts on or interrupts; `None` if it concerns the whole cluster.
     scope: Option<BTreeSet<String>>,
     interrupted: BTreeSet<String>,
+    /// The roles that the run touches, and leaves as broken as they were.
+    still_broken: BTreeSet<String>,
 }
 
 impl RunHarms {
@@ -86,8 +90,11 @@ impl RunHarms {
         if let Some(worse) = chance.and_then(|chance| chance.harmful_outcome_effects.as_ref()) {
             outcomes.push((worse, end));
         }
-        let mut harms =
-            RunHarms { keys: Vec::new(), roles: BTreeSet::new(), scope: None, interrupted: BTreeSet::new() };
+        let remaining = assessment.remaining_defects.iter().filter_map(|defect| defect.role(estate));
+        let mut harms = RunHarms {
+            still_broken: remaining.map(|role| names.role(role)).collect(),
+            ..RunHarms::default()
+        };
         for (effects, end) in outcomes {
             let objects = effects.harmed_objects(estate);
             let stops = effects.cluster_stop == Some(ClusterStop::StillDownAtEnd);
@@ -133,6 +140,14 @@ impl RunHarms {
 
     pub(crate) fn interrupts(&self, role: &str) -> bool {
         self.interrupted.contains(role)
+    }
+
+    /// Returns whether a problem is an older outage for which the run gets its no.
+    pub(crate) fn is_decided_by(&self, estate: &Estate, problem: &Problem) -> bool {
+        let noticed = problem.lead().defect(estate).filter(|defect| defect.is_noticed_by_clients(estate));
+        noticed
+            .and(problem.lead().role(estate))
+            .is_some_and(|role| self.still_broken.contains(&estate.groups[role].name))
     }
 
     /// Returns true if the run does no harm, and the problem shows only in roles that the run leaves alone.
@@ -277,25 +292,29 @@ impl Names<'_> {
     }
 
     fn of_consequence(self, lost: NodeSet, harm: &Consequence) -> Vec<HarmKey> {
-        match (harm.victim, &harm.damage) {
+        match (harm.victim, harm) {
             (HarmedObject::Cluster, _) => vec![self.quorum_loss(lost)],
             (HarmedObject::Client(_), _) => vec![HarmKey::RefusedClient],
-            (_, Damage::WrongConfiguration(service, ..)) => vec![self.wrong_configuration(*service)],
+            (_, Consequence { wrong_start: Some((service, _)), .. }) => {
+                vec![self.wrong_configuration(*service)]
+            }
             // Of the replicas that don't take over, the first is the one that was meant to.
-            (HarmedObject::Role(role), Damage::Outage(Some(cause))) => {
+            (HarmedObject::Role(role), Consequence { cause: Some(cause), .. }) => {
                 self.of_offline_cause(role, cause).into_iter().take(1).collect()
             }
-            (HarmedObject::Role(role), Damage::NotWorking(gaps)) => {
+            (HarmedObject::Role(role), Consequence { kind: HarmKind::NotWorking, gaps, .. }) => {
                 Vec::from_iter(self.not_working(role, gaps))
             }
-            (HarmedObject::Role(role), Damage::BrokenChain(_)) => vec![HarmKey::BrokenChain(self.role(role))],
+            (HarmedObject::Role(role), Consequence { chain: Some(_), .. }) => {
+                vec![HarmKey::BrokenChain(self.role(role))]
+            }
             _ => Vec::new(),
         }
     }
 
     fn of_unfit_target(self, target: &UnfitTarget) -> Option<HarmKey> {
-        match &target.obstacle {
-            Obstacle::Replica(replica, why) => {
+        match &target.objection {
+            Some(Objection::Unfit(replica, why)) => {
                 let obstacle = match why {
                     Unfitness::NoListenerAddress => FailoverObstacle::NoListenerAddress,
                     Unfitness::NoPermissions => FailoverObstacle::SystemAccountLacksPermissions,
@@ -303,9 +322,8 @@ impl Names<'_> {
                 };
                 Some(self.replica(*replica, obstacle))
             }
-            Obstacle::ResourceFails(failure) => Some(self.resource_failure(failure)),
-            Obstacle::WrongConfiguration(service) => Some(self.wrong_configuration(*service)),
-            Obstacle::InstanceDisabled(_) | Obstacle::Objection(_) => None,
+            Some(Objection::WrongConfiguration(service)) => Some(self.wrong_configuration(*service)),
+            _ => target.failure.as_ref().map(|failure| self.resource_failure(failure)),
         }
     }
 

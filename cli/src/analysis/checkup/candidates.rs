@@ -11,8 +11,8 @@ use callboard_sim::model::group::Priority;
 use callboard_sim::model::ids::{GroupId, NodeId, NodeSet, ReplicaId, ResourceId};
 use callboard_sim::model::service::StartType;
 use callboard_sim::model::verb::Action;
-use callboard_sim::verdict::diagnosis::{Consequence, Damage, UnfitTarget, lost_nodes};
-use callboard_sim::verdict::{HarmedObject, OfflineCause};
+use callboard_sim::verdict::diagnosis::{Consequence, UnfitTarget, lost_nodes};
+use callboard_sim::verdict::{HarmKind, HarmedObject, OfflineCause};
 use callboard_validator::change::Key;
 use callboard_validator::change::ssis::repair::{Correction, correction_of};
 use callboard_validator::finding::{Finding, Severity, Subject};
@@ -193,16 +193,17 @@ fn suggestions_about(exam: &Exam, victim: HarmedObject) -> Vec<Fix> {
 }
 
 fn for_harm(estate: &Estate, faults: &[Action], consequence: &Consequence) -> Vec<Vec<Fix>> {
-    match (consequence.victim, &consequence.damage) {
+    let Consequence { victim, kind, gaps, cause, .. } = consequence;
+    match (*victim, kind) {
         (HarmedObject::Cluster, _) => for_quorum(estate),
-        (HarmedObject::Role(role), Damage::NotWorking(gaps)) => {
+        (HarmedObject::Role(role), HarmKind::NotWorking) => {
             let replicas =
                 estate.availability_group_in_role(role).into_iter().flat_map(|group| &group.replicas);
             let has_gap =
                 |id: &&ReplicaId| gaps.iter().any(|gap| gap.replica == estate.replicas[**id].server_name);
             vec![replicas.filter(has_gap).flat_map(|id| for_gaps(estate, *id)).collect()]
         }
-        (HarmedObject::Role(role), Damage::Outage(cause)) => {
+        (HarmedObject::Role(role), HarmKind::RoleOffline) => {
             let lost =
                 faults.iter().fold(NodeSet::EMPTY, |lost, fault| lost.union(lost_nodes(estate, fault)));
             let owner = estate.groups[role].owner_node;
@@ -217,15 +218,7 @@ fn for_harm(estate: &Estate, faults: &[Action], consequence: &Consequence) -> Ve
             [policy.clone()].into_iter().chain(targets).collect()
         }
         // These follow from facts, which have corrections of their own.
-        (
-            _,
-            Damage::Outage(_)
-            | Damage::NotWorking(_)
-            | Damage::WrongConfiguration(..)
-            | Damage::BrokenChain(_)
-            | Damage::Refusal
-            | Damage::DataLoss,
-        ) => Vec::new(),
+        _ => Vec::new(),
     }
 }
 

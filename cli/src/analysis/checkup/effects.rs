@@ -6,9 +6,9 @@ use callboard_sim::model::availability_group::ReplicaInstance;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{ClientId, GroupId, ResourceId};
 use callboard_sim::verdict::availability::{FailoverObstacle, GroupOutageCause};
+use callboard_sim::verdict::diagnosis::Consequence;
 use callboard_sim::verdict::diagnosis::grid::Grid;
-use callboard_sim::verdict::diagnosis::{Consequence, Damage, Obstacle};
-use callboard_sim::verdict::{HarmedObject, OfflineCause, ResourceFailure};
+use callboard_sim::verdict::{HarmKind, HarmedObject, OfflineCause, ResourceFailure};
 use callboard_sim::world::reason::Reason;
 use callboard_validator::finding::{Finding, Severity, Subject};
 use callboard_validator::rule::{Implication, RuleEffect};
@@ -45,10 +45,12 @@ impl Fit {
 pub(super) fn identify(estate: &Estate, effect: &Symptom) -> Option<CauseId> {
     let role = |kind, role| CauseId::new(kind).of(&estate.groups[role].name);
     Some(match effect {
-        Symptom::Harm(_, harm) => match (&harm.damage, harm.victim) {
-            (Damage::NotWorking(_), _) => return None,
-            (Damage::WrongConfiguration(service, ..), _) => wrong_configuration(estate, *service),
-            (Damage::BrokenChain(_), _) => CauseId::new(CauseKind::Authentication),
+        Symptom::Harm(_, Consequence { wrong_start: Some((service, _)), .. }) => {
+            wrong_configuration(estate, *service)
+        }
+        Symptom::Harm(_, harm) => match (harm.kind, harm.victim) {
+            (HarmKind::NotWorking, _) => return None,
+            (HarmKind::ChainBreaks, _) => CauseId::new(CauseKind::Authentication),
             (_, HarmedObject::Role(id)) => role(CauseKind::Outage, id),
             (_, HarmedObject::CommittedData(id)) => role(CauseKind::DataLoss, id),
             (_, HarmedObject::Client(client)) => {
@@ -59,15 +61,10 @@ pub(super) fn identify(estate: &Estate, effect: &Symptom) -> Option<CauseId> {
         Symptom::BrokenPromise(breach) => {
             CauseId::new(CauseKind::Promise).of(&estate.promises[breach.promise].text)
         }
-        Symptom::UnfitTarget(target) => match target.obstacle {
-            Obstacle::WrongConfiguration(service) => wrong_configuration(estate, service),
-            Obstacle::Objection(Objection::ClientsRefused) => CauseId::new(CauseKind::Authentication),
-            Obstacle::Replica(..)
-            | Obstacle::ResourceFails(_)
-            | Obstacle::InstanceDisabled(_)
-            | Obstacle::Objection(_) => {
-                role(CauseKind::Takeover, target.role).on(&estate.cluster.nodes[target.node].name)
-            }
+        Symptom::UnfitTarget(target) => match target.objection {
+            Some(Objection::WrongConfiguration(service)) => wrong_configuration(estate, service),
+            Some(Objection::ClientsRefused) => CauseId::new(CauseKind::Authentication),
+            _ => role(CauseKind::Takeover, target.role).on(&estate.cluster.nodes[target.node].name),
         },
         Symptom::Finding(finding) if finding.effect() == RuleEffect::Offline => {
             CauseId::new(CauseKind::Offline).of(&finding.object)
@@ -96,7 +93,7 @@ pub(super) fn clustered_primary(estate: &Estate, role: GroupId) -> Option<Resour
 
 /// Returns the role of the instance that a harmed group waits for, since no other replica takes over from one (`ag:AG-92`).
 pub(super) fn awaited_role(estate: &Estate, harm: &Consequence) -> Option<HarmedObject> {
-    let Damage::Outage(Some(OfflineCause::AvailabilityGroupDown(outage))) = &harm.damage else { return None };
+    let Some(OfflineCause::AvailabilityGroupDown(outage)) = &harm.cause else { return None };
     let instance = clustered_primary(estate, estate.resources[outage.availability_group].group)?;
     matches!(outage.cause, GroupOutageCause::NoFailoverTarget(_))
         .then_some(HarmedObject::Role(estate.resources[instance].group))
@@ -171,15 +168,15 @@ impl<'a> Suspect<'a> {
                 .unwrap_or(Fit::Unrelated),
             Symptom::UnfitTarget(target) => Fit::possible_if(
                 self.victim == Some(HarmedObject::Role(target.role))
-                    && match target.obstacle {
-                        Obstacle::WrongConfiguration(_) => self.effect == RuleEffect::WrongConfiguration,
-                        Obstacle::Objection(_) => {
-                            matches!(self.effect, RuleEffect::Refusal | RuleEffect::WrongConfiguration)
+                    && match (&target.objection, target.failure) {
+                        (Some(Objection::WrongConfiguration(_)), _) => {
+                            self.effect == RuleEffect::WrongConfiguration
                         }
-                        Obstacle::ResourceFails(_)
-                        | Obstacle::InstanceDisabled(_)
-                        | Obstacle::Replica(..) => {
+                        (Some(Objection::Unfit(..)), _) | (_, Some(_)) => {
                             self.effect == RuleEffect::NoStart || self.has(CauseKind::NoService)
+                        }
+                        (_, None) => {
+                            matches!(self.effect, RuleEffect::Refusal | RuleEffect::WrongConfiguration)
                         }
                     },
             ),
@@ -237,35 +234,37 @@ impl<'a> Suspect<'a> {
 
     fn fit_to_harm(&self, estate: &Estate, harm: &Consequence) -> Fit {
         let has_same_victim = self.victim == Some(harm.victim);
-        match &harm.damage {
-            Damage::Refusal
+        match harm.kind {
+            HarmKind::ClientRefused
                 if harm.unserved.zip(self.symptom.unserved()).is_some_and(|(a, b)| a.node == b.node) =>
             {
                 Fit::Exact
             }
-            Damage::Refusal if self.effect == RuleEffect::Refusal && harm.unserved.is_none() => Fit::Exact,
-            Damage::Refusal => {
+            HarmKind::ClientRefused if self.effect == RuleEffect::Refusal && harm.unserved.is_none() => {
+                Fit::Exact
+            }
+            HarmKind::ClientRefused => {
                 Fit::possible_if(matches!(self.effect, RuleEffect::Refusal | RuleEffect::WrongConfiguration))
             }
             // A finding about a file or a node does not say which of several SSIS roles it concerns.
-            Damage::WrongConfiguration(..) => Fit::possible_if(
+            HarmKind::WrongConfiguration => Fit::possible_if(
                 self.effect == RuleEffect::WrongConfiguration
                     && (has_same_victim
                         || self.symptom.finding().is_some_and(|one| role_of_finding(estate, one).is_none())),
             ),
-            Damage::NotWorking(gaps) => {
-                Fit::possible_if(has_same_victim && self.symptom.gaps().first() == gaps.first())
+            HarmKind::NotWorking => {
+                Fit::possible_if(has_same_victim && self.symptom.gaps().first() == harm.gaps.first())
             }
-            Damage::Outage(cause)
+            HarmKind::ClusterStops | HarmKind::RoleOffline
                 if has_same_victim || self.victim.is_some() && self.victim == awaited_role(estate, harm) =>
             {
-                if self.is_named_by(estate, cause.as_ref()) {
+                if self.is_named_by(estate, harm.cause.as_ref()) {
                     Fit::Exact
                 } else {
                     Fit::possible_if(self.stops_failover() || self.effect == RuleEffect::NoStart)
                 }
             }
-            Damage::Outage(_) | Damage::BrokenChain(_) | Damage::DataLoss => Fit::Unrelated,
+            _ => Fit::Unrelated,
         }
     }
 
@@ -318,7 +317,7 @@ impl<'a> Suspect<'a> {
 /// Lists the clients that an effect locks out.
 fn refused_clients(estate: &Estate, effect: &Symptom) -> Vec<ClientId> {
     if let Symptom::UnfitTarget(target) = effect
-        && matches!(target.obstacle, Obstacle::Objection(Objection::ClientsRefused))
+        && target.objection == Some(Objection::ClientsRefused)
     {
         Vec::from_iter(Grid::new(estate).clients_refused_after_move(target.role, target.node))
     } else if let Some(HarmedObject::Client(client)) = effect.victim(estate) {
@@ -331,16 +330,14 @@ fn refused_clients(estate: &Estate, effect: &Symptom) -> Vec<ClientId> {
 /// Returns the failure of a resource that a simulation ran into.
 fn failed_start(effect: &Symptom) -> Option<&ResourceFailure> {
     use OfflineCause::{FailoverThresholdReached, KeepsFailing, ResourcesFailed};
-    if let Symptom::Harm(_, Consequence { damage: Damage::Outage(Some(cause)), .. }) = effect
+    if let Symptom::Harm(_, Consequence { cause: Some(cause), .. }) = effect
         && let ResourcesFailed { failure, .. }
         | KeepsFailing { failure, .. }
         | FailoverThresholdReached { failure, .. } = cause
     {
         Some(failure)
-    } else if let Symptom::UnfitTarget(target) = effect
-        && let Obstacle::ResourceFails(failure) = &target.obstacle
-    {
-        Some(failure)
+    } else if let Symptom::UnfitTarget(target) = effect {
+        target.failure.as_ref()
     } else {
         None
     }

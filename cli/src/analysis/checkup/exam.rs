@@ -10,10 +10,10 @@ use callboard_sim::model::ssis::IntendedConfig;
 use callboard_sim::model::storage::Volume;
 use callboard_sim::model::verb::Action;
 use callboard_sim::placement::possible_owners;
-use callboard_sim::verdict::HarmedObject;
 use callboard_sim::verdict::diagnosis::{
-    Damage, Diagnosis, IncompleteReplica, Intent, Known, UnfitTarget, is_meant_for_one_node,
+    Diagnosis, IncompleteReplica, Intent, Known, UnfitTarget, is_meant_for_one_node,
 };
+use callboard_sim::verdict::{HarmKind, HarmedObject};
 use callboard_validator::finding::{Finding, Severity, Subject};
 use callboard_validator::rule::{Implication, RuleEffect};
 
@@ -118,8 +118,8 @@ impl Exam {
         // A refusal that an outage has hidden is judged below, as a symptom.
         let mut diagnosis = self.diagnosis.clone();
         for (after, before) in diagnosis.losses.iter_mut().zip(&other.diagnosis.losses) {
-            if before.mistakes().any(|harm| matches!(harm.damage, Damage::Outage(_))) {
-                after.consequences.retain(|harm| !matches!(harm.damage, Damage::Refusal));
+            if before.mistakes().any(|harm| harm.is_outage()) {
+                after.consequences.retain(|harm| harm.kind != HarmKind::ClientRefused);
             }
         }
         diagnosis.is_worse_than(&other.diagnosis)

@@ -25,7 +25,6 @@ mod repetitions;
 pub(crate) mod rerun;
 mod search;
 mod settings;
-pub(crate) mod ssis_plan;
 pub(crate) mod ssis_remedy;
 mod symptom;
 mod takeover;
@@ -53,6 +52,7 @@ pub(crate) use self::settings::{WrongSetting, of_replica};
 pub(crate) use self::symptom::Symptom;
 pub(crate) use self::unfinished::unready_nodes;
 use super::findings::is_problem;
+use crate::advice::proof::Refutation;
 
 /// The largest cluster, in nodes times resources, that is examined when nobody asked for a report.
 const MAX_SIZE_UNASKED: usize = 5_000;
@@ -78,8 +78,10 @@ pub(crate) enum Remedy {
     Decision(Cure),
     /// A witness that fails with no node keeps quorum, but somebody must choose it.
     Witness,
-    /// No candidate cures it. Somebody must find the cause, or decide.
-    NotFound,
+    /// Nothing that can be simulated cures it. Somebody must find the cause, or decide.
+    Untried,
+    /// These edits were its obvious fix, and must not be advised.
+    Refuted(Vec<Fix>, Refutation),
     /// The search ended before its turn.
     NotSought,
 }
@@ -107,7 +109,7 @@ pub(crate) enum Reach {
 }
 
 impl Checkup {
-    /// Examines an estate, and searches for cures. `describe` is called only if there may be something to cure.
+    /// Examines an estate, and searches for cures, which `advice` must then prove. `describe` is called only if there may be something to cure.
     pub(crate) fn new(
         estate: &Estate,
         findings: &[Finding],
@@ -136,7 +138,7 @@ impl Checkup {
             None => {
                 let joined = problem::join(&exam, Vec::new(), &exam.symptoms);
                 let problems =
-                    joined.into_iter().map(|draft| Problem::new(estate, draft.symptoms, Remedy::NotFound));
+                    joined.into_iter().map(|draft| Problem::new(estate, draft.symptoms, Remedy::Untried));
                 Checkup { problems: problems.collect(), exam: Exam::clone(&exam), fixed: None, stated: None }
             }
         };
@@ -150,7 +152,6 @@ impl Checkup {
         unfinished::mark(&mut checkup.problems, &checkup.exam.estate);
         if let Some(stated) = &stated {
             ssis_remedy::share(&mut checkup.problems, &checkup.exam.estate, stated);
-            checkup.try_ssis_plan(stated, stop);
         }
         checkup
     }
@@ -194,6 +195,35 @@ impl Checkup {
         verdict >= Verdict::Unknown || findings.iter().any(may_be_problem) || !defects.is_empty()
     }
 
+    /// Returns the estate to which the fixes apply; `None` if none was sought.
+    pub(crate) fn stated(&self) -> Option<&ClusterDescription> {
+        self.stated.as_ref()
+    }
+
+    /// Returns the estate with the planned cures of the problems at some positions; `None` if that changes nothing.
+    pub(crate) fn with_cures(&self, is_chosen: impl Fn(usize) -> bool) -> Option<ClusterDescription> {
+        let planned = self
+            .problems
+            .iter()
+            .enumerate()
+            .filter(|(at, one)| is_chosen(*at) && matches!(one.remedy, Remedy::Change(_)));
+        // A repair of what is broken now needs the other cures first.
+        let (repairs, cures): (Vec<_>, Vec<_>) =
+            planned.map(|(_, one)| one).partition(|one| one.is_broken_now());
+        let edits = Vec::from_iter(cures.into_iter().chain(repairs).flat_map(Problem::fixes).cloned());
+        apply_fixes(self.stated.as_ref()?, &self.exam.estate, &edits)
+    }
+
+    /// Takes back the cures of the problems at some positions, which the gate has refuted or could not try.
+    pub(crate) fn withdraw_cures(&mut self, positions: &[usize], why: Option<&Refutation>) {
+        for at in positions {
+            let problem = &mut self.problems[*at];
+            let edits = problem.fixes().to_vec();
+            problem.remedy = why.map_or(Remedy::Untried, |why| Remedy::Refuted(edits, why.clone()));
+            (problem.ssis_remedy, problem.shared_fix) = (None, None);
+        }
+    }
+
     /// Returns the problems of the configuration, even if they do harm already.
     pub(crate) fn mistakes(&self) -> impl Iterator<Item = &Problem> {
         self.problems.iter().filter(|problem| !matches!(problem.lead(), Symptom::Defect(_)))
@@ -225,7 +255,7 @@ impl Checkup {
         let is_lost = |symptom: &&Symptom| symptom.finding().is_some_and(|one| self.has_lost(one));
         let lost = Vec::from_iter(first.symptoms.iter().filter(is_lost).cloned());
         self.problems.extend(
-            lost.into_iter().map(|symptom| Problem::new(&first.estate, vec![symptom], Remedy::NotFound)),
+            lost.into_iter().map(|symptom| Problem::new(&first.estate, vec![symptom], Remedy::Untried)),
         );
     }
 }

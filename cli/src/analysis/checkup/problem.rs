@@ -9,7 +9,7 @@ use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{Id, NodeSet};
 use callboard_sim::model::server_object::ServerObjectKind;
 use callboard_sim::verdict::HarmedObject;
-use callboard_sim::verdict::diagnosis::{Consequence, Damage, Defect};
+use callboard_sim::verdict::diagnosis::Defect;
 use callboard_validator::finding::{Finding, Subject};
 use callboard_validator::rule::{Implication, RuleEffect};
 use callboard_validator::rules::{by_code, is_runtime_state_rule};
@@ -20,6 +20,7 @@ use super::settings::of_replica;
 use super::ssis_remedy::SsisRemedy;
 use super::symptom::is_about_gap;
 use super::{Exam, Fix, Remedy, Symptom};
+use crate::advice::proof::{Proved, SsisPlan};
 use crate::text::phrases::natural_key;
 
 /// Wrong facts of one kind with their effects, or effects that no fact explains. They have one remedy.
@@ -29,8 +30,10 @@ pub(crate) struct Problem {
     pub(crate) symptoms: Vec<Symptom>,
     pub(crate) remedy: Remedy,
     is_broken_now: bool,
-    /// Whether the plan of `--change ssis` would end it, although the fix plan does not.
-    pub(crate) is_ended_by_ssis_plan: bool,
+    /// The proof of its remedy, once the gate has given one.
+    pub(crate) proof: Option<Proved>,
+    /// The plan of `--change ssis`, if that ends it although the fix plan does not.
+    pub(crate) ssis_plan: Option<SsisPlan>,
     /// The fixes of SSIS, if they end it.
     pub(crate) ssis_remedy: Option<Arc<SsisRemedy>>,
     /// Whether something that is broken now says the same, so that answers leave it out.
@@ -52,7 +55,8 @@ impl Problem {
             symptoms,
             remedy,
             is_broken_now,
-            is_ended_by_ssis_plan: false,
+            proof: None,
+            ssis_plan: None,
             ssis_remedy: None,
             is_repetition: false,
             shared_fix: None,
@@ -89,12 +93,8 @@ impl Problem {
     /// Returns those of its findings that its fix is for. Another warning about its role can have a cause of its own.
     pub(crate) fn own_findings<'a>(&'a self, exam: &'a Exam) -> impl Iterator<Item = &'a Finding> {
         let explains_all = self.symptoms.iter().any(|one| {
-            matches!(
-                one,
-                Symptom::Setting(_)
-                    | Symptom::Harm(_, Consequence { damage: Damage::Outage(_), .. })
-                    | Symptom::Defect(Defect::WitnessOffline(_))
-            )
+            matches!(one, Symptom::Setting(_) | Symptom::Defect(Defect::WitnessOffline(_)))
+                || matches!(one, Symptom::Harm(_, harm) if harm.is_outage())
         });
         self.findings(exam).filter(move |finding| {
             explains_all
@@ -104,6 +104,11 @@ impl Problem {
                         || one.causes(&exam.estate).iter().any(|cause| finding.stated_causes.contains(cause))
                 })
         })
+    }
+
+    /// Returns the proof of its cure, if the fix plan makes that.
+    pub(crate) fn proof_of_plan(&self) -> Option<Proved> {
+        self.proof.filter(|_| matches!(self.remedy, Remedy::Change(_)))
     }
 
     /// Returns its simulated fixes, whoever makes them.

@@ -4,7 +4,6 @@ use std::cell::LazyCell;
 use std::sync::atomic::AtomicBool;
 
 use callboard_sim::decisions::served::{UnservedCause, UnservedStore};
-use callboard_sim::decisions::ssis::effective_config;
 use callboard_sim::impact::Gap;
 use callboard_sim::impact::shared_objects::Gaps;
 use callboard_sim::live::SETTLE_TIMEOUT;
@@ -13,7 +12,9 @@ use callboard_sim::model::ids::{GroupId, ReplicaId, ResourceId};
 use callboard_sim::model::resource::ResourceKind;
 use callboard_sim::model::server_object::Cost;
 use callboard_sim::model::service::StartType;
-use callboard_sim::verdict::diagnosis::{Damage, Defect, IncompleteReplica, Known, find_defects};
+use callboard_sim::verdict::HarmKind;
+use callboard_sim::verdict::diagnosis::{Defect, IncompleteReplica, Known, find_defects};
+use callboard_sim::working::condition;
 use callboard_validator::change::{ClusterDescription, LiveCluster, Repair, Setting, Value};
 
 use super::causes::is_disconnected_without_reason;
@@ -121,13 +122,13 @@ fn can_start(cluster: &LiveCluster, name: &str) -> bool {
     let is_accepted = started.write(&state, &Value::ONLINE).is_ok();
     started.simulate(|simulation| simulation.settle(SETTLE_TIMEOUT));
     let role = cluster.description().role_of(name);
-    let loaded = started
-        .resource(name)
-        .ok()
-        .and_then(|id| effective_config(started.estate(), started.simulation().world(), id));
+    let is_misconfigured = started.role(role).is_ok_and(|role| {
+        let defects = condition(started.estate(), started.simulation().world(), role).into_defects();
+        defects.iter().any(|one| matches!(one, Defect::WrongConfiguration(id, _) if started.resource(name).is_ok_and(|own| own == *id)))
+    });
 
     is_accepted
-        && loaded.is_none_or(|one| !one.is_wrong())
+        && !is_misconfigured
         && cluster.is_known(&Setting::Dependencies(name.to_owned()))
         && started.read(&state) == Value::ONLINE
         && started.owner(role) == cluster.owner(role)
@@ -193,7 +194,7 @@ impl Checkup {
             let reach = stated
                 .filter(|_| !edits.is_empty())
                 .map(|stated| reach_of(&self.exam.estate, stated, &edits));
-            let remedy = reach.map_or(Remedy::NotFound, |reach| planned(edits, reach));
+            let remedy = reach.map_or(Remedy::Untried, |reach| planned(edits, reach));
             self.problems.push(Problem::new(&self.exam.estate, vec![Symptom::Defect(defect)], remedy));
         }
     }
@@ -276,9 +277,9 @@ impl Checkup {
                 if let Symptom::Incomplete(incomplete) = symptom {
                     incomplete.gaps.clone_from(&shared);
                 } else if let Symptom::Harm(_, harm) = symptom
-                    && let Damage::NotWorking(gaps) = &mut harm.damage
+                    && harm.kind == HarmKind::NotWorking
                 {
-                    gaps.clone_from(&shared);
+                    harm.gaps.clone_from(&shared);
                 }
             }
             self.fixed = self.fixed.as_ref().unwrap_or(stated).with_fix(estate, &supply);

@@ -8,7 +8,7 @@ use callboard_sim::decisions::served::UnservedCause;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::flaw::FlawKind;
 use callboard_sim::model::stall::Stall;
-use callboard_sim::verdict::diagnosis::{Damage, Defect};
+use callboard_sim::verdict::diagnosis::Defect;
 use callboard_validator::rule::RuleEffect;
 use callboard_validator::words::names::same_name;
 
@@ -104,7 +104,7 @@ fn misconfigures(estate: &Estate, mistake: &Problem, broken: &Problem) -> bool {
     }
 
     let Symptom::Defect(Defect::WrongConfiguration(service, _)) = *broken.lead() else { return false };
-    let is_wrong_start = |one: &Symptom| matches!(one, Symptom::Harm(_, harm) if matches!(harm.damage, Damage::WrongConfiguration(own, ..) if own == service));
+    let is_wrong_start = |one: &Symptom| matches!(one, Symptom::Harm(_, harm) if harm.wrong_start.is_some_and(|(own, _)| own == service));
     let owner = &estate.cluster.nodes[estate.groups[estate.resources[service].group].owner_node].name;
     let mut causes = mistake.symptoms.iter().flat_map(|one| one.causes(estate));
     mistake.symptoms.iter().any(is_wrong_start)

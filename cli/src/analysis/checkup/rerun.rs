@@ -88,7 +88,7 @@ impl Checkup {
         let mut fixed = WhatIfSequence { scenario, turns: what_if.turns.clone(), ends: what_if.ends };
         let options = AssessmentOptions { skips_further_failures: true, ..AssessmentOptions::default() };
         let (outcome, mut assessment) = Assessment::simulate(&mut fixed, options).ok()?;
-        assessment.judge_as_answer(&fixed, &outcome);
+        assessment.judge_as_answer(&fixed, &outcome, &[]);
         Some(assessment)
     }
 }
@@ -108,7 +108,7 @@ if fault.verb() == step.action.verb() && describe_fault(estate, fault) == descri
             matches!(problem.lead(), Symptom::Harm(..)) && problem.lead().gaps().is_empty()
         }
         Remedy::Witness => true,
-        Remedy::NotFound | Remedy::NotSought => false,
+        Remedy::Untried | Remedy::Refuted(..) | Remedy::NotSought => false,
     };
     promises_result && !is_tried
 }
@@ -151,6 +151,7 @@ fn is_still_harmed(estate: &Estate, victim: HarmedObject, asked: &Assessment, fi
     let mut waiting = fixed.wait.iter().flat_map(|wait| &wait.roles);
 
     harms.any(|harm| harm.1 == victim && (harm.0 != HarmKind::CommandFails || earlier.contains(&harm)))
+        || fixed.remaining_defects.iter().any(|one| one.role(estate).map(HarmedObject::Role) == Some(victim))
         || waiting.any(|wait| HarmedObject::Role(wait.role) == victim)
         || victim == HarmedObject::Cluster && fixed.effects.cluster_stop.is_some()
 }

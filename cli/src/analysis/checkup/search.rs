@@ -8,6 +8,7 @@ use callboard_sim::model::ids::GroupId;
 use callboard_sim::verdict::HarmedObject;
 use callboard_sim::verdict::diagnosis::Known;
 use callboard_validator::change::{ClusterDescription, Key, LiveCluster, Setting, Value, Witness};
+use callboard_validator::finding::Report;
 use serde_json::Value as Json;
 
 use super::batches::{self, Split, agree};
@@ -16,6 +17,7 @@ use super::effects::{Fit, Suspect};
 use super::problem::{Draft, find_overlaps, join};
 use super::ssis_remedy::{Corrected, add_ended_symptoms, correct_procedure};
 use super::{Checkup, Cure, Exam, Fix, Problem, Reach, Remedy, Symptom};
+use crate::advice::proof::Refutation;
 
 /// The work budget for all candidates, each of which costs nodes times resources.
 const WORK_BUDGET: usize = 400_000;
@@ -33,6 +35,8 @@ pub(super) struct Search<'a> {
     /// The stated estate with the edits of `cured`.
     current: State,
     cured: Vec<Draft>,
+    /// The reason why the edits that were tried last were rejected, if they could be simulated.
+    refutation: Option<Refutation>,
     exams_left: usize,
     is_quick: bool,
     stop: &'a AtomicBool,
@@ -47,7 +51,15 @@ impl<'a> Search<'a> {
             // The search must get as far as it does with batches.
             exams_left *= stated.1.estate.availability_groups.len().max(1);
         }
-        Some(Search { current: stated.clone(), stated, cured: Vec::new(), exams_left, is_quick, stop })
+        Some(Search {
+            current: stated.clone(),
+            stated,
+            cured: Vec::new(),
+            refutation: None,
+            exams_left,
+            is_quick,
+            stop,
+        })
     }
 
     pub(super) fn has_symptoms(&self) -> bool {
@@ -213,6 +225,7 @@ impl<'a> Search<'a> {
                     .map(|(own, symptoms)| Remedy::Decision(Cure::new(own, symptoms, exam))),
             )
         };
+        self.refutation = None;
         if has_edits
             && !self.is_over()
             && !agree(due.iter().map(Vec::is_empty))?
@@ -221,6 +234,7 @@ impl<'a> Search<'a> {
         {
             return Ok(decisions(edits, &exam));
         }
+        let refutation = self.refutation.take();
         if !agree(leads.iter().map(|lead| self.must_wait(lead)))?
             && let Some((edits, (_, exam))) = self.first_cure(&leads, true)?
             && ends_all(&exam)?
@@ -228,10 +242,18 @@ impl<'a> Search<'a> {
             return Ok(decisions(edits, &exam));
         }
         let is_cut_short = |lead: &Symptom| self.is_over() && (has_edits || lead.finding().is_none());
-        Ok(leads
-            .iter()
-            .map(|lead| if is_cut_short(lead) { Remedy::NotSought } else { Remedy::NotFound })
-            .collect())
+        let remedy = |(lead, edits): (&&Symptom, Vec<Fix>)| match refutation.clone() {
+            _ if is_cut_short(lead) => Remedy::NotSought,
+            // Another fact can keep an effect, or a target unfit, although the edits are right.
+            Some(Refutation::CauseRemains)
+                if lead.finding().is_none() || lead.is_effect(&self.current.1.estate) =>
+            {
+                Remedy::Untried
+            }
+            Some(why) => Remedy::Refuted(edits, why),
+            None => Remedy::Untried,
+        };
+        Ok(leads.iter().zip(edits).map(remedy).collect())
     }
 
     /// Gives the cures of problems that spoil the same failover the result of all of them.
@@ -314,26 +336,35 @@ impl<'a> Search<'a> {
             // The edit of the first member may cure the others too.
             agree((0..batch.len()).map(|at| at == 0))?;
         }
-        if let Some(next) = self.edited(&self.current, &edits) {
+        let edited = with_edits(&self.current, &edits);
+        let report = edited.as_ref().map(ClusterDescription::report);
+        // Windows would refuse a cluster that has no model, such as one with a dependency cycle.
+        if let Some(refused) = report.as_ref().filter(|report| report.estate.is_none()) {
+            self.refutation = Some(Refutation::new_harm(&self.current.1.findings, &refused.findings));
+        }
+        if let Some(next) = edited
+            .zip(report)
+            .and_then(|(edited, report)| examine_report(edited, report, self.is_quick, self.stop))
+        {
             self.exams_left = self.exams_left.saturating_sub(1);
             // A promise whose search was cut short is not known to be kept.
             let open = &next.1.diagnosis.promises.open;
             let is_unproven = |one: &Symptom| matches!(one, Symptom::BrokenPromise(breach) if open.contains(&breach.promise));
             if agree(batch.iter().map(|one| next.1.shows(one) || is_unproven(one)))? {
+                self.refutation = Some(Refutation::CauseRemains);
                 return Ok(None);
             }
             if !next.1.is_worse_than(&self.current.1) {
                 return Ok(Some(next));
             }
+            self.refutation = Some(Refutation::new_harm(&self.current.1.findings, &next.1.findings));
         }
         // Nothing tells whose edit was refused or did harm.
         batches::require_single(batch.len()).map(|()| None)
     }
 
-    fn edited(&self, (description, exam): &State, edits: &[Fix]) -> Option<State> {
-        let edited =
-            edits.iter().try_fold(description.clone(), |next, edit| next.with_fix(&exam.estate, edit));
-        examine(edited?, self.is_quick, self.stop)
+    fn edited(&self, state: &State, edits: &[Fix]) -> Option<State> {
+        examine(with_edits(state, edits)?, self.is_quick, self.stop)
     }
 
     /// Drops each cure that a later one for the same object has made needless, except for the first `kept`.
@@ -420,6 +451,19 @@ fn is_plannable(edits: &[Fix]) -> bool {
 
 fn examine(description: ClusterDescription, is_quick: bool, stop: &AtomicBool) -> Option<State> {
     let report = description.report();
+    examine_report(description, report, is_quick, stop)
+}
+
+fn with_edits((description, exam): &State, edits: &[Fix]) -> Option<ClusterDescription> {
+    edits.iter().try_fold(description.clone(), |next, edit| next.with_fix(&exam.estate, edit))
+}
+
+fn examine_report(
+    description: ClusterDescription,
+    report: Report,
+    is_quick: bool,
+    stop: &AtomicBool,
+) -> Option<State> {
     let known = Known { is_quick, ..Known::default() };
     Some((description, Exam::new(*report.estate?, report.findings, known, stop)))
 }

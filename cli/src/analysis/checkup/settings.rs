@@ -9,9 +9,7 @@ use callboard_sim::model::ids::{GroupId, NodeId, NodeSet, ReplicaId, ResourceId}
 use callboard_sim::model::verb::Action;
 use callboard_sim::placement::possible_owners;
 use callboard_sim::verdict::availability::GroupOutageCause;
-use callboard_sim::verdict::diagnosis::{
-    Damage, Defect, Diagnosis, Intent, intended_partner, is_meant_for_one_node,
-};
+use callboard_sim::verdict::diagnosis::{Defect, Diagnosis, Intent, intended_partner, is_meant_for_one_node};
 use callboard_sim::verdict::{HarmedObject, OfflineCause};
 use callboard_validator::finding::{Finding, Severity};
 use callboard_validator::rule::{Implication, RuleEffect};
@@ -122,9 +120,7 @@ pub(super) fn find(
     }
     for (role, group) in estate.groups.pairs() {
         let own = harms.iter().filter(|harm| harm.victim == HarmedObject::Role(role));
-        let outages = Vec::from_iter(own.filter_map(|harm| {
-            if let Damage::Outage(cause) = &harm.damage { Some(cause.as_ref()) } else { None }
-        }));
+        let outages = Vec::from_iter(own.filter(|harm| harm.is_outage()).map(|harm| harm.cause.as_ref()));
         let is_offline = !group.core
             && diagnosis.defects.iter().any(|one| matches!(one, Defect::Offline(of, _) if *of == role));
         let is_unrefuted = warnings.iter().any(|(of, _)| *of == role)

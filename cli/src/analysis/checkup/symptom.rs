@@ -11,7 +11,7 @@ use callboard_sim::model::verb::Action;
 use callboard_sim::model::version::{SqlVersion, WindowsVersion};
 use callboard_sim::verdict::HarmedObject;
 use callboard_sim::verdict::diagnosis::{
-    Breach, Consequence, Damage, Defect, IncompleteReplica, UnfitTarget, intended_partner,
+    Breach, Consequence, Defect, IncompleteReplica, UnfitTarget, intended_partner,
 };
 use callboard_validator::finding::{Finding, Severity, Subject};
 use callboard_validator::rule::Implication;
@@ -153,7 +153,7 @@ impl Symptom {
     /// Returns what a replica lacks, if that is the symptom. All gaps are on one replica.
     pub(crate) fn gaps(&self) -> &[Gap] {
         match self {
-            Symptom::Harm(_, Consequence { damage: Damage::NotWorking(gaps), .. })
+            Symptom::Harm(_, Consequence { gaps, .. })
             | Symptom::Incomplete(IncompleteReplica { gaps, .. }) => gaps,
             _ => &[],
         }

@@ -5,8 +5,8 @@ use callboard_sim::model::flaw::TakeoverCondition;
 use callboard_sim::model::verb::Action;
 use callboard_sim::ssis;
 use callboard_sim::verdict::HarmedObject;
+use callboard_sim::verdict::diagnosis::Loss;
 use callboard_sim::verdict::diagnosis::grid::Grid;
-use callboard_sim::verdict::diagnosis::{Damage, Loss, Obstacle};
 
 use super::Exam;
 use crate::analysis::findings::roles_with_unsimulated_problems;
@@ -21,7 +21,7 @@ impl Exam {
             let Readiness { role, node, .. } = *one;
             // No role can be moved to a node that is down, but the diagnosis has repaired it.
             for target in diagnosis.unfit_targets.iter().filter(|it| it.role == role && it.node == node) {
-                if let Obstacle::WrongConfiguration(service) = target.obstacle {
+                if let Some(Objection::WrongConfiguration(service)) = target.objection {
                     one.object_if(true, Objection::WrongConfiguration(service));
                 }
             }
@@ -54,13 +54,10 @@ fn add_loss_of_owner(one: &mut Readiness, loss: &Loss) {
         .iter()
         .any(|objection| matches!(objection.judge().1, ConditionState::Failed | ConditionState::Limited));
     for harm in loss.consequences.iter().filter(|harm| harm.victim == role) {
-        match harm.damage {
-            Damage::Outage(_) => one.object_if(!is_explained && !harm.is_by_chance, Objection::StaysOffline),
-            Damage::WrongConfiguration(service, node, _) => {
-                one.object_if(node == one.node, Objection::WrongConfiguration(service));
-            }
-            // The grid has these for each node, and a loss only for the one that takes over.
-            Damage::BrokenChain(_) | Damage::Refusal | Damage::DataLoss | Damage::NotWorking(_) => {}
+        // The grid has the other harms for each node, and a loss only for the one that takes over.
+        one.object_if(harm.is_outage() && !is_explained && !harm.is_by_chance, Objection::StaysOffline);
+        if let Some((service, node)) = harm.wrong_start {
+            one.object_if(node == one.node, Objection::WrongConfiguration(service));
         }
     }
 }

@@ -17,17 +17,14 @@ use crate::answer::phrases::wording::format_role;
 use crate::answer::phrases::{unknown, validation};
 use crate::answer::{Answer, Prominence, Statement};
 use crate::json::parts::LabelV1;
-use crate::text::phrases::display_host;
-use crate::text::phrases::to_sentence;
+use crate::text::phrases::{display_host, to_sentence};
 use crate::text::side_effects::describe_effect_and_gaps;
 
 const NO_QUORUM_MESSAGE: &str = "the cluster is down before anything fails: its running nodes have no quorum";
 
 /// Selects the defects that clients notice: the outages, and the services with a wrong configuration.
 fn noticed_by_clients<'a>(estate: &'a Estate, all: &'a [Defect]) -> impl Iterator<Item = &'a Defect> {
-    all.iter().filter(|one| {
-        one.is_outage(estate) || matches!(one, Defect::WrongConfiguration(..) | Defect::PackagesUnserved(_))
-    })
+    all.iter().filter(|one| one.is_noticed_by_clients(estate))
 }
 
 /// Warns of the defects that clients notice before anything fails.

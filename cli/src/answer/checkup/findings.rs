@@ -5,7 +5,8 @@ use callboard_validator::rule::{Implication, RuleEffect};
 
 use super::statements::{side_effects, steps};
 use super::{describe_problem, describe_problems};
-use crate::analysis::checkup::{Checkup, Fix, Problem, Symptom, WrongSetting};
+use crate::advice::Proved;
+use crate::analysis::checkup::{Checkup, Fix, Problem, Remedy, Symptom, WrongSetting};
 use crate::answer::Statement;
 use crate::json::checkup::{ProblemV1, ProblemsV1};
 
@@ -15,6 +16,8 @@ pub(crate) struct ExaminedFile {
     pub(crate) estate: Option<String>,
     pub(crate) problems: ProblemsV1,
     causes: Vec<(Finding, ProblemV1)>,
+    /// The findings whose own automatic fix is the proved cure of their problem.
+    cured: Vec<(Finding, Proved)>,
 }
 
 impl ExaminedFile {
@@ -31,9 +34,23 @@ impl ExaminedFile {
                 causes.push((finding.clone(), words));
             }
         }
-        let examined = ExaminedFile { estate: None, problems: describe_problems(checkup), causes };
+        let cured = checkup.problems.iter().flat_map(|problem| {
+            let own =
+                problem.symptoms.iter().filter_map(Symptom::finding).filter(|one| !one.suggestion.is_empty());
+            own.filter_map(|finding| Some((finding.clone(), problem.proof?)))
+        });
+        let examined = ExaminedFile {
+            estate: None,
+            problems: describe_problems(checkup),
+            causes,
+            cured: cured.collect(),
+        };
         for finding in findings {
-            let mut fixes = Vec::from_iter(examined.problems_behind(finding).map(|one| one.fix.clone()));
+            let mut fixes = Vec::from_iter(
+                examined
+                    .problems_behind(finding)
+                    .map(|one| if one.fix.is_empty() { vec![one.advice.clone()] } else { one.fix.clone() }),
+            );
             fixes.dedup();
             let mut steps = fixes.concat();
             steps.dedup();
@@ -48,6 +65,11 @@ impl ExaminedFile {
     pub(crate) fn fixes_of(&self, finding: &Finding) -> Vec<Statement> {
         let state = |one: &ProblemV1| steps("", one).with_remarks(side_effects(one)).without_advice();
         self.problems_behind(finding).map(state).collect()
+    }
+
+    /// Returns the proof of the fix that the help of a finding describes.
+    pub(crate) fn proof_of(&self, finding: &Finding) -> Option<Proved> {
+        self.cured.iter().find(|(known, _)| known.is_same(finding)).map(|(_, proof)| *proof)
     }
 
     pub(crate) fn has_ssis_remedy_for(&self, finding: &Finding) -> bool {
@@ -75,7 +97,8 @@ pub(super) fn may_be_intended(problem: &Problem, finding: &Finding) -> bool {
 pub(super) fn knows_more_than_rule(problem: &Problem) -> bool {
     matches!(problem.lead(), Symptom::Defect(_))
         || problem.ssis_remedy.is_some()
-        || problem.is_ended_by_ssis_plan
+        || problem.ssis_plan.is_some()
+        || matches!(problem.remedy, Remedy::Refuted(..))
         || problem.lead().finding().is_some_and(|one| one.effect() == RuleEffect::Offline)
         || problem.fixes().iter().any(|fix| !matches!(fix, Fix::Suggestion(_)))
 }

@@ -11,11 +11,9 @@ use crate::analysis::checkup::inquiry::{Fact, Inquiry, Proof, Standing};
 use crate::analysis::checkup::{Exam, Problem, Remedy};
 use crate::analysis::findings::role_of_finding;
 use crate::answer::model::Subject;
-use crate::answer::phrases::headroom;
-use crate::answer::phrases::links;
 use crate::answer::phrases::validation::help_clause;
 use crate::answer::phrases::wording::format_node;
-use crate::answer::phrases::{failure_causes, replicas};
+use crate::answer::phrases::{failure_causes, headroom, links, replicas};
 use crate::answer::{Answer, Priority, Prominence, Statement};
 use crate::json::parts::{CommandV1, LabelV1};
 use crate::json::symptom::JudgedCauseV1;
@@ -188,8 +186,8 @@ impl Facts<'_> {
     }
 
     fn add_closing(&self, answer: &mut Answer, proofs: &[&Proof<'_>]) {
-        if proofs.iter().filter_map(|one| one.problem).any(|one| matches!(one.remedy, Remedy::Change(_))) {
-            statements::suggest_fix_plan(answer, Priority::Fix, self.path);
+        if let Some(proof) = proofs.iter().filter_map(|one| one.problem).find_map(Problem::proof_of_plan) {
+            statements::suggest_fix_plan(answer, proof, self.path);
         } else if !proofs.is_empty() {
             answer.suggest(
                 Priority::Look,
@@ -316,7 +314,7 @@ fn describe_fact(exam: &Exam, estate: &Naming<'_>, cause: &UsualCause, fact: &Fa
 }
 
 fn own_fix(cause: &UsualCause) -> Option<Statement> {
-    Some(Statement::new(LabelV1::Fix, cause.fix.as_ref()?).not_simulated())
+    Some(Statement::new(LabelV1::Try, cause.fix.as_ref()?).not_simulated())
 }
 
 fn describe_fix(
@@ -331,19 +329,19 @@ fn describe_fix(
                                or make them automatic too";
     // Advice on several like findings would repeat the fix of each under every other.
     let is_shared = |problem: &&Problem| {
-        matches!((&proof.fact, &problem.remedy), (Fact::Finding(_), Remedy::NotFound))
+        matches!((&proof.fact, &problem.remedy), (Fact::Finding(_), Remedy::Untried))
             && problem.facts(&exam.estate).len() > 1
     };
     let fix = match (proof.problem.filter(|one| !is_shared(one)), &proof.fact) {
-        (_, Fact::OrphanedUser(_)) => Statement::new(LabelV1::Fix, MAP_USER).not_simulated(),
-        (_, Fact::ManualFailover(_, Some(limit))) => Statement::new(LabelV1::Fix, format!("fail over to a synchronized secondary yourself; this cannot be automatic, because {limit}")),
-(_, Fact::Obstacle(_, Some(limit))) => Statement::new(LabelV1::Fix, format!("first make another secondary asynchronous; only then can this pair be synchronous, because {limit}")).not_simulated(),
+        (_, Fact::OrphanedUser(_)) => Statement::new(LabelV1::Try, MAP_USER).not_simulated(),
+        (_, Fact::ManualFailover(_, Some(limit))) => Statement::new(LabelV1::Try, format!("fail over to a synchronized secondary yourself; this cannot be automatic, because {limit}")),
+(_, Fact::Obstacle(_, Some(limit))) => Statement::new(LabelV1::Try, format!("first make another secondary asynchronous; only then can this pair be synchronous, because {limit}")).not_simulated(),
 (_, Fact::Obstacle(unfit, None)) => replicas::advise_on_obstacle(estate, unfit, "").into_fix().not_simulated(),
 (_, Fact::Refused(_, _, failed)) => failure_causes::explain_failed_action(estate, failed).1?.into_fix().not_simulated(),
 (_, Fact::StaysOffline(role, cause)) => failure_causes::advice_on_cause(estate, *role, cause)?,
 (Some(problem), _) => statements::fix(&word_problem(exam, estate, problem)),
-        (None, Fact::Finding(finding)) => Statement::new(LabelV1::Fix, help_clause(finding)?).not_simulated(),
-        (None, Fact::ManualFailover(id, None)) if !estate.replicas[*id].modes.is_synchronous() => Statement::new(LabelV1::Fix, SYNCHRONIZE).not_simulated(),
+        (None, Fact::Finding(finding)) => Statement::new(LabelV1::Try, help_clause(finding)?).not_simulated(),
+        (None, Fact::ManualFailover(id, None)) if !estate.replicas[*id].modes.is_synchronous() => Statement::new(LabelV1::Try, SYNCHRONIZE).not_simulated(),
 (None, _) => own_fix(cause)?,
     };
     let sentence = fix.to_sentence().to_lowercase();
@@ -352,5 +350,7 @@ fn describe_fix(
     }
     let is_planned = proof.problem.is_some_and(|one| matches!(one.remedy, Remedy::Change(_)));
     let place = if is_planned { "its plan" } else { "the report" };
-    Some(Statement::new(LabelV1::Fix, format!("the fix may discard something, so read {place} first")))
+    let warning =
+        Statement::new(LabelV1::Try, format!("the fix may discard something, so read {place} first"));
+    Some(warning.with_proof(proof.problem.and_then(|one| one.proof)))
 }

@@ -28,7 +28,7 @@ pub(crate) fn advise(gap: &Gap) -> Statement {
         step += ", and enable it on the primary";
         commands.extend(Cure::of(&Gap { difference: Difference::Disabled, ..gap.clone() }).command);
     }
-    Statement::new(LabelV1::Fix, step)
+    Statement::new(LabelV1::Try, step)
         .not_simulated()
         .with_commands(commands.into_iter().map(CommandV1::on_server))
         .with_remarks(["if the job is retired, delete it on every replica".to_owned()])

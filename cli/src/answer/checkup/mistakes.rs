@@ -9,8 +9,8 @@ use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::GroupId;
 use callboard_sim::model::verb::Action;
 use callboard_sim::verdict::availability::{FailoverObstacle, GroupOutageCause, IneligibleReplica};
-use callboard_sim::verdict::diagnosis::{Breach, Consequence, Damage, Obstacle, UnfitTarget};
-use callboard_sim::verdict::{HarmedObject, OfflineCause};
+use callboard_sim::verdict::diagnosis::{Breach, Consequence, UnfitTarget};
+use callboard_sim::verdict::{HarmKind, HarmedObject, OfflineCause};
 use callboard_validator::finding::Severity;
 
 use super::naming::Naming;
@@ -156,51 +156,42 @@ fn describe_unfit_targets(estate: &Naming<'_>, first: &UnfitTarget, symptoms: &[
     });
     let nodes = format_nodes(estate, nodes.collect());
     let role = estate.subject(first.role);
-    match first.obstacle {
-        Obstacle::Objection(Objection::PackagesUnserved(store)) => {
+    match first.objection {
+        Some(Objection::PackagesUnserved(store)) => {
             format!("{role} can move to {nodes}, but {}", describe_unserved(estate, store))
         }
-        Obstacle::Replica(..) => format!(
+        Some(Objection::Unfit(..)) => format!(
             "{nodes} cannot take over {}, even by a forced failover",
             estate.anew().object(first.role)
         ),
-        Obstacle::ResourceFails(_)
-        | Obstacle::InstanceDisabled(_)
-        | Obstacle::WrongConfiguration(_)
-        | Obstacle::Objection(_) => {
-            format!("{role} can move to {nodes}, but would not work there")
-        }
+        _ => format!("{role} can move to {nodes}, but would not work there"),
     }
 }
 
 fn describe_unfitness(estate: &Naming<'_>, target: &UnfitTarget) -> String {
     let node = format_node(estate, target.node);
-    match &target.obstacle {
-        Obstacle::Replica(_, Unfitness::NoListenerAddress) => {
+    if let Some(failure) = &target.failure {
+        let Some(flaw) = target.objection.as_ref().and_then(Objection::flaw) else {
+            return describe_resource_failure(estate, failure);
+        };
+        let resource = estate.resource_with_verb(failure.resource, "does", "do");
+        return format!("{resource} not start on {node}: {}", describe_flaw(estate, flaw));
+    }
+    match target.objection.as_ref().unwrap_or(&Objection::StaysOffline) {
+        Objection::Unfit(_, Unfitness::NoListenerAddress) => {
             format!("its listener has no address in the subnet of {node}")
         }
-        Obstacle::Replica(_, Unfitness::NoPermissions) => {
+        Objection::Unfit(_, Unfitness::NoPermissions) => {
             format!(r"NT AUTHORITY\SYSTEM lacks permissions on {node}")
         }
-        Obstacle::Replica(_, Unfitness::NotPossibleOwner(resource)) => {
+        Objection::Unfit(_, Unfitness::NotPossibleOwner(resource)) => {
             format!("{node} is not a possible owner of {}", quoted_name(resource))
         }
-        Obstacle::ResourceFails(failure) => match target.objection.as_ref().and_then(|one| one.flaw()) {
-            Some(flaw) => format!(
-                "{} not start on {node}: {}",
-                estate.resource_with_verb(failure.resource, "does", "do"),
-                describe_flaw(estate, flaw)
-            ),
-            None => describe_resource_failure(estate, failure),
-        },
-        Obstacle::Objection(Objection::PackagesUnserved(store)) => describe_why_unserved(estate, *store),
-        Obstacle::Objection(objection) => describe_objection(estate, objection),
-        Obstacle::InstanceDisabled(service) => {
-            format!("the service {} is disabled on {node}", quoted_name(service))
-        }
-        Obstacle::WrongConfiguration(service) => {
+        Objection::PackagesUnserved(store) => describe_why_unserved(estate, *store),
+        Objection::WrongConfiguration(service) => {
             format!("{} loads the wrong configuration on {node}", format_resource(estate, *service))
         }
+        objection => describe_objection(estate, objection),
     }
 }
 
@@ -222,23 +213,23 @@ fn describe_harm(estate: &Naming<'_>, harm: &Consequence, lost: &str) -> String 
     if let Some(store) = harm.unserved {
         return format!("if {lost} fails, {}", describe_unserved(estate, store));
     }
-    match (harm.victim, &harm.damage) {
-        (_, Damage::WrongConfiguration(service, node, _)) => format!(
+    match (harm.victim, harm) {
+        (_, Consequence { wrong_start: Some((service, node)), .. }) => format!(
             "{} {} on {} with the wrong configuration if {lost} fails",
             format_resource(estate, *service),
             verb("comes back", "can come back"),
             format_node(estate, *node)
         ),
-        (HarmedObject::Role(role), Damage::Outage(Some(OfflineCause::OutOfReach(_)))) => {
+        (HarmedObject::Role(role), Consequence { cause: Some(OfflineCause::OutOfReach(_)), .. }) => {
             format!("if {lost} fails, {} Online, but not working", is(role))
         }
-        (HarmedObject::Role(role), Damage::NotWorking(gaps)) => format!(
+        (HarmedObject::Role(role), Consequence { kind: HarmKind::NotWorking, gaps, .. }) => format!(
             "if {lost} fails, {} Online on {}, but {}",
             is(role),
             name_host(gaps),
             describe_state(gaps)
         ),
-        (_, Damage::BrokenChain(chain)) => {
+        (_, Consequence { chain: Some(chain), .. }) => {
             format!("authentication breaks if {lost} fails: {}", describe_chain_change(estate, chain))
         }
         (HarmedObject::Role(role), _) if !harm.offline_part.is_empty() && estate.is_own() => format!(
@@ -265,11 +256,11 @@ fn describe_harm(estate: &Naming<'_>, harm: &Consequence, lost: &str) -> String 
 }
 
 fn describe_cause(estate: &Naming<'_>, harm: &Consequence) -> Option<String> {
-    match (harm.victim, &harm.damage) {
+    match (harm.victim, harm) {
         (HarmedObject::Cluster, _) => Some(describe_votes(estate)),
-        (_, Damage::Refusal) => harm.unserved.map(|store| describe_why_unserved(estate, store)),
-        (_, Damage::NotWorking(gaps)) => Some(describe_gaps(gaps)),
-        (HarmedObject::Role(role), Damage::Outage(Some(cause))) => {
+        (_, Consequence { unserved: Some(store), .. }) => Some(describe_why_unserved(estate, *store)),
+        (_, Consequence { kind: HarmKind::NotWorking, gaps, .. }) => Some(describe_gaps(gaps)),
+        (HarmedObject::Role(role), Consequence { cause: Some(cause), .. }) => {
             describe_offline_cause(estate, role, cause)
         }
         _ => None,

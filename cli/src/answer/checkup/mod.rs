@@ -24,12 +24,13 @@ mod statements;
 
 use std::collections::BTreeSet;
 use std::fmt::Debug;
+use std::sync::atomic::AtomicBool;
 
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::NodeSet;
 use callboard_sim::model::verb::Action;
 use callboard_sim::placement::possible_owners;
-use callboard_sim::verdict::diagnosis::{Damage, Defect};
+use callboard_sim::verdict::diagnosis::Defect;
 use callboard_validator::finding::{Finding, Severity};
 
 pub(crate) use self::causes::{describe_causes, describe_removal, fold_causes};
@@ -41,16 +42,16 @@ pub(crate) use self::run::WordedProblems;
 pub(super) use self::run::add_to_run;
 pub(crate) use self::selection::describe_selection;
 pub(crate) use self::statements::{
-    Form, add_problems, add_remaining, add_to_plan, list_first, suggest_ssis_plan,
+    Form, add_problems, add_remaining, add_to_plan, list_first, stored_advice, suggest_ssis_plan,
 };
 use super::phrases::actions::describe_action;
 use super::phrases::wording::{format_node, format_site};
-use super::{Answer, Citation, Headline, Mention, Priority, Statement, Subject};
+use super::{Answer, Citation, Headline, Mention, Statement, Subject};
+use crate::advice::{Proved, prove_cures};
 use crate::analysis::checkup::{Checkup, Exam, Problem, Remedy, Symptom, unready_nodes};
 use crate::analysis::findings::role_of_finding;
-use crate::answer::phrases::links;
-use crate::answer::phrases::origin;
-use crate::answer::phrases::takeover;
+use crate::answer::phrases::{links, origin, takeover};
+use crate::answer::simulation::harms::PLAN_WORDING;
 use crate::json::checkup::{ProblemOrigin, ProblemV1, ProblemsV1, StatusV1};
 use crate::json::parts::{CommandV1, LabelV1, ToneV1};
 use crate::text::count_with_noun;
@@ -58,6 +59,12 @@ use crate::text::phrases::quote_argument;
 
 /// The most problems of one kind in a short answer.
 const MAX_LISTED: usize = 3;
+
+/// Takes the cures of a checkup through the gate. Without that, an answer has only advice to try.
+pub(crate) fn with_proofs(mut checkup: Checkup, stop: &AtomicBool) -> Checkup {
+    prove_cures(&mut checkup, PLAN_WORDING, stop);
+    checkup
+}
 
 pub(crate) fn describe_problems(checkup: &Checkup) -> ProblemsV1 {
     let exam = &checkup.exam;
@@ -184,8 +191,9 @@ fn word_problem(exam: &Exam, estate: &Naming<'_>, problem: &Problem) -> ProblemV
     match problem.lead() {
         Symptom::Defect(defect) => {
             defects::describe(estate, defect, &mut described);
-            if matches!(problem.remedy, Remedy::Change(_)) {
+            if matches!(problem.remedy, Remedy::Change(_) | Remedy::Refuted(..)) {
                 described.fix.clear();
+                described.command = None;
                 remedies::describe(&estate.anew(), problem, &mut described);
             }
         }
@@ -195,7 +203,7 @@ fn word_problem(exam: &Exam, estate: &Naming<'_>, problem: &Problem) -> ProblemV
         }
     }
     ssis::postpone_start(exam, problem, &mut described);
-    remedies::add_ssis_plan(&exam.estate, problem, &mut described);
+    remedies::add_ssis_plan(problem, &mut described);
     add_premise(exam, problem, &mut described);
     let codes: BTreeSet<&str> = problem.findings(exam).map(|finding| finding.code).collect();
     described.findings = codes.into_iter().map(str::to_owned).collect();
@@ -226,12 +234,13 @@ fn add_premise(exam: &Exam, problem: &Problem, described: &mut ProblemV1) {
     if let Some(result) = described.result.as_mut().filter(|_| needs_premise && problem.rerun.is_none()) {
         *result += ", once nothing else is broken";
     }
-    let target = if let Damage::NotWorking(gaps) = &harm.damage {
+    let gaps = &harm.gaps;
+    let target = if !gaps.is_empty() {
         let hosts =
             estate.replicas.pairs().filter(|(_, one)| gaps.iter().any(|gap| gap.replica == one.server_name));
         hosts.flat_map(|(id, _)| estate.replica_nodes(id).iter()).find(|node| unready.contains(*node))
-    } else if let Damage::WrongConfiguration(_, node, _) = &harm.damage {
-        unready.contains(*node).then_some(*node)
+    } else if let Some((_, node)) = harm.wrong_start {
+        unready.contains(node).then_some(node)
     } else {
         None
     };
@@ -279,7 +288,8 @@ pub(crate) fn name_loss(estate: &Estate, fault: &Action) -> String {
     }
 }
 
-pub(crate) fn fix_command(path: &str) -> CommandV1 {
+/// Returns the command that plans proved fixes.
+pub(crate) fn fix_command(_: Proved, path: &str) -> CommandV1 {
     CommandV1::callboard(format!("plan {} --change fix", quote_argument(path)))
 }
 
@@ -289,11 +299,14 @@ pub(crate) fn add_cures_of_promises(answer: &mut Answer, path: &str, checkup: &C
         matches!(mistake.remedy, Remedy::Change(_))
             && mistake.symptoms.iter().any(|symptom| matches!(symptom, Symptom::BrokenPromise(_)))
     });
-    let fixes: Vec<_> =
-        cured.map(|mistake| vec![statements::fix(&describe_problem(&checkup.exam, mistake))]).collect();
-    if !fixes.is_empty() {
+    let cured = Vec::from_iter(cured);
+    let fixes: Vec<_> = cured
+        .iter()
+        .map(|mistake| vec![statements::fix(&describe_problem(&checkup.exam, mistake))])
+        .collect();
+    if let Some(proof) = cured.iter().find_map(|mistake| mistake.proof_of_plan()) {
         answer.add_first(MAX_LISTED, fixes);
-        statements::suggest_fix_plan(answer, Priority::Fix, path);
+        statements::suggest_fix_plan(answer, proof, path);
     }
 }
 

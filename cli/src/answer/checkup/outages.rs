@@ -59,6 +59,20 @@ pub(crate) fn describe_briefly(estate: &Estate, outage: &Defect) -> String {
     }
 }
 
+/// Words a defect that a run leaves as it was, or that the next primary already has.
+pub(crate) fn describe_as_remaining(estate: &Estate, defect: &Defect) -> String {
+    if let Defect::Offline(role, _) = defect
+        && !is_commit_blocked(estate, defect)
+    {
+        return format!(
+            "{} still offline",
+            name_offline_part(estate, *role, &defect.resources_missed_by_clients(estate))
+        );
+    }
+    let role = defect.role(estate).map_or_else(|| "SSIS".to_owned(), |role| format_role(estate, role));
+    format!("{role} does not work: {}", describe_briefly(estate, defect))
+}
+
 /// Says of each outage that a simulation ends, that this rests on an assumption.
 pub(crate) fn add_assumed_recoveries(
     answer: &mut Answer,

@@ -8,8 +8,8 @@ use callboard_sim::model::flaw::FlawKind;
 use callboard_sim::model::ids::NodeSet;
 use callboard_sim::model::service::StartType;
 use callboard_sim::model::verb::Action;
-use callboard_sim::verdict::HarmedObject;
-use callboard_sim::verdict::diagnosis::{Damage, Obstacle, UnfitTarget};
+use callboard_sim::verdict::diagnosis::UnfitTarget;
+use callboard_sim::verdict::{HarmKind, HarmedObject};
 use callboard_validator::finding::{Finding, how_to_accept};
 use callboard_validator::rule::Implication;
 use callboard_validator::rules::RULES;
@@ -21,23 +21,24 @@ use crate::analysis::checkup::rerun::Rerun;
 use crate::analysis::checkup::ssis_remedy::SsisRemedy;
 use crate::analysis::checkup::{Cure, Problem, Reach, Remedy, Symptom, for_gaps};
 use crate::analysis::findings::flaws_of_finding;
-use crate::answer::phrases::packages::{describe_how_to_serve, ssis_layout};
+use crate::answer::phrases::fixes::describe_refutation;
+use crate::answer::phrases::packages::{describe_how_to_serve, ssis_plan_options};
 use crate::answer::phrases::validation::help_clause;
 use crate::answer::phrases::wording::{format_node, format_nodes};
 use crate::json::checkup::{ProblemV1, RemedyV1};
 use crate::plan::only_command;
 use crate::text::fixes;
-use crate::text::phrases::rough_duration;
+use crate::text::phrases::{rough_duration, to_sentence};
 
 /// The most like facts that get advice of their own, after the first.
 const MAX_FURTHER_STEPS: usize = 4;
 
 /// Fills in `remedy`, `fix`, `result` and `price`.
 pub(super) fn describe(estate: &Naming<'_>, problem: &Problem, described: &mut ProblemV1) {
-    described.remedy = match problem.remedy {
-        Remedy::Change(_) => RemedyV1::Change,
-        Remedy::Decision(_) | Remedy::Witness => RemedyV1::Decision,
-        Remedy::NotFound | Remedy::NotSought => RemedyV1::Other,
+    described.remedy = match problem.proof {
+        Some(_) if matches!(problem.remedy, Remedy::Change(_)) => RemedyV1::Change,
+        Some(_) => RemedyV1::Decision,
+        None => RemedyV1::Other,
     };
     match &problem.remedy {
         Remedy::Change(cure) | Remedy::Decision(cure) => {
@@ -66,7 +67,7 @@ pub(super) fn describe(estate: &Naming<'_>, problem: &Problem, described: &mut P
             let scope = if problem.rerun.is_some() { " after any single failure" } else { "" };
             described.result = Some(format!("the cluster then keeps quorum{scope}"));
         }
-        Remedy::NotFound => {
+        Remedy::Untried => {
             described.fix = vec![describe_open_question(estate, problem)];
             let further = problem
                 .facts(estate)
@@ -81,6 +82,9 @@ pub(super) fn describe(estate: &Naming<'_>, problem: &Problem, described: &mut P
                     described.fix.push(step);
                 }
             }
+        }
+        Remedy::Refuted(edits, why) => {
+            described.advice = to_sentence(&describe_refutation(&fixes::describe_all(estate, edits), why));
         }
         Remedy::NotSought => {
             described.fix =
@@ -106,20 +110,11 @@ fn use_steps_of_plan(estate: &Estate, remedy: &SsisRemedy, described: &mut Probl
 }
 
 /// Points to `--change ssis`, if its plan would end the problem.
-pub(super) fn add_ssis_plan(estate: &Estate, problem: &Problem, described: &mut ProblemV1) {
-    // The plan would replace a mistyped file, where correcting it keeps its folders.
-    let is_mistyped = problem
-        .symptoms
-        .iter()
-        .filter_map(Symptom::finding)
-        .any(|one| one.implies(Implication::UnreadableConfiguration));
-    if problem.is_ended_by_ssis_plan
-        && !is_mistyped
-        && let Some((last, layout)) = described.fix.last_mut().zip(ssis_layout(estate))
-    {
-        *last += &format!("; `plan` with `--change ssis --ssis {layout}` has the steps");
-        described.ssis_plan_layout = Some(layout);
+pub(super) fn add_ssis_plan(problem: &Problem, described: &mut ProblemV1) {
+    if let Some((last, plan)) = described.fix.last_mut().zip(problem.ssis_plan.as_ref()) {
+        *last += &format!("; `plan` with `{}` has the steps", ssis_plan_options(plan));
     }
+    described.ssis_plan.clone_from(&problem.ssis_plan);
 }
 
 pub(super) fn describe_fixes(estate: &Naming<'_>, all: &[Fix], described: &mut ProblemV1) {
@@ -139,7 +134,7 @@ fn describe_rerun(estate: &Naming<'_>, lead: &Symptom, cure: &Cure, rerun: Rerun
         Rerun::NotEnough => "this removes the cause, but is not enough for what you asked about".to_owned(),
         Rerun::NotTried => "your steps were not repeated with it, but it removes the cause".to_owned(),
         Rerun::Works { outage, has_manual_step, has_other_fixes, is_in_doubt } => {
-            let is_misconfigured = matches!(lead, Symptom::Harm(_, harm) if matches!(harm.damage, Damage::WrongConfiguration(..)));
+            let is_misconfigured = matches!(lead, Symptom::Harm(_, harm) if harm.wrong_start.is_some());
             let cure = Cure {
                 // For an outage, a time would promise an automatic recovery.
                 outage: outage.filter(|_| is_misconfigured || !has_manual_step),
@@ -174,9 +169,7 @@ fn describe_result(estate: &Naming<'_>, lead: &Symptom, cure: &Cure) -> String {
             (HarmedObject::Role(role), _) if !lead.gaps().is_empty() => {
                 format!("{lead_in}{} then works there", estate.again(role))
             }
-            (HarmedObject::Role(_), Some(outage))
-                if matches!(harm.damage, Damage::WrongConfiguration(..)) =>
-            {
+            (HarmedObject::Role(_), Some(outage)) if harm.wrong_start.is_some() => {
                 format!("{fixes}, the service comes back correctly in {}", rough_duration(outage))
             }
             (HarmedObject::Role(role), Some(outage)) => {
@@ -261,21 +254,21 @@ fn describe_open_question(estate: &Naming<'_>, problem: &Problem) -> String {
                     `callboard sweep` shows the failing cases"
                 .to_owned();
         }
-        Symptom::UnfitTarget(UnfitTarget { role, node, obstacle, .. }) => {
+        Symptom::UnfitTarget(UnfitTarget { role, node, objection, failure }) => {
             let address = Need::Address(*role, *node);
             let node = format_node(estate, *node);
-            return match obstacle {
-                Obstacle::Replica(_, Unfitness::NoListenerAddress) => {
+            return match (objection, failure) {
+                (Some(Objection::Unfit(_, Unfitness::NoListenerAddress)), _) => {
                     fixes::describe(estate, &Fix::Provide(address))
                 }
-                Obstacle::Objection(Objection::ClientsRefused) => help.unwrap_or(advise_on_refusal(estate)),
-                Obstacle::Objection(_) => help.unwrap_or(format!("set {node} up like the role's owner node")),
-                Obstacle::Replica(..) => help.unwrap_or(format!("allow the role's resources on {node}")),
-                Obstacle::ResourceFails(_)
-                | Obstacle::InstanceDisabled(_)
-                | Obstacle::WrongConfiguration(_) => help.unwrap_or(format!(
+                (Some(Objection::ClientsRefused), _) => help.unwrap_or(advise_on_refusal(estate)),
+                (Some(Objection::Unfit(..)), _) => {
+                    help.unwrap_or(format!("allow the role's resources on {node}"))
+                }
+                (Some(Objection::WrongConfiguration(_)), _) | (_, Some(_)) => help.unwrap_or(format!(
                     "set {node} up like the role's owner node, or remove it from the possible owners"
                 )),
+                (_, None) => help.unwrap_or(format!("set {node} up like the role's owner node")),
             };
         }
         Symptom::Incomplete(incomplete) => {
@@ -284,13 +277,15 @@ fn describe_open_question(estate: &Naming<'_>, problem: &Problem) -> String {
         Symptom::Unsupported(..) => return "upgrade SQL Server or Windows to a supported pair".to_owned(),
         Symptom::Finding(_) | Symptom::Defect(_) | Symptom::Setting(_) => None,
     };
-    let of_harm = harm.and_then(|harm| match (harm.victim, &harm.damage) {
-        (_, Damage::BrokenChain(_) | Damage::Refusal) if help.is_none() => Some(advise_on_refusal(estate)),
+    let of_harm = harm.and_then(|harm| match (harm.victim, &harm.cause) {
+        _ if matches!(harm.kind, HarmKind::ChainBreaks | HarmKind::ClientRefused) && help.is_none() => {
+            Some(advise_on_refusal(estate))
+        }
         (HarmedObject::Cluster, _) => {
             Some("add a server, so that quorum survives any single failure".to_owned())
         }
         // The search has tried the other fixes, in vain.
-        (HarmedObject::Role(role), Damage::Outage(Some(cause))) => {
+        (HarmedObject::Role(role), Some(cause)) => {
             let fix @ Fix::Provide(need) = cause.fix(estate, role)? else { return None };
             let advice = fixes::describe_all(estate, &[fix]).concat();
             if !matches!(need, Need::AutomaticPartner(_)) {

@@ -28,6 +28,8 @@ enum Presentation {
     Cause,
     Complication,
     AlreadyBroken,
+    /// An older outage that decides the verdict.
+    StillBroken,
 }
 
 impl WordedProblems {
@@ -50,6 +52,11 @@ impl Presentation {
         let warning = |lead: &str| Statement::new(LabelV1::Warning, format!("{lead}{}", words.text));
         match self {
             Presentation::Cause => statements::as_cause(words),
+            // The fix of SSIS follows with all its mistakes.
+            Presentation::StillBroken if problem.ssis_remedy.is_some() => {
+                vec![Statement::new(LabelV1::Problem, format!("{BROKEN_NOW}{}", words.summary))]
+            }
+            Presentation::StillBroken => statements::in_full(BROKEN_NOW, words),
             Presentation::AlreadyBroken => vec![warning(BROKEN_NOW)],
             Presentation::Complication => {
                 // A target that cannot take over blocks the recovery, so its fix is needed at once.
@@ -82,8 +89,9 @@ pub(crate) fn add_to_run(
     let mut causes = Vec::new();
     let mut complications = Vec::new();
     let mut broken = Vec::new();
+    let mut decisive = Vec::new();
     let mut others = Vec::new();
-    let mut is_fix_next = false;
+    let (mut proof_of_plan, mut ssis_plan) = (None, None);
     // A problem of another role can stand for its repetition in the role that was asked about.
     let is_beside = |problem: &Problem| harms.is_beside(&checkup.exam.estate, problem);
     let may_omit = checkup.problems.iter().filter(|one| one.is_repetition).all(is_beside);
@@ -112,8 +120,14 @@ pub(crate) fn add_to_run(
             Involvement::Cause(caused) => {
                 let words = describe_problem(&checkup.exam, problem);
                 withdraw_shallower(answer, problem, &words, &caused);
-                is_fix_next |= words.remedy == RemedyV1::Change;
+                proof_of_plan = proof_of_plan.or(problem.proof_of_plan());
+                ssis_plan = ssis_plan.or(problem.ssis_plan.as_ref());
                 causes.push(at);
+            }
+            Involvement::AlreadyBroken if harms.is_decided_by(&checkup.exam.estate, problem) => {
+                proof_of_plan = proof_of_plan.or(problem.proof_of_plan());
+                ssis_plan = ssis_plan.or(problem.ssis_plan.as_ref());
+                decisive.push(at);
             }
             Involvement::Complication => complications.push(at),
             Involvement::AlreadyBroken if may_omit && is_beside(problem) => others.push(problem),
@@ -130,6 +144,7 @@ pub(crate) fn add_to_run(
     let mut warnings = worded.state(checkup, Presentation::AlreadyBroken, broken);
     warnings.extend(worded.state(checkup, Presentation::Complication, complications));
     let has_more = !others.is_empty() || !warnings.is_empty();
+    answer.add_first(MAX_LISTED, worded.state(checkup, Presentation::StillBroken, decisive));
     answer.add_first(MAX_LISTED, worded.state(checkup, Presentation::Cause, causes));
     answer.add_first(MAX_LISTED, warnings);
     if let Some(label) = ssis_label {
@@ -147,8 +162,10 @@ pub(crate) fn add_to_run(
             Statement::new(LabelV1::Note, format!("the cluster also has {which}: {summary}")).about(subject),
         );
     }
-    if is_fix_next {
-        statements::suggest_fix_plan(answer, Priority::Fix, path);
+    if let Some(proof) = proof_of_plan {
+        statements::suggest_fix_plan(answer, proof, path);
+    } else if let Some(plan) = ssis_plan {
+        statements::offer_ssis_plan(answer, path, plan);
     } else if has_more {
         answer.suggest(
             Priority::Advice,
@@ -165,10 +182,11 @@ fn label_of_ssis_mistakes(checkup: &Checkup, harms: &RunHarms) -> Option<LabelV1
     let own =
         checkup.problems.iter().filter(|one| one.ssis_remedy.is_some() && !harms.is_beside(estate, one));
     let parts = Vec::from_iter(own.clone().map(|one| harms.involvement(estate, one)));
+    let is_decisive = own.clone().any(|one| harms.is_decided_by(estate, one));
     let moves_ssis =
         own.filter_map(|one| one.lead().role(estate)).any(|role| harms.interrupts(&estate.groups[role].name));
 
-    let is_cause = parts.iter().any(|part| matches!(part, Involvement::Cause(_)));
+    let is_cause = is_decisive || parts.iter().any(|part| matches!(part, Involvement::Cause(_)));
     let is_relevant = moves_ssis || parts.iter().any(|part| *part != Involvement::Unrelated);
     is_relevant.then_some(if is_cause { LabelV1::Cause } else { LabelV1::Warning })
 }

@@ -8,7 +8,7 @@ use super::naming::Naming;
 use super::{describe_problem, join_problem, mistakes, statements};
 use crate::analysis::checkup::{Checkup, Exam, Problem, Remedy, Symptom};
 use crate::answer::model::ALSO;
-use crate::answer::{Answer, Priority, Statement, Subject};
+use crate::answer::{Answer, Statement, Subject};
 use crate::json::checkup::ProblemV1;
 use crate::json::parts::LabelV1;
 
@@ -60,7 +60,10 @@ fn explains(finding: &Finding, defect: &Defect) -> bool {
 
 /// Adds the mistakes of SSIS and their remedy to the answer to another question, in place of its own advice on them.
 pub(crate) fn add_remedy(answer: &mut Answer, path: &str, checkup: &Checkup, label: LabelV1) {
-    let Some(entry) = describe_entry(checkup) else { return };
+    let Some(entry) = describe_entry(checkup) else {
+        let plan = checkup.problems.iter().find_map(|one| one.ssis_plan.as_ref());
+        return plan.into_iter().for_each(|plan| statements::offer_ssis_plan(answer, path, plan));
+    };
     answer.withdraw(LabelV1::ToDo, &Subject::SsisSetup);
 
     let mut clauses = list_mistakes(&checkup.exam, members(checkup)).into_iter().map(|(_, clause)| clause);
@@ -68,8 +71,8 @@ pub(crate) fn add_remedy(answer: &mut Answer, path: &str, checkup: &Checkup, lab
     let group = mistakes.into_iter().chain([statements::fix(&entry)]).collect();
     answer.add_group(statements::made_from(&entry.origin, group));
     answer.add_all(note_outdated_page(&checkup.exam.findings));
-    if entry.is_planned() {
-        statements::suggest_fix_plan(answer, Priority::Fix, path);
+    if let Some(proof) = members(checkup).find_map(Problem::proof_of_plan) {
+        statements::suggest_fix_plan(answer, proof, path);
     }
 }
 
@@ -102,7 +105,7 @@ pub(super) fn postpone_start(exam: &Exam, problem: &Problem, described: &mut Pro
         let resource = &exam.estate.resources[ssis.resource];
         !resource.persistent_state && !resource.starts_failed && !resource.checkpoints.is_empty()
     });
-    if !is_offline || !matches!(problem.remedy, Remedy::NotFound) {
+    if !is_offline || !matches!(problem.remedy, Remedy::Untried) {
         return;
     }
 

@@ -3,12 +3,15 @@
 use callboard_validator::finding::ACCEPT_IT;
 
 use super::{MAX_LISTED, fix_command};
+use crate::advice::Proved;
+use crate::advice::proof::SsisPlan;
 use crate::answer::model::SIDE_EFFECT;
-use crate::answer::phrases::packages::ssis_plan_command;
+use crate::answer::phrases::packages::ssis_plan_options;
 use crate::answer::{Answer, Mention, Priority, Prominence, Statement, Subject};
 use crate::json::advice::AdviceV1;
 use crate::json::checkup::{ProblemOrigin, ProblemV1, ProblemsV1, RemedyV1};
 use crate::json::parts::{CommandV1, LabelV1};
+use crate::text::phrases::quote_argument;
 
 pub(super) const BROKEN_NOW: &str = "broken now: ";
 
@@ -45,12 +48,13 @@ pub(crate) fn add_problems(answer: &mut Answer, path: &str, problems: &ProblemsV
         };
         answer.add_first(MAX_LISTED, list.iter().map(statements).collect());
     }
-    if problems.has_cure() && problems.broken_now.iter().all(ProblemV1::is_planned) {
-        suggest_fix_plan(answer, Priority::Fix, path);
-    } else if problems.has_cure() {
-        answer.add(Statement::to_do("plan what a script can fix").with_commands([fix_command(path)]));
-    } else {
-        suggest_ssis_plan(answer, path, problems);
+    match Proved::of_fix_plan(problems) {
+        Some(proof) if problems.broken_now.iter().all(ProblemV1::is_planned) => {
+            suggest_fix_plan(answer, proof, path)
+        }
+        Some(proof) => answer
+            .add(Statement::to_do("plan what a script can fix").with_commands([fix_command(proof, path)])),
+        None => suggest_ssis_plan(answer, path, problems),
     }
     answer.problems = Some(problems.clone());
 }
@@ -62,14 +66,18 @@ pub(crate) fn list_first(problems: &ProblemsV1) -> Vec<&ProblemV1> {
 
 /// Gives the command for the plan of `--change ssis`, if that would end one of the problems.
 pub(crate) fn suggest_ssis_plan(answer: &mut Answer, path: &str, problems: &ProblemsV1) {
-    if let Some(layout) = problems.shown().into_iter().flatten().find_map(|one| one.ssis_plan_layout) {
-        let command = ssis_plan_command(path, layout);
-        answer.add(Statement::next(Priority::Fix, "plan the fix for SSIS").with_commands([command]));
+    if let Some(plan) = problems.shown().into_iter().flatten().find_map(|one| one.ssis_plan.as_ref()) {
+        offer_ssis_plan(answer, path, plan);
     }
 }
 
-pub(super) fn suggest_fix_plan(answer: &mut Answer, priority: Priority, path: &str) {
-    answer.add(Statement::next(priority, "plan the fix").with_commands([fix_command(path)]));
+pub(super) fn offer_ssis_plan(answer: &mut Answer, path: &str, plan: &SsisPlan) {
+    let command = CommandV1::callboard(format!("plan {} {}", quote_argument(path), ssis_plan_options(plan)));
+    answer.add(Statement::next(Priority::Fix, "plan the fix for SSIS").with_commands([command]));
+}
+
+pub(super) fn suggest_fix_plan(answer: &mut Answer, proof: Proved, path: &str) {
+    answer.add(Statement::next(Priority::Fix, "plan the fix").with_commands([fix_command(proof, path)]));
 }
 
 /// Adds the problems that a cluster has after a plan.
@@ -117,7 +125,7 @@ pub(crate) fn add_to_plan(answer: &mut Answer, problems: &ProblemsV1) {
     answer.problems = Some(problems.clone());
 }
 
-fn in_full(lead: &str, one: &ProblemV1) -> Vec<Statement> {
+pub(super) fn in_full(lead: &str, one: &ProblemV1) -> Vec<Statement> {
     let summary = summary(LabelV1::Problem, lead, one);
     let group = match &one.cause {
         Some(cause) => {
@@ -132,7 +140,7 @@ fn in_full(lead: &str, one: &ProblemV1) -> Vec<Statement> {
 pub(super) fn made_from(origin: &ProblemOrigin, group: Vec<Statement>) -> Vec<Statement> {
     let mark = |(at, statement): (usize, Statement)| {
         let mention = match (at, statement.label()) {
-            (_, LabelV1::Fix) => Mention::Fix(origin.causes.clone()),
+            (_, LabelV1::Fix | LabelV1::Try) => Mention::Fix(origin.causes.clone()),
             (0, _) => Mention::Description(&origin.causes | &origin.reported),
             _ => Mention::Reason(origin.causes.clone()),
         };
@@ -182,7 +190,7 @@ pub(super) fn missed_objective(one: &ProblemV1) -> &'static str {
 /// Returns the fix of a problem, with its simulated result and its side effects.
 pub(super) fn fix(one: &ProblemV1) -> Statement {
     if one.fix.is_empty() {
-        return Statement::verbatim(LabelV1::Fix, &one.advice);
+        return stored_advice(one);
     }
     let lead = if one.remedy == RemedyV1::Decision { "manual step: " } else { "" };
     let fix = steps(lead, one)
@@ -190,23 +198,36 @@ pub(super) fn fix(one: &ProblemV1) -> Statement {
         .with_remarks(side_effects(one));
     match one.remedy {
         // The next step for such a fix is its plan.
-        RemedyV1::Change => fix.simulated(),
-        RemedyV1::Decision => fix.simulated().claiming_next(Priority::Advice),
+        RemedyV1::Change => fix,
+        RemedyV1::Decision => fix.claiming_next(Priority::Advice),
         RemedyV1::Other => {
             fix.not_simulated().with_advice(AdviceV1::default()).claiming_next(Priority::Advice)
         }
     }
 }
 
+/// Returns the whole advice of a problem as one line. Without steps or a proof, it only says what was tried in vain.
+pub(crate) fn stored_advice(one: &ProblemV1) -> Statement {
+    let proof = Proved::of_problem(one);
+    let label = if proof.is_none() && one.fix.is_empty() { LabelV1::Note } else { LabelV1::Try };
+    Statement::verbatim(label, &one.advice).with_proof(proof)
+}
+
 /// Returns the steps of a fix, with their command.
 pub(super) fn steps(lead: &str, one: &ProblemV1) -> Statement {
+    if one.fix.is_empty() {
+        return stored_advice(one);
+    }
     let statement = if one.is_ssis_remedy && one.fix.len() > MAX_STEPS_IN_ONE_LINE {
         let numbered = (1..).zip(&one.fix).map(|(number, step)| format!("{number}. {step}"));
-        Statement::new(LabelV1::Fix, format!("{lead}correct SSIS in this order")).with_remarks(numbered)
+        Statement::new(LabelV1::Try, format!("{lead}correct SSIS in this order")).with_remarks(numbered)
     } else {
-        Statement::new(LabelV1::Fix, format!("{lead}{}", one.fix.join("; then ")))
+        Statement::new(LabelV1::Try, format!("{lead}{}", one.fix.join("; then ")))
     };
-    statement.advising(one.fix.clone()).with_commands(one.command.iter().map(CommandV1::on_server))
+    statement
+        .with_proof(Proved::of_problem(one))
+        .advising(one.fix.clone())
+        .with_commands(one.command.iter().map(CommandV1::on_server))
 }
 
 pub(super) fn side_effects(one: &ProblemV1) -> impl Iterator<Item = String> {

@@ -4,6 +4,7 @@ use callboard_sim::call_chain::{Odds, ReportedError, Symptom};
 use callboard_validator::import::site_of_check;
 
 use super::statements;
+use crate::advice::Proved;
 use crate::answer::chains::checks::place;
 use crate::answer::chains::describe_owner_nodes;
 use crate::answer::chains::error::{describe_other_meaning, rank_by_error};
@@ -146,7 +147,8 @@ fn causes_answer(
         Some(fix) if is_cause_open || !first.is_stated => {
             let group = statements::fix_with_warnings(chain, fix, condition);
             answer.add_group(group.into_iter().map(|one| one.weighing(Prominence::Verbose)).collect());
-            let brief = Statement::new(
+            let brief = Statement::proved(
+                Proved::by_hop(),
                 LabelV1::Fix,
                 format!("{condition}{}; -v shows the steps and their risks", fix.change),
             );
@@ -383,9 +385,9 @@ fn fix_for_cause(number: usize, cause: &ErrorCauseV1) -> Vec<Statement> {
     let Some(change) = &cause.cure else { return Vec::new() };
     let clause = format!("for cause {number}: {change}");
     let fix = if cause.table.is_some() {
-        Statement::new(LabelV1::Fix, format!("{clause} (simulated)")).simulated()
+        Statement::proved(Proved::by_hop(), LabelV1::Fix, format!("{clause} (simulated)"))
     } else {
-        Statement::new(LabelV1::Fix, clause).not_simulated()
+        Statement::new(LabelV1::Try, clause).not_simulated()
     };
     let warnings = cause.caution_clauses.iter().map(|caution| Statement::new(LabelV1::Warning, caution));
     [fix].into_iter().chain(warnings).collect()

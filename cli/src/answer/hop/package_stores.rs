@@ -10,8 +10,11 @@ use callboard_sim::model::ssis::SqlTarget;
 use callboard_sim::model::verb::RequestAction;
 use callboard_sim::second_hop::table::Row;
 use callboard_sim::second_hop::target::StoreTarget;
+use callboard_validator::change::ssis::Layout;
 
-use crate::answer::phrases::packages::{advise_on_unserved, describe_why_unserved, setting_of, ssis_layout};
+use crate::advice::Proved;
+use crate::analysis::ssis_layout::present_layout;
+use crate::answer::phrases::packages::{advise_on_unserved, describe_why_unserved, setting_of};
 use crate::answer::phrases::wording::{describe_refusal, format_access_verdict, simulation_disclaimer};
 use crate::answer::{Answer, Headline, Priority, Statement};
 use crate::json::answer::TableV1;
@@ -168,12 +171,11 @@ fn add_cause(answer: &mut Answer, path: &str, estate: &Estate, denied: &Row) {
         _ => return,
     };
     answer.add(Statement::new(LabelV1::Cause, cause));
-    if lacks_instance && ssis_layout(estate) == Some("not-clustered") {
+    if lacks_instance && present_layout(estate) == Some(Layout::NotClustered) {
         let clause = "compare the SSIS layouts, because remote users get the double hop even with a correct ServerName";
         answer.suggest(Priority::Fix, clause, format!("compare {}", quote_argument(path)));
     } else if let Some(unserved) = reply.unserved {
-        answer
-            .add(advise_on_unserved(path, estate, reply.client, unserved.cause).claiming_next(Priority::Fix));
+        answer.add(advise_on_unserved(estate, reply.client, unserved.cause).claiming_next(Priority::Advice));
     } else if leads_nowhere {
         answer.suggest(
             Priority::Fix,
@@ -185,7 +187,9 @@ fn add_cause(answer: &mut Answer, path: &str, estate: &Estate, denied: &Row) {
 
 fn add_fixes(answer: &mut Answer, denied: &PackageStoreRequestV1) {
     if let Some((best, others)) = denied.remedies.split_first() {
-        answer.add(Statement::new(LabelV1::Fix, &best.change).simulated().claiming_next(Priority::Fix));
+        answer.add(
+            Statement::proved(Proved::by_hop(), LabelV1::Fix, &best.change).claiming_next(Priority::Fix),
+        );
         answer.state_first(
             MAX_LISTED_ITEMS - 1,
             LabelV1::Or,

@@ -4,6 +4,7 @@ use callboard_sim::clients::RequestVerdict;
 use callboard_sim::model::estate::Estate;
 
 use super::error::unknown_message;
+use crate::advice::Proved;
 use crate::answer::phrases::wording::simulation_disclaimer;
 use crate::answer::{Answer, Headline, Priority, Statement};
 use crate::json::hops::PackageStoreRequestV1;
@@ -37,7 +38,7 @@ pub(crate) fn with_message(
         Some(SsisError::Other(entry)) => {
             let mut answer = Answer::new(Headline::new(ToneV1::Bad, "FAILS").saying(entry.title));
             answer.add(Statement::verbatim(LabelV1::Cause, entry.cause));
-            answer.add(Statement::verbatim(LabelV1::Fix, entry.fix));
+            answer.add(Statement::verbatim(LabelV1::Try, entry.fix));
             answer.suggest(
                 Priority::Fetch,
                 "see the commands for this error",
@@ -64,7 +65,7 @@ fn double_hop_by_another_name(server: &str) -> Answer {
     );
     answer.add(Statement::new(LabelV1::Cause, cause));
     let fix = format!("connect to Integration Services as {server}");
-    answer.add(Statement::new(LabelV1::Fix, fix).simulated().claiming_next(Priority::Fix));
+    answer.add(Statement::proved(Proved::by_hop(), LabelV1::Fix, fix).claiming_next(Priority::Fix));
     let restart = "restart the SSIS service, if its configuration file was edited after it started";
     answer.add(Statement::new(LabelV1::Or, restart));
     answer

@@ -6,6 +6,7 @@ use callboard_sim::call_chain::{ChainVerdict, HopProtocol, Odds};
 use callboard_validator::document::keys::Key;
 use callboard_validator::files::BUILT_IN_FILE_PREFIX;
 
+use crate::advice::Proved;
 use crate::analysis::chains::without_repeats;
 use crate::answer::chains::checks::place;
 use crate::answer::{Answer, Headline, Priority, Prominence, Statement};
@@ -88,7 +89,7 @@ pub(crate) fn repairs(chain: &ChainV1) -> Vec<Statement> {
         .iter()
         .filter(|_| recommended_fix(chain).is_none())
         .filter_map(|check| check.cure.as_ref())
-        .map(|cure| Statement::new(LabelV1::Fix, cure).not_simulated());
+        .map(|cure| Statement::new(LabelV1::Try, cure).not_simulated());
     let repeat = checks.first().map(|check| {
         let clause = format!(
             "after the repair, repeat the check{}, and import its command line and output",
@@ -110,8 +111,12 @@ fn message(chain: &ChainV1) -> Option<Statement> {
 /// Returns a fix as numbered steps, followed by its side effects.
 pub(crate) fn fix_with_warnings(chain: &ChainV1, fix: &FixClauses, lead: &str) -> Vec<Statement> {
     let result = if chain.fixes.is_empty() { "every hop uses Kerberos" } else { &fix.result };
-    let steps = Statement::new(LabelV1::Fix, format!("{lead}after these steps, {result} (simulated)"));
-    let mut group = vec![steps.with_steps(fix.steps.clone()).simulated()];
+    let steps = Statement::proved(
+        Proved::by_hop(),
+        LabelV1::Fix,
+        format!("{lead}after these steps, {result} (simulated)"),
+    );
+    let mut group = vec![steps.with_steps(fix.steps.clone())];
     group.extend(fix.cautions.iter().map(|caution| Statement::new(LabelV1::Warning, caution)));
     group
 }
@@ -161,7 +166,7 @@ pub(super) fn add_fix(answer: &mut Answer, chain: &ChainV1, best: &FixClauses, c
             let other = Statement::new(LabelV1::Or, &clauses.change)
                 .with_detail(format!("then {}", clauses.result))
                 .with_details(clauses.cautions.clone());
-            group.push(other.simulated().weighing(Prominence::SentenceOnly));
+            group.push(other.with_proof(Some(Proved::by_hop())).weighing(Prominence::SentenceOnly));
         }
     }
     answer.add_group(group);

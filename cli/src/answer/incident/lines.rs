@@ -183,7 +183,7 @@ fn add_incident(answer: &mut Answer, incident: &IncidentV1, is_one_of_several: b
     answer.add_all(incident.error.iter().flat_map(|error| known_message::cause_and_fix(&error.found)));
     if let Some(problem) = &incident.problem {
         answer.add(Statement::new(LabelV1::Problem, &problem.text));
-        answer.add(Statement::verbatim(LabelV1::Fix, &problem.advice));
+        answer.add(crate::answer::checkup::stored_advice(problem));
     }
     answer.state(LabelV1::Cause, incident.occasion.clone());
     answer.state(LabelV1::Cause, incident.reasons.iter().map(|reason| reason.text.clone()));

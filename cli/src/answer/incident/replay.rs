@@ -2,10 +2,11 @@
 
 use callboard_validator::logs::{Change, Incident, Outcome};
 
+use crate::advice::Proved;
 use crate::analysis::checkup::Checkup;
 use crate::analysis::replay::{Agreement, ManualReplica, Obstacle, Replay, Replays, Skip};
 use crate::answer::checkup::{describe_problems, fix_command};
-use crate::json::checkup::{ProblemV1, RemedyV1};
+use crate::json::checkup::ProblemV1;
 use crate::json::incident::{IncidentV1, SimulatedChangeV1};
 use crate::json::parts::{CommandV1, StepV1};
 use crate::text::phrases::{
@@ -79,8 +80,8 @@ fn add_problem(described: &mut IncidentV1, problem: &ProblemV1, path: &str) {
     described.problem = Some(Box::new(problem.clone()));
     // An error in the log is what happened that day, whatever else is wrong with the cluster.
     if described.error.is_none() {
-        described.next = if problem.remedy == RemedyV1::Change {
-            StepV1::new("plan the fix", [fix_command(path)])
+        described.next = if let Some(proof) = Proved::of_problem(problem).filter(|_| problem.is_planned()) {
+            StepV1::new("plan the fix", [fix_command(proof, path)])
         } else {
             StepV1::new(
                 "see all problems and their fixes",

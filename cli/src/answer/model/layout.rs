@@ -5,6 +5,7 @@ use callboard_sim::verdict::SettingInfluence;
 use super::fetch::{self, Errand};
 use super::headline::{Headline, Joint};
 use super::{Priority, Prominence, Statement, Unknown, like_lines, repeated_causes, repeated_clauses};
+use crate::json::advice::AdviceKindV1;
 use crate::json::answer::TableV1;
 use crate::json::parts::{BlockV1, LabelV1, LineV1, PartsV1, StepV1, ToneV1};
 use crate::text::count_with_noun;
@@ -137,8 +138,12 @@ impl Layout<'_> {
         });
         let pointer = match candidates.min_by_key(|(claim, _)| *claim) {
             Some((_, best)) => match best.label {
-                LabelV1::Fix => PartsV1::SEE_FIX,
-                LabelV1::Recover => PartsV1::SEE_RECOVERY,
+                _ if best.advice.as_ref().is_some_and(|one| one.kind == AdviceKindV1::Recovery)
+                    && best.label != LabelV1::Or =>
+                {
+                    PartsV1::SEE_RECOVERY
+                }
+                LabelV1::Fix | LabelV1::Try => PartsV1::SEE_FIX,
                 _ if !best.remarks.is_empty() => PartsV1::SEE_TASK,
                 _ => {
                     best.label = LabelV1::Next;
@@ -177,7 +182,7 @@ fn section(label: LabelV1, tone: ToneV1) -> u8 {
         Change | Data => 6,
         Outage => 7,
         Effect => 8,
-        Recover | Fix | Or => 9,
+        Recover | Fix | Try | Or => 9,
         Warning | Risk => 10,
         Steps | ToDo => 11,
         Unknown => 12,

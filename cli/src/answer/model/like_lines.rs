@@ -114,7 +114,7 @@ fn find_like_ending<'a>(text: &'a str, other: &str) -> Option<&'a str> {
 
 /// Joins the further causes of a problem. A rule code that several of them have stays on the first.
 fn join_remarks(statement: &mut Statement) {
-    if statement.remarks.is_empty() || statement.label == LabelV1::Fix {
+    if statement.remarks.is_empty() || statement.label.is_fix() {
         return;
     }
     let is_alike = |one: &String, other: &String| is_long(one) && are_like_texts(one, other);
@@ -275,7 +275,7 @@ fn share_fixes(groups: &mut [Group]) {
             if finding.citation.is_some()
                 && !is_about_syntax(finding)
                 && finding.label == other.label
-                && fix.label == LabelV1::Fix && fix == next);
+                && fix.label.is_fix() && fix == next);
         if is_shared {
             earlier.pop();
         }

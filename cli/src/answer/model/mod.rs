@@ -28,8 +28,9 @@ pub(crate) use self::headline::Headline;
 pub(crate) use self::layout::unquote;
 use self::layout::{Group, Layout};
 pub(crate) use self::like_lines::ALSO;
-pub(crate) use self::statement::SIDE_EFFECT;
-pub(crate) use self::statement::{Citation, Halves, Mention, Priority, Prominence, Statement, Subject};
+pub(crate) use self::statement::{
+    Citation, Halves, Mention, Priority, Prominence, SIDE_EFFECT, Statement, Subject,
+};
 pub(crate) use self::unknown::{Topic, Unknown};
 use crate::json::advice::{AdviceKindV1, AdviceV1};
 use crate::json::answer::{AnswerV1, InterruptedRoleV1, RiskV1, TableV1, Verdict};
@@ -140,12 +141,13 @@ impl Answer {
     /// Takes back what was said about a subject under a label, because something better is known.
     pub(crate) fn withdraw(&mut self, label: LabelV1, subject: &Subject) {
         let count = self.groups.len();
-        self.groups.retain(|group| group[0].label != label || group[0].subject != *subject);
+        let has_label = |one: &Statement| one.label == label || one.label.is_fix() && label.is_fix();
+        self.groups.retain(|group| !has_label(&group[0]) || group[0].subject != *subject);
         let freed = count - self.groups.len();
         // The statements that were only counted move up, so that no count is left without its list.
         let is_rest = |group: &Group| {
             group[0].weight == Prominence::Count
-                && group[1..].iter().all(|one| one.label == label && one.subject != Subject::Question)
+                && group[1..].iter().all(|one| has_label(one) && one.subject != Subject::Question)
         };
         if let Some(at) = self.groups.iter().position(is_rest) {
             let rest = self.groups.remove(at).into_iter().skip(1).filter(|one| one.subject != *subject);
@@ -185,6 +187,10 @@ impl Answer {
         self.statements().any(|statement| statement.label == label)
     }
 
+    pub(crate) fn is_about(&self, subject: &Subject) -> bool {
+        self.statements().any(|statement| statement.subject == *subject)
+    }
+
     /// Returns the clauses under a label, for another answer that repeats them.
     pub(crate) fn clauses(&self, label: LabelV1) -> impl Iterator<Item = &String> {
         self.statements()
@@ -194,7 +200,7 @@ impl Answer {
 
     /// Returns the fixes and the step that carries them out, for another answer that repeats them.
     pub(crate) fn fixes(&self) -> impl Iterator<Item = Statement> {
-        let is_fix = |one: &&Statement| one.label == LabelV1::Fix || one.claim == Some(Priority::Fix);
+        let is_fix = |one: &&Statement| one.label.is_fix() || one.claim == Some(Priority::Fix);
         self.statements().filter(is_fix).cloned()
     }
 

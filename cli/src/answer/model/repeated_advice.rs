@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use super::Statement;
 use super::layout::Group;
 use super::like_lines::{find_other_names, is_long};
-use super::statement::{NOT_SIMULATED, SIDE_EFFECT};
+use super::statement::SIDE_EFFECT;
 use crate::json::parts::LabelV1;
 
 const NEXT_STEPS: [&str; 2] = ["; then ", ", then "];
@@ -17,7 +17,7 @@ pub(super) fn shorten(groups: &mut [Group]) {
     remove_known_side_effects(&mut statements);
 
     let mut last = (LabelV1::Fix, String::new());
-    for statement in statements.into_iter().filter(|one| [LabelV1::Fix, LabelV1::ToDo].contains(&one.label)) {
+    for statement in statements.into_iter().filter(|one| one.label.is_fix() || one.label == LabelV1::ToDo) {
         let (label, earlier) = std::mem::replace(&mut last, (statement.label, statement.clause.clone()));
         let can_refer = label == statement.label && statement.commands.is_empty();
         let short = refer_to_fix(&earlier, &statement.clause)
@@ -30,7 +30,7 @@ pub(super) fn shorten(groups: &mut [Group]) {
 
 /// Shortens a task that offers the only fix of the answer beside another way.
 fn refer_to_only_fix(statements: &mut [&mut Statement]) {
-    let fixes = statements.iter().enumerate().filter(|(_, one)| one.label == LabelV1::Fix);
+    let fixes = statements.iter().enumerate().filter(|(_, one)| one.label.is_fix());
     let [(position, fix)] = Vec::from_iter(fixes)[..] else { return };
     let beginning = format!("{}, or ", fix.clause);
     if !is_long(&fix.clause) {
@@ -51,7 +51,7 @@ fn remove_known_side_effects(statements: &mut [&mut Statement]) {
     for statement in statements {
         if statement.label == LabelV1::Cures {
             statement.remarks.retain(|remark| !is_long(remark) || known.insert(remark.clone()));
-        } else if statement.label == LabelV1::Fix {
+        } else if statement.label.is_fix() {
             for remark in statement.remarks.iter_mut().filter(|one| one.starts_with(SIDE_EFFECT)) {
                 if is_long(remark) && !known.insert(remark.clone()) {
                     *remark = format!("{SIDE_EFFECT}the same as above");
@@ -71,22 +71,20 @@ fn remove_known_side_effects(statements: &mut [&mut Statement]) {
 fn refer_to_fix(earlier: &str, fix: &str) -> Option<String> {
     let after = |beginning: &str| fix.strip_prefix(beginning).filter(|_| is_long(beginning));
 
-    let mut wholes = [earlier, earlier.trim_end_matches(NOT_SIMULATED)].into_iter().filter_map(after);
-    if let Some(rest) = wholes.find(|rest| rest.is_empty() || rest.starts_with("; ")) {
+    if let Some(rest) = after(earlier).filter(|rest| rest.is_empty() || rest.starts_with("; ")) {
         return Some(format!("the same as above{rest}"));
     }
 
-    let mark = if fix.ends_with(NOT_SIMULATED) { NOT_SIMULATED } else { "" };
     if let Some([(replaced, name)]) = find_other_names(earlier, fix).filter(|_| is_long(fix)).as_deref()
         && earlier.replace(replaced, name) == fix
     {
-        return Some(format!("the same as above, with {name} in place of {replaced}{mark}"));
+        return Some(format!("the same as above, with {name} in place of {replaced}"));
     }
 
     NEXT_STEPS.iter().find_map(|next_step| {
         let rest = after(earlier.split_once(next_step)?.0)?;
-        if rest == mark {
-            return Some(format!("only the first step above{mark}"));
+        if rest.is_empty() {
+            return Some("only the first step above".to_owned());
         }
         rest.starts_with(next_step).then(|| format!("begin as above{rest}"))
     })
@@ -107,16 +105,9 @@ mod tests {
 
     #[test]
     fn a_fix_refers_to_the_steps_that_it_shares_with_the_one_above() {
-        let [shorter, longer] =
-            ["", "; then resume Orders"].map(|rest| format!("{START}{rest}{NOT_SIMULATED}"));
-        assert_eq!(
-            refer_to_fix(&shorter, &longer).as_deref(),
-            Some("the same as above; then resume Orders (not simulated)")
-        );
-        assert_eq!(
-            refer_to_fix(&longer, &shorter).as_deref(),
-            Some("only the first step above (not simulated)")
-        );
+        let [shorter, longer] = ["", "; then resume Orders"].map(|rest| format!("{START}{rest}"));
+        assert_eq!(refer_to_fix(&shorter, &longer).as_deref(), Some("the same as above; then resume Orders"));
+        assert_eq!(refer_to_fix(&longer, &shorter).as_deref(), Some("only the first step above"));
 
         let restore = |node, name| format!("find the cause in the error log of {node}, then restore {name}");
         assert_eq!(

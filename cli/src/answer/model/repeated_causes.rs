@@ -96,11 +96,11 @@ pub(super) fn move_reason_to_cause(groups: &mut [Group]) {
 
 /// Shortens the step of a recovery that makes the only fix above it. The step keeps its place and its command.
 fn refer_to_fixes(groups: &mut [Group]) {
-    let fixes = groups.iter().flatten().filter(|one| one.label == LabelV1::Fix);
+    let fixes = groups.iter().flatten().filter(|one| one.label.is_fix());
     let [Statement { fixes, .. }] = Vec::from_iter(fixes)[..] else { return };
     let [fix] = &fixes.clone()[..] else { return };
 
-    let below = groups.iter_mut().flatten().skip_while(|one| one.label != LabelV1::Fix);
+    let below = groups.iter_mut().flatten().skip_while(|one| !one.label.is_fix());
     for step in below.flat_map(|statement| &mut statement.steps) {
         if let Some(rest) = step.text.strip_prefix(fix.as_str()) {
             step.text = format!("make the fix above{rest}");

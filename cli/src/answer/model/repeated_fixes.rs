@@ -37,5 +37,5 @@ pub(super) fn remove(groups: &mut Vec<Group>) {
 
 fn has_fix_of_problem(group: &Group) -> bool {
     let is_simulated = |one: &Statement| one.advice.as_ref().is_some_and(|advice| advice.simulated);
-    group.iter().any(|one| one.label == LabelV1::Fix && (group.len() > 1 || is_simulated(one)))
+    group.iter().any(|one| one.label.is_fix() && (group.len() > 1 || is_simulated(one)))
 }

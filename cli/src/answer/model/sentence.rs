@@ -1,6 +1,7 @@
 //! Draws a statement as whole sentences, for `CALLBOARD_SENTENCES` and JSON.
 
 use super::Statement;
+use super::statement::NOT_SIMULATED;
 use crate::json::advice::AdviceV1;
 use crate::json::parts::{CommandV1, LabelV1};
 use crate::text::phrases::{capitalize, to_sentence};
@@ -13,6 +14,7 @@ impl Statement {
             None if self.is_verbatim => self.cited_clause(),
             None => capitalize(&self.clause),
         };
+        let opening = if self.is_marked_untried { opening + NOT_SIMULATED } else { opening };
         let further = self.remarks.iter().chain(&self.details);
         let further: Vec<String> = further.map(|clause| to_sentence(clause)).collect();
         if further.is_empty() && self.steps.is_empty() && (self.is_verbatim || !self.commands.is_empty()) {
@@ -47,7 +49,7 @@ impl Statement {
         match self.label {
             // Scripts look for these words.
             Approve => Some("Hash to approve".to_owned()),
-            Fix | Recover | Steps | ToDo | Next if self.advice.is_some() => None,
+            Fix | Recover | Try | Steps | ToDo | Next if self.advice.is_some() => None,
             Problem | Caution | Result | Data | Outage | Effect | Note => None,
             label => Some(label.title()),
         }

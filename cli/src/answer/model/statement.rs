@@ -7,11 +7,12 @@ use callboard_sim::impact::cause::CauseId;
 use callboard_sim::model::server_object::ServerObjectKind;
 use callboard_validator::finding::Finding;
 
+use crate::advice::Proved;
 use crate::json::advice::{AdviceCommandV1, AdviceKindV1, AdviceV1};
 use crate::json::parts::{CommandV1, LabelV1, StepV1};
 use crate::text::phrases::to_sentence;
 
-/// The mark at the end of advice that was not tried.
+/// The mark that stands for the label `Try` in a sentence.
 pub(super) const NOT_SIMULATED: &str = " (not simulated)";
 /// The words that begin a remark about what a fix costs.
 pub(crate) const SIDE_EFFECT: &str = "side effect: ";
@@ -117,6 +118,8 @@ pub(crate) struct Statement {
     pub(super) advice: Option<AdviceV1>,
     pub(super) claim: Option<Priority>,
     pub(super) is_verbatim: bool,
+    /// Whether its sentence, which has no label, must say that it was not simulated.
+    pub(super) is_marked_untried: bool,
     /// The halves of the clause of a problem that gives its own reason.
     pub(super) halves: Option<Box<Halves>>,
     /// The reason that the clause of a cause states.
@@ -190,16 +193,22 @@ pub(crate) struct Halves {
 }
 
 impl Statement {
-    /// Creates a statement. Under a label that tells the reader to do something, it is advice.
+    /// Creates a statement. Under a label that tells the reader to do something, it is advice. A fix or a recovery gets
+    /// the label `Try`, because only [`Statement::proved`] can give it its own.
     pub(crate) fn new(label: LabelV1, clause: impl Into<String>) -> Statement {
         let kind = match label {
-            LabelV1::Fix => Some(AdviceKindV1::Change),
+            LabelV1::Fix | LabelV1::Try => Some(AdviceKindV1::Change),
             LabelV1::Recover => Some(AdviceKindV1::Recovery),
             LabelV1::ToDo | LabelV1::Steps | LabelV1::Or | LabelV1::Next => Some(AdviceKindV1::Other),
             _ => None,
         };
         let advice = kind.map(|kind| AdviceV1 { kind, ..AdviceV1::default() });
-        Statement { label, clause: clause.into(), advice, ..Statement::default() }
+        Statement { clause: clause.into(), advice, ..Statement::default() }.with_label(label)
+    }
+
+    /// Creates advice that a simulation has shown to work.
+    pub(crate) fn proved(proof: Proved, label: LabelV1, clause: impl Into<String>) -> Statement {
+        Statement { label, ..Statement::new(label, clause).with_proof(Some(proof)) }
     }
 
     /// Creates a statement that keeps its letter case and its quotes in every output: a text from a message
@@ -221,7 +230,7 @@ impl Statement {
 
     /// Presents a to-do as the fix of a cause.
     pub(crate) fn into_fix(self) -> Statement {
-        Statement { commands: self.commands, fixes: self.fixes, ..Statement::new(LabelV1::Fix, self.clause) }
+        Statement { commands: self.commands, fixes: self.fixes, ..Statement::new(LabelV1::Try, self.clause) }
     }
 
     pub(crate) fn about(self, subject: Subject) -> Statement {
@@ -341,10 +350,11 @@ impl Statement {
         Statement { advice: None, ..self }
     }
 
-    /// Marks advice that a simulation has shown to work.
-    pub(crate) fn simulated(mut self) -> Statement {
-        if let Some(advice) = &mut self.advice {
-            advice.simulated = true;
+    /// With a proof, makes a fix of what was to be tried.
+    pub(crate) fn with_proof(mut self, proof: Option<Proved>) -> Statement {
+        if proof.is_some() {
+            self.advice.iter_mut().for_each(|advice| advice.simulated = true);
+            self.label = if self.label == LabelV1::Try { LabelV1::Fix } else { self.label };
         }
         self
     }
@@ -355,17 +365,21 @@ impl Statement {
         Statement { clause: format!("{lead}{}", self.clause), brief, halves: None, ..self }
     }
 
-    /// Says that advice which reads like a fix was not tried.
+    /// Gives advice the label `Try`, and says in its sentence that it was not simulated.
     pub(crate) fn not_simulated(self) -> Statement {
-        Statement { clause: format!("{}{NOT_SIMULATED}", self.clause), ..self }
+        let claim = self.claim.or((self.label == LabelV1::ToDo).then_some(Priority::Advice));
+        Statement { label: LabelV1::Try, is_marked_untried: true, claim, ..self }
     }
 
     pub(super) fn repeats(&self, earlier: &Statement) -> bool {
-        self.subject != Subject::Question && self.label == earlier.label && self.subject == earlier.subject
+        self.subject != Subject::Question
+            && (self.label == earlier.label || self.label.is_fix() && earlier.label.is_fix())
+            && self.subject == earlier.subject
     }
 
     pub(crate) fn with_label(self, label: LabelV1) -> Statement {
-        Statement { label, ..self }
+        let needs_proof = matches!(label, LabelV1::Fix | LabelV1::Recover);
+        Statement { label: if needs_proof { LabelV1::Try } else { label }, ..self }
     }
 }
 

@@ -70,7 +70,7 @@ fn the_next_step_points_to_a_fix_and_does_not_repeat_it() {
     ]);
     assert_eq!(
         lines(&answer),
-        ["Fix|add a witness", "Next|start with the first fix above, then check again"]
+        ["Try|add a witness", "Next|start with the first fix above, then check again"]
     );
     assert_eq!(answer.to_do, ["Add a witness."]);
 }
@@ -175,7 +175,7 @@ fn one_error_in_the_files_of_two_nodes_has_one_line_with_both_places() {
         lines(&answer.finish())[..2],
         [
             "Error|RULE N1.xml:5: the package folder does not exist on the shared disk; likewise for N2.xml:5",
-            "Fix|create it"
+            "Try|create it"
         ]
     );
 }

@@ -222,7 +222,7 @@ pub(crate) fn advice_on_cause(estate: &Estate, id: GroupId, cause: &OfflineCause
         _ => "",
     };
     let subject = Subject::Outage(estate.groups[id].name.clone());
-    Some(fixes::advise(estate, LabelV1::Fix, &[fix], ending).about(subject).not_simulated())
+    Some(fixes::advise(estate, LabelV1::Try, &[fix], ending).about(subject).not_simulated())
 }
 
 /// Returns the flaw that keeps the instance of a replica from starting, if that is what has failed.

@@ -46,15 +46,15 @@ pub(crate) fn fix(found: &MessageSearchResult) -> Vec<Statement> {
     };
     let mut statements = Vec::new();
     if found.advice_applies(&entry) {
-        statements.extend(entry.fix.lines().map(|line| Statement::verbatim(LabelV1::Fix, line)));
+        statements.extend(entry.fix.lines().map(|line| Statement::verbatim(LabelV1::Try, line)));
     }
     for block in entry.powershell {
         let mut block = block.lines();
         let caption = block.next().unwrap_or_default().trim_start_matches("# ").trim_end_matches(':');
         statements
-            .push(Statement::verbatim(LabelV1::Fix, caption).with_commands(block.map(CommandV1::on_server)));
+            .push(Statement::verbatim(LabelV1::Try, caption).with_commands(block.map(CommandV1::on_server)));
     }
-    statements.extend(last_resort(found, LabelV1::Fix));
+    statements.extend(last_resort(found, LabelV1::Try));
     statements.extend(doubts(found));
     statements
 }

@@ -3,7 +3,7 @@
 pub(crate) mod actions;
 pub(crate) mod data_loss;
 pub(crate) mod failure_causes;
-mod fixes;
+pub(crate) mod fixes;
 pub(crate) mod headroom;
 pub(crate) mod known_message;
 pub(crate) mod links;

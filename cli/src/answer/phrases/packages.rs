@@ -10,9 +10,8 @@ use callboard_sim::second_hop::target::StoreTarget;
 use callboard_validator::change::ssis::Layout;
 
 use super::wording::format_node;
-use crate::analysis::checkup::ssis_plan::present_layout;
+use crate::advice::proof::SsisPlan;
 use crate::answer::{Statement, Subject};
-use crate::json::parts::CommandV1;
 use crate::text::phrases::quote_argument;
 
 /// Says that a workstation is assumed, if it is.
@@ -82,27 +81,15 @@ pub(crate) fn describe_why_unserved(estate: &Estate, unserved: UnservedStore) ->
     }
 }
 
-/// Returns the word of `plan --ssis` for the layout that SSIS has.
-pub(crate) fn ssis_layout(estate: &Estate) -> Option<&'static str> {
-    Some(match present_layout(estate)? {
+/// Returns the options of `plan` for a proved plan of SSIS.
+pub(crate) fn ssis_plan_options(plan: &SsisPlan) -> String {
+    let layout = match plan.layout() {
         Layout::SameRole => "same-role",
         Layout::OwnRole => "own-role",
         Layout::NotClustered => "not-clustered",
-    })
-}
-
-pub(crate) fn ssis_plan_command(path: &str, layout: &str) -> CommandV1 {
-    CommandV1::callboard(format!("plan {} --change ssis --ssis {layout}", quote_argument(path)))
-}
-
-/// Points to the plan that sets up SSIS correctly in the layout that it has.
-pub(crate) fn advise_ssis_plan(path: &str, estate: &Estate) -> Option<Statement> {
-    let plan = ssis_plan_command(path, ssis_layout(estate)?);
-    Some(
-        Statement::to_do("plan the same SSIS configuration for every node")
-            .with_commands([plan])
-            .about(Subject::SsisSetup),
-    )
+    };
+    let group = plan.managers().map(|group| format!(" --ssis-group {}", quote_argument(group)));
+    format!("--change ssis --ssis {layout}{}", String::from_iter(group))
 }
 
 /// Says how a person makes a store available on a node that does not serve it.
@@ -135,13 +122,8 @@ fn uses_other_name(estate: &Estate, client: ClientId) -> bool {
     !estate.intended.is_empty() && !estate.intended.iter().any(|ssis| follows(ssis.resource))
 }
 
-/// Advises the plan that makes a node serve a store to a client, or else the manual step.
-pub(crate) fn advise_on_unserved(
-    path: &str,
-    estate: &Estate,
-    client: ClientId,
-    cause: UnservedCause,
-) -> Statement {
+/// Advises how to make a node serve a store to a client. A proved fix of SSIS takes its place.
+pub(crate) fn advise_on_unserved(estate: &Estate, client: ClientId, cause: UnservedCause) -> Statement {
     if cause == UnservedCause::NoService && uses_other_name(estate, client) {
         return Statement::to_do("connect to SSIS by a network name of its role");
     }
@@ -151,6 +133,6 @@ pub(crate) fn advise_on_unserved(
         UnservedCause::DiskElsewhere => !estate.intended.is_empty(),
         UnservedCause::NoService | UnservedCause::NotConfigured(_) | UnservedCause::LocalFolder => true,
     };
-    let plan = advise_ssis_plan(path, estate).filter(|_| can_be_planned);
-    plan.unwrap_or_else(|| Statement::to_do(describe_how_to_serve(estate, cause)))
+    let subject = if can_be_planned { Subject::SsisSetup } else { Subject::Question };
+    Statement::to_do(describe_how_to_serve(estate, cause)).about(subject)
 }

@@ -16,6 +16,7 @@ use super::phrases::plan_reasons::{describe_outages, script_command, summarize_s
 use super::phrases::{risks, unknown};
 use super::simulation::harms::PLAN_WORDING;
 use super::{Answer, Priority, Prominence, Statement, checkup};
+use crate::advice::Proved;
 use crate::answer::phrases::origin;
 use crate::json::answer::{AnswerV1, InterruptedRoleV1};
 use crate::json::availability::DataLossV1;
@@ -443,15 +444,15 @@ fn add_problems_of_blocked_plan(answer: &mut Answer, remaining: &Remaining) {
         let state = |one: &ProblemV1| {
             vec![
                 Statement::new(LabelV1::Warning, format!("{lead}: {}", one.text)),
-                Statement::verbatim(LabelV1::Fix, &one.advice).weighing(Prominence::Verbose),
+                checkup::stored_advice(one).weighing(Prominence::Verbose),
             ]
         };
         answer.add_first(MAX_LISTED, list.iter().map(state).collect());
     }
-    if others.has_cure() && !blocking.has_cure() {
+    if let Some(proof) = Proved::of_fix_plan(others).filter(|_| !blocking.has_cure()) {
         answer.add(
             Statement::to_do("plan a fix for the existing problems")
-                .with_commands([checkup::fix_command(path)]),
+                .with_commands([checkup::fix_command(proof, path)]),
         );
     }
     answer.problems = Some(problems.clone());

@@ -4,6 +4,7 @@ pub(crate) mod causes;
 pub(crate) mod caveats;
 
 use std::collections::BTreeSet;
+use std::sync::atomic::AtomicBool;
 
 use callboard_sim::judge::Judgement;
 use callboard_sim::verdict::Verdict;
@@ -249,7 +250,8 @@ fn describe_run_with_fixes(outcome: &Outcome, impact: &ScenarioImpact, ways_out:
     let Some(faulty) = &outcome.context.faulty else { return describe_run(outcome, impact, ways_out) };
     let defects = find_defects(estate);
     if Checkup::is_warranted(&defects, &outcome.report.findings, impact.assessment.verdict)
-        && let Some(problems) = faulty.check_up()
+        && let Some(problems) =
+            faulty.check_up().map(|found| checkup::with_proofs(found, &AtomicBool::new(false)))
     {
         let mut answer = describe_steps(outcome, impact, ways_out, &defects);
         let harms = RunHarms::new(estate, &impact.assessment, &impact.outcome.run.last);

@@ -1,20 +1,18 @@
 //! The first statements about a run: what was asked, and its effects with the worst first.
 
 use callboard_sim::impact::RoleImpact;
-use callboard_sim::model::ids::GroupId;
-use callboard_sim::model::ids::NodeSet;
+use callboard_sim::model::ids::{GroupId, NodeSet};
 use callboard_sim::model::time::{Millis, SimTime};
 use callboard_sim::model::verb::Action;
-
 use callboard_sim::verdict::{ClusterStop, OfflineCause, RunEffects};
 
 use super::harms::{describe_reply, describe_wrong_start};
 use super::{AssessedRun, MAX_EFFECTS_PER_KIND, side_effects, uncertainty};
+use crate::advice::Proved;
 use crate::analysis::checkup::attribution::is_quorum_loss;
 use crate::analysis::recovery::Workaround;
-use crate::answer::phrases::packages;
 use crate::answer::phrases::wording::{self, format_resource, format_resources};
-use crate::answer::phrases::{actions, data_loss, failure_causes};
+use crate::answer::phrases::{actions, data_loss, failure_causes, packages};
 use crate::answer::{Answer, Headline, Priority, Statement, Subject, broken_chains};
 use crate::json::parts::{CommandV1, LabelV1};
 use crate::text::phrases::{display_duration, join_list, quote_argument, singular_or_plural};
@@ -44,7 +42,8 @@ impl AssessedRun<'_> {
         answer.state_first(MAX_EFFECTS_PER_KIND, LabelV1::Result, replies);
         let results = [LabelV1::Problem, LabelV1::Data, LabelV1::Caution, LabelV1::Outage, LabelV1::Result];
         if !results.into_iter().any(|label| answer.has_label(label)) {
-            answer.add(Statement::new(LabelV1::Outage, "no role is interrupted"));
+            let other = if self.assessment.remaining_defects.is_empty() { "" } else { "other " };
+            answer.add(Statement::new(LabelV1::Outage, format!("no {other}role is interrupted")));
         }
         answer.add_all(uncertainty::multiple_outcomes_caveat(estate, self.assessment));
         answer.state(LabelV1::Data, data_loss::describe_no_loss(estate, effects, &failovers));
@@ -210,7 +209,7 @@ impl AssessedRun<'_> {
                 Statement::new(LabelV1::Problem, describe_wrong_start(estate, *service, *on)),
                 Statement::new(LabelV1::Cause, wording::describe_wrong_configuration(*effective)),
                 Statement::new(
-                    LabelV1::Fix,
+                    LabelV1::Try,
                     format!("correct the configuration of {name}; to find the wrong setting, run"),
                 )
                 .with_commands([validate])
@@ -234,12 +233,10 @@ impl AssessedRun<'_> {
             clauses.push(clause);
         }
         answer.state_first(MAX_EFFECTS_PER_KIND, LabelV1::Problem, clauses);
-        // The workarounds were simulated together, so a part of them is not known to work.
-        let proven = &self.ways_out.proven_workarounds;
-        let is_complete = proven.iter().all(|one| remedies.iter().any(|(_, shown)| *shown == Some(*one)));
+        let shown = Vec::from_iter(remedies.iter().filter_map(|(_, workaround)| *workaround));
         for (advice, workaround) in remedies {
-            let is_proven = is_complete && workaround.is_some_and(|one| proven.contains(&one));
-            answer.add(if is_proven { advice.simulated() } else { advice.not_simulated() });
+            let proof = workaround.and_then(|one| Proved::by_workaround(self.ways_out, one, &shown));
+            answer.add(if proof.is_some() { advice.with_proof(proof) } else { advice.not_simulated() });
         }
     }
 
@@ -259,7 +256,7 @@ impl AssessedRun<'_> {
         answer.state(LabelV1::Problem, [format!("afterwards {}", join_list(replies, "and"))]);
         if let Some((client, unserved)) = refusals.iter().find_map(|one| Some((one.client, one.unserved?))) {
             answer.state(LabelV1::Cause, [packages::describe_why_unserved(estate, unserved)]);
-            return answer.add(packages::advise_on_unserved(self.path, estate, client, unserved.cause));
+            return answer.add(packages::advise_on_unserved(estate, client, unserved.cause));
         }
         let hop = CommandV1::callboard(format!("hop {}", quote_argument(self.path)));
         answer.add(Statement::to_do("see what would give the client access").with_commands([hop]));

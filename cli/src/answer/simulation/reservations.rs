@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use callboard_sim::verdict::Verdict;
 use callboard_sim::verdict::diagnosis::Defect;
+use callboard_sim::verdict::{MissingEvidence, Verdict};
 
 use super::AssessedRun;
 use crate::analysis::outages::{End, roles_concerned_by, select};
@@ -32,7 +32,13 @@ impl AssessedRun<'_> {
 
         let stated = &self.scenario.estate;
         let present = self.present_outages();
-        outages::add_assumed_recoveries(answer, stated, &present, End { estate, world: &self.run.last });
+        // An unexplained failure has a caution of its own.
+        let is_unsaid = |outage: &&Defect| {
+            let doubt = outage.role(stated).map(MissingEvidence::UnexplainedFailure);
+            doubt.is_none_or(|one| !self.effects().missing_evidence.contains(&one))
+        };
+        let unsaid = Vec::from_iter(present.iter().copied().filter(is_unsaid));
+        outages::add_assumed_recoveries(answer, stated, &unsaid, End { estate, world: &self.run.last });
         if self.assessment.verdict < Verdict::Unknown {
             answer.extend_headline(&match agent_node {
                 Some(node) if present.is_empty() => format!("; however, jobs stop on {node}"),

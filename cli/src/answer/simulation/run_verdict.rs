@@ -9,6 +9,7 @@ use callboard_sim::model::verb::Action;
 use callboard_sim::verdict::{ClusterStop, HarmedObject, Verdict};
 
 use super::AssessedRun;
+use crate::answer::checkup::outages;
 use crate::answer::phrases::actions;
 use crate::answer::phrases::wording::{
     format_node, format_resource, format_resources, format_role, quoted_group_name,
@@ -16,6 +17,7 @@ use crate::answer::phrases::wording::{
 use crate::answer::{Answer, Headline, Statement};
 use crate::json::answer::TableV1;
 use crate::json::parts::LabelV1;
+use crate::text::count_with_noun;
 use crate::text::phrases::{name_few, quoted_name, rough_duration, singular_or_plural};
 
 const MAX_LISTED_ROLES: usize = 6;
@@ -32,7 +34,15 @@ impl AssessedRun<'_> {
         let has_stopped = matches!(self.effects().cluster_stop, Some(ClusterStop::DownUntil(_)));
         let survives = if has_stopped { "stops and comes back" } else { "survives" };
 
+        let mut remaining = self.describe_remaining_defect().filter(|_| is_only_harm);
+
         let mut clause = match (verdict, order, event) {
+            (_, Some(order), _) if remaining.is_some() => {
+                format!("even if you {order}, {}", remaining.take().unwrap_or_default())
+            }
+            (_, None, Some(event)) if remaining.is_some() => {
+                format!("if {event}, {}", remaining.take().unwrap_or_default())
+            }
             (_, _, Some(event)) if is_split => {
                 let loss = if self.loses_data() { ", and can lose committed data," } else { "" };
                 format!("{}{loss} if {event}", split.take().unwrap_or_default())
@@ -78,6 +88,16 @@ impl AssessedRun<'_> {
             Verdict::Yes | Verdict::No => headline.saying(clause),
             Verdict::YesUnlessAnotherFailure | Verdict::Unknown => headline.continued(clause),
         }
+    }
+
+    /// Words the first defect that a touched role ends with, although the run is not to blame.
+    fn describe_remaining_defect(&self) -> Option<String> {
+        let all = &self.assessment.remaining_defects;
+        let first = outages::describe_as_remaining(self.estate(), all.first()?);
+        Some(match all.len() - 1 {
+            0 => first,
+            count => format!("{first} (and {})", count_with_noun(count, "more outage")),
+        })
     }
 
     /// Names the services that stop, if that is all that was ordered. Waiting would not change the answer.

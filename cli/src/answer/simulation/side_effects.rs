@@ -9,10 +9,9 @@ use callboard_sim::model::ids::ResourceId;
 use callboard_sim::verdict::RunEffects;
 use callboard_sim::verdict::availability::LostDatabases;
 
-use crate::answer::phrases::headroom;
 use crate::answer::phrases::recovery::fixes::advise_unfit_partner;
-use crate::answer::phrases::replicas;
 use crate::answer::phrases::wording::quoted_group_name;
+use crate::answer::phrases::{headroom, replicas};
 use crate::answer::{Answer, Halves, Priority, Prominence, Statement, Subject};
 use crate::json::advice::{AdviceCommandV1, AdviceKindV1, AdviceV1};
 use crate::json::parts::{CommandV1, LabelV1};
@@ -243,6 +242,6 @@ fn advise_on_lost_databases(answer: &mut Answer, estate: &Estate, lost: &LostDat
     );
     if estate.availability_group(lost.availability_group).is_some_and(|group| !group.db_failover) {
         let fix = "set DB_FAILOVER = ON, so that a lost database triggers an automatic failover";
-        answer.add(Statement::new(LabelV1::Fix, fix).not_simulated());
+        answer.add(Statement::new(LabelV1::Try, fix).not_simulated());
     }
 }

@@ -4,7 +4,6 @@
 use callboard_sim::model::availability_group::ReplicaInstance;
 use callboard_sim::model::decision::ChoicePoint;
 use callboard_sim::model::estate::Estate;
-
 use callboard_sim::verdict::{
     Assessment, DecidingRandomChoice, MissingEvidence, RunEffects, SettingInfluence, list_unknown_settings,
 };
@@ -96,7 +95,7 @@ pub(crate) fn describe_worst_problem(estate: &Estate, effects: &RunEffects) -> O
 /// the run has shown the better one.
 pub(super) fn add_random_outcomes(answer: &mut Answer, estate: &Estate, assessment: &Assessment) {
     let Some(chance) = &assessment.deciding_random_choice else { return };
-    let fix = |clause: &str, subject| Statement::new(LabelV1::Fix, clause).about(subject).not_simulated();
+    let fix = |clause: &str, subject| Statement::new(LabelV1::Try, clause).about(subject).not_simulated();
     if chance.choice_point == ChoicePoint::TieBreakerVote {
         answer.by_coin_toss = true;
         let stops = chance.harmful_outcome_effects.as_ref().is_some_and(|worse| worse.cluster_stop.is_some());
@@ -184,9 +183,8 @@ pub(crate) fn add_undetermined_results(assessed: &AssessedRun<'_>, answer: &mut 
                 format_role(estate, one),
                 format_node(estate, on)
             )),
-            MissingEvidence::OwnerLostWhileOffline(one) => clauses.push(format!(
-                "role {} is already offline and would lose its owner node too, so it may not come back without that \
-                 node; bring the role online first",
+            MissingEvidence::UnexplainedFailure(one) => clauses.push(format!(
+                "role {} has failed, and the reason is not known, so it may fail again; find and repair the cause first",
                 format_role(estate, one)
             )),
             MissingEvidence::UnknownReplicaNodes(one) => {

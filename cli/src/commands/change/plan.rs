@@ -4,8 +4,7 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use callboard_sim::model::estate::Estate;
-use callboard_sim::verdict::diagnosis::Known;
-use callboard_sim::verdict::diagnosis::find_defects;
+use callboard_sim::verdict::diagnosis::{Known, find_defects};
 use callboard_validator::change::ssis::{self, Request};
 use callboard_validator::change::{ClusterDescription, ESTATE_FILE, LiveCluster};
 use callboard_validator::check;
@@ -19,8 +18,8 @@ use super::script_folder::suggest_free_folder;
 use super::{decisions, stored};
 use crate::analysis::checkup::Checkup;
 use crate::analysis::checkup::accepted::{Acceptances, AcceptedFile, Review, lookup};
-use crate::answer::plan::Hints;
-use crate::answer::plan::{PlanPlace, Remaining};
+use crate::answer::checkup::with_proofs;
+use crate::answer::plan::{Hints, PlanPlace, Remaining};
 use crate::answer::simulation::harms::PLAN_WORDING;
 use crate::commands::options::files::prepare_output_file;
 use crate::commands::options::output_name::save_result;
@@ -34,10 +33,9 @@ use crate::exit::Exit;
 use crate::io::Io;
 use crate::json::answer::{AnswerV1, WithAnswer};
 use crate::json::parts::PartsV1;
-use crate::json::plan::PlanV1;
 use crate::json::plan::decisions::DecisionsV1;
 use crate::json::plan::{
-    DrTestV1, EmbeddedEstateV1, PlanInputsV1, PlanTraitsV1, ScenarioResultV1, SsisChangeV1,
+    DrTestV1, EmbeddedEstateV1, PlanInputsV1, PlanTraitsV1, PlanV1, ScenarioResultV1, SsisChangeV1,
 };
 use crate::json::write_json;
 use crate::notices::NoticeKind;
@@ -368,7 +366,10 @@ pub(in crate::commands) fn list_remaining_problems(
     }
     let report = cluster.description().report();
     let describe = || is_about_today.then(|| cluster.description().clone());
-    let mut checkup = Checkup::unasked(report.estate.as_deref()?, &report.findings, describe, &io.stop)?;
+    let mut checkup = with_proofs(
+        Checkup::unasked(report.estate.as_deref()?, &report.findings, describe, &io.stop)?,
+        &io.stop,
+    );
     let path = estate_name.unwrap_or_else(|| "ESTATE".to_owned());
 
     let review = review_with(&document.origin.decisions, &checkup);
@@ -468,6 +469,7 @@ fn derive_fix(start: Start, accepted: Option<Arc<AcceptedFile>>, io: &Io<'_>) ->
     let _progress = ProgressLine::start("looking for fixes", &io.progress);
     let checkup =
         Checkup::new(&estate, &report.findings, Known::default(), || Some(current.clone()), &io.stop);
+    let checkup = with_proofs(checkup, &io.stop);
 
     // The search for cures can uncover further causes, which `report` has offered to accept too.
     let acceptances = Acceptances::new(accepted, &estate, Some(io.clock.today(None)));

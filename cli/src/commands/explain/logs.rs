@@ -7,6 +7,7 @@ use super::input::ExplainInput;
 use super::text::TextQuery;
 use crate::analysis::log_errors::LogErrors;
 use crate::analysis::replay::Replays;
+use crate::answer::checkup::with_proofs;
 use crate::answer::incident::errors;
 use crate::answer::incident::focus::{Asked, Focus, Opening};
 use crate::answer::incident::lines::{RowLimits, describe_logs};
@@ -14,7 +15,6 @@ use crate::answer::incident::ranking::choose_lead;
 use crate::answer::incident::tables::LogTables;
 use crate::answer::{self, Answer};
 use crate::error::Error;
-use crate::inputs;
 use crate::io::Io;
 use crate::json::answer::AnswerV1;
 use crate::json::explain::ExplainV1;
@@ -23,12 +23,11 @@ use crate::json::write_json;
 use crate::notices::NoticeKind;
 use crate::reference::complaints::{Collection, Complaint, terms_of};
 use crate::reference::messages::find::{LoggedMessage, MatchQuality, MessageSearchResult, search_messages};
-use crate::render;
 use crate::render::incident::IncidentPrinter;
 use crate::render::layout::LayoutWriter;
 use crate::render::parts::Detail;
 use crate::render::said::Said;
-use crate::report;
+use crate::{inputs, render, report};
 
 /// The maximum size of a log whose messages `matches` lists in JSON, even if none of them is an error.
 const MAX_SEARCHED_LOG_BYTES: usize = 16 << 10;
@@ -109,7 +108,11 @@ impl LogFindings {
 /// Replays the incidents on the user's cluster. The logs are explained even if that cluster can't be read.
 fn replay_on(path: &str, diagnosis: &LogDiagnosis, io: &mut Io<'_>) -> Replays {
     match inputs::resolve_estate(path.as_ref(), io) {
-        Ok(name) => Replays::new(path, &name, io.files.as_ref(), &diagnosis.incidents, &io.stop),
+        Ok(name) => {
+            let mut replays = Replays::new(path, &name, io.files.as_ref(), &diagnosis.incidents, &io.stop);
+            replays.checkup = replays.checkup.map(|checkup| with_proofs(checkup, &io.stop));
+            replays
+        }
         Err(error) => Replays::refused(path, error.to_string()),
     }
 }

@@ -74,6 +74,7 @@ impl SimulatedMoment {
             &self.outcome,
             self.seed,
             &self.validation_report,
+            &[],
             true,
         )
     }

@@ -8,16 +8,15 @@ use callboard_validator::finding::NotChecked;
 use crate::analysis::checkup::Checkup;
 use crate::analysis::checkup::inquiry::Inquiry;
 use crate::analysis::lessons;
-use crate::answer;
-use crate::answer::checkup::Facts;
+use crate::answer::checkup::{Facts, with_proofs};
 use crate::error::Error;
-use crate::inputs;
 use crate::io::Io;
 use crate::json::answer::AnswerV1;
 use crate::json::symptom::InquiryV1;
 use crate::notices::NoticeKind;
 use crate::reference::complaints::{self, Complaint, Recognition};
 use crate::reference::messages::find::{MatchQuality, MessageSearchResult};
+use crate::{answer, inputs};
 
 const LIST_OF_SYMPTOMS: &str = "symptoms";
 /// A longer text is a description, even if some messages have all of its words.
@@ -115,7 +114,8 @@ fn examine(path: &str, io: &mut Io<'_>) -> Result<(Checkup, Vec<NotChecked>), Er
             .to_owned(),
     })?;
     let describe = || ClusterDescription::read(files, &name);
-    let checkup = Checkup::new(estate, &report.findings, Known::default(), describe, &io.stop);
+    let checkup =
+        with_proofs(Checkup::new(estate, &report.findings, Known::default(), describe, &io.stop), &io.stop);
     if let Some(pending) = &mut io.notices {
         pending.is_condition_answered = true;
     }

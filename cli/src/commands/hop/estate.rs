@@ -26,7 +26,7 @@ use crate::answer::hop::error::FollowUp;
 use crate::answer::hop::package_stores;
 use crate::answer::logon::HopOpinion;
 use crate::answer::phrases::packages::describe_assumed_users;
-use crate::answer::{self, Answer};
+use crate::answer::{self, Answer, Subject};
 use crate::commands::accepted::Accepted;
 use crate::commands::options::view::{AnswerFormat, VerbosityOptions, set_show_values};
 use crate::commands::read_estate_cluster_optional;
@@ -34,17 +34,16 @@ use crate::commands::what_if::check_up;
 use crate::disk::{STANDARD_INPUT, portable_file_name};
 use crate::error::Error;
 use crate::exit::Exit;
-use crate::inputs;
 use crate::io::Io;
 use crate::json::chains::ChainV1;
 use crate::json::hops::{HopsV1, PackageStoreRequestV1};
 use crate::json::parts::LabelV1;
 use crate::reference::messages::logon::recognize_for_ssis;
-use crate::render;
 use crate::render::hops::{CALL_CHAIN_SECTIONS, SECTION_NAMES, SSIS_SECTIONS};
 use crate::render::layout::LayoutWriter;
 use crate::report::hop::{Simulated, render_page};
 use crate::text::phrases::quote_argument;
+use crate::{inputs, render};
 
 const MAX_REMARKS: usize = 2;
 
@@ -448,7 +447,7 @@ fn add_ssis_remedy(answer: &mut Answer, name: &str, estate: &Estate, report: &Re
         report.findings.iter().any(|one| one.severity > Severity::Info && correction_of(one.code).is_some());
     let is_offline = estate.intended.iter().any(|ssis| !estate.resources[ssis.resource].starts_online);
 
-    if (has_slip || is_offline)
+    if (has_slip || is_offline || answer.is_about(&Subject::SsisSetup))
         && let Some(checkup) = check_up(name, io)
     {
         answer::checkup::ssis::add_remedy(answer, name, &checkup, LabelV1::Cause);

@@ -13,7 +13,7 @@ use jiff::civil::Date;
 use super::targets::{ValidationTargets, identity_of};
 use crate::analysis::checkup::Checkup;
 use crate::analysis::checkup::accepted::{Acceptances, AcceptedFile, Review, find_namesakes, lookup};
-use crate::answer::checkup::{ExaminedFile, accepted, entries};
+use crate::answer::checkup::{ExaminedFile, accepted, entries, with_proofs};
 use crate::commands::accepted::note_other_clusters;
 use crate::commands::options::selection::Selection;
 use crate::error::Error;
@@ -43,7 +43,7 @@ fn is_scenario(report: &Report) -> bool {
 }
 
 /// Returns the estate that a scenario names. Any other file is its own.
-fn estate_of(name: &str, report: &Report, targets: &ValidationTargets, io: &Io<'_>) -> String {
+pub(super) fn estate_of(name: &str, report: &Report, targets: &ValidationTargets, io: &Io<'_>) -> String {
     let named = || is_scenario(report).then(|| ScenarioReferences::read(io.files.as_ref(), name).estate)?;
     targets.estates_of_scenarios.get(name).cloned().or_else(named).unwrap_or_else(|| name.to_owned())
 }
@@ -152,7 +152,8 @@ impl<'a> Checkups<'a> {
         let describe =
             || lists_problems.then(|| ClusterDescription::read_as_of(io.files.as_ref(), name, self.today))?;
         let known = Known { is_quick: true, ..Known::default() };
-        let checkup = Checkup::new(estate, &report.findings, known, describe, &io.stop);
+        let checkup =
+            with_proofs(Checkup::new(estate, &report.findings, known, describe, &io.stop), &io.stop);
         let Some(acceptances) = acceptances else {
             return Some(ExaminedFile::new(&checkup, &mut report.findings));
         };

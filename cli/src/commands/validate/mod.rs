@@ -12,11 +12,15 @@ use std::path::PathBuf;
 use callboard_validator::files::Files;
 use callboard_validator::finding::{Report, Severity};
 use callboard_validator::{check, import};
+use checkups::{Checkups, Wanted};
 use clap::builder::PossibleValue;
 use jiff::civil::Date;
+use targets::ValidationTargets;
 
 use super::options::selection::Selection;
 use super::{FailOn, Format};
+use crate::advice::CheckedFile;
+use crate::answer::simulation::harms::PLAN_WORDING;
 use crate::commands::options::view::{VerbosityOptions, set_show_values};
 use crate::disk::canonical_path;
 use crate::error::Error;
@@ -28,8 +32,6 @@ use crate::json::checkup::StatusV1;
 use crate::progress::ProgressLine;
 use crate::render::parts::Detail;
 use crate::{answer, render};
-use checkups::{Checkups, Wanted};
-use targets::ValidationTargets;
 
 /// Check estates, scenarios, SSIS configuration files and registry exports for problems
 #[derive(Debug, clap::Args)]
@@ -143,8 +145,17 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         (true, true) => Exit::Failed,
         (true, false) => Exit::Ok,
     };
+    // The fix plan comes before the automatic fixes, so most answers need not try those.
+    let may_suggest =
+        has_answer && names.len() == 1 && !examined.iter().flatten().any(|file| file.problems.has_cure());
+    let suggestions = Vec::from_iter(names.iter().zip(&mut reports).map(|(name, report)| {
+        let estate = &checkups::estate_of(name, report, &targets, io);
+        let file = CheckedFile { files: io.files.as_ref(), name, estate, today: args.today };
+        (args.suggest || may_suggest && answer::findings::has_automatic_fix_for_worst(report))
+            .then(|| file.prove_suggestions(report, PLAN_WORDING, &io.stop))
+    }));
     if args.suggest {
-        suggest::run(&reports, args.write, io)?;
+        suggest::run(&reports, &Vec::from_iter(suggestions.into_iter().flatten()), args.write, io)?;
         return Ok(exit);
     }
     // JUnit needs a verdict for each file, and SARIF counts duplicates itself.
@@ -152,7 +163,13 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         remove_duplicate_findings(&mut reports);
     }
     let accepted = Vec::from_iter(checkups.acceptances.iter().filter(|_| !args.selection.hide_acknowledged));
-    let answer = answer::findings::validation_answer(&names, &reports, &examined, &accepted);
+    let answer = answer::findings::validation_answer(
+        &names,
+        &reports,
+        &examined,
+        suggestions.first().and_then(Option::as_ref),
+        &accepted,
+    );
     if !has_answer {
         for ((name, report), file) in names.iter().zip(&mut reports).zip(&examined) {
             report.findings.extend(

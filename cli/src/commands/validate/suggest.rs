@@ -5,8 +5,10 @@ use std::path::PathBuf;
 
 use callboard_validator::artefact::text::{decode, encode};
 use callboard_validator::finding::Report;
-use callboard_validator::suggestion::{Corrected, corrected};
+use callboard_validator::suggestion::Corrected;
 
+use crate::advice::Suggestions;
+use crate::answer::findings::describe_refuted;
 use crate::disk::write::{self, CHANGED_SINCE_READ_ERROR, PendingWrite};
 use crate::disk::{STANDARD_INPUT, canonical_path, path_from_portable_name};
 use crate::error::Error;
@@ -16,8 +18,13 @@ use crate::io::Io;
 use crate::text::phrases::singular_or_plural;
 use crate::text::{count_with_noun, printable};
 
-/// Prints the automatic fixes as a patch. With `write`, changes the files instead.
-pub(crate) fn run(reports: &[Report], write: bool, io: &mut Io<'_>) -> Result<(), Error> {
+/// Prints the proved fixes as a patch. With `write`, changes the files instead.
+pub(crate) fn run(
+    reports: &[Report],
+    suggestions: &[Suggestions],
+    write: bool,
+    io: &mut Io<'_>,
+) -> Result<(), Error> {
     if write {
         let read: Vec<PathBuf> =
             reports.iter().flat_map(|report| report.sources.names()).map(path_from_portable_name).collect();
@@ -26,7 +33,7 @@ pub(crate) fn run(reports: &[Report], write: bool, io: &mut Io<'_>) -> Result<()
     let mut files: Vec<Corrected> = Vec::new();
     // One file may have been read under several names.
     let mut known: BTreeMap<PathBuf, usize> = BTreeMap::new();
-    for file in reports.iter().flat_map(|report| corrected(report, |_| true)) {
+    for file in suggestions.iter().flat_map(|one| &one.patch).flat_map(|(_, files)| files.clone()) {
         let place = canonical_path(&file.name);
         match known.get(&place).map(|index| &files[*index]) {
             None => {
@@ -77,6 +84,12 @@ pub(crate) fn run(reports: &[Report], write: bool, io: &mut Io<'_>) -> Result<()
         singular_or_plural(with_suggestion, "has", "have"),
         count_with_noun(files.len(), "file")
     )?;
+    let refuted = suggestions.iter().flat_map(|one| &one.refuted);
+    for line in BTreeSet::from_iter(
+        refuted.map(|(finding, why)| format!("{}: {}", finding.code, describe_refuted(finding, why))),
+    ) {
+        writeln!(io.err, "{}", printable(&line))?;
+    }
     for step in BTreeSet::from_iter(findings().filter_map(|finding| finding.manual_step.as_ref())) {
         writeln!(io.err, "before you use the corrected file, {}", printable(step))?;
     }

@@ -42,10 +42,9 @@ pub(crate) use self::objectives::{Objectives, Wording};
 pub(crate) use self::recheck::RecheckTexts;
 use super::commands;
 use super::export_age::readings;
-use crate::json::plan::SsisChangeV1;
 use crate::json::plan::{
     ClusterIdentityV1, PlanInputsV1, PlanInterruptionV1, PlanOutageV1, PlanSafetyGateV1, PlanTraitsV1,
-    PlanV1, PlanWarningV1, PowerShellEngineV1, SimulatedPlanStepV1,
+    PlanV1, PlanWarningV1, PowerShellEngineV1, SimulatedPlanStepV1, SsisChangeV1,
 };
 use crate::plan::planner::rehearsal::conditions::roles_owned_by;
 use crate::plan::planner::step::{Lifecycle, SettingChange, owning_object};
@@ -62,6 +61,12 @@ fn seconds_rounded_up(time: Millis) -> u64 {
 
 fn setting_changes(plan: &Plan) -> impl Iterator<Item = &SettingChange> {
     plan.steps.iter().flat_map(|step| &step.step.changes)
+}
+
+/// Returns the first reason why a plan may not run, as a sentence.
+pub(crate) fn describe_first_blocker(plan: &Plan, wording: Wording) -> Option<String> {
+    let gate = reasons::safety_gate_to_json(&plan.safety_gate, None, &Objectives::of(plan, wording), wording);
+    gate.reasons.into_iter().next().map(|reason| reason.text)
 }
 
 impl PlanV1 {

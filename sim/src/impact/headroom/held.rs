@@ -2,13 +2,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::estimate::{GrowingLogs, Headroom, NearlyFullLog};
 use crate::decisions::availability::AvailabilityGroupView;
 use crate::model::estate::Estate;
 use crate::model::ids::{NodeSet, ReplicaId, ResourceId};
 use crate::model::replica_health::ReplicaHealth;
 use crate::model::stall::Stall;
 use crate::model::time::Millis;
+use crate::working::log_space::{GrowingLogs, Headroom, NearlyFullLog};
 use crate::world::World;
 
 /// One instance whose logs cannot be truncated.

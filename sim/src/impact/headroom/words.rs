@@ -1,7 +1,7 @@
 //! The clauses about a full log that rules and answers share. Times and sizes are rounded down.
 
-use super::estimate::{Headroom, Limit, NearlyFullLog};
 use crate::model::time::Millis;
+use crate::working::log_space::{Headroom, Limit, NearlyFullLog};
 
 pub fn describe_size(megabytes: u64) -> String {
     if megabytes < 10 * 1024 && !megabytes.is_multiple_of(1024) {

@@ -6,6 +6,7 @@ use crate::model::availability_group::{AvailabilityGroup, Replica, ReplicaInstan
 use crate::model::estate::Estate;
 use crate::model::flaw::FlawEffect;
 use crate::model::ids::{GroupId, Id, IdVec};
+use crate::working::defects_of_primary;
 use crate::world::World;
 use crate::world::replicas::AvailabilityGroupWorld;
 
@@ -67,7 +68,10 @@ fn describe(estate: &Estate, world: &World, role: GroupId) -> Option<impl Partia
         replica.health.disk_space.clear();
         replica.health.lacks_disabled_jobs.clear();
         replica.health.moving_lag = None;
-        (replica, *world.replica(*id), *id == state.primary)
+        // The engine does not read logins and logs, but a promise does.
+        let breaks_promise =
+            !estate.promises.is_empty() && !defects_of_primary(estate, group, *id).is_empty();
+        (replica, *world.replica(*id), *id == state.primary, breaks_promise)
     }));
     let settings = AvailabilityGroup {
         resource: Id::from_index(0),

@@ -1,5 +1,6 @@
 //! Computes the verdict of a what-if, by comparing its run with all other possible outcomes.
 
+mod end_state;
 mod unknown_settings;
 pub(super) mod waits;
 
@@ -7,7 +8,6 @@ use std::borrow::BorrowMut;
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::completed_run::CompletedRun;
-use super::doubts;
 use super::effects::{HarmedObject, RunEffects};
 use super::evaluated::{EvaluatedOutcome, with_temporary_script};
 use super::missing_evidence::MissingEvidence;
@@ -25,6 +25,7 @@ use crate::model::scenario::Scenario;
 use crate::model::unknown::UnknownFact;
 use crate::model::verb::Action;
 use crate::run::Run;
+use crate::working::Defect;
 use crate::world::choices::{Choices, Nominal};
 
 /// The work budget for simulating the other random outcomes of a run, counted in trace records and resources
@@ -93,6 +94,10 @@ pub struct Assessment {
     /// The worst wait for the end of a fault. Only `judge_waits` looks for one.
     #[doc(hidden)]
     pub wait: Option<Box<waits::Wait>>,
+    /// What keeps clients from the roles that the run touches, although it is not to blame. Only `judge_as_answer`
+    /// looks for that.
+    #[doc(hidden)]
+    pub remaining_defects: Vec<Defect>,
 }
 
 /// A random choice of the cluster that decides whether a run ends well.
@@ -214,16 +219,16 @@ impl Assessment {
     }
 
     /// Adds what matters to the answer on one run, but not to the search for the mistakes of a cluster: long waits, and
-    /// the failovers that a present outage hides.
+    /// older outages. The owner has accepted the present outages of the `accepted` roles.
     #[doc(hidden)]
-    pub fn judge_as_answer(&mut self, what_if: &WhatIfSequence, simulated: &WhatIfSequenceOutcome) {
+    pub fn judge_as_answer(
+        &mut self,
+        what_if: &WhatIfSequence,
+        simulated: &WhatIfSequenceOutcome,
+        accepted: &[GroupId],
+    ) {
         self.judge_waits(what_if, simulated);
-        if self.verdict < Verdict::No {
-            let estate = what_if.scenario.estate_version(simulated.run.last.estate);
-            for doubt in doubts::of_stranded_roles(estate, &simulated.before, &simulated.run.last) {
-                self.add_missing_evidence(doubt);
-            }
-        }
+        self.judge_end_state(&what_if.scenario, simulated, accepted);
     }
 
     /// Records that evidence is missing for a reason that the simulation itself can't see. The verdict can
@@ -243,7 +248,9 @@ impl Assessment {
 
     /// Evaluates the conditions that can make a CI pipeline fail.
     pub fn ci_failure_conditions(&self) -> CiFailureConditions {
-        let (offline, wrong) = (self.effects.is_anything_offline(), self.effects.has_wrong_configuration());
+        let is_wrong = |defect: &Defect| matches!(defect, Defect::WrongConfiguration(..));
+        let offline = self.effects.is_anything_offline() || !self.remaining_defects.iter().all(is_wrong);
+        let wrong = self.effects.has_wrong_configuration() || self.remaining_defects.iter().any(is_wrong);
         let missing = &self.effects.missing_evidence;
         CiFailureConditions {
             is_anything_offline: offline,
@@ -602,6 +609,7 @@ impl<'a> OutcomeComparison<'a> {
             verdict,
             effects,
             wait: None,
+            remaining_defects: Vec::new(),
             deciding_random_choice: self.deciding_random_choice,
             unknown_settings: unread,
             is_harm_uncertain: harm_is_uncertain,

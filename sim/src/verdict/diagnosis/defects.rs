@@ -1,193 +1,28 @@
-//! The one list of what is broken in the stated state of a cluster, and which of its entries are outages.
+//! The one list of what is broken in the stated state of a cluster.
 
 use crate::call_chain::count_broken_chains;
 use crate::decisions::availability::AvailabilityGroupView;
-use crate::decisions::served::UnservedStore;
-use crate::decisions::ssis::EffectiveConfig;
 use crate::impact::fix::is_primary;
-use crate::impact::headroom::{FullLog, NearlyFullLog};
+use crate::impact::headroom::NearlyFullLog;
 use crate::impact::{self, Gap};
 use crate::model::availability_group::SynchronizationState;
-use crate::model::distributed::Link;
 use crate::model::estate::Estate;
-use crate::model::ids::{GroupId, NodeId, ReplicaId, ResourceId};
+use crate::model::ids::{ReplicaId, ResourceId};
 use crate::model::object::Object;
-use crate::model::resource::ResourceKind;
 use crate::model::scenario::Scenario;
-use crate::model::server_object::{Cost, ServerObjectKind};
 use crate::model::spelling::same_name;
-use crate::model::stall::{Excess, Stall};
+use crate::model::stall::Excess;
 use crate::model::unknown::{UnknownFact, WarningKind};
 use crate::second_hop::listed::unserved_now;
 use crate::verdict::availability::SYNCHRONIZATION_STATE_KEY;
 use crate::verdict::lacks_quorum;
+use crate::working::{self, Defect};
 use crate::world::World;
 
-/// Something that is wrong before any further failure.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Defect {
-    /// The nodes that run have no quorum.
-    NoQuorum,
-    /// Clients can't use these resources of a role.
-    Offline(GroupId, Vec<ResourceId>),
-    /// A service is Online with a wrong configuration.
-    WrongConfiguration(ResourceId, EffectiveConfig),
-    /// This many chains of calls fail.
-    BrokenChains(usize),
-    /// A node is down.
-    NodeDown(NodeId),
-    /// The witness has no vote.
-    WitnessOffline(ResourceId),
-    /// A secondary replica gets no data.
-    ReplicaWithoutData(ReplicaId),
-    /// A synchronous replica has not caught up.
-    ReplicaBehind(ReplicaId),
-    /// A node takes no roles.
-    NodePaused(NodeId),
-    /// The cluster runs without a majority, because somebody has forced quorum.
-    ForcedQuorum,
-    /// A replica was further behind than the assumption `tolerable-lag`, or had too long a queue.
-    ReplicaFarBehind(ReplicaId),
-    /// A synchronous replica needed longer for its redo queue than the assumption `tolerable-redo`.
-    LongRedo(ReplicaId),
-    /// A link of this availability group to another cluster is disconnected, unhealthy or far behind.
-    BrokenLink(ResourceId, Link),
-    /// A log on this primary is full and cannot grow.
-    LogFull(ReplicaId, FullLog),
-    /// A log on this primary is nearly full, and the next log backup will not free it.
-    LogNearlyFull(ReplicaId, NearlyFullLog),
-    /// These logins are needed, and do not work on this primary.
-    LockedOut(ReplicaId, Vec<Gap>),
-    /// This database is suspect, or otherwise not online, on this primary.
-    DatabaseUnusable(ReplicaId, String),
-    /// SSIS does not serve this store on the node to which its clients connect.
-    PackagesUnserved(UnservedStore),
-    /// This instance is stopped. It is the failover partner of a group whose replicas were not read.
-    PartnerStopped(ResourceId, String),
-}
-
-/// The order in which answers list defects.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-#[doc(hidden)]
-pub enum Urgency {
-    /// Two primaries lose more data with every commit.
-    SplitBrain,
-    Outage,
-    /// An outage that somebody may have intended.
-    TakenOffline,
-    Other,
-}
-
 impl Defect {
-    /// Returns whether clients cannot connect, log in or write now.
-    pub fn is_outage(&self, estate: &Estate) -> bool {
-        match self {
-            Defect::NoQuorum | Defect::LogFull(..) | Defect::LockedOut(..) | Defect::DatabaseUnusable(..) => {
-                true
-            }
-            Defect::Offline(..) => !self.resources_missed_by_clients(estate).is_empty(),
-            Defect::WrongConfiguration(..)
-            | Defect::PackagesUnserved(_)
-            | Defect::BrokenChains(_)
-            | Defect::NodeDown(_)
-            | Defect::NodePaused(_)
-            | Defect::WitnessOffline(_)
-            | Defect::ForcedQuorum
-            | Defect::ReplicaWithoutData(_)
-            | Defect::PartnerStopped(..)
-            | Defect::ReplicaBehind(_)
-            | Defect::ReplicaFarBehind(_)
-            | Defect::LongRedo(_)
-            | Defect::BrokenLink(..)
-            | Defect::LogNearlyFull(..) => false,
-        }
-    }
-
-    /// Lists the offline resources that clients use. They do not use SQL Server Agent, or the cluster's own name.
-    pub fn resources_missed_by_clients(&self, estate: &Estate) -> Vec<ResourceId> {
-        let Defect::Offline(_, resources) = self else { return Vec::new() };
-        let is_used = |one: &ResourceId| {
-            impact::is_needed_by_clients(estate, *one)
-                && estate.resources[*one].kind != ResourceKind::SqlServerAgent
-        };
-        resources.iter().copied().filter(is_used).collect()
-    }
-
-    #[doc(hidden)]
-    pub fn urgency(&self, estate: &Estate) -> Urgency {
-        let is_stopped = |one: &ResourceId| !estate.resources[*one].persistent_state;
-        let has_failed = |one: &ResourceId| estate.resources[*one].starts_failed;
-
-        if self.replica().is_some_and(|id| estate.stalls(id).contains(&Stall::SecondPrimary)) {
-            Urgency::SplitBrain
-        } else if !self.is_outage(estate) {
-            Urgency::Other
-        } else if let Defect::Offline(role, resources) = self
-            && resources.iter().all(is_stopped)
-            && !estate.groups[*role].resources.iter().any(has_failed)
-        {
-            Urgency::TakenOffline
-        } else {
-            Urgency::Outage
-        }
-    }
-
-    /// Returns the role that is broken; `None` for a defect of a node or of the whole cluster.
-    pub fn role(&self, estate: &Estate) -> Option<GroupId> {
-        let resource = match *self {
-            Defect::Offline(role, _) => return Some(role),
-            Defect::WrongConfiguration(resource, _)
-            | Defect::BrokenLink(resource, _)
-            | Defect::PartnerStopped(resource, _) => resource,
-            Defect::ReplicaWithoutData(replica)
-            | Defect::ReplicaBehind(replica)
-            | Defect::ReplicaFarBehind(replica)
-            | Defect::LongRedo(replica)
-            | Defect::LogFull(replica, _)
-            | Defect::LogNearlyFull(replica, _)
-            | Defect::LockedOut(replica, _)
-            | Defect::DatabaseUnusable(replica, _) => estate.replicas[replica].availability_group,
-            Defect::NoQuorum
-            | Defect::ForcedQuorum
-            | Defect::WitnessOffline(_)
-            | Defect::PackagesUnserved(_)
-            | Defect::BrokenChains(_)
-            | Defect::NodeDown(_)
-            | Defect::NodePaused(_) => return None,
-        };
-        Some(estate.resources[resource].group)
-    }
-
-    /// Returns the database on the primary that is broken, if it is one.
-    pub fn database(&self) -> Option<&str> {
-        if let Defect::LogFull(_, FullLog { database, .. })
-        | Defect::LogNearlyFull(_, NearlyFullLog { log: FullLog { database, .. }, .. })
-        | Defect::DatabaseUnusable(_, database) = self
-        {
-            Some(database)
-        } else {
-            None
-        }
-    }
-
     /// Returns the lockout that some gaps of a replica cause now: they are logins, and the replica is the primary.
     pub fn of_gaps(estate: &Estate, replica: ReplicaId, gaps: &[Gap]) -> Option<Defect> {
-        if !is_primary(estate, replica) {
-            return None;
-        }
-        let logins = Vec::from_iter(gaps.iter().filter(|gap| gap.kind == ServerObjectKind::Login).cloned());
-        (!logins.is_empty()).then_some(Defect::LockedOut(replica, logins))
-    }
-
-    /// Returns the replica that is broken, if it is one.
-    pub fn replica(&self) -> Option<ReplicaId> {
-        match *self {
-            Defect::ReplicaWithoutData(replica)
-            | Defect::ReplicaBehind(replica)
-            | Defect::LongRedo(replica)
-            | Defect::ReplicaFarBehind(replica) => Some(replica),
-            _ => None,
-        }
+        working::lockout(replica, gaps).filter(|_| is_primary(estate, replica))
     }
 }
 
@@ -198,16 +33,20 @@ pub fn find_defects(estate: &Estate) -> Vec<Defect> {
     }
 
     let (world, nodes) = (World::new(&Scenario::without_script(estate.clone())), &estate.cluster.nodes);
-    let mut all = Vec::new();
+    let of_roles = estate.groups.ids().flat_map(|role| working::own_defects(estate, &world, role));
+    let (mut all, others): (Vec<_>, Vec<_>) = of_roles.partition(|one| matches!(one, Defect::Offline(..)));
     if lacks_quorum(estate) {
-        all.push(Defect::NoQuorum);
-    } else {
-        all.extend(estate.groups.ids().filter_map(|role| offline_resources(estate, &world, role)));
+        all = vec![Defect::NoQuorum];
     }
-    all.extend(AvailabilityGroupView::all(estate, &world).flat_map(primary_defects));
-    let wrong = impact::wrong_configurations(estate, &world).into_iter();
-    all.extend(wrong.map(|(service, effective)| Defect::WrongConfiguration(service, effective)));
-    all.extend(unserved_now(estate, &world).into_iter().map(Defect::PackagesUnserved));
+    all.extend(others);
+    for view in AvailabilityGroupView::all(estate, &world) {
+        let logs = NearlyFullLog::find_held(view).into_iter();
+        all.extend(logs.map(|log| Defect::LogNearlyFull(view.group.initial_primary, log)));
+    }
+    // SSIS outside the cluster belongs to no role.
+    if estate.intended.is_empty() {
+        all.extend(unserved_now(estate, &world).into_iter().map(Defect::PackagesUnserved));
+    }
     all.extend(Some(count_broken_chains(estate)).filter(|count| *count > 0).map(Defect::BrokenChains));
     if estate.cluster.starts_forced {
         all.push(Defect::ForcedQuorum);
@@ -225,24 +64,6 @@ pub fn find_defects(estate: &Estate) -> Vec<Defect> {
         nodes.ids().filter(|id| nodes[*id].starts_up && nodes[*id].starts_paused).map(Defect::NodePaused),
     );
     all.sort_by_cached_key(|defect| defect.urgency(estate));
-    all
-}
-
-/// Lists what keeps clients from the databases of a group, or soon will, whatever the state of its resource.
-fn primary_defects(view: AvailabilityGroupView<'_>) -> Vec<Defect> {
-    let estate = view.estate;
-    let primary = view.group.initial_primary;
-    let health = &estate.replicas[primary].health;
-
-    let full = FullLog::find(&view.group.logs, &health.disk_space);
-    let mut all = Vec::from_iter(full.into_iter().map(|log| Defect::LogFull(primary, log)));
-    // The databases of a group that is offline wait for it in RECOVERY_PENDING.
-    if estate.resources[view.group.resource].starts_online {
-        let unusable = health.unusable_databases.iter();
-        all.extend(unusable.map(|(name, _)| Defect::DatabaseUnusable(primary, name.clone())));
-    }
-    all.extend(Defect::of_gaps(estate, primary, &Gap::find(estate, primary, Cost::NotWorking)));
-    all.extend(NearlyFullLog::find_held(view).into_iter().map(|log| Defect::LogNearlyFull(primary, log)));
     all
 }
 
@@ -275,42 +96,6 @@ fn with_stopped_primaries(estate: &Estate) -> Option<Estate> {
         }
     }
     today
-}
-
-fn offline_resources(estate: &Estate, world: &World, role: GroupId) -> Option<Defect> {
-    let group = &estate.groups[role];
-    let is_down = |one: &ResourceId| !world.serving(estate, *one) && !estate.is_helper(*one);
-    let mut down: Vec<ResourceId> = impact::services(estate, role).into_iter().filter(is_down).collect();
-    if down.is_empty() {
-        let is_wanted = |one: &ResourceId| {
-            let resource = &estate.resources[*one];
-            (resource.starts_failed || resource.persistent_state)
-                && !estate.is_alternative(*one)
-                && estate.cluster.witness.is_none_or(|witness| witness.resource != *one)
-        };
-        down.extend(group.resources.iter().copied().filter(is_wanted).filter(is_down));
-    }
-    for agent in idle_agents(estate, world, role) {
-        if !down.contains(&agent) {
-            down.push(agent);
-        }
-    }
-    (!down.is_empty() && !group.is_available_storage).then_some(Defect::Offline(role, down))
-}
-
-/// Without its Agent, a running instance takes no backups, also if somebody has stopped that on purpose.
-fn idle_agents(estate: &Estate, world: &World, role: GroupId) -> impl Iterator<Item = ResourceId> {
-    let members = estate.groups[role].resources.iter().copied();
-    let has_running_instance = members.clone().any(|one| {
-        matches!(estate.resources[one].kind, ResourceKind::SqlServer { .. }) && world.serving(estate, one)
-    });
-    members.filter(move |one| {
-        let agent = &estate.resources[*one];
-        has_running_instance
-            && agent.kind == ResourceKind::SqlServerAgent
-            && !agent.starts_online
-            && !agent.starts_failed
-    })
 }
 
 /// A stopped database, log that has not arrived and log that has not been redone are three defects, each with its own

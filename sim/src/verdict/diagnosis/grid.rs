@@ -16,6 +16,7 @@ use crate::model::verb::Action;
 use crate::verdict::evaluated::EvaluatedOutcome;
 use crate::verdict::trial::{Pace, Trial};
 use crate::verdict::{CommandFailureCause, OfflineCause, ResourceFailure, Verdict};
+use crate::working::{Condition, condition};
 use crate::world::World;
 use crate::world::choices::Nominal;
 
@@ -134,6 +135,25 @@ impl<'a> Grid<'a> {
             });
         }
         result
+    }
+
+    /// Returns whether a role works on a node, even if it is broken where it is. A refused move shows nothing.
+    pub fn works_on(&mut self, role: GroupId, node: NodeId) -> bool {
+        let is_broken =
+            |estate: &Estate, world: &World| matches!(condition(estate, world, role), Condition::Broken(_));
+        if node == self.world.groups[role].owner {
+            return !is_broken(self.estate, &self.world);
+        }
+        let (estate, action) = (self.estate, self.move_action(role, node));
+        // A forced failover suspends the other replicas, which can stop commits on the fittest node.
+        if matches!(action, Action::Failover { allow_data_loss: true, .. }) {
+            return true;
+        }
+        let trial = self.trial();
+        trial.set_up([&action], Pace::InTurn);
+        let ends_broken =
+            trial.simulate(&mut Nominal).is_some_and(|one| is_broken(estate, &one.simulated.run.last));
+        !ends_broken && self.try_move(role, node).failure.is_none()
     }
 
     /// Lists the clients that lose their access when a role moves to a node.

@@ -5,7 +5,6 @@ use std::collections::BTreeSet;
 use super::Intent;
 use crate::call_chain::ChainRegression;
 use crate::decisions::served::UnservedStore;
-use crate::decisions::ssis::EffectiveConfig;
 use crate::impact::{Gap, RoleImpact};
 use crate::model::estate::Estate;
 use crate::model::ids::{GroupId, NodeId, NodeSet, ResourceId};
@@ -14,7 +13,8 @@ use crate::model::unknown::UnknownFact;
 use crate::model::verb::Action;
 use crate::verdict::trial::{Pace, Trial};
 use crate::verdict::{
-    Assessment, AssessmentOptions, HarmedObject, MissingEvidence, OfflineCause, RunEffects, Verdict,
+    Assessment, AssessmentOptions, HarmKind, HarmedObject, MissingEvidence, OfflineCause, OfflineRole,
+    RunEffects, Verdict,
 };
 
 /// The most times that one loss is simulated, each time without the harm that was found before.
@@ -38,8 +38,17 @@ pub struct Loss {
 pub struct Consequence {
     /// The object.
     pub victim: HarmedObject,
-    /// The kind of harm, with its reason.
-    pub damage: Damage,
+    /// The worst way in which it is harmed.
+    #[doc(hidden)]
+    pub kind: HarmKind,
+    /// The reason why a role stays offline.
+    pub cause: Option<OfflineCause>,
+    /// The service that comes online with a wrong configuration, and its node.
+    pub wrong_start: Option<(ResourceId, NodeId)>,
+    /// What the replica lacks on which a group is Online.
+    pub gaps: Vec<Gap>,
+    /// The chain of calls that breaks.
+    pub chain: Option<Box<ChainRegression>>,
     /// Whether some random outcome spares the object.
     pub is_by_chance: bool,
     /// Whether it is a limit of the design, and so no mistake.
@@ -48,23 +57,6 @@ pub struct Consequence {
     pub unserved: Option<UnservedStore>,
     /// The services that stay offline, if the rest of their role comes back.
     pub offline_part: Vec<ResourceId>,
-}
-
-/// The way in which an object is harmed.
-#[derive(Debug, Clone)]
-pub enum Damage {
-    /// The cluster stops, or a role stays offline.
-    Outage(Option<OfflineCause>),
-    /// A service comes online on a node with a wrong configuration.
-    WrongConfiguration(ResourceId, NodeId, EffectiveConfig),
-    /// A chain of calls breaks.
-    BrokenChain(Box<ChainRegression>),
-    /// A client is refused.
-    Refusal,
-    /// Committed data can be lost.
-    DataLoss,
-    /// A group is Online on a replica that has these gaps.
-    NotWorking(Vec<Gap>),
 }
 
 /// The reasons why a result is unknown.
@@ -136,24 +128,8 @@ pub(super) fn certain_harm(estate: &Estate, assessment: &Assessment) -> Vec<Cons
     } else if victims.contains(&HarmedObject::Cluster) {
         victims = BTreeSet::from([HarmedObject::Cluster]);
     }
-    let consequence = |victim| Consequence {
-        victim,
-        damage: Damage::to(estate, victim, effects),
-        is_by_chance: chance.is_some(),
-        is_by_design: false,
-        unserved: effects
-            .new_client_refusals
-            .iter()
-            .filter(|one| HarmedObject::Client(one.client) == victim)
-            .find_map(|one| one.unserved),
-        offline_part: effects
-            .roles_left_offline
-            .iter()
-            .map(|lost| &lost.impact)
-            .filter(|hit| HarmedObject::Role(hit.role) == victim && !hit.is_whole)
-            .flat_map(|hit| hit.resources.clone())
-            .collect(),
-    };
+    let consequence =
+        |victim| Consequence { is_by_chance: chance.is_some(), ..Consequence::of(estate, victim, effects) };
     victims.into_iter().filter(|victim| *victim != HarmedObject::FailedCommand).map(consequence).collect()
 }
 
@@ -195,14 +171,12 @@ impl Loss {
             found.retain(|one| !self.harms(one.victim));
             let next = rule_out(trial.estate(), &self.fault, &found);
             for one in &mut found {
-                one.is_by_design = match &one.damage {
-                    Damage::Outage(cause) => {
-                        intent.allows_outage(stated.estate(), &self.fault, one.victim, cause.as_ref())
-                    }
-                    Damage::BrokenChain(_) | Damage::Refusal => {
-                        intent.accepts_refusals && one.unserved.is_none()
-                    }
-                    Damage::WrongConfiguration(..) | Damage::DataLoss | Damage::NotWorking(_) => false,
+                one.is_by_design = if one.is_outage() {
+                    intent.allows_outage(stated.estate(), &self.fault, one.victim, one.cause.as_ref())
+                } else {
+                    matches!(one.kind, HarmKind::ChainBreaks | HarmKind::ClientRefused)
+                        && intent.accepts_refusals
+                        && one.unserved.is_none()
                 };
             }
             let is_final = found.iter().any(|one| one.victim == HarmedObject::Cluster && one.is_by_design)
@@ -245,26 +219,49 @@ fn stop(estate: &mut Estate, resource: ResourceId) {
     (resource.starts_online, resource.starts_failed, resource.persistent_state) = (false, false, false);
 }
 
-impl Damage {
-    fn to(estate: &Estate, victim: HarmedObject, effects: &RunEffects) -> Damage {
-        let role = match victim {
-            HarmedObject::Role(role) => role,
-            HarmedObject::CommittedData(_) => return Damage::DataLoss,
-            HarmedObject::Client(_) => return Damage::Refusal,
-            _ => return Damage::Outage(None),
+impl Consequence {
+    /// Returns whether the cluster stops, or a role stays offline.
+    pub fn is_outage(&self) -> bool {
+        matches!(self.kind, HarmKind::ClusterStops | HarmKind::RoleOffline)
+    }
+
+    fn of(estate: &Estate, victim: HarmedObject, effects: &RunEffects) -> Consequence {
+        let plain = |kind| Consequence {
+            victim,
+            kind,
+            cause: None,
+            wrong_start: None,
+            gaps: Vec::new(),
+            chain: None,
+            is_by_chance: false,
+            is_by_design: false,
+            unserved: None,
+            offline_part: Vec::new(),
         };
-        let own = effects.for_role(estate, role);
-        if let Some(offline) = own.roles_left_offline.first() {
-            Damage::Outage(offline.cause.clone())
-        } else if let Some((service, (node, config))) =
-            own.lasting_consequences.wrong_starts.first_key_value()
-        {
-            Damage::WrongConfiguration(*service, *node, *config)
+        let own = match victim {
+            HarmedObject::Role(role) => effects.for_role(estate, role),
+            HarmedObject::CommittedData(_) => return plain(HarmKind::DataLoss),
+            HarmedObject::Client(client) => {
+                let mut refusals = effects.new_client_refusals.iter().filter(|one| one.client == client);
+                return Consequence {
+                    unserved: refusals.find_map(|one| one.unserved),
+                    ..plain(HarmKind::ClientRefused)
+                };
+            }
+            HarmedObject::Cluster | HarmedObject::FailedCommand => return plain(HarmKind::ClusterStops),
+        };
+
+        if let Some(OfflineRole { impact, cause, .. }) = own.roles_left_offline.first() {
+            let offline_part = if impact.is_whole { Vec::new() } else { impact.resources.clone() };
+            Consequence { cause: cause.clone(), offline_part, ..plain(HarmKind::RoleOffline) }
+        } else if let Some((service, (node, _))) = own.lasting_consequences.wrong_starts.first_key_value() {
+            Consequence { wrong_start: Some((*service, *node)), ..plain(HarmKind::WrongConfiguration) }
         } else if let Some((_, gaps)) = own.availability_group_effects.gaps().next() {
-            Damage::NotWorking(gaps.to_vec())
+            Consequence { gaps: gaps.to_vec(), ..plain(HarmKind::NotWorking) }
+        } else if let Some(chain) = own.broken_call_chains().next() {
+            Consequence { chain: Some(Box::new(chain.clone())), ..plain(HarmKind::ChainBreaks) }
         } else {
-            let chain = own.broken_call_chains().next();
-            chain.map_or(Damage::Outage(None), |chain| Damage::BrokenChain(Box::new(chain.clone())))
+            plain(HarmKind::RoleOffline)
         }
     }
 }

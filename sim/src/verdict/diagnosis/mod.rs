@@ -15,20 +15,20 @@ mod targets;
 
 use std::sync::atomic::AtomicBool;
 
-pub use self::defects::Urgency;
-pub use self::defects::{Defect, cannot_commit, find_defects};
-pub use self::gaps::IncompleteReplica;
-pub use self::gaps::intended_partner;
+pub use self::defects::{cannot_commit, find_defects};
+pub use self::gaps::{IncompleteReplica, intended_partner};
 pub use self::intent::{Intent, is_built_to_survive, is_meant_for_one_node};
-pub use self::losses::{Consequence, Damage, Doubt, Loss, lost_nodes};
+pub use self::losses::{Consequence, Doubt, Loss, lost_nodes};
 pub use self::promises::{Breach, PromiseResults};
-pub use self::targets::{Obstacle, UnfitTarget};
+pub use self::targets::UnfitTarget;
+use super::HarmKind;
 use super::survival::Swept;
 use super::trial::Trial;
 use crate::impact::readiness::Objection;
 use crate::model::estate::Estate;
 use crate::model::unknown::UnknownFact;
 use crate::model::verb::Action;
+pub use crate::working::{Defect, Urgency};
 
 /// The state of a cluster, and the results of the failures that it should survive.
 #[derive(Debug, Clone)]
@@ -99,9 +99,9 @@ impl Diagnosis {
             None => (stated, None),
         };
         // Refused clients are one problem, on however many nodes.
-        let mut damage = losses.iter().flat_map(|loss| &loss.consequences).map(|one| &one.damage);
+        let mut kinds = losses.iter().flat_map(|loss| &loss.consequences).map(|one| one.kind);
         if intent.accepts_refusals
-            || damage.any(|one| matches!(one, Damage::BrokenChain(_) | Damage::Refusal))
+            || kinds.any(|kind| matches!(kind, HarmKind::ChainBreaks | HarmKind::ClientRefused))
         {
             unfit_targets.retain(|one| !refuses_clients(one));
         }
@@ -170,5 +170,5 @@ fn unaccepted_defects(estate: &Estate, intent: &Intent) -> Vec<Defect> {
 }
 
 fn refuses_clients(target: &UnfitTarget) -> bool {
-    matches!(target.obstacle, Obstacle::Objection(Objection::ClientsRefused))
+    target.objection == Some(Objection::ClientsRefused)
 }

@@ -4,12 +4,11 @@
 //! one is away too, or when a person moves the role.
 
 use super::grid::{Grid, is_meant_for};
-use crate::decisions::availability::fitness::Unfitness;
 use crate::impact::readiness::{Listing, Objection, Readiness};
 use crate::impact::services;
 use crate::model::estate::Estate;
 use crate::model::flaw::FlawKind;
-use crate::model::ids::{GroupId, NodeId, ReplicaId, ResourceId};
+use crate::model::ids::{GroupId, NodeId};
 use crate::verdict::ResourceFailure;
 use crate::world::reason::Reason;
 
@@ -20,26 +19,10 @@ pub struct UnfitTarget {
     pub role: GroupId,
     /// The node.
     pub node: NodeId,
-    /// The reason.
-    pub obstacle: Obstacle,
-    /// The objection behind the reason; `None` if only a move has shown it.
+    /// The reason; `None` if only a move has shown that the node is unfit.
     pub objection: Option<Objection>,
-}
-
-/// The reason why a node could not run a role.
-#[derive(Debug, Clone)]
-pub enum Obstacle {
-    /// Not even a forced failover makes this replica the primary.
-    Replica(ReplicaId, Unfitness),
-    /// A resource fails there.
-    ResourceFails(ResourceFailure),
-    /// The service of this name, which a clustered instance needs, is disabled there. No longer reported: such
-    /// an instance fails in the simulation, which is [`Obstacle::ResourceFails`].
-    InstanceDisabled(String),
-    /// This service comes online there with a wrong configuration.
-    WrongConfiguration(ResourceId),
-    /// Any other objection that makes a target unfit.
-    Objection(Objection),
+    /// The resource that fails there, if that is how the reason shows.
+    pub failure: Option<ResourceFailure>,
 }
 
 /// Lists the unfit targets of an estate in which nothing is broken, once for each reason.
@@ -49,15 +32,12 @@ pub(super) fn find(estate: &Estate) -> Vec<UnfitTarget> {
     for mut row in Readiness::all(estate, grid.world()) {
         let Readiness { role, node, .. } = row;
         if is_meant_for(estate, role, node) {
-            let failure = grid.complete(&mut row).failure.map(Obstacle::ResourceFails);
+            let failure = grid.complete(&mut row).failure;
             let first = all.len();
-            for objection in row.objections.into_iter().filter(makes_target_unfit) {
-                if let Some(obstacle) = to_obstacle(estate, objection.clone(), failure.as_ref()) {
-                    all.push(UnfitTarget { role, node, obstacle, objection: Some(objection) });
-                }
-            }
-            if all.len() == first {
-                all.extend(failure.map(|obstacle| UnfitTarget { role, node, obstacle, objection: None }));
+            let objections = row.objections.into_iter().filter(makes_target_unfit);
+            all.extend(objections.filter_map(|one| to_target(estate, role, node, one, failure)));
+            if all.len() == first && failure.is_some() {
+                all.push(UnfitTarget { role, node, objection: None, failure });
             }
         }
     }
@@ -68,14 +48,7 @@ pub(super) fn find(estate: &Estate) -> Vec<UnfitTarget> {
             .flaws_of(role)
             .filter(|(_, flaw)| flaw.node == node && flaw.kind == FlawKind::AdapterFailed);
         for (resource, flaw) in own {
-            let objection = Objection::Flaw(resource, flaw.clone());
-            let obstacle = to_obstacle(estate, objection.clone(), None);
-            all.extend(obstacle.map(|obstacle| UnfitTarget {
-                role,
-                node,
-                obstacle,
-                objection: Some(objection),
-            }));
+            all.extend(to_target(estate, role, node, Objection::Flaw(resource, flaw.clone()), None));
         }
     }
     all
@@ -88,26 +61,26 @@ fn makes_target_unfit(objection: &Objection) -> bool {
     }
 }
 
-/// Gives an objection its released form, if it has one. `failure` is what a move to the node has shown.
-fn to_obstacle(estate: &Estate, objection: Objection, failure: Option<&Obstacle>) -> Option<Obstacle> {
-    match objection {
+/// Returns `None` if the objection does not keep the role from running. `moved` is what a move to the node has shown.
+fn to_target(
+    estate: &Estate,
+    role: GroupId,
+    node: NodeId,
+    objection: Objection,
+    moved: Option<ResourceFailure>,
+) -> Option<UnfitTarget> {
+    let failure = match &objection {
         // A helper does not decide whether its role runs.
-        Objection::Flaw(resource, _) if estate.is_helper(resource) => None,
-        Objection::Flaw(resource, flaw) if flaw.kind.stops_start() => {
-            let reason = Reason::CannotStart { flaw: flaw.kind };
-            Some(Obstacle::ResourceFails(ResourceFailure {
-                resource,
-                node: flaw.node,
-                reason,
-                is_start_failure: true,
-            }))
-        }
+        Objection::Flaw(resource, _) if estate.is_helper(*resource) => return None,
+        Objection::Flaw(resource, flaw) if flaw.kind.stops_start() => Some(ResourceFailure {
+            resource: *resource,
+            node: flaw.node,
+            reason: Reason::CannotStart { flaw: flaw.kind },
+            is_start_failure: true,
+        }),
         // A service that is not meant to start does not fail.
-        Objection::NoService(service) => failure
-            .filter(|one| matches!(one, Obstacle::ResourceFails(it) if it.resource == service))
-            .cloned(),
-        Objection::Unfit(replica, why) => Some(Obstacle::Replica(replica, why)),
-        Objection::WrongConfiguration(service) => Some(Obstacle::WrongConfiguration(service)),
-        other => Some(Obstacle::Objection(other)),
-    }
+        Objection::NoService(service) => Some(moved.filter(|one| one.resource == *service)?),
+        _ => None,
+    };
+    Some(UnfitTarget { role, node, objection: Some(objection), failure })
 }

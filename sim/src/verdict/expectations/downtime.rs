@@ -13,6 +13,7 @@ use crate::model::time::{Millis, SimTime};
 use crate::run::Outage;
 use crate::verdict::causes::OfflineCause;
 use crate::verdict::effects::{HarmKind, HarmedObject, RunEffects};
+use crate::working::{self, Defect};
 use crate::world::ResourceState;
 
 /// The time for which users cannot work, from the best to the worst.
@@ -71,8 +72,16 @@ impl Ending {
         for outage in &simulated.run.outages {
             outages.entry(outage.resource).or_default().push(*outage);
         }
-        let wrong = impact::wrong_configurations(estate, &simulated.run.last);
-        let mut unusable = BTreeMap::from_iter(wrong.into_iter().map(|(one, _)| (one, Downtime::FromStart)));
+        let mut unusable = BTreeMap::new();
+        for (role, group) in estate.groups.pairs() {
+            for defect in working::defects_while_online(estate, &simulated.run.last, role) {
+                let resources = match &defect {
+                    Defect::WrongConfiguration(service, _) => std::slice::from_ref(service),
+                    _ => &group.resources[..],
+                };
+                unusable.extend(resources.iter().map(|one| (*one, Downtime::FromStart)));
+            }
+        }
         for (kind, victim) in effects.harms(estate) {
             let resources = made_unusable(estate, &effects, kind, victim);
             unusable.extend(resources.into_iter().map(|one| (one, Downtime::Lasting(kind))));

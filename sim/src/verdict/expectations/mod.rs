@@ -75,7 +75,7 @@ impl AssessedWhatIf {
             AssessmentOptions { roles_with_doubtful_failover: suspects, skips_further_failures: true },
             Some(&mut alternatives),
         );
-        assessment.judge_as_answer(&what_if, &shown);
+        assessment.judge_as_answer(&what_if, &shown, &[]);
 
         let Alternatives { random_outcomes, harmed_by_unread_facts } = alternatives;
         let outcomes = [(shown, assessment.effects.clone())].into_iter().chain(random_outcomes);

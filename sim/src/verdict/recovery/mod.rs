@@ -22,6 +22,7 @@ use crate::model::ids::{EstateId, GroupId, Id, ReplicaId, ResourceId};
 use crate::model::scenario::Scenario;
 use crate::model::verb::{Action, StartKind};
 use crate::run::Run;
+use crate::working::Condition;
 use crate::world::{Machine, Split, World};
 
 /// The ways to bring back the roles that a run leaves offline.
@@ -43,8 +44,8 @@ pub struct Way {
     pub restores: Vec<GroupId>,
     /// Whether committed data can be lost.
     pub loses_data: bool,
-    /// The services that come back with a wrong configuration.
-    pub misconfigured: Vec<ResourceId>,
+    /// Those of the restored roles that are not known to work at the end.
+    pub shortcomings: Vec<(GroupId, Condition)>,
     /// What follows a forced recovery, once the lost components can return.
     pub way_back: Option<WayBack>,
     /// The services that work at the start, and go offline on the way.

@@ -14,6 +14,7 @@ use crate::model::scenario::Scenario;
 use crate::model::verb::{Action, Setting, SettingTarget, StartKind};
 use crate::run::Run;
 use crate::verdict::trial::{Sequel, Settled};
+use crate::working::{Condition, condition, defects_while_online};
 use crate::world::World;
 
 /// The engine steps that one phase may spend on further attempts, or on dropping actions.
@@ -430,10 +431,10 @@ impl<'a> Search<'a> {
         };
         let has_unlisted_group =
             restores.iter().any(|role| estate.groups[*role].resources.iter().any(is_unlisted));
-        let wrong = impact::wrong_configurations(estate, &path.end).into_iter().map(|(service, _)| service);
+        let conditions = restores.iter().map(|role| (*role, condition(estate, &path.end, *role)));
         Way {
             loses_data: path.loses_data() || path.forces_quorum() && has_unlisted_group,
-            misconfigured: wrong.filter(|one| restores.contains(&estate.resources[*one].group)).collect(),
+            shortcomings: conditions.filter(|(_, one)| *one != Condition::Works).collect(),
             interrupts: self.interrupted_services(&path).into_iter().collect(),
             left_offline: self.offline_roles(&path.end),
             reunion: None,
@@ -502,7 +503,10 @@ impl<'a> Search<'a> {
         let start = Path { steps: path.steps[..at].to_vec(), end: path.steps[at].before.clone() };
         let later = path.steps[at + 1..].iter().map(|step| &step.actions[..]);
         let other = self.replay(start, [actions].into_iter().chain(later))?;
-        let wrong = |path: &Path| impact::wrong_configurations(self.estate, &path.end).len();
+        let wrong = |path: &Path| {
+            let roles = self.estate.groups.ids();
+            roles.map(|role| defects_while_online(self.estate, &path.end, role).len()).sum::<usize>()
+        };
         let is_as_good = self.offline_roles(&other.end).is_subset(&self.offline_roles(&path.end))
             && (path.loses_data() || !other.loses_data())
             && wrong(&other) <= wrong(path)

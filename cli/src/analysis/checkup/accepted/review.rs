@@ -3,6 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use callboard_sim::impact::cause::CauseId;
+use callboard_sim::model::estate::Estate;
+use callboard_sim::model::ids::GroupId;
 use callboard_validator::finding::{Acceptance, Finding, Severity};
 use jiff::civil::Date;
 
@@ -44,6 +46,8 @@ pub(crate) struct Review {
     pub(crate) rejected: Vec<(Entry, Rejection)>,
     listing: Listing,
     accepted: BTreeMap<CauseId, Entry>,
+    /// The position and the role of each problem that is broken now.
+    broken_roles: Vec<(usize, String)>,
 }
 
 impl Review {
@@ -85,7 +89,11 @@ impl Review {
         for (_, rejection) in rejected.iter_mut().filter(|(entry, _)| accepted.contains_key(&entry.fact)) {
             *rejection = Rejection::Superseded;
         }
-        Review { acceptances, rejected, listing, accepted }
+        let estate = &checkup.exam.estate;
+        let broken = checkup.problems.iter().enumerate().filter(|(_, one)| one.is_broken_now());
+        let broken_roles =
+            broken.filter_map(|(at, one)| Some((at, estate.groups[one.lead().role(estate)?].name.clone())));
+        Review { acceptances, rejected, listing, accepted, broken_roles: broken_roles.collect() }
     }
 
     /// Lists the causes of all problems and warnings, the worst first.
@@ -100,6 +108,15 @@ impl Review {
 
     pub(crate) fn accepts(&self, cause: &CauseId) -> bool {
         self.entry_for(cause).is_some()
+    }
+
+    /// Lists the roles of which all that is broken now is accepted, as `estate` numbers them.
+    pub(crate) fn accepted_outages(&self, estate: &Estate) -> Vec<GroupId> {
+        let all = self.broken_roles.iter();
+        let is_accepted =
+            |name: &String| all.clone().all(|(at, own)| own != name || self.accepts_problem(*at));
+        let roles = all.clone().filter(|(_, name)| is_accepted(name));
+        roles.filter_map(|(_, name)| estate.groups.find(|role| role.name == *name)).collect()
     }
 
     pub(crate) fn accepts_nothing(&self) -> bool {

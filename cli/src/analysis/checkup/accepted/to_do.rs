@@ -8,7 +8,7 @@ use std::sync::atomic::AtomicBool;
 use callboard_sim::impact::Gap;
 use callboard_sim::impact::cause::{CauseId, CauseKind};
 use callboard_sim::model::estate::Estate;
-use callboard_sim::verdict::diagnosis::{Consequence, Damage, IncompleteReplica, Known};
+use callboard_sim::verdict::diagnosis::{Consequence, IncompleteReplica, Known};
 use callboard_validator::change::ClusterDescription;
 use callboard_validator::finding::Finding;
 
@@ -49,7 +49,7 @@ impl Review {
         let mut symptoms = problem.symptoms.clone();
         for symptom in &mut symptoms {
             if let Symptom::Incomplete(IncompleteReplica { gaps, .. })
-            | Symptom::Harm(_, Consequence { damage: Damage::NotWorking(gaps), .. }) = symptom
+            | Symptom::Harm(_, Consequence { gaps, .. }) = symptom
                 && gaps.iter().any(is_open)
             {
                 gaps.retain(is_open);
@@ -67,7 +67,7 @@ impl Review {
         }
 
         let mut open = Problem::new(estate, symptoms, problem.remedy.clone());
-        open.is_ended_by_ssis_plan = problem.is_ended_by_ssis_plan;
+        (open.proof, open.ssis_plan) = (problem.proof, problem.ssis_plan.clone());
         open.outlasts_plan = problem.outlasts_plan;
         open
     }

@@ -13,10 +13,9 @@ use callboard_sim::model::ids::{GroupId, ReplicaId};
 use callboard_sim::model::server_object::Cost;
 use callboard_sim::model::service::agent_service_name;
 use callboard_sim::placement::possible_owners;
-use callboard_sim::verdict::HarmedObject;
-use callboard_sim::verdict::diagnosis::{Damage, Defect};
-use callboard_validator::finding::Severity;
-use callboard_validator::finding::Subject;
+use callboard_sim::verdict::diagnosis::Defect;
+use callboard_sim::verdict::{HarmKind, HarmedObject};
+use callboard_validator::finding::{Severity, Subject};
 use callboard_validator::rule::{Implication, RuleEffect};
 use callboard_validator::rules::{RULES, by_code};
 
@@ -43,12 +42,12 @@ pub(super) fn find(exam: &Exam) -> BTreeSet<CauseId> {
 
     for symptom in &exam.symptoms {
         // The takeover table reports the same refusal as a failed authentication.
-        if matches!(symptom, Symptom::Harm(_, harm) if matches!(harm.damage, Damage::Refusal)) {
+        if matches!(symptom, Symptom::Harm(_, harm) if harm.kind == HarmKind::ClientRefused) {
             all.insert(CauseId::new(CauseKind::Authentication));
         }
         let Some(HarmedObject::Role(role)) = symptom.victim(estate) else { continue };
         match symptom {
-            Symptom::Harm(_, harm) if matches!(harm.damage, Damage::Outage(_)) => {
+            Symptom::Harm(_, harm) if harm.is_outage() => {
                 all.extend(behind_outage(estate, role));
             }
             Symptom::Harm(..) | Symptom::UnfitTarget(_) => all.extend(of_clients(estate, role)),

@@ -15,11 +15,14 @@ use callboard_sim::model::ids::GroupId;
 use callboard_sim::model::server_object::Cost;
 use callboard_sim::model::verb::{Action, Fault};
 use callboard_sim::verdict::recovery::{Path, Recovery, Step, Way};
+use callboard_sim::working::{Condition, Defect};
 use callboard_sim::world::Split;
 
 use self::commands::Instruction;
 use super::failure_causes::availability_group_of_role;
 use super::wording::{format_nodes, format_resources, format_roles};
+use crate::advice::Proved;
+use crate::answer::checkup::outages::describe_briefly;
 use crate::answer::{Priority, Prominence, Statement};
 use crate::json::advice::{AdviceKindV1, AdviceV1, WayBackV1};
 use crate::json::parts::{LabelV1, StepV1};
@@ -71,7 +74,9 @@ fn describe_way(estate: &Estate, recovery: &Recovery, at: usize) -> Statement {
     let rest = rest.filter(|rest| rest.is_empty() || rest.starts_with(';'));
     let brief = rest.map(|rest| format!("{lead}{action}, with the same result (simulated){rest}"));
 
-    let mut statement = Statement::new(label, format!("{lead}{action}; {outcome}")).briefly(brief);
+    let mut statement =
+        Statement::proved(Proved::by_recovery(way), label, format!("{lead}{action}; {outcome}"))
+            .briefly(brief);
     if is_listed {
         statement = statement.with_steps(steps).advising(fixes);
     }
@@ -183,11 +188,18 @@ fn describe_outcome(estate: &Estate, recovery: &Recovery, way: &Way) -> String {
 
     let mut clauses = vec![format!("{} (simulated)", results.join(", and "))];
     clauses.extend(describe_interruption(estate, way));
-    if !way.misconfigured.is_empty() {
-        clauses.push(format!(
-            "{} would have the wrong configuration",
-            format_resources(estate, &way.misconfigured)
-        ));
+    for (role, condition) in &way.shortcomings {
+        match condition {
+            Condition::Unknown(failed) => {
+                let is = singular_or_plural(failed.len(), "is", "are");
+                clauses
+                    .push(format!("this works only once {} {is} repaired", format_resources(estate, failed)));
+            }
+            Condition::Broken(defects) => {
+                clauses.extend(defects.iter().filter_map(|one| describe_shortcoming(estate, *role, one)));
+            }
+            Condition::Works | Condition::Off => {}
+        }
     }
     let mut unready = Vec::new();
     for group in way.restores.iter().filter_map(|role| estate.availability_group_in_role(*role)) {
@@ -201,6 +213,21 @@ fn describe_outcome(estate: &Estate, recovery: &Recovery, way: &Way) -> String {
     clauses.extend(Groups::of(estate).fold(unready));
     clauses.extend(describe_rest(estate, recovery, way));
     clauses.join("; ")
+}
+
+/// Returns `None` for a lockout, which is worded with the other objects that the primary lacks.
+fn describe_shortcoming(estate: &Estate, role: GroupId, defect: &Defect) -> Option<String> {
+    Some(match defect {
+        Defect::LockedOut(..) => return None,
+        Defect::WrongConfiguration(service, _) => {
+            format!("{} would have the wrong configuration", format_resources(estate, &[*service]))
+        }
+        _ => format!(
+            "{} would not work yet, because {}",
+            format_roles(estate, &[role]),
+            describe_briefly(estate, defect)
+        ),
+    })
 }
 
 fn describe_interruption(estate: &Estate, way: &Way) -> Option<String> {

@@ -204,7 +204,7 @@ impl RoleMoveAssessment {
                 node: self.node_name(node),
             }),
             RunUnfinished
-            | OwnerLostWhileOffline(_)
+            | UnexplainedFailure(_)
             | TooManyRandomOutcomes
             | UnknownWitnessShareSite
             | UnknownRequestResult(_)
