@@ -20,7 +20,8 @@ pub fn long_seed_range() -> String {
     format!("{first}-{}", first + 199)
 }
 
-fn assert_succeeds(script: &str, arguments: &[&str]) {
+/// Asserts that a script, given by its path in the workspace, finds no miss. Skips it without Python.
+pub fn assert_succeeds(script: &str, arguments: &[&str]) {
     let Some(mut python) = python_or_skip() else { return };
     python.arg(workspace().join(script)).arg(program()).args(arguments);
 

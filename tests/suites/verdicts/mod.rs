@@ -14,6 +14,7 @@ mod implied_facts;
 mod objection_laws;
 mod one_verdict;
 mod other_side;
+mod proved_advice;
 mod recovery_fixes;
 mod recovery_laws;
 mod takeover;

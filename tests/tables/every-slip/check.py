@@ -79,7 +79,7 @@ class Answer:
         """What is shown without -v, except what a plan solves, and the standing warnings with their fixes."""
         kept, is_standing = [], False
         for line in (line for block in self.parts["blocks"] for line in block.get("lines", [])):
-            is_standing = has(STANDING, line["text"]) or is_standing and line["label"] == "fix"
+            is_standing = has(STANDING, line["text"]) or is_standing and line["label"] in ("fix", "try")
             if not is_standing and line["label"] != "cures":
                 kept.append(line)
         return kept + ([self.parts["next"]] if self.parts.get("next") else [])
@@ -102,15 +102,15 @@ class Answer:
 
     @property
     def first_fix(self) -> list[str]:
-        rest = dropwhile(lambda line: line["label"] != "fix", self.lines)
-        return [line["text"] for line in takewhile(lambda line: line["label"] == "fix", rest)]
+        rest = dropwhile(lambda line: line["label"] not in ("fix", "try"), self.lines)
+        return [line["text"] for line in takewhile(lambda line: line["label"] in ("fix", "try"), rest)]
 
     def names(self, slips: list[str]) -> bool:
         return any(has(SLIPS[slip], self.text) for slip in slips)
 
     def advises_on(self, slips: list[str]) -> bool:
         labels = {line["label"] for line in self.lines}
-        return self.names(slips) and bool(labels & {"fix", "to-do", "unknown", "assumed"} or any(one["help"] for one in self.findings))
+        return self.names(slips) and bool(labels & {"fix", "try", "to-do", "unknown", "assumed"} or any(one["help"] for one in self.findings))
 
 
 @dataclass
