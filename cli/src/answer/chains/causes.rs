@@ -165,7 +165,8 @@ impl CallChainDescriber<'_> {
                 about(account, &describe_kerberos_only_failure(reason, hedge))
             }
             ChainFault::SmbUsesComputerAccount { account, computer } => format!(
-                "{from} runs as {}, but Windows requests the ticket for a share as the computer, {}",
+                "{from} runs as {}, but Windows requests the ticket for a share as the computer, {}, which has no \
+                 ticket of the user and needs protocol transition (any protocol) or resource-based delegation",
                 self.display_account(account),
                 self.display_account(computer)
             ),
