@@ -188,6 +188,13 @@ impl CallRoute {
         }
     }
 
+    /// Iterates over a clustered service on each node of the cluster. Any other service has no such endpoints.
+    pub(super) fn endpoints_on_nodes(&self, hop: usize) -> impl Iterator<Item = ServiceEndpoint<'_>> {
+        let nodes = (0..self.context.node_names.len()).map(Id::from_index);
+        let placements = nodes.filter_map(move |node| Some(vec![(self.legs[hop].service.role?, node)]));
+        placements.map(move |owners| self.endpoint(hop, &RolePlacement(owners)))
+    }
+
     /// Returns the SPN under which `spn` is registered (`spn` itself, or the `HOST/` SPN that covers it), and
     /// the accounts that have that SPN.
     pub fn spn_owners(&self, spn: &str) -> (String, Vec<String>) {

@@ -165,6 +165,8 @@ pub struct CalledService {
     /// Whether the service's host is an availability group listener, whose service principal names (SPNs) are
     /// not registered automatically.
     pub is_listener: bool,
+    /// The name of `resource`, if the estate names a computer instead and only shows that it means a listener.
+    pub inferred_resource: Option<String>,
     /// The service's account on each node, in the order of node ids. A single entry applies to every
     /// computer.
     pub identity_per_node: Vec<ProcessIdentity>,

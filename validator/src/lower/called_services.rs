@@ -21,6 +21,7 @@ use crate::document::call::CalledServiceDocument;
 use crate::finding::Severity;
 use crate::reader::names::report_unknown_name;
 use crate::source::{Located, Place};
+use crate::survey::listeners::Listener;
 use crate::survey::{ResourceType, folded, same_name};
 use crate::words::accounts::Account;
 use crate::words::names::DEFAULT_INSTANCE;
@@ -59,6 +60,7 @@ impl Lowering<'_, '_> {
             role: None,
             resource: None,
             is_listener: false,
+            inferred_resource: None,
             identity_per_node: vec![ProcessIdentity::COMPUTER_ACCOUNT],
             identity_is_assumed: true,
             accepted_protocols: self
@@ -69,6 +71,12 @@ impl Lowering<'_, '_> {
             use_kernel_mode: document.use_kernel_mode.value().map(|flag| flag.0),
             use_app_pool_credentials: document.use_app_pool_credentials.value().map(|flag| flag.0),
         };
+        if let Some(listener) = self.survey.listener_of_service(document)
+            && document.resource.0.is_none()
+        {
+            self.fill_service_from_listener(&mut lowered, &listener, document.account.text(), estate)?;
+            return Some(lowered);
+        }
         match (document.computer.0.is_some(), document.resource.located()) {
             (true, None) => {}
             (false, Some(resource)) => self.fill_service_from_resource(&mut lowered, resource, estate)?,
@@ -146,6 +154,34 @@ impl Lowering<'_, '_> {
     fn report_missing_service_key(&mut self, service: &str, place: Place, key: &str, help: &str) {
         let message = format!("the service `{service}` has no {key}");
         self.reader.report("SYN005", service, place, message).help(help.to_owned());
+    }
+
+    /// Lets a service that is called through a listener follow the primary replica. Its `account` counts for its
+    /// own computer, and for each replica whose account is not stated.
+    fn fill_service_from_listener(
+        &mut self,
+        service: &mut CalledService,
+        listener: &Listener<'_>,
+        account: Option<&str>,
+        estate: &Estate,
+    ) -> Option<()> {
+        let survey = self.survey;
+        let resource = &survey.resources[listener.group].name;
+        let computer = service.host.clone();
+        self.fill_service_from_resource(service, resource.as_ref(), estate)?;
+        listener.host.clone_into(&mut service.host);
+        service.inferred_resource = Some(resource.value.clone());
+
+        let Some(account) = account else { return Some(()) };
+        let group = estate.availability_group(self.ids.resources[listener.group]);
+        for (identity, (id, node)) in service.identity_per_node.iter_mut().zip(estate.cluster.nodes.pairs()) {
+            let is_own = same_name(short_host_name(&node.name), short_host_name(&computer));
+            let has_replica = group.is_none_or(|group| estate.replica_able_to_run_on(group, id).is_some());
+            if is_own || has_replica && matches!(identity, ProcessIdentity::UnknownSqlAccount(_)) {
+                *identity = parse_process_identity(account, &node.name, &survey.trusts);
+            }
+        }
+        Some(())
     }
 
     /// Takes the host, the accounts and the endpoint of a clustered service from its resource.

@@ -24,6 +24,7 @@ pub(crate) mod identifiers;
 pub(crate) mod instance_names;
 mod intent;
 pub(crate) mod keys;
+pub(crate) mod listeners;
 pub(crate) mod package_stores;
 mod partners;
 pub mod paths;

@@ -76,7 +76,11 @@ fn add_edits(edits: &mut Vec<EstateEditV1>, route: &CallRoute, changes: &[RouteC
                 ("directory.account", Some(name), None, vec![account_change_to_edit(account, change)])
             }
             RouteChange::Service(name, change) => {
-                ("service", Some(name), None, vec![service_change_to_edit(route, change)])
+                let mut values = vec![service_change_to_edit(route, change)];
+                if matches!(change, ServiceChange::RunAs(_)) {
+                    values.extend(cover_all_replicas(route, name).into_iter().flatten());
+                }
+                ("service", Some(name), None, values)
             }
             RouteChange::Call(position, change) => {
                 ("call", None, Some(position + 1), call_change_to_edits(route, change))
@@ -178,6 +182,13 @@ fn service_change_to_edit(route: &CallRoute, change: &ServiceChange) -> (Key, Va
             (Key::CalledServiceAccount, json!(format_identity(route, identity)))
         }
     }
+}
+
+/// Returns the edits with which the `account` of a service counts for every replica, and not only for its `computer`.
+fn cover_all_replicas(route: &CallRoute, service: &str) -> Option<[(Key, Value); 2]> {
+    let leg = route.legs.iter().find(|leg| leg.service.name == service)?;
+    let resource = leg.service.inferred_resource.as_ref()?;
+    Some([(Key::CalledServiceResource, json!(resource)), (Key::CalledServiceComputer, Value::Null)])
 }
 
 fn call_change_to_edits(route: &CallRoute, change: &CallChange) -> Vec<(Key, Value)> {

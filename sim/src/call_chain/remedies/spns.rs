@@ -152,7 +152,7 @@ impl FailingHop<'_> {
             Some(identity) if to.service.identity_per_node.len() > 1 => {
                 return vec![candidate_remedy(
                     FixApproach::CorrectSettings,
-                    self.run_replicas_as_one_account(identity, owner, key),
+                    self.run_replicas_as_one_account(identity, owner),
                 )];
             }
             _ => {}
@@ -199,22 +199,22 @@ impl FailingHop<'_> {
     }
 
     /// Returns the changes that run every replica under the account with the listener's SPN, and move the
-    /// node's SPNs to it (`chains:C-34`).
-    fn run_replicas_as_one_account(
-        self,
-        identity: &ProcessIdentity,
-        owner: &str,
-        key: &str,
-    ) -> Vec<RouteChange> {
+    /// SPNs of their nodes to it (`chains:C-34`).
+    fn run_replicas_as_one_account(self, identity: &ProcessIdentity, owner: &str) -> Vec<RouteChange> {
         let to = self.target();
         let class = format!("{}/", to.service.service_class.to_lowercase());
-        let is_of_node = |spn: &&String| {
-            spn.to_lowercase().starts_with(&class)
-                && spn_short_host(spn) == Some(short_host_name(to.computer).to_lowercase())
-        };
-        let spns = self.route.directory.account(key).into_iter().flat_map(|old| &old.spns).filter(is_of_node);
-        let run_as = service_change(to, ServiceChange::RunAs(identity.clone()));
-        [run_as].into_iter().chain(move_spns(spns.cloned(), key, owner)).collect()
+        let mut changes = vec![service_change(to, ServiceChange::RunAs(identity.clone()))];
+
+        for replica in self.route.endpoints_on_nodes(self.hop_index) {
+            let old = replica.network_account().filter(|old| !old.eq_ignore_ascii_case(owner));
+            let Some(old) = old.and_then(|old| self.route.directory.account(&old)) else { continue };
+            let node = short_host_name(replica.computer).to_lowercase();
+            let spns = old.spns.iter().filter(|spn| {
+                spn.to_lowercase().starts_with(&class) && spn_short_host(spn).as_ref() == Some(&node)
+            });
+            changes.extend(move_spns(spns.cloned(), &old.name, owner));
+        }
+        changes
     }
 
     /// Proposes an SPN that includes the port. The computer account can own it while another account owns the
