@@ -128,6 +128,9 @@ pub struct Finding {
     /// Whether a client reaches nothing in the simulation. That is a problem, even where the rule only warns.
     #[doc(hidden)]
     pub strands_client: bool,
+    /// Whether the facts prove that a failover fails, although the rule's other findings only warn of that.
+    #[doc(hidden)]
+    pub breaks_failover: bool,
     /// The wrong facts that it reports; empty if its rule and object say it all. Read them with `causes`.
     #[doc(hidden)]
     pub stated_causes: Vec<CauseId>,
@@ -213,6 +216,7 @@ impl Finding {
             manual_step: None,
             has_no_effect: false,
             strands_client: false,
+            breaks_failover: false,
             stated_causes: Vec::new(),
             flaw: None,
             stated_parts: Vec::new(),

@@ -154,6 +154,9 @@ pub enum Implication {
     /// The finding concerns the SSIS service, even if it names a file or a node.
     #[doc(hidden)]
     ConcernsSsis,
+    /// The replicas behind a listener run under different accounts.
+    #[doc(hidden)]
+    OtherListenerAccount,
     /// A client can be refused.
     #[doc(hidden)]
     ClientRefused,
@@ -314,8 +317,9 @@ impl Finding {
             .map_or(RuleEffect::None, |rule| rule.effect)
     }
 
-    /// Returns true if the finding's rule has this implication.
+    /// Returns true if the finding or its rule has this implication.
     pub fn implies(&self, implication: Implication) -> bool {
-        super::by_code(self.code).is_some_and(|rule| rule.implies.contains(&implication))
+        self.breaks_failover && implication == Implication::BreaksFailover
+            || super::by_code(self.code).is_some_and(|rule| rule.implies.contains(&implication))
     }
 }

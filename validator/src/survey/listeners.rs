@@ -1,10 +1,14 @@
 //! The listeners of availability groups: the services that are called through them, and who holds their SPNs.
 
+use callboard_sim::delegation::spn::SpnParts;
 use callboard_sim::model::call::short_host_name;
 use callboard_sim::model::service_type::SERVICE_TYPES;
 
+use super::directory::DeclaredSpn;
+use super::replicas::ReplicaFacts;
 use super::{ResourceType, Survey, same_name};
 use crate::document::call::{CallDocument, CalledServiceDocument};
+use crate::document::keys::Key;
 use crate::words::keywords::same_word;
 
 /// A name by which clients reach the primary replica of an availability group.
@@ -18,6 +22,14 @@ pub(crate) struct Listener<'a> {
 impl Listener<'_> {
     fn has_name(&self, host: &str) -> bool {
         same_name(short_host_name(host.trim()), short_host_name(self.host))
+    }
+
+    /// Whether drivers ask for this SPN over TCP. Any port fits if that of the listener is not stated.
+    fn needs(&self, spn: SpnParts<'_>) -> bool {
+        let port = spn.port_or_instance.and_then(|port| port.parse::<u32>().ok());
+        same_name(spn.class, "MSSQLSvc")
+            && self.has_name(spn.host)
+            && port.is_some_and(|port| self.port.is_none_or(|own| own == port))
     }
 
     fn takes(&self, call: &CallDocument) -> bool {
@@ -58,5 +70,55 @@ impl Survey {
             listener.has_name(computer)
                 || has_replica && !calls.is_empty() && calls.iter().all(|call| listener.takes(call))
         })
+    }
+
+    /// Returns whether a `[[service]]` stands for an availability group, so that its logons are simulated.
+    pub(crate) fn is_called_group(&self, group: usize) -> bool {
+        self.document.service.iter().any(|service| match service.value.resource.text() {
+            Some(resource) => self
+                .resource(resource)
+                .is_some_and(|resource| self.resources[resource].group == self.resources[group].group),
+            None => self.listener_of_service(&service.value).is_some_and(|listener| listener.group == group),
+        })
+    }
+
+    /// Returns an SPN of a group's listener for which clients get tickets. They get none for a duplicate.
+    pub(crate) fn listener_spn(&self, group: usize) -> Option<DeclaredSpn<'_>> {
+        let domain = self.document.directory.domain.text();
+        let mut spns = self.declared_spns();
+        spns.retain(|entry| {
+            SpnParts::parse(entry.spn.value).is_some_and(|spn| {
+                spn.is_in_domain(domain) && self.listeners_of(group).any(|listener| listener.needs(spn))
+            })
+        });
+
+        let unique = spns.iter().position(|entry| {
+            let mut copies = spns.iter().filter(|other| same_name(other.spn.value, entry.spn.value));
+            copies.all(|copy| same_name(&copy.owner_account, &entry.owner_account))
+        })?;
+        Some(spns.swap_remove(unique))
+    }
+
+    /// Returns whether clients use NTLM for a group's listener, whichever replica is the primary: the SPNs of all
+    /// replicas were read, and the listener has none that works.
+    pub(super) fn listener_uses_ntlm(&self, group: usize) -> bool {
+        self.replicas_of(group).all(|replica| self.has_read_spns(replica))
+            && self.listener_spn(group).is_none()
+    }
+
+    fn has_read_spns(&self, replica: &ReplicaFacts) -> bool {
+        let Some(own) = self.replica_account(replica) else { return false };
+        let names = self.account_names();
+        self.document.directory.account.iter().map(|account| &account.value).any(|account| {
+            account.service_principal_name.value().is_some()
+                && !account.unknown.iter().any(|key| same_name(&key.value, Key::ServicePrincipalName.name()))
+                && names.resolve_account(account).is_some_and(|name| same_name(&name, &own))
+        })
+    }
+
+    /// Returns the account in the directory whose key a replica uses, if its service account is stated.
+    pub(crate) fn replica_account(&self, replica: &ReplicaFacts) -> Option<String> {
+        let node = &self.nodes[self.initial_replica_node(replica)?].name.value;
+        Some(self.trusts.identity_of(&replica.service_account.as_ref()?.value).on(node))
     }
 }

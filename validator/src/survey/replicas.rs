@@ -109,13 +109,14 @@ impl Survey {
     }
 
     /// Returns the position of the first replica in the group with the same account; `None` if the account is
-    /// not stated, or the group has no listener.
+    /// not stated, or does not matter because no client reaches a listener with Kerberos.
     pub(crate) fn listener_account(&self, replica: &ReplicaFacts) -> Option<usize> {
         let group = replica.availability_group;
         let account = replica.service_account.as_ref().filter(|_| self.has_listener(group))?;
-        self.replicas_of(group).position(|other| {
+        let first = self.replicas_of(group).position(|other| {
             other.service_account.as_ref().is_some_and(|other| same_account(&other.value, &account.value))
-        })
+        })?;
+        (first == 0 || !self.listener_uses_ntlm(group)).then_some(first)
     }
 
     /// Returns the service of a stand-alone replica.

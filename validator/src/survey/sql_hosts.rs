@@ -61,10 +61,7 @@ fn listener_hosts(survey: &Survey) -> impl Iterator<Item = (String, SqlHost)> {
         let group = survey.availability_group_in_role(survey.resources[name].group?)?;
         let dns_name = survey.document.resource[name].value.dns_name.text();
         let host = dns_name.unwrap_or(&survey.resources[name].name.value).to_owned();
-        let accounts = survey.replicas_of(group).map(|replica| {
-            let node = &survey.nodes[survey.initial_replica_node(replica)?].name.value;
-            Some(survey.trusts.identity_of(&replica.service_account.as_ref()?.value).on(node))
-        });
+        let accounts = survey.replicas_of(group).map(|replica| survey.replica_account(replica));
         let description = format!("SQL Server behind the listener `{host}`");
         Some((
             host,

@@ -6,11 +6,12 @@ use callboard_sim::model::estate::Estate;
 use callboard_sim::model::unknown::{UnknownFact, WarnedState, WarningKind};
 use callboard_sim::verdict::diagnosis::{Defect, Doubt};
 use callboard_sim::verdict::{MissingEvidence, SettingInfluence, UnknownSetting};
+use callboard_validator::rule::Implication;
 use callboard_validator::words::names::same_name;
 
 use super::name_loss;
 use crate::analysis::checkup::{Checkup, Exam};
-use crate::analysis::findings::roles_with_unsimulated_problems;
+use crate::analysis::findings::{is_problem, roles_with_unsimulated_problems};
 use crate::answer::Statement;
 use crate::answer::phrases::links;
 use crate::answer::phrases::origin;
@@ -80,6 +81,18 @@ fn follows_from_problem(checkup: &Checkup, doubt: &Doubt) -> bool {
         )
 }
 
+/// Returns whether a doubt is only about the accounts behind listeners whose SPNs were read. No fact is missing then,
+/// and a problem says what fails.
+fn is_listener_problem(Exam { estate, findings, .. }: &Exam, doubt: &Doubt) -> bool {
+    let is_reported = |reason: &MissingEvidence| {
+        let MissingEvidence::ListenerAccountChanges { to, .. } = reason else { return false };
+        let group = &estate.resources[estate.replicas[*to].availability_group].name;
+        let mut problems = findings.iter().filter(|finding| finding.object == *group && is_problem(finding));
+        problems.any(|problem| problem.implies(Implication::OtherListenerAccount))
+    };
+    doubt.facts.is_empty() && !doubt.evidence.is_empty() && doubt.evidence.iter().all(is_reported)
+}
+
 fn describe_open_questions(exam: &Exam, counts: impl Fn(&Doubt) -> bool) -> Vec<Statement> {
     let Exam { estate, diagnosis, .. } = exam;
     let unknown = |clause: String| Statement::new(LabelV1::Unknown, clause);
@@ -89,7 +102,9 @@ fn describe_open_questions(exam: &Exam, counts: impl Fn(&Doubt) -> bool) -> Vec<
     let mut statements = Vec::from_iter(links::describe_unread(estate).map(unknown));
     let mut by_reason: BTreeMap<Option<String>, Vec<String>> = BTreeMap::new();
     for loss in &diagnosis.losses {
-        if let Some(doubt) = loss.doubt.as_ref().filter(|doubt| counts(doubt)) {
+        if let Some(doubt) =
+            loss.doubt.as_ref().filter(|doubt| counts(doubt) && !is_listener_problem(exam, doubt))
+        {
             by_reason
                 .entry(describe_evidence(estate, doubt))
                 .or_default()
@@ -163,6 +178,10 @@ fn describe_evidence(estate: &Estate, doubt: &Doubt) -> Option<String> {
         }
         Some(MissingEvidence::RoleMayFailOnNode(role, _)) => {
             format!("a warning says that {} may not work on another node", format_role(estate, *role))
+        }
+        Some(MissingEvidence::ListenerAccountChanges { .. }) => {
+            "Kerberos logons to the listener may fail; run every replica under the account that holds its SPN"
+                .to_owned()
         }
         _ => "`callboard what-if` shows what is missing".to_owned(),
     })
