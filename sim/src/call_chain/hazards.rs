@@ -5,7 +5,7 @@ use super::endpoint::ServiceEndpoint;
 use super::route::CallRoute;
 use crate::delegation::change::AccountChange;
 use crate::delegation::spn::SpnParts;
-use crate::model::call::{Call, CallAccount};
+use crate::model::call::{Call, CallAccount, CalledService, ProcessIdentity, short_host_name};
 use crate::model::fact::{ChainFact, FactOwner};
 use crate::model::service_type::TicketDecryptionAccount;
 use crate::second_hop::placement::RolePlacement;
@@ -16,8 +16,8 @@ use crate::second_hop::placement::RolePlacement;
 pub enum FixHazard {
     /// The fix removes an SPN that is in the wrong place only by the default of this fact. It is not offered.
     RemovesOnGuess(FactOwner, ChainFact),
-    /// `account` loses an SPN of `host`, which a service outside the estate may need.
-    TakesSpn { account: String, host: String },
+    /// An account loses an SPN. It needs that SPN if the estate is wrong about a service, or leaves one out.
+    TakesSpn(Box<SpnRemoval>),
     /// An SPN of `service` goes to `account`, which decrypts its tickets only if `fact` has its default.
     AddsOnGuess { service: String, account: String, fact: ChainFact },
     /// This account loses unconstrained delegation, by which it may reach other servers.
@@ -28,6 +28,47 @@ pub enum FixHazard {
     ChangesWhoArrives(String),
     /// The fix changes an SPN of this named instance, whose port is not known. It is not offered.
     LacksPort(String),
+}
+
+/// The removal of an account's SPNs for one host, with what must be true on the server for it to be harmless.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct SpnRemoval {
+    /// The account that loses the SPNs.
+    pub holder: String,
+    /// The short host name in the SPNs.
+    pub host: String,
+    /// The computer that answers to `host`.
+    pub computer: String,
+    /// The service that the SPNs are for, as it is before the fix; `None` if the chain has none.
+    pub service: Option<CalledService>,
+    /// The account of that service on `computer`; `None` if it has no account of its own, or none is stated.
+    pub identity: Option<ProcessIdentity>,
+}
+
+impl SpnRemoval {
+    fn new(route: &CallRoute, placement: &RolePlacement, holder: &str, spn: &str) -> Option<SpnRemoval> {
+        let parts = SpnParts::parse(spn)?;
+        let host = parts.short_host();
+        let hops = (0..route.legs.len())
+            .filter(|hop| route.legs[*hop].service.service_class.eq_ignore_ascii_case(parts.class));
+        let mut on_nodes = hops.clone().flat_map(|hop| route.endpoints_on_nodes(hop));
+        let to = Called::by(spn, route, route, placement)
+            .map(|called| called.to)
+            .or_else(|| on_nodes.find(|to| short_host_name(to.computer).eq_ignore_ascii_case(host)))
+            .or_else(|| hops.map(|hop| route.endpoint(hop, placement)).next());
+
+        let with_account = to.filter(|to| {
+            to.type_info().ticket_decryption_account != TicketDecryptionAccount::Computer
+                && !matches!(to.identity, ProcessIdentity::UnknownSqlAccount(_))
+        });
+        Some(SpnRemoval {
+            holder: holder.to_owned(),
+            host: host.to_owned(),
+            computer: short_host_name(to.map_or(host, |to| to.computer)).to_owned(),
+            service: to.map(|to| to.service.clone()),
+            identity: with_account.map(|to| to.identity.clone()),
+        })
+    }
 }
 
 impl FixHazard {
@@ -62,15 +103,14 @@ pub(super) fn find(
         }
         let account = name.clone();
         let hazard = match change {
-            AccountChange::RemoveSpn(spn) => Some(
+            AccountChange::RemoveSpn(spn) => {
                 match doubt_about_holder(before, placement, name, spn).or_else(|| called?.doubtful_fact()) {
-                    Some((owner, fact)) => FixHazard::RemovesOnGuess(owner, fact),
+                    Some((owner, fact)) => Some(FixHazard::RemovesOnGuess(owner, fact)),
                     None => {
-                        let host = SpnParts::parse(spn).map_or("", SpnParts::short_host).to_owned();
-                        FixHazard::TakesSpn { account, host }
+                        SpnRemoval::new(before, placement, name, spn).map(Box::new).map(FixHazard::TakesSpn)
                     }
-                },
-            ),
+                }
+            }
             AccountChange::AddSpn(_) => called.and_then(|called| {
                 let fact =
                     called.doubtful_fact().map(|(_, fact)| fact).or_else(|| called.assumed_setting())?;

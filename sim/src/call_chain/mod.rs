@@ -65,7 +65,7 @@ pub use fault::{
     ChainFault, FailureCause, MissingTicketReason, NoKerberosReason, NtlmBlocker, UnknownOutcomeReason,
 };
 pub use follow::simulate_chain;
-pub use hazards::FixHazard;
+pub use hazards::{FixHazard, SpnRemoval};
 pub use masked::{LaterFault, UnmaskedChain};
 pub use outcome::{CallChainOutcome, ChainVerdict, HopOutcome, HopProtocol};
 pub use premises::FixPremise;

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
+use crate::rules::spn_on_wrong_account::CONFIRM_ACCOUNT;
 use crate::survey::directory::DeclaredSpn;
 use crate::survey::{Survey, folded, same_name};
 
@@ -45,6 +46,8 @@ fn check_duplicate_spns(survey: &Survey, findings: &mut Findings<'_>) {
         findings
             .report(entry.spn.value, entry.spn.place, message)
             .add_related(first.spn.place, "the other registration")
-            .help("keep it on the account that runs the service, and delete the other with `setspn -D`");
+            .help(format!(
+                "{CONFIRM_ACCOUNT}; keep the SPN on that one, and delete the other with `setspn -D`"
+            ));
     }
 }

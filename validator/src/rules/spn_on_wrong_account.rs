@@ -29,6 +29,10 @@ pub(super) static RULE: Rule = rule! {
     implies: [ClientRefused],
 };
 
+/// The step before any removal of an SPN, because the account in the estate may be wrong.
+pub(super) const CONFIRM_ACCOUNT: &str =
+    "confirm the account on the server with `Get-CimInstance Win32_Service | Format-Table Name, StartName`";
+
 fn check_sql_server_spns(survey: &Survey, findings: &mut Findings<'_>) {
     let stated = spns_without_duplicates(survey);
     for (entry, description, account) in misplaced_sql_spns(survey, &stated) {
@@ -194,7 +198,7 @@ fn move_spn_help(entry: &DeclaredSpn<'_>, account: &str) -> String {
         );
     }
     format!(
-        "delete it from `{}` with `setspn -D`, and register it on `{account}` with `setspn -S`",
+        "{CONFIRM_ACCOUNT}; then delete it from `{}` with `setspn -D`, and register it on `{account}` with `setspn -S`",
         entry.owner_account
     )
 }

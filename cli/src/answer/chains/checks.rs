@@ -16,6 +16,10 @@ use crate::text::powershell::string_literal_for_console as literal;
 
 const READ_SQL_PORTS: &str = r"Get-ItemProperty 'HKLM:\SOFTWARE\Microsoft\Microsoft SQL Server\*\MSSQLServer\SuperSocketNetLib\Tcp\IPAll' | Format-List PSPath, Tcp*";
 
+pub(super) const READ_SERVICE_ACCOUNTS: &str = "Get-CimInstance Win32_Service | Format-Table Name, StartName";
+pub(super) const READ_POOL_ACCOUNTS: &str =
+    r"& $env:windir\system32\inetsrv\appcmd list apppool /text:processModel.userName";
+
 const CONTROLLER: &str = "a domain controller";
 
 /// Says where a command runs, after a blank; nothing if it runs anywhere.
@@ -285,11 +289,7 @@ impl<'a> Subject<'a> {
     }
 
     pub(super) fn read_service_account(&self) -> Check {
-        self.on_target(if self.is_iis() {
-            r"& $env:windir\system32\inetsrv\appcmd list apppool /text:processModel.userName"
-        } else {
-            "Get-CimInstance Win32_Service | Format-Table Name, StartName"
-        })
+        self.on_target(if self.is_iis() { READ_POOL_ACCOUNTS } else { READ_SERVICE_ACCOUNTS })
     }
 
     pub(super) fn read_authentication(&self) -> Check {

@@ -13,6 +13,7 @@ use callboard_sim::second_hop::placement::RolePlacement;
 use super::error::{describe_cure, describe_row};
 use super::program_steps::LocalCommand;
 use super::refresh::{describe_refresh, with_inline_commands};
+use super::removals;
 use super::wording::{CallChainDescriber, format_account, format_chain_path, truncate_identifier};
 use crate::analysis::chains::causes::RankedCause;
 use crate::analysis::chains::cures::{Cure, cures_beside};
@@ -42,7 +43,9 @@ pub(super) fn describe_fix(
     let cures = cures_beside(answer, fix, listed);
     let mut changes = Vec::from_iter(cures.iter().map(Step::of_cure));
     changes.extend(describe_steps(target, fix));
-    let prompts = Vec::from_iter(guesses.iter().map(|guess| Step::of_guess(target, guess)));
+    let account_checks = check_accounts(fix);
+    let mut prompts = account_checks.clone();
+    prompts.extend(guesses.iter().map(|guess| Step::of_guess(target, guess)));
     let fixed = CallChainDescriber {
         call_route: &fix.fixed_route,
         outcome: &fix.outcome_after_fix,
@@ -62,7 +65,8 @@ pub(super) fn describe_fix(
             .flat_map(Step::to_numbered_steps)
             .chain(refreshes.clone())
             .collect(),
-        change: Vec::from_iter(changes.iter().map(|step| step.clause.as_str())).join("; "),
+        change: Vec::from_iter(account_checks.iter().chain(&changes).map(|step| step.clause.as_str()))
+            .join("; "),
         result: describe_result(fix),
         allows_protocol_transition: fix
             .changes
@@ -93,6 +97,20 @@ pub(super) fn describe_fix(
     (json, clauses)
 }
 
+/// Returns the steps that read the accounts on which the removals of SPNs rest.
+fn check_accounts<'a>(fix: &CallChainFix) -> Vec<Step<'a>> {
+    let mut steps: Vec<Step<'a>> = Vec::new();
+    for hazard in &fix.hazards {
+        let FixHazard::TakesSpn(removal) = hazard else { continue };
+        let FixStepV1 { change: clause, commands, who } = removals::describe_check(&fix.fixed_route, removal);
+        let step = Step { phase: Phase::Prepare, clause, commands, local_commands: Vec::new(), who };
+        if !steps.iter().any(|known| known.clause == step.clause) {
+            steps.push(step);
+        }
+    }
+    steps
+}
+
 fn describe_result(fix: &CallChainFix) -> String {
     let outcome = &fix.outcome_after_fix;
     let account = if outcome.verdict == ChainVerdict::AsStoredLogin {
@@ -104,6 +122,7 @@ fn describe_result(fix: &CallChainFix) -> String {
 }
 
 /// One change of a fix.
+#[derive(Clone)]
 struct Step<'a> {
     phase: Phase,
     clause: String,
@@ -190,11 +209,7 @@ fn describe_hazard(answer: &ChainAnswer, fix: &CallChainFix, hazard: &FixHazard)
             )
         }
         FixHazard::LacksPort(service) => format!("look up the port of {} first", quoted_name(service)),
-        FixHazard::TakesSpn { account, host } => format!(
-            "confirm first on {} itself that neither this service nor another runs as {}: its Kerberos logons would fail",
-            display_host(host),
-            shown(account)
-        ),
+        FixHazard::TakesSpn(removal) => removals::describe_risk(&fix.fixed_route, removal),
         FixHazard::AddsOnGuess { service, account, fact } => {
             let service = quoted_name(service);
             let claim = match fact {

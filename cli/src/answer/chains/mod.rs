@@ -11,6 +11,7 @@ mod premises;
 mod program_steps;
 pub(super) mod questions;
 mod refresh;
+mod removals;
 pub(crate) mod result;
 mod steps;
 mod suspects;

@@ -14,6 +14,7 @@ use crate::json::chains::{FixStepV1, edits};
 use crate::text::phrases::{display_host, quoted_name};
 
 /// A command that must run on a certain computer.
+#[derive(Clone)]
 pub(super) struct LocalCommand<'a> {
     /// The words before the computer's name, such as "as administrator on".
     pub(super) lead: &'static str,
