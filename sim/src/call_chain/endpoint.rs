@@ -5,7 +5,7 @@ use std::net::IpAddr;
 use crate::delegation::trust::Trusts;
 use crate::model::call::{Call, CalledService, ProcessIdentity, SqlDriver, short_host_name};
 use crate::model::service_type::{
-    AcceptedProtocols, ServiceTypeProperties, SpnHost, SpnSuffix, TicketDecryptionAccount,
+    AcceptedProtocols, ServiceType, ServiceTypeProperties, SpnHost, SpnSuffix, TicketDecryptionAccount,
 };
 use crate::second_hop::names::full_name;
 
@@ -78,6 +78,17 @@ impl ServiceEndpoint<'_> {
         self.decrypts_in_kernel()
             && self.has_domain_account()
             && self.service.use_app_pool_credentials.is_none()
+    }
+
+    /// Whether the service can also run without IIS: on HTTP.sys, which has only the computer's key, or on Kestrel,
+    /// which has only that of its account.
+    pub fn may_lack_iis(&self) -> bool {
+        self.service.service_type == ServiceType::AspNetCore
+    }
+
+    /// Whether the service is taken to use kernel mode only because the estate does not rule out Kestrel.
+    pub fn may_be_kestrel(&self) -> bool {
+        self.may_lack_iis() && self.may_use_pool_key() && self.service.use_kernel_mode.is_none()
     }
 
     /// Returns the authentication protocols that the service accepts.

@@ -35,6 +35,8 @@ pub enum FixHazard {
 pub struct SpnRemoval {
     /// The account that loses the SPNs.
     pub holder: String,
+    /// The service class in the SPNs, such as `HTTP`.
+    pub class: String,
     /// The short host name in the SPNs.
     pub host: String,
     /// The computer that answers to `host`.
@@ -63,6 +65,7 @@ impl SpnRemoval {
         });
         Some(SpnRemoval {
             holder: holder.to_owned(),
+            class: parts.class.to_owned(),
             host: host.to_owned(),
             computer: short_host_name(to.map_or(host, |to| to.computer)).to_owned(),
             service: to.map(|to| to.service.clone()),
@@ -128,6 +131,7 @@ pub(super) fn find(
 }
 
 /// Returns the unread fact by which an account that would lose an SPN may be the one whose key a service uses.
+/// Kernel mode is no such fact for a service that may lack IIS, because the move is then its only fix.
 fn doubt_about_holder(
     route: &CallRoute,
     placement: &RolePlacement,
@@ -147,7 +151,7 @@ fn doubt_about_holder(
         };
         if to.has_assumed_account() {
             return Some((service, ChainFact::ServiceAccount));
-        } else if to.may_use_pool_key() && account.eq_ignore_ascii_case(holder) {
+        } else if to.may_use_pool_key() && !to.may_lack_iis() && account.eq_ignore_ascii_case(holder) {
             return Some((service, ChainFact::AppPoolCredentials));
         } else if route.may_be_same_account(holder, &account) {
             return Some((FactOwner::Account(account), ChainFact::Spns));

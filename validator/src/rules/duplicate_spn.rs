@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
-use crate::rules::spn_on_wrong_account::CONFIRM_ACCOUNT;
+use crate::rules::spn_on_wrong_account::confirm_account_help;
 use crate::survey::directory::DeclaredSpn;
 use crate::survey::{Survey, folded, same_name};
 
@@ -47,7 +47,8 @@ fn check_duplicate_spns(survey: &Survey, findings: &mut Findings<'_>) {
             .report(entry.spn.value, entry.spn.place, message)
             .add_related(first.spn.place, "the other registration")
             .help(format!(
-                "{CONFIRM_ACCOUNT}; keep the SPN on that one, and delete the other with `setspn -D`"
+                "{}; keep the SPN on that account, and delete the other with `setspn -D`",
+                confirm_account_help(entry)
             ));
     }
 }

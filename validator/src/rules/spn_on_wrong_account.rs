@@ -29,9 +29,7 @@ pub(super) static RULE: Rule = rule! {
     implies: [ClientRefused],
 };
 
-/// The step before any removal of an SPN, because the account in the estate may be wrong.
-pub(super) const CONFIRM_ACCOUNT: &str =
-    "confirm the account on the server with `Get-CimInstance Win32_Service | Format-Table Name, StartName`";
+const USE_POOL_KEY: &str = "set useAppPoolCredentials in IIS, and state `use-app-pool-credentials`";
 
 fn check_sql_server_spns(survey: &Survey, findings: &mut Findings<'_>) {
     let stated = spns_without_duplicates(survey);
@@ -96,10 +94,14 @@ fn check_service_spns(survey: &Survey, estate: &Estate, findings: &mut Findings<
                 None if service.identity_is_assumed => {
                     "state the `account` of the service; the SPN may be where it belongs".to_owned()
                 }
-                None if service_endpoints(estate, service).any(|site| may_use_key_of(site, entry)) => {
-                    "set useAppPoolCredentials in IIS, and state `use-app-pool-credentials`".to_owned()
-                }
-                None => move_spn_help(entry, &key),
+                None => match service_endpoints(estate, service).find(|site| may_use_key_of(*site, entry)) {
+                    Some(site) if site.may_lack_iis() => format!(
+                        "{USE_POOL_KEY}; for Kestrel, state `use-kernel-mode = false`; on HTTP.sys alone, {}",
+                        move_spn_help(entry, &key)
+                    ),
+                    Some(_) => USE_POOL_KEY.to_owned(),
+                    None => move_spn_help(entry, &key),
+                },
             };
             report_misplaced_spn(
                 entry,
@@ -198,7 +200,17 @@ fn move_spn_help(entry: &DeclaredSpn<'_>, account: &str) -> String {
         );
     }
     format!(
-        "{CONFIRM_ACCOUNT}; then delete it from `{}` with `setspn -D`, and register it on `{account}` with `setspn -S`",
+        "{}; then delete the SPN from `{}` with `setspn -D`, and register it on `{account}` with `setspn -S`",
+        confirm_account_help(entry),
         entry.owner_account
+    )
+}
+
+/// Returns the step before any removal of an SPN, because the account in the estate may be wrong.
+pub(super) fn confirm_account_help(entry: &DeclaredSpn<'_>) -> String {
+    let is_http = SpnParts::parse(entry.spn.value).is_some_and(|spn| same_name(spn.class, "HTTP"));
+    let of_pool = if is_http { ", or that of the application pool in IIS Manager" } else { "" };
+    format!(
+        "confirm the service account on its server with `Get-CimInstance Win32_Service | Format-Table Name, StartName`{of_pool}"
     )
 }

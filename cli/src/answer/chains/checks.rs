@@ -19,6 +19,8 @@ const READ_SQL_PORTS: &str = r"Get-ItemProperty 'HKLM:\SOFTWARE\Microsoft\Micros
 pub(super) const READ_SERVICE_ACCOUNTS: &str = "Get-CimInstance Win32_Service | Format-Table Name, StartName";
 pub(super) const READ_POOL_ACCOUNTS: &str =
     r"& $env:windir\system32\inetsrv\appcmd list apppool /text:processModel.userName";
+/// Lists the URLs that HTTP.sys serves, with their processes: `w3wp.exe` for IIS. Those of Kestrel are not among them.
+pub(super) const READ_KERNEL_URLS: &str = "netsh http show servicestate view=requestq";
 
 const CONTROLLER: &str = "a domain controller";
 
@@ -290,6 +292,10 @@ impl<'a> Subject<'a> {
 
     pub(super) fn read_service_account(&self) -> Check {
         self.on_target(if self.is_iis() { READ_POOL_ACCOUNTS } else { READ_SERVICE_ACCOUNTS })
+    }
+
+    pub(super) fn read_kernel_mode(&self) -> Check {
+        if self.to.may_be_kestrel() { self.on_target(READ_KERNEL_URLS) } else { self.read_authentication() }
     }
 
     pub(super) fn read_authentication(&self) -> Check {

@@ -266,7 +266,7 @@ impl Subject<'_> {
                 format!(
                     "kernel mode is off for {service}, and the account of its pool does not have the SPN"
                 ),
-                self.read_authentication(),
+                self.read_kernel_mode(),
             ),
             Fact::AppPoolCredentials => row(
                 format!("{service} uses kernel mode without useAppPoolCredentials"),

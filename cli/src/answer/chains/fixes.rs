@@ -8,6 +8,7 @@ use callboard_sim::call_chain::{
 use callboard_sim::model::call::{Authentication, short_host_name};
 use callboard_sim::model::fact::ChainFact;
 use callboard_sim::model::logon_check::LogonCheck;
+use callboard_sim::model::service_type::ServiceType;
 use callboard_sim::second_hop::placement::RolePlacement;
 
 use super::error::{describe_cure, describe_row};
@@ -211,12 +212,19 @@ fn describe_hazard(answer: &ChainAnswer, fix: &CallChainFix, hazard: &FixHazard)
         FixHazard::LacksPort(service) => format!("look up the port of {} first", quoted_name(service)),
         FixHazard::TakesSpn(removal) => removals::describe_risk(&fix.fixed_route, removal),
         FixHazard::AddsOnGuess { service, account, fact } => {
+            let mut services = fix.fixed_route.legs.iter().map(|leg| &leg.service);
+            let is_aspnet_core =
+                services.any(|one| one.name == *service && one.service_type == ServiceType::AspNetCore);
             let service = quoted_name(service);
             let claim = match fact {
                 ChainFact::Port => {
                     format!("which port {service} has, because drivers ask for the SPN with the port")
                 }
                 ChainFact::Host => format!("by which name {service} is called"),
+                ChainFact::KernelMode if is_aspnet_core => format!(
+                    "that {service} uses the key of {}; for Kestrel, state `use-kernel-mode = false`",
+                    shown(account)
+                ),
                 _ => format!("that {service} uses the key of {}", shown(account)),
             };
             format!(

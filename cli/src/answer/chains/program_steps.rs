@@ -38,11 +38,9 @@ impl<'a> CallChainWithFix<'a> {
             ServiceChange::AcceptNegotiate => {
                 format!("configure {service} to accept Kerberos: enable Negotiate before NTLM")
             }
-            ServiceChange::UseAppPoolCredentials
-                if endpoint.service.service_type == ServiceType::AspNetCore =>
-            {
+            ServiceChange::UseAppPoolCredentials if endpoint.may_lack_iis() => {
                 format!(
-                    "if IIS hosts {service}, set useAppPoolCredentials to True (IIS Manager, Configuration Editor, windowsAuthentication); HTTP.sys alone has no such setting; for Kestrel, state `use-kernel-mode = false`"
+                    "if IIS hosts {service}, set useAppPoolCredentials to True (IIS Manager, Configuration Editor, windowsAuthentication); on HTTP.sys alone, the SPN belongs on the computer account instead; for Kestrel, state `use-kernel-mode = false`"
                 )
             }
             ServiceChange::UseAppPoolCredentials => format!(

@@ -7,8 +7,8 @@ use callboard_sim::call_chain::{CallRoute, SpnRemoval};
 use callboard_sim::model::call::{CalledService, ProcessIdentity, short_host_name};
 use callboard_sim::model::service_type::ServiceType;
 
-use super::checks::{READ_POOL_ACCOUNTS, READ_SERVICE_ACCOUNTS};
-use super::wording::format_account;
+use super::checks::{READ_KERNEL_URLS, READ_POOL_ACCOUNTS, READ_SERVICE_ACCOUNTS};
+use super::wording::{format_account, truncate_identifier};
 use crate::json::chains::FixStepV1;
 use crate::text::phrases::{display_host, quoted_name};
 use crate::text::powershell::escape_comment;
@@ -19,8 +19,8 @@ pub(super) fn describe_check(route: &CallRoute, removal: &SpnRemoval) -> FixStep
     let claim = match removal.service.as_ref().zip(removal.identity.as_ref()) {
         Some((service, identity)) => describe_account(route, removal, service, identity),
         None => format!(
-            "nothing that is called as {} runs as {}",
-            display_host(&removal.host),
+            "no service that needs {} runs as {}",
+            format_spn(removal),
             format_account(route, &removal.holder)
         ),
     };
@@ -47,6 +47,8 @@ fn describe_account(
 
     if service.is_listener && !service.identity_per_node.iter().any(|one| is_holder(one, removal)) {
         format!("{claim}, and that no other replica runs as {}", format_account(route, &removal.holder))
+    } else if moves_to_kernel(removal) {
+        format!("{claim}, and that HTTP.sys serves its URL without IIS")
     } else {
         claim
     }
@@ -58,9 +60,17 @@ fn is_holder(identity: &ProcessIdentity, removal: &SpnRemoval) -> bool {
         .is_some_and(|own| own.eq_ignore_ascii_case(&removal.holder))
 }
 
-/// An `HTTP` SPN can serve a Windows service or an application pool, unless the service is known to be no IIS site.
+/// Whether an ASP.NET Core service loses the SPN of its own account. IIS or Kestrel could use it there.
+fn moves_to_kernel(removal: &SpnRemoval) -> bool {
+    removal.service.as_ref().is_some_and(|service| {
+        service.service_type == ServiceType::AspNetCore && service.use_kernel_mode != Some(false)
+    }) && removal.identity.as_ref().is_some_and(|identity| is_holder(identity, removal))
+}
+
+/// Lists the commands of the check. The `HTTP` SPN of a site or of WinRM may also be that of an application pool.
 fn readers(removal: &SpnRemoval) -> &'static [&'static str] {
     match removal.service.as_ref().map(|service| service.service_type) {
+        _ if moves_to_kernel(removal) => &[READ_SERVICE_ACCOUNTS, READ_KERNEL_URLS],
         Some(ServiceType::Iis | ServiceType::AspNetCore | ServiceType::WinRm) => {
             &[READ_SERVICE_ACCOUNTS, READ_POOL_ACCOUNTS]
         }
@@ -77,11 +87,17 @@ pub(super) fn describe_risk(route: &CallRoute, removal: &SpnRemoval) -> String {
             && !short_host_name(&service.host).eq_ignore_ascii_case(&removal.host)
     });
 
+    let risk =
+        format!("confirm first that no other service that needs {} runs as {holder}", format_spn(removal));
     if may_be_listener {
         format!(
-            "if {host} is a listener, leave its SPN on {holder} and run every replica under that account, or logons fail after the next failover"
+            "{risk}; if {host} is a listener, leave its SPN there and run every replica under that account, or logons fail after the next failover"
         )
     } else {
-        format!("any other service that is called as {host} and runs as {holder} loses its Kerberos logons")
+        format!("{risk}: its Kerberos logons would fail")
     }
+}
+
+fn format_spn(removal: &SpnRemoval) -> String {
+    truncate_identifier(&format!("{}/{}", removal.class, removal.host))
 }

@@ -23,7 +23,7 @@ use crate::json::chains::{
     FaultClause,
 };
 use crate::json::hops::protocol_exchange_to_json;
-use crate::text::phrases::{capitalize, to_sentence};
+use crate::text::phrases::{capitalize, quoted_name, to_sentence};
 
 pub(crate) fn from_break(estate: &Estate, broken: &CallChainBreak) -> BrokenChainV1 {
     BrokenChainV1 {
@@ -119,6 +119,14 @@ fn hop_that_awaits_port(answer: &ChainAnswer) -> Option<usize> {
     route.endpoint(hop, &answer.role_placement).lacks_port(&route.legs[hop].call).then_some(hop)
 }
 
+/// Returns the service that refuses the tickets for its own account only if it does not run on Kestrel.
+fn site_that_may_be_kestrel(answer: &ChainAnswer) -> Option<&str> {
+    let FailureCause { hop_index, fault } = answer.outcome.failure_causes.first()?;
+    let ChainFault::WrongDecryptionKey { owner, .. } = fault else { return None };
+    let to = answer.route.endpoint(*hop_index, &answer.role_placement);
+    (to.may_be_kestrel() && to.network_account()?.eq_ignore_ascii_case(owner)).then_some(&to.service.name)
+}
+
 fn cause_to_sentence(cause: &FaultClause) -> String {
     match &cause.command {
         Some(command) => format!("{}: {}", capitalize(&cause.text), command.text),
@@ -150,6 +158,13 @@ fn ask_for_fact(answer: &ChainAnswer) -> Option<ChainQuestionV1> {
             }
         };
         return Some(question(owner, *fact, text));
+    }
+    if let Some(site) = site_that_may_be_kestrel(answer) {
+        let text = format!(
+            "whether {} uses kernel mode, as IIS and HTTP.sys do; on Kestrel, the SPN is where it belongs",
+            quoted_name(site)
+        );
+        return Some(question(&FactOwner::Service(site.to_owned()), ChainFact::KernelMode, text));
     }
     let needs_port = |cause: &&FailureCause| {
         let hop = cause.hop_index;
