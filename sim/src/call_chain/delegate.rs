@@ -104,7 +104,7 @@ impl Connection<'_> {
                 SessionCredential::ServiceTicket(result?, None)
             }
         };
-        self.assumptions.extend(self.target.browser_spn(self.call).map(ChainAssumption::SqlBrowserReachable));
+        self.reach_browser(from)?;
         Ok(passed_on)
     }
 

@@ -100,6 +100,12 @@ pub enum ChainFault {
     PackageNeedsWindowsLogin,
     /// The browser does not log on to the site by itself.
     NoAutomaticLogon,
+    /// The SPN of SQL Server Browser belongs on `computer` alone. `holders` are the other accounts that have it; if
+    /// there are none, it is missing.
+    BrowserSpnMisplaced { spn: String, computer: String, holders: Vec<String> },
+    /// `account` may delegate to a named instance, but not to the SPN of SQL Server Browser. `uses_list` says whether
+    /// its own list allows the instance, rather than resource-based delegation.
+    BrowserNotAllowed { account: String, spn: String, uses_list: bool },
     /// `account` is locked out, or it or its password has expired.
     AccountBlocked { account: String, state: AccountState },
     /// A check of this `kind` has failed at one `end` of the call.
@@ -271,6 +277,7 @@ impl ChainFault {
             ChainFault::PackageNeedsTgt { .. } => &["chains:T-30", "delegation:D-73"],
             ChainFault::PackageNeedsWindowsLogin => &["chains:T-35"],
             ChainFault::NoAutomaticLogon => &["chains:T-36"],
+            ChainFault::BrowserSpnMisplaced { .. } | ChainFault::BrowserNotAllowed { .. } => &["chains:C-62"],
             ChainFault::OutcomeUnknown(UnknownOutcomeReason::PortNotStated) => &["chains:Y-30"],
             ChainFault::OutcomeUnknown(_) => &["chains:C-02"],
             ChainFault::OtherKdcRefusal(refusal) => refusal.rules,

@@ -19,6 +19,7 @@ mod accounts;
 mod across;
 mod answer;
 mod assumption;
+mod browser;
 mod change;
 mod checks;
 mod connect;

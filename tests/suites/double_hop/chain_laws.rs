@@ -87,7 +87,12 @@ fn every_broken_chain_has_fixes_that_work_in_the_file_and_the_safe_ones_come_fir
 /// Whether a change is there for a reason that the chain does not show: it ends unconstrained delegation, serves
 /// the browser service, removes a dead entry, or moves an SPN along with its service.
 fn is_beyond_the_chain(change: &RouteChange, fix: &CallChainFix) -> bool {
-    let RouteChange::Account(_, change) = change else { return false };
+    let RouteChange::Account(name, change) = change else { return false };
+    let has_browser = fix.fixed_route.legs.iter().any(|leg| {
+        leg.service.service_type.properties().sql_browser_spn_class.is_some()
+            && leg.service.instance_name.is_some()
+            && fix.fixed_route.trusts.computer_account(&leg.service.host) == *name
+    });
     let moves_service =
         fix.changes.iter().any(|one| matches!(one, RouteChange::Service(_, ServiceChange::RunAs(_))));
     let is_for_browser = |spn: &str| {
@@ -95,6 +100,7 @@ fn is_beyond_the_chain(change: &RouteChange, fix: &CallChainFix) -> bool {
     };
     matches!(change, AccountChange::DisableUnconstrainedDelegation | AccountChange::RemoveDelegationTo(_))
         || change.spn().is_some_and(is_for_browser)
+        || has_browser && matches!(change, AccountChange::AcceptDelegationFrom(_))
         || moves_service && matches!(change, AccountChange::AddSpn(_) | AccountChange::RemoveSpn(_))
 }
 

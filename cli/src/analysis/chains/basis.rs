@@ -62,6 +62,14 @@ impl SimulatedChain<'_> {
                 NotAllowedToAuthenticate { accounts, .. } => {
                     of(accounts.first()?, ChainFact::AllowedToAuthenticate)
                 }
+                BrowserSpnMisplaced { spn, .. } => (FactOwner::Spn(spn.clone()), ChainFact::SpnHolders),
+                BrowserNotAllowed { account, uses_list: true, .. } => {
+                    of(account, ChainFact::AllowedToDelegateTo)
+                }
+                BrowserNotAllowed { .. } => {
+                    let computer = route.endpoint(cause.hop_index, self.role_placement).host_account();
+                    of(&computer, ChainFact::AllowedToAct)
+                }
                 NoAutomaticLogon => of_call(ChainFact::AutomaticLogon),
                 // The logons at the server show who arrives, and with which protocol.
                 _ => of_call(ChainFact::OfferedProtocol),

@@ -156,6 +156,7 @@ impl<'a> SimulatedChain<'a> {
             | UserGroupsUnreadable { account, .. }
             | TransitionNeedsTwoWayTrust { account, .. }
             | ReturnsToUsersForest { account }
+            | BrowserNotAllowed { account, .. }
             | NoCommonEncryptionType { account, .. }
             | AccountDisabled { account }
             | AccountBlocked { account, .. } => self.assumed_account(account),
@@ -177,6 +178,7 @@ impl<'a> SimulatedChain<'a> {
             | NotAllowedToAuthenticate { .. }
             | PackageNeedsWindowsLogin
             | NoAutomaticLogon
+            | BrowserSpnMisplaced { .. }
             | CheckFailed { .. } => None,
         }
     }

@@ -261,6 +261,25 @@ impl CallChainDescriber<'_> {
                 "the browser does not log on to {to} by itself, because the site is not in the Local \
                  intranet zone or in the browser's list; it asks for a password, or shows error 401"
             ),
+            ChainFault::BrowserSpnMisplaced { spn, computer, holders } => {
+                let state = if holders.is_empty() {
+                    "is missing".to_owned()
+                } else {
+                    format!("is on {}", self.display_accounts(holders))
+                };
+                format!(
+                    "the SPN {} {state}; SQL Server Browser needs it on {} to direct callers to the named instance {to}",
+                    truncate_identifier(spn),
+                    self.display_account(computer)
+                )
+            }
+            ChainFault::BrowserNotAllowed { account, spn, .. } => about(
+                account,
+                &format!(
+                    "may delegate to {to}, but not to SQL Server Browser ({})",
+                    truncate_identifier(spn)
+                ),
+            ),
             ChainFault::OutcomeUnknown(uncertainty) => self.describe_unknown_result(*hop, uncertainty),
             ChainFault::OtherKdcRefusal(refusal) => {
                 format!("the domain controller refuses the ticket: {}", refusal.why)

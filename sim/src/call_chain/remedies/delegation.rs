@@ -25,24 +25,23 @@ impl FailingHop<'_> {
         let to = self.target();
         let mut listed =
             vec![account_change(account, AccountChange::AllowDelegationTo(self.requested_spn()))];
-        if let Some(browser) = to.browser_spn(&self.route.legs[self.hop_index].call) {
-            let register = account_change(&to.host_account(), AccountChange::AddSpn(browser.clone()));
-            listed.extend((!self.is_spn_registered(&browser)).then_some(register));
-            listed.push(account_change(account, AccountChange::AllowDelegationTo(browser)));
-        }
-        listed.extend(self.clear_unconstrained_delegation(account));
         let accept =
             |target: String| account_change(&target, AccountChange::AcceptDelegationFrom(account.to_owned()));
+        let mut accepted = Vec::from_iter(self.known_decrypting_account().map(accept));
+        if let Some(browser) = self.browser_spn() {
+            listed.extend(self.register_unclaimed_browser_spn());
+            listed.push(account_change(account, AccountChange::AllowDelegationTo(browser)));
+            accepted.extend(self.register_unclaimed_browser_spn());
+            accepted.push(accept(to.host_account()));
+        }
+        listed.extend(self.clear_unconstrained_delegation(account));
         if to.lacks_port(&self.route.legs[self.hop_index].call) {
             // A list needs the port.
             listed.clear();
         }
         vec![
             candidate_remedy(FixApproach::CorrectSettings, listed),
-            candidate_remedy(
-                FixApproach::ResourceBasedDelegation,
-                self.known_decrypting_account().map(accept),
-            ),
+            candidate_remedy(FixApproach::ResourceBasedDelegation, accepted),
         ]
     }
 

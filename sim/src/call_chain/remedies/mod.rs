@@ -268,6 +268,26 @@ impl<'a> FailingHop<'a> {
             ChainFault::NoAutomaticLogon => {
                 one(FixApproach::CorrectSettings, self.call_change(CallChange::AllowAutomaticLogon))
             }
+            ChainFault::BrowserSpnMisplaced { spn, holders, .. } => {
+                let removals = holders
+                    .iter()
+                    .map(|holder| account_change(holder, AccountChange::RemoveSpn(spn.clone())));
+                vec![candidate_remedy(
+                    FixApproach::CorrectSettings,
+                    removals.chain(self.register_browser_spn()),
+                )]
+            }
+            ChainFault::BrowserNotAllowed { account, spn, uses_list: true } => one(
+                FixApproach::CorrectSettings,
+                account_change(account, AccountChange::AllowDelegationTo(spn.clone())),
+            ),
+            ChainFault::BrowserNotAllowed { account, .. } => one(
+                FixApproach::ResourceBasedDelegation,
+                account_change(
+                    &self.target().host_account(),
+                    AccountChange::AcceptDelegationFrom(account.clone()),
+                ),
+            ),
             ChainFault::NtlmBarred(_)
             | ChainFault::CheckFailed { .. }
             | ChainFault::DelegationUnsupported

@@ -250,7 +250,26 @@ impl FailingHop<'_> {
         };
         let free =
             short_and_full_spns(spn, self.target()).into_iter().filter(|spn| !self.is_spn_registered(spn));
-        free.map(|spn| account_change(&key, AccountChange::AddSpn(spn))).collect()
+        let browser = self.register_unclaimed_browser_spn();
+        free.map(|spn| account_change(&key, AccountChange::AddSpn(spn))).chain(browser).collect()
+    }
+
+    /// Returns the change that gives the target's computer the SPN of SQL Server Browser, if a service's call needs
+    /// it (`chains:C-62`).
+    pub(super) fn register_browser_spn(self) -> Option<RouteChange> {
+        let computer = self.target().host_account();
+        let spn = self.browser_spn().filter(|spn| !self.is_spn_registered_for(spn, &computer))?;
+        Some(account_change(&computer, AccountChange::AddSpn(spn)))
+    }
+
+    /// Like [`Self::register_browser_spn`], but leaves an SPN that another account must give up first.
+    pub(super) fn register_unclaimed_browser_spn(self) -> Option<RouteChange> {
+        self.browser_spn().filter(|spn| !self.is_spn_registered(spn)).and(self.register_browser_spn())
+    }
+
+    /// A client reaches the browser service with NTLM too, so only the call of a service needs its SPN.
+    pub(super) fn browser_spn(self) -> Option<String> {
+        self.caller().and(self.target().browser_spn(&self.route.legs[self.hop_index].call))
     }
 
     /// Returns the changes that register an SPN for the calling service, because an account needs one to
