@@ -50,3 +50,28 @@ fixed() { callboard validate estate.toml --suggest --write > /dev/null; callboar
 
 # Prints the dependencies of a resource.
 dependencies() { sed -n "s/^ *{ name = \"$1\".*depends-on = \(\[[^]]*\]\|\"[^\"]*\"\).*/\1/p" estate.toml; }
+
+# Three replicas behind a listener run under their own accounts. That of N1 holds the listener's SPN.
+own_accounts() {
+cat > estate.toml <<'END'
+windows-server = "2022"
+directory.domain = "corp.example"
+directory.account = [
+    { name = "sql1", service-principal-name = ["MSSQLSvc/N1.corp.example:1433", "MSSQLSvc/LSN.corp.example:1433"] },
+    { name = "sql2", service-principal-name = ["MSSQLSvc/N2.corp.example:1433"] },
+    { name = "sql3", service-principal-name = ["MSSQLSvc/N3.corp.example:1433"] },
+]
+node = [{ name = "N1" }, { name = "N2" }, { name = "N3" }]
+group = [{ name = "AG1", owner-node = "N1" }]
+resource = [
+    { name = "IP", type = "IP Address", group = "AG1" },
+    { name = "LSN", type = "Network Name", group = "AG1", depends-on = ["IP"] },
+    { name = "AG1", type = "SQL Server Availability Group", group = "AG1", depends-on = ["LSN"], databases = ["Shop"] },
+]
+replica = [
+    { availability-group = "AG1", replica-server-name = "N1", availability-mode = "SYNCHRONOUS_COMMIT", failover-mode = "AUTOMATIC", account = 'CORP\sql1' },
+    { availability-group = "AG1", replica-server-name = "N2", availability-mode = "SYNCHRONOUS_COMMIT", failover-mode = "AUTOMATIC", account = 'CORP\sql2' },
+    { availability-group = "AG1", replica-server-name = "N3", availability-mode = "ASYNCHRONOUS_COMMIT", failover-mode = "MANUAL", account = 'CORP\sql3' },
+]
+END
+}

@@ -110,9 +110,9 @@ callboard hop chain.toml --error "$SSPI" | grep -e 'another problem' -e 'in AD'
 
 #> Cause    the ticket for MSSQLSvc/MID1.corp.example:1433 is encrypted for CORP\svc-old, but "SQL Server" decrypts it with the key of CORP\svc-mid (KRB_AP_ERR_MODIFIED)
 #>          once that is fixed: the account CORP\svc-mid uses constrained delegation, but MSSQLSvc/DB1.corp.example:1433 is not on its delegation list
-#>          1 in AD, remove MSSQLSvc/MID1.corp.example:1433 from CORP\svc-old:
-#>          2 in AD, register MSSQLSvc/MID1.corp.example:1433 for CORP\svc-mid:
-#>          3 in AD, allow CORP\svc-mid to delegate to MSSQLSvc/DB1.corp.example:1433 (constrained delegation), using the ActiveDirectory module:
+#>          2 in AD, remove MSSQLSvc/MID1.corp.example:1433 from CORP\svc-old:
+#>          3 in AD, register MSSQLSvc/MID1.corp.example:1433 for CORP\svc-mid:
+#>          4 in AD, allow CORP\svc-mid to delegate to MSSQLSvc/DB1.corp.example:1433 (constrained delegation), using the ActiveDirectory module:
 #> Warning  the file shows another problem: the account CORP\svc-mid uses constrained delegation, but MSSQLSvc/DB1.corp.example:1433 is not on its delegation list
 ## Two signs of a second domain leave the result open, and an external trust is named
 across 'WEST\ben' WS1.west.example
