@@ -2,8 +2,11 @@
 //! Microsoft's double-hop rule. `second_hop::follow::decide_request` adds the logon, and has the last word.
 
 mod answer;
+mod service;
 
 pub use self::answer::{Answer, Caveat, ConnectOutcome, RequestVerdict};
+pub use self::service::{has_several_versions, ssis_service_on_node};
+pub(crate) use self::service::{resources_meant_for, ssis_service_for_client};
 use crate::decisions::double_hop::StoreSide;
 use crate::decisions::served::{self, UnservedCause};
 use crate::decisions::ssis;
@@ -11,10 +14,9 @@ use crate::model::client::{Access, ConnectName, NameTarget};
 use crate::model::estate::Estate;
 use crate::model::ids::*;
 use crate::model::scenario::{Request, RequestAction, StoreName};
-use crate::model::service::ServiceKind;
 use crate::model::ssis::{FolderStore, SqlTarget, TopLevelFolder};
 use crate::model::storage::{StoreHost, StoreKind};
-use crate::world::{Machine, ResourceState, RunningService, World};
+use crate::world::{Machine, RunningService, World};
 
 /// The cause of a request's result as a phrase for users, and the ids of the documented rules behind it.
 type CauseAndRuleIds = (&'static str, &'static [&'static str]);
@@ -138,9 +140,13 @@ impl RequestEvaluation<'_> {
             return self.answer;
         };
         self.answer.node = Some(node);
-        let Some((service, running)) =
-            ssis_service_for_client(self.estate, self.world, self.answer.client, node)
-        else {
+        let Some((service, running)) = ssis_service_for_client(
+            self.estate,
+            self.world,
+            self.answer.client,
+            node,
+            self.requested_store.store(),
+        ) else {
             if served::has_unread_services(self.estate, node) {
                 return self.answer.for_unknown_configuration();
             }
@@ -514,61 +520,6 @@ pub(crate) fn node_at(estate: &Estate, world: &World, name: NameTarget) -> Optio
         NameTarget::NetworkName(name) => world.serving(estate, name).then(|| world.owner_of(estate, name)),
         NameTarget::Nothing => None,
     }
-}
-
-/// Returns the SSIS service that a client reaches on a node, preferring the one in the role whose network
-/// name the client connects to.
-pub(crate) fn ssis_service_for_client(
-    estate: &Estate,
-    world: &World,
-    client: ClientId,
-    node: NodeId,
-) -> Option<(ServiceId, RunningService)> {
-    let in_named_role = || {
-        let NameTarget::NetworkName(name) = estate.clients[client].connects_to.as_ref()?.target else {
-            return None;
-        };
-        let role = estate.resources[name].group;
-        find_ssis_service(estate, world, node, &|running| {
-            running.by.is_some_and(|by| estate.resources[by].group == role)
-        })
-    };
-    in_named_role().or_else(|| ssis_service_on_node(estate, world, node))
-}
-
-/// Returns the SSIS service that runs on a node. If several do, prefers the one of the SQL Server version
-/// that the estate states.
-pub fn ssis_service_on_node(
-    estate: &Estate,
-    world: &World,
-    node: NodeId,
-) -> Option<(ServiceId, RunningService)> {
-    find_ssis_service(estate, world, node, &|_| true)
-}
-
-fn find_ssis_service(
-    estate: &Estate,
-    world: &World,
-    node: NodeId,
-    is_wanted: &dyn Fn(&RunningService) -> bool,
-) -> Option<(ServiceId, RunningService)> {
-    let is_other_release = |service: &ServiceId| match (&estate.services[*service].kind, estate.sql_server) {
-        (ServiceKind::Ssis(version), Some(wanted)) => {
-            version.ssis_names().number != wanted.ssis_names().number
-        }
-        _ => true,
-    };
-    estate
-        .services_on(node)
-        .filter(|service| estate.is_ssis(*service))
-        .filter_map(|service| world.services[service].map(|running| (service, running)))
-        .filter(|(service, running)| running.by.is_some() || !estate.services[*service].is_idle)
-        .filter(|(_, running)| {
-            is_wanted(running)
-                && !running.hung
-                && running.by.is_none_or(|by| world.resources[by].state == ResourceState::Online)
-        })
-        .min_by_key(|(service, _)| is_other_release(service))
 }
 
 fn folder_path(estate: &Estate, store: StoreId) -> String {

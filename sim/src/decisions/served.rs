@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::clients::{RequestVerdict, node_at, ssis_service_for_client};
+use super::clients::{RequestVerdict, node_at, resources_meant_for, ssis_service_for_client};
 use super::ssis;
 use crate::model::client::{ConnectName, NameTarget};
 use crate::model::estate::Estate;
@@ -91,7 +91,8 @@ impl<'a> ServedStores<'a> {
             return Serving::NoServer;
         };
         let unserved = |cause| Serving::Unserved(UnservedStore { store, node, cause });
-        let Some((service, running)) = ssis_service_for_client(estate, world, client, node) else {
+        let Some((service, running)) = ssis_service_for_client(estate, world, client, node, Some(store))
+        else {
             return if has_unread_services(estate, node) {
                 Serving::Unknown(node)
             } else {
@@ -240,7 +241,7 @@ pub(crate) fn server_for(estate: &Estate, client: ClientId, store: StoreId) -> O
     let client = &estate.clients[client];
     let usual = client.connects_to.clone()?;
     if !estate.intended.is_empty() || usual.target == NameTarget::Nothing {
-        return Some(usual);
+        return name_of_other_ssis(estate, &usual, store).or(Some(usual));
     }
     let store = &estate.stores[store];
     let follows_role = matches!(usual.target, NameTarget::NetworkName(_));
@@ -259,6 +260,18 @@ pub(crate) fn server_for(estate: &Estate, client: ClientId, store: StoreId) -> O
         StoreKind::Folder { volume: Volume::Share, .. } | StoreKind::UnlistedMsdb(_) => None,
     };
     nearer.or(Some(usual))
+}
+
+/// Returns the network name of the SSIS that is meant to serve a store, if the usual name leads to another SSIS role.
+fn name_of_other_ssis(estate: &Estate, usual: &ConnectName, store: StoreId) -> Option<ConnectName> {
+    let NameTarget::NetworkName(name) = usual.target else { return None };
+    let is_beside = |ssis: ResourceId| estate.resources[ssis].group == estate.resources[name].group;
+    if estate.intended.len() < 2 || !estate.intended.iter().any(|ssis| is_beside(ssis.resource)) {
+        return None;
+    }
+
+    let meant = resources_meant_for(estate, store).min_by_key(|ssis| !is_beside(*ssis));
+    name_beside(estate, meant.filter(|ssis| !is_beside(*ssis))?)
 }
 
 /// Returns the network names by which clients find packages of SSIS outside the cluster. When one of them moves,

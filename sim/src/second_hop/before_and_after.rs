@@ -115,7 +115,7 @@ fn shown_folders(
     kind: StoreName,
 ) -> Option<Vec<ShownFolder<'_>>> {
     let node = node_at(estate, world, estate.clients[client].connects_to.as_ref()?.target)?;
-    let (_, running) = ssis_service_for_client(estate, world, client, node)?;
+    let (_, running) = ssis_service_for_client(estate, world, client, node, None)?;
     let loaded = running.loaded.filter(|_| !is_loaded_config_unknown(estate, world, running))?;
 
     let folders = estate.configuration(loaded.content).folders.iter().enumerate();

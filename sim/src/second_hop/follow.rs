@@ -173,7 +173,8 @@ fn credential_path_to(
     }
     let server = target.requested_store().1.server_name(estate, answer.client);
     let typed = server.as_ref().map_or("", |name| name.name.as_str());
-    let front = ssis_middle_service(estate, world, answer.client, node, typed)?;
+    let (service, _) = clients::ssis_service_for_client(estate, world, answer.client, node, target.store())?;
+    let front = ssis_middle_service(estate, world, service, typed);
     let hop = Hop { domain_policy: policy, trusts, ..Hop::new(client.credentials.clone(), front, back) };
     let played = simulate_hop(directory, mode, &hop);
     let kind = if hop.back.same_machine.is_some() {
@@ -191,14 +192,8 @@ fn credential_path_to(
 
 /// Describes the SSIS service on a node as the middle service of a double hop. `typed` is the server name
 /// that the user entered.
-fn ssis_middle_service(
-    estate: &Estate,
-    world: &World,
-    client: ClientId,
-    node: NodeId,
-    typed: &str,
-) -> Option<MiddleService> {
-    let (service, _) = clients::ssis_service_for_client(estate, world, client, node)?;
+fn ssis_middle_service(estate: &Estate, world: &World, service: ServiceId, typed: &str) -> MiddleService {
+    let node = estate.services[service].node;
     let machine = format!("{}$", estate.cluster.nodes[node].name);
     let names: Vec<String> = network_name_accounts_on(estate, world, node).collect();
     let names: Vec<&str> = names.iter().map(String::as_str).collect();
@@ -215,7 +210,7 @@ fn ssis_middle_service(
     // Clients and services announce resource-based delegation from 2012 on (`delegation:D-22`, `D-24`).
     let resource_based = estate.cluster.windows >= WindowsVersion::Ws2012;
     let in_domain = !NetworkIdentity::is_outside_domain(&estate.services[service].account);
-    Some(MiddleService { resource_based, in_domain, ..front })
+    MiddleService { resource_based, in_domain, ..front }
 }
 
 /// The accounts of the network names that are online on a node.

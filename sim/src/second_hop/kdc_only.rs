@@ -130,11 +130,9 @@ fn directory_subset_for_hop(denied: DeniedRequest<'_>, hop: &Hop, fronts: &[Stri
 /// Lists the accounts that the SSIS service uses on its possible owner nodes.
 fn ssis_network_accounts(denied: DeniedRequest<'_>) -> Vec<String> {
     let estate = denied.estate;
-    let here = denied
-        .followed
-        .answer
-        .node
-        .and_then(|node| clients::ssis_service_on_node(estate, denied.world, node));
+    let here = denied.followed.answer.node.and_then(|node| {
+        clients::ssis_service_for_client(estate, denied.world, denied.client, node, denied.target.store())
+    });
     let Some((service, running)) = here else { return Vec::new() };
     let account_of = |service: ServiceId| {
         let info = &estate.services[service];

@@ -38,18 +38,18 @@ pub struct ListedFolder {
     pub is_asked_for: bool,
 }
 
-/// Lists the folders of each clustered SSIS service on its owner node, or else those of every node's own service.
+/// Lists the folders of each clustered SSIS service on its owner node, and those of the services outside the cluster.
 pub fn listed_folders(estate: &Estate) -> Vec<ListedFolder> {
     if !estate.services.ids().any(|service| estate.is_ssis(service)) {
         return Vec::new();
     }
 
     let world = World::new(&Scenario::without_script(estate.clone()));
-    if estate.intended.is_empty() {
-        estate.cluster.nodes.ids().flat_map(|node| of_unclustered_service(estate, &world, node)).collect()
-    } else {
-        estate.intended.iter().flat_map(|intended| of_clustered_service(estate, &world, intended)).collect()
-    }
+    let clustered =
+        estate.intended.iter().flat_map(|intended| of_clustered_service(estate, &world, intended));
+    let unclustered =
+        estate.cluster.nodes.ids().flat_map(|node| of_unclustered_services(estate, &world, node));
+    clustered.chain(unclustered).collect()
 }
 
 /// Returns a store for each node whose SSIS turns clients away before any failover.
@@ -87,7 +87,7 @@ fn folder_on_other_node(estate: &Estate, world: &World, intended: &IntendedConfi
 /// counts only if it leaves the client with no store at all, because rules report those.
 fn unserved_outside_cluster(estate: &Estate, world: &World) -> Vec<UnservedStore> {
     let nodes = estate.cluster.nodes.ids();
-    let folders = Vec::from_iter(nodes.flat_map(|node| of_unclustered_service(estate, world, node)));
+    let folders = Vec::from_iter(nodes.flat_map(|node| of_unclustered_services(estate, world, node)));
     let mut served = ServedStores::new(estate, world);
 
     let mut found: Vec<UnservedStore> = Vec::new();
@@ -173,16 +173,40 @@ fn of_clustered_service(estate: &Estate, world: &World, intended: &IntendedConfi
     folders
 }
 
-fn of_unclustered_service(estate: &Estate, world: &World, node: NodeId) -> Vec<ListedFolder> {
-    let running = clients::ssis_service_on_node(estate, world, node).map(|(service, _)| service);
-    let mut installed = estate.services_on(node).filter(|service| estate.is_ssis(*service));
-    let Some(service) = running.or_else(|| installed.find(|service| !estate.services[*service].is_idle))
-    else {
+/// Lists all folders of a node's main service, and the stores that matter of its other versions.
+fn of_unclustered_services(estate: &Estate, world: &World, node: NodeId) -> Vec<ListedFolder> {
+    let mut others = Vec::from_iter(
+        estate
+            .services_on(node)
+            .filter(|service| estate.is_ssis(*service) && !estate.services[*service].is_idle),
+    );
+    let clustered =
+        Vec::from_iter(estate.intended.iter().filter_map(|ssis| estate.service_of(ssis.resource, node)));
+    let main = if estate.intended.is_empty() {
+        clients::ssis_service_on_node(estate, world, node)
+            .map(|(service, _)| service)
+            .or(others.first().copied())
+    } else if clustered.is_empty() {
+        // The service may be the one that a resource misnames.
         return Vec::new();
+    } else {
+        None
     };
+    others.retain(|service| Some(*service) != main && !clustered.contains(service));
 
-    let (loaded, _) = ssis::config_if_started_now(estate, world, service);
-    let mut folders = of_configuration(estate, world, loaded.content, None, node);
+    let of_service = |service: ServiceId| {
+        of_configuration(
+            estate,
+            world,
+            ssis::config_if_started_now(estate, world, service).0.content,
+            None,
+            node,
+        )
+    };
+    let of_others = others.into_iter().flat_map(of_service);
+    let mut folders = main.map(of_service).unwrap_or_default();
+    folders
+        .extend(of_others.filter(|folder| folder.store.is_some_and(|store| estate.stores[store].matters())));
     for folder in &mut folders {
         folder.is_asked_for = estate.clients.ids().any(|client| asks_for(estate, world, client, folder));
     }

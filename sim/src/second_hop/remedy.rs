@@ -112,7 +112,13 @@ fn try_granting_dcom_access(denied: DeniedRequest<'_>) -> Option<Remedy> {
 fn try_ssis_in_sql_role(denied: DeniedRequest<'_>) -> Option<(Remedy, Vec<StoreTarget>)> {
     let StoreTarget::Msdb(SqlTarget::Clustered { resource: sql, .. }) = denied.target else { return None };
     let node = denied.followed.answer.node?;
-    let (_, running) = clients::ssis_service_on_node(denied.estate, denied.world, node)?;
+    let (_, running) = clients::ssis_service_for_client(
+        denied.estate,
+        denied.world,
+        denied.client,
+        node,
+        denied.target.store(),
+    )?;
     let ssis = running.by?;
     let (changed, typed) = with_ssis_in_sql_role(denied.estate, ssis, sql)?;
     let group = changed.resources[ssis].group;

@@ -3,6 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::wording::quoted_list;
+use callboard_sim::model::version::SqlVersion;
+
 use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::Survey;
@@ -32,13 +34,13 @@ fn files_in_use(survey: &Survey) -> Vec<(&FileFacts, (usize, usize))> {
             all.extend(survey.installations_on_owners(ssis).into_iter().map(|service| (file, service)));
         }
     }
-    let on_node = |node: usize| {
-        let name = survey.ssis_release_on(node)?.ssis_names().service_name;
+    let on_node = |(node, version): (usize, SqlVersion)| {
+        let name = version.ssis_names().service_name;
         let service = survey.installations_of(name).iter().find(|(host, _)| *host == node)?;
-        Some((survey.stand_alone_file(node)?, *service))
+        Some((survey.stand_alone_file(node, version)?, *service))
     };
     if survey.ssis_resources().is_empty() {
-        all.extend(survey.ssis_nodes().into_iter().filter_map(on_node));
+        all.extend(survey.unclustered_ssis_services().into_iter().filter_map(on_node));
     }
     all
 }

@@ -110,8 +110,8 @@ fn check_configuration_path(
 /// Reports an unclustered SSIS service whose configuration file is on a clustered disk, which only the owner
 /// node can read.
 fn check_unclustered_ssis(survey: &Survey, findings: &mut Findings<'_>) {
-    for node in survey.ssis_nodes() {
-        let Some(entry) = survey.unclustered_ssis_path_value(node) else { continue };
+    for (node, version) in survey.unclustered_ssis_services() {
+        let Some(entry) = survey.path_value(node, version) else { continue };
         let PathKind::Disk(disk) = survey.path_kind(&entry.data) else { continue };
         let (name, disk) = (&survey.nodes[node].name.value, &survey.resources[disk].name);
         let message = format!(

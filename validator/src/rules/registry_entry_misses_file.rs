@@ -36,11 +36,10 @@ pub(super) static RULE: Rule = rule! {
 
 /// Checks the entries that somebody has changed for SSIS outside the cluster. SSIS012 reports those on a clustered disk.
 fn check_unclustered_entries(survey: &Survey, findings: &mut Findings<'_>) {
-    for node in survey.ssis_nodes() {
-        let Some(value) = survey.unclustered_ssis_path_value(node) else { continue };
-        let usual = survey.ssis_release_on(node).map(|release| release.default_configuration_file());
-        if usual.is_some_and(|usual| paths::is_same_setup_path(&value.data, &usual))
-            || survey.stand_alone_file(node).is_some()
+    for (node, version) in survey.unclustered_ssis_services() {
+        let Some(value) = survey.path_value(node, version) else { continue };
+        if paths::is_same_setup_path(&value.data, &version.default_configuration_file())
+            || survey.stand_alone_file(node, version).is_some()
             || matches!(survey.path_kind(&value.data), PathKind::Disk(_))
         {
             continue;

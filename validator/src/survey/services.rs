@@ -3,7 +3,7 @@
 
 use callboard_sim::model::version::{SqlVersion, ssis_versions_of_service};
 
-use super::files::{ConfigurationFile, FileFacts};
+use super::files::FileFacts;
 use super::registry::RegistryValue;
 use super::{Survey, folded};
 
@@ -39,16 +39,21 @@ impl Survey {
         (0..self.nodes.len()).filter(|node| self.ssis_release_on(*node).is_some()).collect()
     }
 
-    /// Returns the release of SSIS on a node. If there are several, the estate's `sql-server` is preferred.
-    pub(crate) fn ssis_release_on(&self, node: usize) -> Option<SqlVersion> {
-        let names = self.nodes[node].services.iter().map(|service| service.name.value.as_str());
-        let releases: Vec<SqlVersion> = names.flat_map(ssis_versions_of_service).collect();
-        releases.iter().copied().find(|release| Some(*release) == self.sql).or(releases.first().copied())
+    /// Iterates over the versions of the SSIS services on a node.
+    pub(super) fn ssis_versions_on(&self, node: usize) -> impl Iterator<Item = SqlVersion> {
+        self.nodes[node]
+            .services
+            .iter()
+            .filter_map(|service| self.prefer_stated_version(ssis_versions_of_service(&service.name.value)))
     }
 
-    /// Returns the registry value that names the configuration file of a node's unclustered SSIS service.
-    pub(crate) fn unclustered_ssis_path_value(&self, node: usize) -> Option<&RegistryValue> {
-        self.path_value(node, self.ssis_release_on(node)?)
+    /// Returns the version of SSIS that counts as used on a node even if no packages of it are known.
+    pub(crate) fn ssis_release_on(&self, node: usize) -> Option<SqlVersion> {
+        self.prefer_stated_version(self.ssis_versions_on(node))
+    }
+
+    fn prefer_stated_version(&self, versions: impl Iterator<Item = SqlVersion>) -> Option<SqlVersion> {
+        versions.min_by_key(|version| Some(*version) != self.sql)
     }
 
     /// Returns the path of the file that a node's own registry gives to its SSIS service.
@@ -57,7 +62,8 @@ impl Survey {
         entry.map_or_else(|| version.default_configuration_file(), |value| value.data.clone())
     }
 
-    fn path_value(&self, node: usize, version: SqlVersion) -> Option<&RegistryValue> {
+    /// Returns the registry value that names the configuration file of a node's SSIS service.
+    pub(crate) fn path_value(&self, node: usize, version: SqlVersion) -> Option<&RegistryValue> {
         let entries = Survey::configuration_path_entries(version);
         self.nodes[node].registry.iter().find(|value| {
             !value.data.trim().is_empty()
@@ -78,11 +84,7 @@ impl Survey {
 
     /// Returns the configuration file of a node's unclustered SSIS service: the one that the registry names,
     /// or else the default one. `None` if the estate does not include that file.
-    pub(crate) fn stand_alone_configuration(&self, node: usize) -> Option<&ConfigurationFile> {
-        self.stand_alone_file(node)?.content.as_ref()
-    }
-
-    pub(crate) fn stand_alone_file(&self, node: usize) -> Option<&FileFacts> {
-        self.file_at(&self.named_path(node, self.ssis_release_on(node)?), node)
+    pub(crate) fn stand_alone_file(&self, node: usize, version: SqlVersion) -> Option<&FileFacts> {
+        self.file_at(&self.named_path(node, version), node)
     }
 }

@@ -1,5 +1,6 @@
 //! Phrases about SSIS packages, and about those who manage them.
 
+use callboard_sim::clients::has_several_versions;
 use callboard_sim::decisions::served::{UnservedCause, UnservedStore};
 use callboard_sim::model::client::NameTarget;
 use callboard_sim::model::estate::Estate;
@@ -60,6 +61,9 @@ pub(crate) fn describe_unserved(estate: &Estate, unserved: UnservedStore) -> Str
 pub(crate) fn describe_why_unserved(estate: &Estate, unserved: UnservedStore) -> String {
     let node = format_node(estate, unserved.node);
     match unserved.cause {
+        UnservedCause::NoService if has_several_versions(estate) => {
+            format!("the version of SSIS that has this store does not run on {node}")
+        }
         UnservedCause::NoService => format!("no SSIS service runs on {node}"),
         UnservedCause::NotConfigured(loaded) => {
             let setting = setting_of(StoreTarget::of_store(estate, unserved.store).requested_store().0);

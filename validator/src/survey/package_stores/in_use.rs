@@ -34,18 +34,39 @@ impl Survey {
 
         let clustered = self.clustered_versions();
         for node in self.ssis_nodes() {
-            let count = all.len();
             for &(ssis, version) in clustered.iter().filter(|(_, version)| self.has_ssis_of(node, *version)) {
                 let restored = self.restored_path(ssis, version, node);
                 let is_overridden = restored.is_some();
                 all.push(self.file_in_use(node, Some(ssis), &self.named_path(node, version), is_overridden));
                 all.extend(restored.map(|path| self.file_in_use(node, Some(ssis), &path, false)));
             }
-            if let Some(version) = self.ssis_release_on(node).filter(|_| all.len() == count) {
+            for version in self.unclustered_versions_on(node) {
                 all.push(self.file_in_use(node, None, &self.named_path(node, version), false));
             }
         }
         all
+    }
+
+    /// Lists the node and the version of each SSIS service that is in use outside the cluster.
+    pub(crate) fn unclustered_ssis_services(&self) -> Vec<(usize, SqlVersion)> {
+        let on_node =
+            |node| self.unclustered_versions_on(node).into_iter().map(move |version| (node, version));
+        (0..self.nodes.len()).flat_map(on_node).collect()
+    }
+
+    /// Lists the versions that no resource runs and that serve known packages. On a node without a clustered version,
+    /// the main one comes first, with or without packages.
+    fn unclustered_versions_on(&self, node: usize) -> Vec<SqlVersion> {
+        let clustered = Vec::from_iter(self.clustered_versions().into_iter().map(|(_, version)| version));
+        let has_clustered = clustered.iter().any(|version| self.has_ssis_of(node, *version));
+        let main = self.ssis_release_on(node).filter(|_| !has_clustered);
+
+        let others = self.ssis_versions_on(node).filter(|version| {
+            let mut counted = clustered.iter().chain(&main);
+            counted.all(|one| one.ssis_names().number != version.ssis_names().number)
+                && self.serves_known_packages(node, *version)
+        });
+        main.into_iter().chain(others).collect()
     }
 
     fn file_in_use(

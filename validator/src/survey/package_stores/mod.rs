@@ -162,9 +162,13 @@ impl Survey {
             return all;
         }
 
-        for node in self.ssis_nodes() {
-            let Some(file) = self.stand_alone_configuration(node) else { continue };
+        for (node, version) in self.unclustered_ssis_services() {
+            let Some(file) = self.stand_alone_file(node, version).and_then(|file| file.content.as_ref())
+            else {
+                continue;
+            };
             match all.iter_mut().find(|known| known.file.name == file.name) {
+                Some(known) if known.nodes.contains(&node) => {}
                 Some(known) => known.nodes.push(node),
                 None => all.push(self.resolve_configuration(file, None, vec![node])),
             }
