@@ -42,6 +42,7 @@ mod replicas;
 mod routing;
 mod server_objects;
 mod setting;
+mod shares;
 mod snapshot;
 #[doc(hidden)]
 pub mod ssis;

@@ -80,7 +80,7 @@ pub(super) fn path_of_entry(table: &Json) -> &str {
     text_or_empty(&table[Key::FilePath])
 }
 
-fn entry_has_path(table: &Json, path: &str) -> bool {
+pub(super) fn entry_has_path(table: &Json, path: &str) -> bool {
     canonical(path_of_entry(table)) == canonical(path)
 }
 

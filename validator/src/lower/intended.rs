@@ -47,7 +47,8 @@ impl Lowering<'_, '_> {
         let configuration_file = match stated.configuration_file.text() {
             Some(path) => Some(path.to_owned()),
             None => self.derive_configuration_file(ssis).map(|file| {
-                derivation.push(format!("configuration file {} (on the role's disk)", file.path.value));
+                let place = if file.at == FileLocation::Share { "a share" } else { "the role's disk" };
+                derivation.push(format!("configuration file {} (on {place})", file.path.value));
                 file.path.value.clone()
             }),
         };
@@ -121,8 +122,8 @@ impl Lowering<'_, '_> {
         }
     }
 
-    /// Derives the configuration file that SSIS should use if the estate states none: one on a disk of its
-    /// role, or else any shared one that a node's registry names.
+    /// Derives the configuration file that SSIS should use if the estate states none: one that the registry names on a
+    /// disk of its role or on a share, or else another on such a disk, or else any shared one that the registry names.
     fn derive_configuration_file(&self, ssis: usize) -> Option<&FileFacts> {
         let own_disk = |file: &&FileFacts| matches!(file.at, FileLocation::Disk(disk) if self.survey.shares_group(disk, ssis));
         let shared = self.survey.shared_configuration_files(ssis);
@@ -134,8 +135,8 @@ impl Lowering<'_, '_> {
         let named = shared
             .iter()
             .copied()
-            .filter(own_disk)
-            .min_by_key(|file| Some(&file.canonical_path) != in_use.as_ref());
+            .filter(|file| own_disk(file) || self.survey.is_on_lasting_share(file))
+            .min_by_key(|file| (Some(&file.canonical_path) != in_use.as_ref(), !own_disk(file)));
 
         let on_own_disk =
             self.survey.files.iter().find(|file| self.survey.is_configuration_on_own_disk(ssis, file));

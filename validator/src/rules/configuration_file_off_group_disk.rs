@@ -3,6 +3,7 @@
 use crate::finding::suggestion::Edit;
 use crate::finding::{Findings, Grade, Severity, SkipReason, Subject};
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
+use crate::source::Place;
 use crate::survey::Survey;
 use crate::survey::paths::{PathKind, canonical};
 use crate::survey::ssis::ConfigurationPathValue;
@@ -49,7 +50,34 @@ fn check_configuration_location(survey: &Survey, findings: &mut Findings<'_>) {
             checked.push(canonical);
             check_configuration_path(survey, resource, &found, findings);
         }
+        if checked.iter().all(|path| survey.path_kind(path) != PathKind::Unc) {
+            check_unregistered_file(survey, resource, findings);
+        }
     }
+}
+
+/// The share is a risk before the entry leads to it, so correcting the entry brings no new warning.
+fn check_unregistered_file(survey: &Survey, resource: usize, findings: &mut Findings<'_>) {
+    let path = survey.right_configuration_path(resource);
+    let file =
+        path.filter(|path| survey.path_kind(path) == PathKind::Unc).and_then(|path| survey.file_at(path, 0));
+    if let Some(file) = file {
+        report_share(survey, resource, &file.path.value, file.path.place, findings);
+    }
+}
+
+fn report_share(survey: &Survey, resource: usize, path: &str, place: Place, findings: &mut Findings<'_>) {
+    let message =
+        format!("the configuration file `{path}` is on a file share, which the cluster does not monitor");
+    findings
+        .report(&survey.resources[resource].name.value, place, message)
+        .severity(Severity::Warning)
+        .help(advise_copy(survey, resource));
+}
+
+fn advise_copy(survey: &Survey, resource: usize) -> String {
+    let entry = survey.how_to_set_entry(resource, survey.only_configuration_file(resource));
+    format!("copy the file to a shared disk of the role; then, {entry}")
 }
 
 fn check_configuration_path(
@@ -61,10 +89,7 @@ fn check_configuration_path(
     let facts = &survey.resources[resource];
     let (path, place) = (&found.value.data, found.value.place);
     let correct_path = survey.only_configuration_file(resource);
-    let advice = format!(
-        "copy the file to a shared disk of the role; then, {}",
-        survey.how_to_set_entry(resource, correct_path)
-    );
+    let advice = advise_copy(survey, resource);
     match survey.path_kind(path) {
         PathKind::Local => {
             let message = format!(
@@ -97,12 +122,7 @@ fn check_configuration_path(
                 .help(advice)
                 .suggest(correct_path.map(|correct_path| Edit::registry_data(place, correct_path)));
         }
-        PathKind::Unc => {
-            let message = format!(
-                "the configuration file `{path}` is on a file share, which the cluster does not monitor"
-            );
-            findings.report(&facts.name.value, place, message).severity(Severity::Warning).help(advice);
-        }
+        PathKind::Unc => report_share(survey, resource, path, place, findings),
         PathKind::Disk(_) | PathKind::ClusterStorage | PathKind::Relative | PathKind::Empty => {}
     }
 }

@@ -57,7 +57,7 @@ fn check_registry_copies(survey: &Survey, findings: &mut Findings<'_>) {
             );
             findings
                 .report(name, empty.key.place, message)
-                .help(survey.how_to_set_entry(resource, survey.only_configuration_file(resource)));
+                .help(survey.how_to_set_entry(resource, survey.right_configuration_path(resource)));
         } else if let Some(copy) = survey.checkpointed_path_value(resource, version) {
             compare_with_checkpoint(survey, resource, copy, &values, findings);
         } else if let Some(reference) = baseline_configuration_path(survey, resource, &values) {
@@ -88,7 +88,7 @@ fn compare_with_checkpoint(
     findings: &mut Findings<'_>,
 ) {
     let resource = &survey.resources[ssis].name.value;
-    let correct_path = survey.only_configuration_file(ssis);
+    let correct_path = survey.right_configuration_path(ssis);
     for found in values.iter().filter(|found| canonical(&found.value.data) != canonical(&copy.data)) {
         let node = &survey.nodes[found.node].name.value;
         let message = format!(
@@ -132,7 +132,7 @@ fn compare_node_paths(
 ) {
     let resource = &survey.resources[ssis].name;
     let owner = survey.resources[ssis].group.and_then(|group| survey.groups[group].owner);
-    let of_owner = survey.how_to_set_entry(ssis, survey.only_configuration_file(ssis));
+    let of_owner = survey.how_to_set_entry(ssis, survey.right_configuration_path(ssis));
     let has_other_ssis_path = |node| {
         survey
             .intended_version(ssis)

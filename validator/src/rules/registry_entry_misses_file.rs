@@ -68,7 +68,7 @@ fn check_configuration_entry(survey: &Survey, findings: &mut Findings<'_>) {
             continue;
         }
         let values = survey.configuration_path_values(resource, version);
-        let correct_path = survey.only_configuration_file(resource);
+        let correct_path = survey.right_configuration_path(resource);
         let unchanged = values.iter().all(|found| is_default_or_blank(&found.value.data));
         let advice = survey.how_to_set_entry(resource, correct_path);
         let key = version.ssis_names().configuration_key;

@@ -85,7 +85,7 @@ fn check_release_consistency(survey: &Survey, findings: &mut Findings<'_>) {
                 findings
                     .report(name, found.value.place, message)
                     .on(node)
-                    .help(survey.how_to_set_entry(resource, survey.only_configuration_file(resource)));
+                    .help(survey.how_to_set_entry(resource, survey.right_configuration_path(resource)));
             }
         }
     }

@@ -42,6 +42,7 @@ mod sites;
 pub(crate) mod space;
 pub(crate) mod sql_hosts;
 pub(crate) mod ssis;
+mod ssis_files;
 mod ssis_leftovers;
 pub(crate) mod stores;
 mod subnets;

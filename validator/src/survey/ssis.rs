@@ -371,9 +371,9 @@ impl Survey {
     }
 
     /// Returns the configuration files on shared storage that an SSIS resource should read. These are the
-    /// ones that its registry values and checkpoint name, or else those on the disks of its role.
+    /// ones that its registry values and checkpoint name, or else those that seem to be made for it.
     pub(crate) fn shared_configuration_files(&self, ssis: usize) -> Vec<&FileFacts> {
-        let named: Vec<&FileFacts> = self
+        let mut files: Vec<&FileFacts> = self
             .configured_paths(ssis)
             .into_iter()
             .filter_map(|(node, path)| self.file_at(&path, node))
@@ -382,10 +382,10 @@ impl Survey {
                     && !self.is_in_other_ssis_role(ssis, &file.path.value)
             })
             .collect();
-        let mut files = match named.is_empty() {
-            false => named,
-            true => self.files.iter().filter(|file| self.is_configuration_on_own_disk(ssis, file)).collect(),
-        };
+        if files.is_empty() {
+            files = self.unregistered_configuration_files(ssis);
+        }
+
         files.sort_by_key(|file| (file.at, file.path.place));
         files.dedup_by_key(|file| file.path.place);
         files

@@ -41,6 +41,7 @@ fn describe_step(step: &PlanStep, start: &LiveCluster) -> String {
             format!("{title}, which may hold an old path")
         }
         Setting::File(_, path) => describe_file_edit(change, path),
+        Setting::Other { .. } => describe_edits_on_shares(change).unwrap_or(title),
         Setting::PackagesCopied(moved) => {
             format!("copy any packages from {} to {}", describe_sources(moved), moved.to)
         }
@@ -73,11 +74,25 @@ fn describe_change_on_node(change: &SettingChange) -> Option<String> {
     })
 }
 
+fn describe_edits_on_shares(change: &SettingChange) -> Option<String> {
+    let [before, after] = [&change.cluster_before, &change.cluster_after].map(LiveCluster::description);
+    let mut clauses = Vec::new();
+    for path in before.files_edited_on_shares(after)? {
+        let edits = folder_edits(&before.file_on_share(path)?.text, &after.file_on_share(path)?.text);
+        clauses.push(describe_folder_edits(edits, path));
+    }
+    (!clauses.is_empty()).then(|| clauses.join(", then "))
+}
+
 fn describe_file_edit(change: &SettingChange, path: &str) -> String {
     let edits = match (&change.from, &change.to) {
         (Value::File(old), Value::File(new)) => folder_edits(&old.text, &new.text),
         _ => Vec::new(),
     };
+    describe_folder_edits(edits, path)
+}
+
+fn describe_folder_edits(edits: Vec<FolderEdit>, path: &str) -> String {
     if edits.is_empty() {
         return format!("correct {path} as `callboard validate --suggest` shows");
     }

@@ -9,7 +9,7 @@ use super::configuration::{self, add_folder, folders, location_of, name_of, set_
 use super::merge::{add_local_folders, add_shared_stores, keep_names_in_use};
 use super::{Disk, Layout, Obstacle, default_account, package_folder, shared_configuration};
 use crate::artefact::service_configuration::{Folder, FolderKind};
-use crate::change::object::{find_or_insert_table, list_items, text_or_empty};
+use crate::change::object::find_or_insert_table;
 use crate::change::{ClusterDescription, Key, Kind, Setting, TextFile, Value, Volume};
 use crate::survey::paths::{canonical, has_drive, is_in_cluster_storage, unc_host};
 use crate::words::names::same_name;
@@ -122,14 +122,9 @@ impl Choice<'_> {
     fn read_file(&self, node: &str, path: &str, must_be_seen: bool) -> Result<Option<TextFile>, Obstacle> {
         let current = self.cluster.description();
         let setting = Setting::File(self.volume_of(node, path), path.to_owned());
-        let mut on_shares = list_items(current.value("", Key::Shares))
-            .iter()
-            .flat_map(|share| list_items(&share[Key::ShareFiles]));
         let file = match current.file_or_folder_value(&setting) {
             Some(Value::File(file)) => Some(file),
-            _ => on_shares
-                .find(|file| canonical(text_or_empty(&file[Key::FilePath])) == canonical(path))
-                .and_then(|file| current.stored_file(file).cloned()),
+            _ => current.file_on_share(path).cloned(),
         };
         let is_installed = self.cluster.service(node, self.version.ssis_names().service_name).is_ok();
         let can_be_collected =

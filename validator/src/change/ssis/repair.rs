@@ -13,7 +13,7 @@ use super::merge::{add_shared_stores, file_folders, keep_names_in_use};
 use super::package_folder;
 use crate::artefact::service_configuration::FolderKind;
 use crate::change::storage::find_or_insert_path;
-use crate::change::{ClusterDescription, Key, RegistryData, Setting, TextFile, Value, Volume};
+use crate::change::{ClusterDescription, Key, Kind, RegistryData, Setting, TextFile, Value, Volume};
 use crate::survey::Survey;
 use crate::survey::paths::canonical;
 
@@ -112,8 +112,13 @@ impl ClusterDescription {
             }
             next.set_ssis_entry(name(node), version, path);
         }
-        next.make_room_for_local_packages(estate, &volume, path, &mut shared.text);
-        next.put_file(&volume, path, shared);
+        match volume {
+            Some(disk) => {
+                next.make_room_for_local_packages(estate, &disk, path, &mut shared.text);
+                next.put_file(&disk, path, shared);
+            }
+            None => next.edit_file_on_share(path, shared),
+        }
         Some(next)
     }
 
@@ -161,17 +166,23 @@ impl ClusterDescription {
             .is_some_and(|entry| files.any(|file| names_file(entry, &estate.files[file].path)))
     }
 
-    /// Finds the file that a path names on a node, if it is on a disk and was read.
-    fn find_configuration(&self, estate: &Estate, node: NodeId, path: &str) -> Option<(Volume, TextFile)> {
-        let file = estate.files.iter().find(|file| canonical(&file.path) == canonical(path))?;
-        let volume = match file.volume {
-            storage::Volume::Local(_) => Volume::Local(estate.cluster.nodes[node].name.clone()),
-            storage::Volume::Disk(disk) => Volume::Disk(estate.resources[disk].name.clone()),
-            storage::Volume::Share => return None,
-        };
+    /// Finds the file that a path names on a node, if it was read. A file on a share has no volume.
+    fn find_configuration(
+        &self,
+        estate: &Estate,
+        node: NodeId,
+        path: &str,
+    ) -> Option<(Option<Volume>, TextFile)> {
+        if let Some(file) = self.file_on_share(path) {
+            return Some((None, file.clone()));
+        }
 
-        let value = self.file_or_folder_value(&Setting::File(volume.clone(), path.to_owned()))?;
-        if let Value::File(content) = value { Some((volume, content)) } else { None }
+        let local = Volume::Local(estate.cluster.nodes[node].name.clone());
+        let mut volumes = self.names(Kind::Resource).into_iter().map(Volume::Disk).chain([local]);
+        volumes.find_map(|volume| {
+            let value = self.file_or_folder_value(&Setting::File(volume.clone(), path.to_owned()))?;
+            if let Value::File(content) = value { Some((Some(volume), content)) } else { None }
+        })
     }
 }
 

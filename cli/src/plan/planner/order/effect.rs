@@ -25,6 +25,11 @@ pub(super) fn is_simulated(change: &SettingChange, differences: &Differences) ->
         Setting::Other { name, .. } if setting.key() == Some(Key::Volumes) => {
             !from.is_equivalent_to(&Value::None) || differences.current.resource(name).is_err()
         }
+        // Only SSIS reads the files of a share, and `tasks/machines.rs` stops it meanwhile.
+        Setting::Other { .. } if setting.key() == Some(Key::Shares) => {
+            let before = change.cluster_before.description();
+            before.files_edited_on_shares(change.cluster_after.description()).is_some()
+        }
         Setting::Property(..) | Setting::Other { .. } => {
             setting.when_effective() != SettingEffect::InterruptionNotSimulated
         }

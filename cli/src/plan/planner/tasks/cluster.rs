@@ -5,6 +5,7 @@ use callboard_validator::words::names::same_name;
 
 use super::Milestone::*;
 use super::disks::DiskChanges;
+use super::machines::schedule_while_services_stopped;
 use super::regrouping::temporary_owner_nodes;
 use super::{Task, is_plain_stored_setting, setting_task};
 use crate::plan::planner::differences::Differences;
@@ -76,6 +77,10 @@ pub(super) fn object_addition_tasks(differences: &Differences, disks: &DiskChang
                     .is_some_and(|(shares, _)| shares.identity() == setting.identity()) =>
             {
                 continue;
+            }
+            Setting::Other { .. } if setting.key() == Some(Key::Shares) => {
+                let task = super::manual_task(differences, setting, to);
+                schedule_while_services_stopped(task, differences, setting)
             }
             Setting::Other { name, .. } => {
                 let task = super::manual_task(differences, setting, to);

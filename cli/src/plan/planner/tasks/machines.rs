@@ -4,7 +4,7 @@
 //! changes, so that the undo also starts it last.
 
 use callboard_sim::model::registry::is_at_or_below;
-use callboard_validator::change::{LiveCluster, Setting, Value, Volume, parent_of};
+use callboard_validator::change::{Key, LiveCluster, Setting, Value, Volume, parent_of};
 use callboard_validator::survey::paths::{canonical, file_name};
 use callboard_validator::words::accounts::same_account;
 use callboard_validator::words::names::same_name;
@@ -37,7 +37,11 @@ pub(super) fn node_owns_resource(cluster: &LiveCluster, node: &str, resource: &s
 }
 
 /// Returns the SSIS services that read this registry value or file at startup, or that need these rights for it.
-fn services_reading_setting<'a>(cluster: &'a LiveCluster, setting: &Setting) -> Vec<NodeService<'a>> {
+fn services_reading_setting<'a>(
+    differences: &Differences,
+    cluster: &'a LiveCluster,
+    setting: &Setting,
+) -> Vec<NodeService<'a>> {
     let estate = cluster.estate();
     let mut readers = Vec::new();
     for (id, service) in estate.services.pairs().filter(|(id, _)| estate.is_ssis(*id)) {
@@ -68,6 +72,12 @@ fn services_reading_setting<'a>(cluster: &'a LiveCluster, setting: &Setting) -> 
                     && is_at_or_below(&canonical(read), &canonical(path))
                     && cluster.description().file_readers(volume, read).is_some()
             }),
+            Setting::Other { .. } if setting.key() == Some(Key::Shares) => file().is_some_and(|read| {
+                !differences
+                    .current
+                    .description()
+                    .has_same_file_on_share(differences.desired.description(), read)
+            }),
             _ => false,
         };
         if reads {
@@ -84,7 +94,7 @@ fn reconfigured_services<'a>(differences: &'a Differences) -> impl Iterator<Item
         {
             vec![NodeService { node, service }]
         }
-        _ => services_reading_setting(&differences.current, setting),
+        _ => services_reading_setting(differences, &differences.current, setting),
     })
 }
 
@@ -102,13 +112,17 @@ pub(super) fn resources_to_restart(differences: &Differences) -> Vec<String> {
 }
 
 /// Orders a task after the stop, and before the start, of every service that reads its setting.
-fn schedule_while_services_stopped(mut task: Task, differences: &Differences, setting: &Setting) -> Task {
-    for one in services_reading_setting(&differences.current, setting) {
+pub(super) fn schedule_while_services_stopped(
+    mut task: Task,
+    differences: &Differences,
+    setting: &Setting,
+) -> Task {
+    for one in services_reading_setting(differences, &differences.current, setting) {
         task = task
             .requires(ServiceStopped, &one.label())
             .requires_each(ResourceStopped, &resources_of_service(&differences.current, one.service));
     }
-    for one in services_reading_setting(&differences.desired, setting) {
+    for one in services_reading_setting(differences, &differences.desired, setting) {
         task = task
             .provides(ServiceConfigured, &one.label())
             .provides_each(ResourceConfigured, &resources_of_service(&differences.desired, one.service));
@@ -254,7 +268,7 @@ pub(super) fn registry_tasks(differences: &Differences) -> Vec<Task> {
         let Setting::RegistryValue { node, key, name } = setting else { continue };
         let title = match (
             to,
-            services_reading_setting(&differences.desired, setting).is_empty(),
+            services_reading_setting(differences, &differences.desired, setting).is_empty(),
             if name.is_empty() { file_name(key) } else { name },
         ) {
             (Value::None, _, name) => format!("Delete the registry value {name} on {node}"),
@@ -378,7 +392,7 @@ fn after_ssis_stops(task: Task, differences: &Differences) -> Task {
     let readers = differences
         .changes
         .iter()
-        .flat_map(|(setting, _)| services_reading_setting(&differences.current, setting));
+        .flat_map(|(setting, _)| services_reading_setting(differences, &differences.current, setting));
     readers.fold(task, |task, one| {
         task.requires(ServiceStopped, &one.label())
             .requires_each(ResourceStopped, &resources_of_service(&differences.current, one.service))
