@@ -257,6 +257,11 @@ impl ClusterDescription {
         self.mount_points(disk).iter().any(|root| paths::is_in_cluster_storage(root))
     }
 
+    /// Ranks the disks that could hold a path: the longest root, and of two with one letter, the disk that lists files.
+    pub(super) fn claim_to_root(&self, disk: &str, root: &str) -> (usize, bool) {
+        (root.len(), self.has_folder(&Volume::Disk(disk.to_owned()), root))
+    }
+
     /// Returns the drive letters and mount points of a clustered disk.
     pub fn mount_points(&self, disk: &str) -> Vec<String> {
         self.text_values(disk, Key::Volumes).iter().map(|root| paths::normalize_volume_path(root)).collect()
@@ -282,7 +287,9 @@ impl LiveCluster {
         let roots = disks.flat_map(|disk| {
             self.description.mount_points(&disk.name).into_iter().map(|root| (root, &disk.name))
         });
-        let disk = roots.filter(|(root, _)| is_at_or_below(&path, root)).max_by_key(|(root, _)| root.len());
+        let disk = roots
+            .filter(|(root, _)| is_at_or_below(&path, root))
+            .max_by_key(|(root, disk)| self.description.claim_to_root(disk, root));
         let volume =
             disk.map_or_else(|| Volume::Local(node.to_owned()), |(_, disk)| Volume::Disk(disk.clone()));
         match self.mounted_on(&volume)? {

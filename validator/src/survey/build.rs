@@ -374,10 +374,8 @@ impl Survey {
             if let Some(written) = resource.value.depends_on.located() {
                 self.resources[index].depends_on = Expression::read(written, |name| self.resource(name));
             }
-            for volume in &resource.value.volumes {
-                self.volumes.insert(paths::normalize_volume_path(&volume.value), index);
-            }
         }
+        self.assign_volumes(document);
     }
 
     fn resolve_resource_group(

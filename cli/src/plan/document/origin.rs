@@ -5,6 +5,7 @@ use callboard_validator::change::{ClusterDescription, ESTATE_FILE, Refusal};
 use callboard_validator::check;
 use callboard_validator::document::secrets;
 use callboard_validator::files::MemoryFiles;
+use callboard_validator::finding::Severity;
 use callboard_validator::import::is_from_answers;
 use callboard_validator::source::text::{Encoding, decode, encode};
 
@@ -52,10 +53,15 @@ impl EmbeddedEstateV1 {
 
     pub(crate) fn to_cluster_description(&self) -> Result<ClusterDescription, Refusal> {
         let files = self.to_memory_files();
-        check::estate(&files, ESTATE_FILE)
-            .estate
-            .and_then(|_| ClusterDescription::read(&files, ESTATE_FILE))
-            .ok_or_else(|| Refusal("an estate of the plan cannot be simulated".to_owned()))
+        let report = check::estate(&files, ESTATE_FILE);
+        let description = report.estate.as_ref().and_then(|_| ClusterDescription::read(&files, ESTATE_FILE));
+
+        description.ok_or_else(|| {
+            let errors = report.findings.iter().filter(|finding| finding.severity == Severity::Error);
+            let cause = errors.min_by_key(|error| !error.code.starts_with("SYN"));
+            let cause = cause.map(|error| format!(": {} ({})", error.message, error.code));
+            Refusal(format!("an estate of the plan cannot be simulated{}", cause.unwrap_or_default()))
+        })
     }
 }
 

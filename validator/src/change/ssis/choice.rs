@@ -280,7 +280,9 @@ fn shared_volumes(cluster: &LiveCluster) -> Vec<Disk> {
 }
 
 pub(super) fn disk_with(cluster: &LiveCluster, path: &str) -> Option<Disk> {
-    all_disks(cluster).filter(|disk| disk.holds(path)).max_by_key(|disk| disk.root.len())
+    all_disks(cluster)
+        .filter(|disk| disk.holds(path))
+        .max_by_key(|disk| cluster.description().claim_to_root(&disk.name, &disk.root))
 }
 
 impl Disk {

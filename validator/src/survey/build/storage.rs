@@ -1,5 +1,7 @@
 //! Loads the files and folders that an estate lists on nodes, clustered disks and shares.
 
+use callboard_sim::model::registry::is_at_or_below;
+
 use super::*;
 use crate::document::estate::{FileDocument, FolderDocument, GrantDocument};
 use crate::reader::Reader;
@@ -10,9 +12,29 @@ use crate::syntax::field::Field;
 use crate::words::accounts;
 
 impl Survey {
+    /// Gives each drive letter and mount point to its disk. Of two disks with one letter, the one that lists files there
+    /// gets it, and then the name decides. The order must not, because a plan writes the resources in another.
+    pub(super) fn assign_volumes(&mut self, document: &EstateDocument) {
+        let mut claims = Vec::new();
+        for (index, disk) in document.resource.iter().enumerate() {
+            let files = disk.value.file.iter().filter_map(|file| file.value.path.text());
+            let listed = files.chain(disk.value.folder.iter().filter_map(|folder| folder.value.path.text()));
+            let listed = Vec::from_iter(listed.map(paths::canonical));
+            for volume in &disk.value.volumes {
+                let root = paths::normalize_volume_path(&volume.value);
+                let has_files = listed.iter().any(|path| is_at_or_below(path, &root));
+                claims.push((has_files, self.resources[index].name.value.to_lowercase(), root, index));
+            }
+        }
+
+        claims.sort();
+        self.volumes.extend(claims.into_iter().map(|(_, _, root, index)| (root, index)));
+    }
+
     pub(super) fn resolve_files(&mut self, document: &EstateDocument, reader: &mut Reader<'_>) {
         for (node, facts) in document.node.iter().enumerate() {
             self.resolve_files_at_location(
+                document,
                 FileLocation::Local(node),
                 &facts.value.file,
                 &facts.value.folder,
@@ -21,6 +43,7 @@ impl Survey {
         }
         for (resource, facts) in document.resource.iter().enumerate() {
             self.resolve_files_at_location(
+                document,
                 FileLocation::Disk(resource),
                 &facts.value.file,
                 &facts.value.folder,
@@ -29,6 +52,7 @@ impl Survey {
         }
         for share in &document.share {
             self.resolve_files_at_location(
+                document,
                 FileLocation::Share,
                 &share.value.file,
                 &share.value.folder,
@@ -49,6 +73,7 @@ impl Survey {
 
     fn resolve_files_at_location(
         &mut self,
+        document: &EstateDocument,
         at: FileLocation,
         files: &[Located<FileDocument>],
         folders: &[Located<FolderDocument>],
@@ -56,7 +81,7 @@ impl Survey {
     ) {
         for file in files {
             let Some(path) = path_or_report_missing(reader, &file.value.path, file.place) else { continue };
-            self.check_path_location(at, &path, reader);
+            self.check_path_location(document, at, &path, reader);
             let content = match file.value.from.located() {
                 Some(from) => {
                     let name = resolve(&reader.sources.get(from.place.source).name, from.value);
@@ -80,7 +105,7 @@ impl Survey {
             let Some(path) = path_or_report_missing(reader, &folder.value.path, folder.place) else {
                 continue;
             };
-            self.check_path_location(at, &path, reader);
+            self.check_path_location(document, at, &path, reader);
             let packages = folder.value.packages.iter().map(|package| package.value.clone()).collect();
             let grants = (!folder.value.grant.is_empty()).then(|| {
                 let rights =
@@ -121,7 +146,13 @@ impl Survey {
     }
 
     /// Reports a path that is not on the node, disk or share under which it is listed.
-    fn check_path_location(&self, at: FileLocation, path: &Located<String>, reader: &mut Reader<'_>) {
+    fn check_path_location(
+        &self,
+        document: &EstateDocument,
+        at: FileLocation,
+        path: &Located<String>,
+        reader: &mut Reader<'_>,
+    ) {
         let kind = paths::kind(&path.value, &self.volumes);
         let written = &path.value;
         let fits = match at {
@@ -135,6 +166,13 @@ impl Survey {
             return;
         }
         let (message, help) = match at {
+            FileLocation::Disk(disk) if self.has_lost_letter(document, disk, written) => (
+                format!(
+                    "`{written}` is listed under `{}`, but another disk lists files under the same drive letter",
+                    self.resources[disk].name.value
+                ),
+                "give one disk another drive letter, or list the files of only one",
+            ),
             FileLocation::Disk(disk) => (
                 format!(
                     "`{written}` is listed under `{}`, whose volumes are: {}",
@@ -156,6 +194,14 @@ impl Survey {
             ),
         };
         reader.report("SYN003", written, path.place, message).help(help);
+    }
+
+    /// Whether a path is below a volume that a disk states, but that another disk has got.
+    fn has_lost_letter(&self, document: &EstateDocument, disk: usize, path: &str) -> bool {
+        document.resource[disk].value.volumes.iter().any(|volume| {
+            let root = paths::normalize_volume_path(&volume.value);
+            is_at_or_below(&paths::canonical(path), &root) && self.volumes.get(&root) != Some(&disk)
+        })
     }
 
     fn describe_volumes(&self, disk: usize) -> String {
