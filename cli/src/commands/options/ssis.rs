@@ -137,8 +137,8 @@ pub(crate) fn explain_obstacle(obstacle: Obstacle) -> Error {
             join_list(all.iter().map(|one| one.ssis_names().name.to_owned()), "or")
         ),
         Obstacle::Disk { role, fitting } if fitting.is_empty() => format!(
-            "this layout needs a disk with a drive letter in {role}, and there is none; add one, and \
-             collect again"
+            "this layout needs a disk with a drive letter in {role}, and there is none; give the \
+             unused letter of a new disk with --ssis-drive"
         ),
         Obstacle::Disk { role, fitting } => format!(
             "choose a disk of {role} with --ssis-drive or --ssis-disk: {}",
@@ -157,7 +157,8 @@ pub(crate) fn explain_obstacle(obstacle: Obstacle) -> Error {
             format!("{} run the same SSIS service; remove all but one first", join_list(all, "and"))
         }
         Obstacle::OnlySharedVolumes => "this layout needs a disk in the role of SSIS, and a Cluster Shared \
-                                        Volume belongs to no role; add a disk, or use --ssis not-clustered"
+                                        Volume belongs to no role; give the letter of a new disk with --ssis-drive, \
+                                        or use --ssis not-clustered"
             .to_owned(),
         Obstacle::OtherSubnet(nodes) => format!(
             "--ssis-address is not in the subnet of {}, so SSIS could not fail over there; use a layout \

@@ -11,8 +11,9 @@ use callboard_sim::model::resource::ResourceKind;
 use callboard_sim::model::service::{ServiceKind, StartType, server_name_of};
 use callboard_sim::model::version::{SqlVersion, ssis_versions_of_service};
 
+use super::disks_in_use::{disks_in_use, movable_disks};
 use super::{Disk, Layout, OWN_DISK, Obstacle, Request};
-use crate::change::{AVAILABLE_STORAGE, Key, LiveCluster, Volume, parent_of};
+use crate::change::{AVAILABLE_STORAGE, Key, Kind, LiveCluster, Volume, parent_of};
 use crate::survey::paths::{canonical, has_drive, is_in_cluster_storage, normalize_volume_path};
 use crate::survey::server_names::server_name_matches;
 use crate::words::names::same_name;
@@ -45,6 +46,8 @@ pub(super) struct Choice<'a> {
     pub(super) own_role: Option<GroupId>,
     pub(super) disk: Disk,
     pub(super) has_assumed_disk: bool,
+    /// The disks that follow SSIS to its new role.
+    pub(super) moving_disks: Vec<ResourceId>,
     /// The nodes that must be able to run SSIS.
     pub(super) nodes: Vec<NodeId>,
 }
@@ -106,7 +109,22 @@ impl<'a> Choice<'a> {
                 .collect(),
             Layout::SameRole | Layout::NotClustered => Vec::from_iter(instance.map(|sql| sql.role)),
         };
-        let (disk, has_assumed_disk) = choose_disk(cluster, layout, &roles, resource, request)?;
+
+        let in_use = disks_in_use(cluster, resource, version);
+        let changes_role = |ssis: &ResourceId| {
+            let role = &estate.groups[estate.resources[*ssis].group].name;
+            layout != Layout::NotClustered && !roles.contains(&role.as_str())
+        };
+        let mut moving_disks = resource
+            .filter(changes_role)
+            .map(|ssis| movable_disks(cluster, ssis, &in_use, &nodes))
+            .unwrap_or_default();
+        let fitting = fitting_disks(cluster, layout, &roles, &moving_disks);
+        let (disk, has_assumed_disk) = choose_disk(cluster, layout, &roles, fitting, &in_use, request)?;
+        if moving_disks.iter().all(|id| estate.resources[*id].name != disk.name) {
+            moving_disks.clear();
+        }
+
         Ok(Choice {
             cluster,
             layout,
@@ -117,6 +135,7 @@ impl<'a> Choice<'a> {
             own_role,
             disk,
             has_assumed_disk,
+            moving_disks,
             nodes,
         })
     }
@@ -295,16 +314,42 @@ impl Disk {
     }
 }
 
-/// Returns a disk of one of the roles, and whether it is assumed.
+/// Lists the volumes of the roles, and those that SSIS can bring along unless its new role has one of their letters.
+fn fitting_disks(cluster: &LiveCluster, layout: Layout, roles: &[&str], movable: &[ResourceId]) -> Vec<Disk> {
+    let mut fitting = Vec::from_iter(roles.iter().flat_map(|role| disks_of(cluster, role)));
+    let brought = Vec::from_iter(movable.iter().flat_map(|id| roots_of(cluster, *id)));
+    let has_clash = fitting.iter().any(|own| brought.iter().any(|disk| same_name(&disk.root, &own.root)));
+    if layout == Layout::OwnRole || !has_clash {
+        fitting.extend(brought);
+    }
+    fitting
+}
+
+/// Describes a disk that the plan adds; `None` if the cluster already uses its name, or a disk or node its letter.
+fn new_disk(cluster: &LiveCluster, letter: char, name: Option<&str>) -> Option<Disk> {
+    let description = cluster.description();
+    let root = format!("{letter}:");
+    let mut roots = cluster.estate().resources.iter().flat_map(|one| description.mount_points(&one.name));
+    let mut nodes = description.names(Kind::Node).into_iter().map(Volume::Local);
+    if roots.any(|used| same_name(&used, &root)) || nodes.any(|node| description.has_folder(&node, &root)) {
+        return None;
+    }
+
+    let usual = [OWN_DISK.to_owned(), format!("{OWN_DISK} {letter}")];
+    let names = name.map_or(usual.to_vec(), |name| vec![name.to_owned()]);
+    names.into_iter().find(|name| !description.has(Kind::Resource, name)).map(|name| Disk { name, root })
+}
+
+/// Returns one of the `fitting` disks or else a new one, and whether it is assumed.
 fn choose_disk(
     cluster: &LiveCluster,
     layout: Layout,
     roles: &[&str],
-    resource: Option<ResourceId>,
+    mut fitting: Vec<Disk>,
+    in_use: &[String],
     request: Request<'_>,
 ) -> Result<(Disk, bool), Obstacle> {
     let (estate, description) = (cluster.estate(), cluster.description());
-    let mut fitting = Vec::from_iter(roles.iter().flat_map(|role| disks_of(cluster, role)));
     let shared = shared_volumes(cluster);
     if layout == Layout::NotClustered {
         let served = cluster.served_folders();
@@ -320,28 +365,12 @@ fn choose_disk(
     if admitted.is_empty() && may_assume {
         admitted.extend(&fitting);
     }
-    let served = cluster.served_folders().into_iter().filter_map(|served| served.folder.volume);
-    let files = estate
-        .intended
-        .iter()
-        .filter(|ssis| Some(ssis.resource) == resource)
-        .filter_map(|ssis| ssis.configuration_file);
-    let mut used = served.chain(files.filter_map(|file| cluster.volume_by_name(estate.files[file].volume)));
-    let in_use = used
-        .find_map(|volume| only(admitted.iter().filter(|disk| volume == Volume::Disk(disk.name.clone()))));
+    let in_use = in_use.iter().find_map(|name| only(admitted.iter().filter(|disk| disk.name == *name)));
     if let Some(disk) = only(admitted.iter()).or(in_use) {
         return Ok(((*disk).clone(), false));
     }
     if may_assume {
-        let is_free = |root: &String| {
-            estate
-                .resources
-                .iter()
-                .flat_map(|one| description.mount_points(&one.name))
-                .all(|used| !same_name(&used, root))
-        };
-        let root = ('D'..='Z').rev().map(|letter| format!("{letter}:")).find(is_free);
-        let new = root.map(|root| Disk { name: OWN_DISK.to_owned(), root });
+        let new = ('D'..='Z').rev().find_map(|letter| new_disk(cluster, letter, None));
         if let Some(disk) = admitted.first().copied().cloned().or(new) {
             return Ok((disk, true));
         }
@@ -352,6 +381,11 @@ fn choose_disk(
         .filter(|one| one.is_disk() && roles.contains(&estate.groups[one.group].name.as_str()));
     if fitting.is_empty() && disks.any(|disk| description.is_marked_unknown(&disk.name, Key::Volumes)) {
         return Err(Obstacle::UnreadDisks);
+    }
+    if fitting.is_empty()
+        && let Some(disk) = request.drive.and_then(|letter| new_disk(cluster, letter, request.disk))
+    {
+        return Ok((disk, false));
     }
     if fitting.is_empty() && !shared.is_empty() {
         return Err(Obstacle::OnlySharedVolumes);

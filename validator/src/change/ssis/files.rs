@@ -6,6 +6,7 @@ use serde_json::{Value as Json, json};
 
 use super::choice::{Choice, disk_with};
 use super::configuration::{self, add_folder, folders, location_of, name_of, set_location, usual_name};
+use super::disks_in_use::intended_packages;
 use super::merge::{add_local_folders, add_shared_stores, keep_names_in_use};
 use super::{Disk, Layout, Obstacle, default_account, package_folder, shared_configuration};
 use crate::artefact::service_configuration::{Folder, FolderKind};
@@ -219,10 +220,11 @@ impl Choice<'_> {
         self.set_server(&mut file.text);
         let before = folders(&file.text);
         let is_on_disk = |path: &str| self.disk_of(path).as_ref() == Some(&self.disk);
+        let known = intended_packages(self.cluster, self.resource).filter(|path| is_on_disk(path));
         set_main_folder(
             &mut file.text,
             FolderKind::FileSystem,
-            &package_folder(&self.disk.root),
+            &known.map_or_else(|| package_folder(&self.disk.root), str::to_owned),
             is_on_disk,
             |path| unc_host(path).is_none(),
         );

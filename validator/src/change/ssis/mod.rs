@@ -3,6 +3,7 @@
 mod checkpoint;
 mod choice;
 pub mod configuration;
+mod disks_in_use;
 mod entry;
 mod files;
 pub mod listed;

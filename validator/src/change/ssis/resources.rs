@@ -132,6 +132,9 @@ impl Choice<'_> {
         if desired.role_of(disk) != role && !self.disk.is_shared_volume() {
             desired.put_online_in(disk, &role);
         }
+        for id in &self.moving_disks {
+            desired.put_online_in(&self.cluster.estate().resources[*id].name, &role);
+        }
         Ok(role)
     }
 
@@ -326,7 +329,7 @@ impl Choice<'_> {
             return;
         }
         desired.remove_object(Kind::Role, role);
-        if !desired.has(Kind::Role, AVAILABLE_STORAGE) {
+        if !members.is_empty() && !desired.has(Kind::Role, AVAILABLE_STORAGE) {
             desired.add_empty_object(Kind::Role, AVAILABLE_STORAGE);
         }
         members.iter().for_each(|disk| desired.set_value(disk, Key::OwnerGroup, json!(AVAILABLE_STORAGE)));
