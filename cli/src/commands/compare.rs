@@ -3,12 +3,15 @@
 use std::path::{Path, PathBuf};
 
 use callboard_sim::model::estate::Estate;
+use callboard_sim::model::resource::ResourceKind;
 use callboard_sim::trade_off::TradeOffMeasurements;
 use callboard_sim::trade_off::subject::MissingComponent;
 use callboard_validator::change::ssis::{self, Layout, Request};
 use callboard_validator::change::{ClusterDescription, LiveCluster};
 
+use super::change::layouts::LayoutPlanner;
 use super::{read_editable_estate, read_estate};
+use crate::answer::compare::own_cluster;
 use crate::answer::compare::table::{Column, table};
 use crate::answer::{self, Answer};
 use crate::commands::options::ssis::{SsisOptions, explain_obstacle};
@@ -107,7 +110,22 @@ fn measure_layouts(
     let set_up = |layout, request| ssis::set_up(&cluster, layout, request).map_err(explain_obstacle);
     let (same, own) = (set_up(Layout::SameRole, unnamed)?, set_up(Layout::OwnRole, request)?);
     let outside = set_up(Layout::NotClustered, unnamed)?;
-    answer::compare::own_cluster::add_choices(remarks, &path, &cluster, request, [&same, &own, &outside]);
+    own_cluster::add_choices(remarks, &cluster, [&same, &own, &outside]);
+
+    // The named disk may have chosen the instance, and does not fit every layout.
+    let has_choice =
+        estate.resources.iter().filter(|one| matches!(one.kind, ResourceKind::SqlServer { .. })).count() > 1;
+    let is_chosen =
+        request.sql_role.is_some() || has_choice && (request.drive.is_some() || request.disk.is_some());
+    let sql_role = is_chosen.then_some(same.role.as_str());
+    let planner = LayoutPlanner::new(&path, &cluster, &same.role, io);
+    let plans = [
+        planner.plan(Layout::SameRole, &same, Request { sql_role, ..unnamed }),
+        planner.plan(Layout::OwnRole, &own, Request { sql_role, ..request }),
+        planner.plan(Layout::NotClustered, &outside, Request { sql_role, ..unnamed }),
+    ];
+    own_cluster::add_plans(remarks, &path, request, plans);
+
     let column = |setup: ssis::Setup, first: Option<&Column>| {
         measure(path.clone(), LiveCluster::new(setup.desired, ClusterDescription::default())?.estate(), first)
     };

@@ -1,17 +1,24 @@
-//! What `compare` adds for a single cluster: the first rows, what it has assumed, and the command that plans a layout.
+//! What `compare` adds for a single cluster: the first rows, what it has assumed, and the commands that plan a layout.
 
 use callboard_validator::change::LiveCluster;
 use callboard_validator::change::ssis::{PLACEHOLDER_NAME, Request, Setup};
 
-use crate::answer::{Answer, Priority};
-use crate::json::parts::LabelV1;
+use crate::answer::{Answer, Priority, Statement};
+use crate::json::parts::{CommandV1, LabelV1};
 use crate::text::phrases::{join_list, quote_argument};
+
+/// The result of planning one layout.
+pub(crate) enum LayoutPlan<'a> {
+    /// The plan passes the safety checks with these options.
+    Ready(Request<'a>),
+    /// SSIS already has the layout.
+    InPlace,
+    Blocked,
+}
 
 pub(crate) fn add_choices(
     answer: &mut Answer,
-    path: &str,
     cluster: &LiveCluster,
-    request: Request<'_>,
     setups @ [same, own, outside]: [&Setup; 3],
 ) {
     let estate = cluster.estate();
@@ -42,15 +49,14 @@ pub(crate) fn add_choices(
             setups.map(|one| if one.server == PLACEHOLDER_NAME { "a new name" } else { one.server.as_str() }),
         ),
     ];
-    // With only shared volumes, the other layouts cannot be planned yet.
-    let (next, layout, others) = if !exists(same) && exists(outside) {
-        (outside, "not-clustered", "plan the layout that needs no new disk")
-    } else {
-        (same, "same-role", "plan one layout (same-role, own-role or not-clustered), for example")
-    };
+    // With only shared volumes, the other layouts need a new disk.
+    let of_instance = if !exists(same) && exists(outside) { outside } else { same };
     let mut assumed = Vec::from_iter(
-        disk(next).map(|disk| format!("the packages go on {disk}, unless SSIS has its own role")),
+        disk(of_instance).map(|disk| format!("the packages go on {disk}, unless SSIS has its own role")),
     );
+    if assumed.is_empty() {
+        assumed.extend(disk(outside).map(|disk| format!("outside the cluster, the packages go on {disk}")));
+    }
     let mut of_own_role = Vec::from_iter(disk(own));
     of_own_role.extend((own.server == PLACEHOLDER_NAME).then(|| "a new name and IP address".to_owned()));
     assumed.extend(
@@ -63,22 +69,58 @@ pub(crate) fn add_choices(
     );
     answer.state(LabelV1::Assumed, (!assumed.is_empty()).then(|| assumed.join("; ")));
     answer.assumed.extend(assumed);
+}
 
-    let mut words = vec!["plan", path, "--change", "ssis", "--ssis", layout];
-    if request.sql_role.is_some() {
-        words.extend(["--sql-role", &same.role]);
+/// Offers the command of each layout whose plan passes the safety checks. `given` has the user's options.
+pub(crate) fn add_plans(answer: &mut Answer, path: &str, given: Request<'_>, plans: [LayoutPlan<'_>; 3]) {
+    let mut commands = Vec::new();
+    let mut blocked = Vec::new();
+    let mut has_example = false;
+    for (layout, plan) in ["same-role", "own-role", "not-clustered"].into_iter().zip(plans) {
+        match plan {
+            LayoutPlan::Ready(request) => {
+                has_example |= request.name.is_some() && given.name.is_none()
+                    || request.address.is_some() && given.address.is_none();
+                commands.push(CommandV1::callboard(plan_arguments(path, layout, request)));
+            }
+            LayoutPlan::InPlace => {}
+            LayoutPlan::Blocked => blocked.push(layout.to_owned()),
+        }
     }
-    if request.version.is_some() || lacking.len() == estate.cluster.nodes.len() {
-        words.extend(["--ssis-version", version.name]);
+
+    if !blocked.is_empty() {
+        let note =
+            format!("no plan is ready for {}; `plan --change ssis` says why", join_list(blocked, "or"));
+        answer.add(Statement::new(LabelV1::Note, note));
     }
-    if exists(next) {
-        words.extend(
-            next.disk
-                .root
-                .strip_suffix(':')
-                .map_or(["--ssis-disk", &next.disk.name], |drive| ["--ssis-drive", drive]),
+    if commands.is_empty() {
+        return answer.suggest(
+            Priority::Proceed,
+            "check the cluster as it is",
+            format!("report {}", quote_argument(path)),
         );
     }
-    let command = Vec::from_iter(words.into_iter().map(quote_argument)).join(" ");
-    answer.suggest(Priority::Fix, others, command);
+    let clause = if has_example {
+        "plan one layout; for own-role, replace the example name and IP address with unused ones"
+    } else {
+        "plan one layout"
+    };
+    answer.add(Statement::next(Priority::Fix, clause).with_commands(commands));
+}
+
+fn plan_arguments(path: &str, layout: &str, request: Request<'_>) -> String {
+    let drive = request.drive.map(String::from);
+    let options = [
+        ("--sql-role", request.sql_role),
+        ("--ssis-version", request.version.map(|version| version.ssis_names().name)),
+        ("--ssis-drive", drive.as_deref()),
+        ("--ssis-disk", request.disk),
+        ("--ssis-name", request.name),
+        ("--ssis-address", request.address),
+        ("--ssis-group", request.managers),
+    ];
+
+    let mut words = vec!["plan", path, "--change", "ssis", "--ssis", layout];
+    words.extend(options.into_iter().filter_map(|(option, value)| Some([option, value?])).flatten());
+    Vec::from_iter(words.into_iter().map(quote_argument)).join(" ")
 }

@@ -7,6 +7,7 @@ mod collector;
 mod decisions;
 mod evidence;
 pub(crate) mod gate;
+pub(super) mod layouts;
 mod outages;
 mod outdated;
 pub(crate) mod plan;

@@ -13,6 +13,7 @@ use callboard_validator::source::text::decode;
 use clap::ValueEnum;
 use jiff::Timestamp;
 
+use super::layouts::MAX_GROUP_TRIALS;
 use super::run_record::RunRecord;
 use super::script_folder::suggest_free_folder;
 use super::{decisions, stored};
@@ -34,9 +35,7 @@ use crate::io::Io;
 use crate::json::answer::{AnswerV1, WithAnswer};
 use crate::json::parts::PartsV1;
 use crate::json::plan::decisions::DecisionsV1;
-use crate::json::plan::{
-    DrTestV1, EmbeddedEstateV1, PlanInputsV1, PlanTraitsV1, PlanV1, ScenarioResultV1, SsisChangeV1,
-};
+use crate::json::plan::{DrTestV1, EmbeddedEstateV1, PlanInputsV1, PlanTraitsV1, PlanV1, ScenarioResultV1};
 use crate::json::write_json;
 use crate::notices::NoticeKind;
 use crate::plan::checklist::render_checklist;
@@ -500,25 +499,22 @@ fn set_up_ssis(args: &Args, io: &mut Io<'_>) -> Result<PlanInputsV1, Error> {
     request.name.map(check_network_name).transpose()?;
     let Start { current, decisions, .. } = read_start(args, io)?;
     let cluster = LiveCluster::new(current.clone(), ClusterDescription::default())?;
-    let ssis::Setup { desired, role, server, .. } =
-        ssis::set_up(&cluster, layout, request).map_err(explain_obstacle)?;
+    let setup = ssis::set_up(&cluster, layout, request).map_err(explain_obstacle)?;
     Ok(PlanInputsV1 {
         overridden: args.overridden.clone(),
         decisions,
-        ssis: Some(SsisChangeV1 { layout, role, server, managers: managers.map(str::to_owned) }),
-        ..PlanInputsV1::for_change(&current, &desired)
+        ..PlanInputsV1::for_ssis(&current, layout, setup, managers)
     })
 }
 
 /// Returns the arguments of an SSIS plan with `--ssis-group`, if a group or user of some client makes it READY.
 fn find_unblocking_group(args: &Args, blocked: &Plan, document: &PlanV1, io: &mut Io<'_>) -> Option<String> {
-    const MAX_TRIALS: usize = 3;
     if document.gate.open || args.change != Some(PredefinedChange::Ssis) || args.ssis_group.is_some() {
         return None;
     }
 
     let principals = blocked.initial_cluster.description().client_principals();
-    principals.into_iter().take(MAX_TRIALS).find_map(|group| {
+    principals.into_iter().take(MAX_GROUP_TRIALS).find_map(|group| {
         let args = Args { ssis_group: Some(group), ..args.clone() };
         let origin =
             PlanInputsV1 { scenarios: document.origin.scenarios.clone(), ..set_up_ssis(&args, io).ok()? };

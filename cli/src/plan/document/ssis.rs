@@ -1,6 +1,7 @@
 //! What a plan that sets up or repairs SSIS says beside its steps.
 
-use callboard_validator::change::ssis::Layout;
+use callboard_validator::change::ClusterDescription;
+use callboard_validator::change::ssis::{Layout, Setup};
 
 use crate::json::checkup::ProblemV1;
 use crate::json::plan::{PlanInputsV1, PlanWarningV1, SsisChangeV1};
@@ -29,6 +30,22 @@ pub(super) fn repair_title(plan: &Plan, origin: &PlanInputsV1) -> Option<String>
         0 => format!("Repair {subject}"),
         count => format!("Repair {subject}, and fix {}", count_with_noun(count, "other problem")),
     })
+}
+
+impl PlanInputsV1 {
+    /// Returns the inputs of the plan that gives SSIS a layout.
+    pub(crate) fn for_ssis(
+        current: &ClusterDescription,
+        layout: Layout,
+        setup: Setup,
+        managers: Option<&str>,
+    ) -> PlanInputsV1 {
+        let Setup { desired, role, server, .. } = setup;
+        PlanInputsV1 {
+            ssis: Some(SsisChangeV1 { layout, role, server, managers: managers.map(str::to_owned) }),
+            ..PlanInputsV1::for_change(current, &desired)
+        }
+    }
 }
 
 impl SsisChangeV1 {
