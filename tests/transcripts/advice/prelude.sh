@@ -45,6 +45,40 @@ END
 # Copies a working SSIS cluster here, and edits its estate by these arguments of sed.
 finance() { take tests/fixtures/finance/MsDtsSrvr.ini.xml tests/fixtures/finance/ssis.reg; sed -e '' "$@" "$PROJECT/tests/fixtures/finance/estate.toml" > estate.toml; }
 
+# Moves the file and the packages of `finance` to a share.
+on_share() {
+    finance -e 's/, file = .*\] },/ },/' "$@"
+    sed -i 's/E:/\\\\NAS\\etl/' MsDtsSrvr.ini.xml && sed -i 's/E:/\\\\\\\\NAS\\\\etl/' ssis.reg
+    printf '%s\n' "share = [{ path = '\\\\NAS\\etl', file = [{ path = '\\\\NAS\\etl\\SSIS\\MsDtsSrvr.ini.xml', from = 'MsDtsSrvr.ini.xml' }], folder = [{ path = '\\\\NAS\\etl\\Packages', packages = ['Ledger'] }] }]" >> estate.toml
+}
+
+# Adds SSIS 2016 with its own file and folder on E:.
+with_2016() {
+    finance -e 's/{ name = "MsDtsServer150", start-type = "Manual" }/{ name = "MsDtsServer130", start-type = "Manual" }, &/' \
+        -e "s/file = \[/&{ path = 'E:\\\\Old\\\\MsDtsSrvr.ini.xml', from = 'old.xml' }, /; s/folder = \[/&{ path = 'E:\\\\Legacy', packages = ['Tax'] }, /" \
+        -e '/{ name = "SSIS",/{p; s/"SSIS"/"SSIS 2016"/; s/150/130/}' -e '/^checkpoint/s/\[\(.*\)150\(.*\)\]/[\1150\2, \1130\2]/; /^checkpoint/s/"SSIS"/"SSIS 2016"/2'
+    sed 's/Packages/Legacy/' MsDtsSrvr.ini.xml > old.xml
+    sed -n '2,$ { s/150/130/; s/E:\\\\SSIS/E:\\\\Old/; p }' ssis.reg > old.reg && cat old.reg >> ssis.reg
+}
+
+# Gives SSIS and its disk the role ETL.
+own_role() {
+    finance -e '/^group/s/\]$/, { name = "ETL", owner-node = "N2" }]/' -e '/name = "\(ETL Disk\|SSIS\)",/s/"Finance"/"ETL"/' \
+        -e '/name = "\(SQL IP\|FINSQL\)",/{p; s/Finance/ETL/; s/SQL IP/ETL IP/; s/FINSQL/FINETL/; s/\.50/.51/}' -e 's/\["SQL Server", "ETL Disk"\]/["FINETL", "ETL Disk"]/'
+}
+
+# Prints the verdict and the step titles of a plan.
+plan_steps() { callboard plan estate.toml "$@" | labelled Verdict Table Exit | sed 's/   *\(script\|manual\|HOW\).*//'; }
+
+# Prints the package folders that the configuration files list after a plan.
+store_paths() { callboard plan estate.toml "$@" --format json | sed -n '/"desired": {/,/^    }/p' | grep -o '<StorePath>[^<]*' | sort -u; }
+
+# Runs each command that `compare` offers.
+follow_compare() {
+    callboard compare "$1" | labelled Next | tee next.txt
+    sed -n 's/^ *callboard /callboard /p' next.txt | while read -r command; do eval "$command" | sed -n '1s/  .*//p'; done
+}
+
 # Applies the automatic fixes, and prints the first word of the report that follows.
 fixed() { callboard validate estate.toml --suggest --write > /dev/null; callboard report estate.toml -o page.html | sed -n '1s/  .*//p'; }
 
