@@ -5,7 +5,7 @@ use crate::json::items;
 use serde_json::Value;
 
 /// The labels in JSON of the lines that tell the reader to do something.
-pub const ADVICE: &[&str] = &["fix", "recover", "or", "steps", "to-do", "next"];
+pub const ADVICE: &[&str] = &["fix", "try", "recover", "or", "steps", "to-do", "next"];
 
 /// Returns the lines of a printed answer that have one of these labels, with their further lines and commands.
 pub fn labelled(text: &str, labels: &[&str]) -> String {

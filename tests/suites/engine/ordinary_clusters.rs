@@ -469,7 +469,7 @@ fn only_a_role_that_served_comes_back_and_only_unaided_by_itself() {
     assert!(aided.contains("2 roles") && !aided.contains("automatically"), "{aided}");
     assert!(outage("what-if|move|DBFS|then|move|DBDTC").contains("automatically"));
     let idle = estate.with("resource", "File Server (DBFS)", "state = 'Offline'");
-    idle.says("what-if|move|DBFS", "no role is interrupted");
+    idle.says("what-if|move|DBFS", "no other role is interrupted");
 }
 
 #[test]

@@ -381,7 +381,7 @@ fn an_answer_reads_cause_fix_message_rules_sources() {
     let places = [
         "M-3 · double hop",
         "\nCause ",
-        "\nFix ",
+        "\nTry ",
         "\nmessage ",
         "\ncodes ",
         "\nrules     DEL001 ",

@@ -217,7 +217,7 @@ fn the_page_of_a_what_if_has_its_answer_and_its_exit_code() {
         (callboard(&[&question[..], &["--format", "html"]].concat()), run_json(&question)["answer"].take());
     assert!(said.code == 1 && said.out.starts_with("<!doctype html>"));
     let (page, lines) =
-        (plain_words(&text(&said.out)), shown_under(&answer, &["problem", "cause", "outage", "fix"]));
+        (plain_words(&text(&said.out)), shown_under(&answer, &["problem", "cause", "outage", "fix", "try"]));
     assert!(!lines.is_empty() && lines.lines().all(|line| page.contains(&plain_words(line))), "{lines}");
     assert!(said.out.contains("data-state=\"wrong\" data-label=\"wrong configuration\" data-node=\"SQL2\""));
 }

@@ -364,7 +364,7 @@ fn a_group_that_is_offline_is_not_said_to_survive_the_loss_of_its_owner() {
         return;
     };
     let answer = history.ask(0, "what-if lose SHOP1");
-    assert!(answer.starts_with("UNKNOWN") && answer.contains("already offline"), "{answer}");
+    assert!(answer.starts_with("NO") && answer.contains("still offline"), "{answer}");
     assert!(history.ask(0, "what-if lose SHOPRPT").starts_with("YES"));
 }
 

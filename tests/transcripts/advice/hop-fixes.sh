@@ -2,7 +2,7 @@
 
 ## A listener's SPN on one of three accounts is a problem, and no fact is missing
 own_accounts
-callboard report estate.toml -o page.html --fail-on problem | labelled Verdict Problem Fix Unknown Exit
+callboard report estate.toml -o page.html --fail-on problem | labelled Verdict Problem Fix Try Unknown Exit
 callboard report estate.toml -o page.html --fail-on unknown | labelled Exit
 callboard validate estate.toml | labelled Verdict Exit
 callboard plan estate.toml --change fix | labelled Verdict Next
@@ -32,7 +32,7 @@ for computer in N1 N2 LSN; do
     echo 'call = [{ from = "Ann", to = "Orders", host = "LSN.corp.example" }]' >> estate.toml
     callboard hop estate.toml > "$computer.txt"
 done
-cmp N1.txt N2.txt && cmp N1.txt LSN.txt && labelled Verdict Fix < N1.txt
+cmp N1.txt N2.txt && cmp N1.txt LSN.txt && labelled Verdict Fix Try < N1.txt
 callboard report estate.toml -o page.html | labelled Verdict
 
 #> FAILS AFTER A FAILOVER  with AG1 on N2, Ann cannot log on to Orders on N2
@@ -62,8 +62,8 @@ client = [{ name = "Ann" }]
 service = [{ name = "Orders", kind = "sql-server", computer = "DB1", port = 1433, account = 'CORP\svc-typo' }]
 call = [{ from = "Ann", to = "Orders", host = "orders.corp.example" }]
 END
-callboard hop my.toml | labelled Fix Warning
-callboard validate my.toml | labelled Fix
+callboard hop my.toml | labelled Fix Try Warning
+callboard validate my.toml | labelled Fix Try
 
 #> Fix      after these steps, Ann connects as CORP\Ann (simulated):
 #>          1 on DB1, check that Orders runs as CORP\svc-typo; if not, stop and correct your file:

@@ -63,7 +63,7 @@ fixed; grep -h '^@' n1.reg ssis.reg
 
 ## The only msdb folder loses its typo, and gets no second one
 finance; sed -i 's/>FINSQL</>FINSQ</' MsDtsSrvr.ini.xml
-callboard plan estate.toml --change fix | labelled Verdict 'To do' Exit
+callboard plan estate.toml --change fix | labelled Verdict 'To do' Try Exit
 fixed; grep -o '<ServerName>[^<]*' MsDtsSrvr.ini.xml
 #> READY  3 steps, with an outage, takes about 8 s, can be rolled back
 #> To do    Before you start, copy the packages in msdb of FINSQ to msdb of FINSQL, with dtutil /COPY, because SSIS will no longer show them.
@@ -81,7 +81,7 @@ callboard validate estate.toml --only SSIS013 | labelled Error Exit
 
 ## The dependency on a disk with databases is planned
 finance -e "s/\[\"FINSQL\", \"Data Disk\"\]/&, data-folders = ['D:\\\\Data', 'E:\\\\Logs']/"
-callboard report estate.toml -o page.html | labelled Verdict Problem Fix
+callboard report estate.toml -o page.html | labelled Verdict Problem Fix Try
 callboard plan estate.toml --change fix | labelled Verdict Table Exit
 #> FIX NEEDED  "estate" has 1 problem
 #> Problem      "SQL Server" lacks a dependency: databases on the disk "ETL Disk" can come up RECOVERY_PENDING, because SQL Server does not wait for that disk (CLU067)

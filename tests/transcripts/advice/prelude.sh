@@ -1,7 +1,7 @@
 # What the cases about advice share.
 
 # Prints only the advice of an answer.
-to_do() { callboard "$@" | labelled Recover Or Fix 'To do'; }
+to_do() { callboard "$@" | labelled Recover Try Or Fix 'To do'; }
 
 # Two synchronous replicas and the witness in one site, and an asynchronous replica without a vote in another.
 two_sites() {

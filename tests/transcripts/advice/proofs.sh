@@ -17,14 +17,13 @@ callboard what-if estate.toml move Finance to N2 | labelled Verdict
 finance -e 's/volumes = \["D:"\]/&, state = "Failed"/'
 callboard what-if estate.toml move Finance to N2 | labelled Verdict Caution
 
-## A fix that the planner refuses is not written, and the answer says what was tried
+## A fix that does harm is not written, and the answer says what was tried
 finance -e 's/"SQL IP", type = "IP Address"/"SQL IP", type = "SQL Server"/; s/, address = "192.0.2.50"//'
-cp estate.toml before.toml
 callboard validate estate.toml --suggest --write | grep 'no proved fix'
 grep '"SQL IP", type' estate.toml
 
 ## Advice that was not simulated is something to try
-finance -e 's/volumes = \["Q:"\]/volumes = ["E:"]/'
+finance -e 's/"File Share Witness"/"Physical Disk", volumes = ["E:"]/'
 callboard report estate.toml -o page.html | labelled Verdict Fix Try
 callboard hop estate.toml | labelled Verdict
 
@@ -33,7 +32,7 @@ finance -e 's/\["SQL Server", "ETL Disk"\]/["SQL Server", "SQL Server"]/'
 fixed; dependencies SSIS
 
 ## A client that reaches nothing is a problem
-finance -e 's/connects-to = "FINSQL"/connects-to = "FINQL"/'
+finance -e 's/computer = "PC7"/&, connects-to = "FINQL"/'
 callboard report estate.toml -o page.html | labelled Verdict Problem Try
 
 ## No plan is offered that would only drop the folder for a missing SQL Server

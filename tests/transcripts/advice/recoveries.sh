@@ -66,7 +66,7 @@ callboard what-if sites.toml lose Main --show recovery | sed -n '/^recovery 1/,$
 ## With the witness elsewhere, one node is enough
 two_sites
 sed -i '/^share/s/"Main"/"DR"/' sites.toml
-callboard what-if sites.toml lose Main | labelled Recover
+callboard what-if sites.toml lose Main | labelled Recover Try
 #> Recover  bring A1 back; AG1 is then online with no data loss (simulated)
 
 ## If only a node with all data is back, quorum is forced there and nothing is lost
@@ -116,7 +116,7 @@ callboard sweep sites.toml --show groups | grep -A 4 '^  If site'
 #>            Or: as a last resort, follow these steps; "AG1" is then online, but committed data can be lost (simulated). For the failback steps, add --show recovery. (1) Prevent split brain: make sure the lost nodes are down and clients cannot reach them (not simulated). (2) Force quorum on DR1; run on DR1: `Stop-Service ClusSvc; Start-ClusterNode -Name 'DR1' -FixQuorum`. (3) Force a failover of "AG1" to DR1; run on DR1: `ALTER AVAILABILITY GROUP [AG1] FORCE_FAILOVER_ALLOW_DATA_LOSS`. (4) Give DR1 a vote (not simulated); run on DR1: `(Get-ClusterNode -Name 'DR1').NodeWeight = 1`. (5) Remove the vote from A1 and A2 (not simulated); run on DR1: `(Get-ClusterNode -Name 'A1').NodeWeight = 0; (Get-ClusterNode -Name 'A2').NodeWeight = 0`.
 
 ## Forced quorum alone brings nothing of Contoso back, and two roles can't run in the branch
-callboard what-if shipped:contoso lose "Head office" | labelled Recover Or
+callboard what-if shipped:contoso lose "Head office" | labelled Recover Try Or
 #> Recover  bring SQL1 back; Documents, Finance and Orders are then online with no data loss (simulated)
 #> Or       as a last resort, follow these steps; Orders is then online, but committed data can be lost (simulated); Documents and Finance stay offline:
 #>          1 prevent split brain: make sure the lost nodes are down and clients cannot reach them (not simulated)
@@ -170,8 +170,8 @@ callboard what-if shipped:k2 repair "Disk S" fault=disk-corrupt node=N1
 
 ## A group whose primary is a clustered instance moves with that instance
 clustered_primary
-callboard what-if hr.toml drain N1 | labelled Verdict Problem Cause 'To do' Next
-callboard what-if hr.toml move AG1 to=N2 | labelled Verdict Problem Cause 'To do' Next
+callboard what-if hr.toml drain N1 | labelled Verdict Problem Cause 'To do' Try Next
+callboard what-if hr.toml move AG1 to=N2 | labelled Verdict Problem Cause 'To do' Try Next
 callboard explain placement hr.toml AG1 | labelled Verdict Table
 #> NO  you can't drain N1
 #> Problem      the drain fails: role AG1 can't move, because AG1 moves only with its instance "HR SQL"

@@ -3,7 +3,7 @@
 ## SSIS is stopped while its file on a share is edited
 on_share
 sed -i 's/>FINSQL</>.</' MsDtsSrvr.ini.xml
-callboard validate estate.toml --only SSIS015 | labelled Fix
+callboard validate estate.toml --only SSIS015 | labelled Fix Try
 plan_steps --change fix
 
 #> Fix      correct SSIS in this order

@@ -116,7 +116,7 @@ callboard what-if e.toml failover Sales | grep GRANT
 ## A stopped endpoint is one problem, with one command
 callboard example replica-pair -o e.toml > log
 sed -i '/^replica-server-name = "N2"/a endpoint-stopped = true\nsynchronization-state = "NOT SYNCHRONIZING"\nsuspended-databases = ["Orders"]\nsuspend-reason = "SUSPEND_FROM_USER"' e.toml
-callboard report e.toml | labelled Verdict Problem Fix
+callboard report e.toml | labelled Verdict Problem Fix Try
 
 #> BROKEN NOW  "Replica pair" has 1 active problem
 #> Problem      broken now: replica N2 of Sales is not synchronizing

@@ -191,7 +191,7 @@ resource = [
 #2 { name = 'Data', type = 'Physical Disk', group = 'Shop' },
 ]
 END
-callboard what-if estate.toml lose N1 | labelled Problem Cause Recover
+callboard what-if estate.toml lose N1 | labelled Problem Cause Recover Try
 #> Problem  role Shop ("IP East" and SHOP) stays offline until you act
 #> Cause    it has no address in the subnet of N2
 #> Recover  follow these steps; Shop is then online (simulated):
@@ -199,7 +199,7 @@ callboard what-if estate.toml lose N1 | labelled Problem Cause Recover
 #>          2 move Shop to N1; run on N2:
 #>              Move-ClusterGroup -Name 'Shop' -Node 'N1'
 sed -i 's/^#2//; s/\[IP East\]/& or [IP West]/' estate.toml
-callboard what-if estate.toml disk-corrupt Data then lose N1 | labelled Problem Cause Recover
+callboard what-if estate.toml disk-corrupt Data then lose N1 | labelled Problem Cause Recover Try
 #> Problem  Data in Shop stays offline until you act
 #> Cause    Data fails on N3 (the file system on the disk is damaged)
 #> Recover  follow these steps; Shop is then online, but the corruption may have destroyed data (simulated):

@@ -160,7 +160,7 @@ for name in cr edited; do callboard import $name.sql -o $name > /dev/null && cmp
 for change in 's/ CONNECTED/ DISCONNECTED/' 's/SYNCHRONIZED/REVERTING/' 's/CONNECTED 0 1/CONNECTED NULL 0/'; do
     results "/^FCI1/d; /^N2 .*Old bills/ $change"
     callboard what-if results.txt lose N1 | labelled Cause
-    callboard what-if results.txt failover 'Sales EU' to N2 | labelled 'To do' Next
+    callboard what-if results.txt failover 'Sales EU' to N2 | labelled 'To do' Try Next
 done
 #> Cause    N1 is down, and no replica of "Sales EU" takes over: N2 is NOT SYNCHRONIZING
 #> To do    reconnect N2 or resume data movement to it and wait until it is synchronized (not simulated)

@@ -105,7 +105,7 @@ same-subnet-threshold = 1.5
 [timings]
 node-boot = 1.5
 END
-callboard validate estate.toml | labelled Error Fix
+callboard validate estate.toml | labelled Error Fix Try
 #> Error    SYN003 estate.toml:2: expected an array, found a whole number
 #>          SYN003 estate.toml:3: expected an array, found a table: its header needs double brackets, `[[...]]`
 #>          SYN003 estate.toml:6: expected a whole number (0 or more), or text, found the number `1.5`
@@ -170,14 +170,14 @@ callboard validate estate.toml | labelled Error
 
 ## A word that is not in its list gets the list
 printf "windows-server = '2003'\nnode = [{ name = 'N1' }]\n" > estate.toml
-callboard validate estate.toml | labelled Error Fix
+callboard validate estate.toml | labelled Error Fix Try
 #> Error    SYN003 estate.toml:1: `2003` is not a valid value for this key
 #> Fix      one of: 2008, 2008 R2, 2012, 2012 R2, 2016, 2019, 2022, 2025
 #> Fix      add a second node, or accept it in callboard-accepted.toml
 
 ## A merge conflict in the first line is TOML with a mistake, not XML
 printf '<<<<<<< HEAD\n' > estate.toml
-callboard validate estate.toml | labelled Error Fix
+callboard validate estate.toml | labelled Error Fix Try
 #> Error    SYN001 estate.toml:1: this line marks a merge conflict
 #> Fix      keep one side, and delete the markers
 

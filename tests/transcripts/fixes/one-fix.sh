@@ -1,8 +1,8 @@
 ## A fix that is one statement comes with it, in `report` and in `validate`
 trio
 sed -i '/"N2", failover/s/AUTOMATIC/MANUAL/' e.toml
-callboard report e.toml | labelled Fix
-callboard validate e.toml | labelled Fix
+callboard report e.toml | labelled Fix Try
+callboard validate e.toml | labelled Fix Try
 #> Fix          set replica N2 of Sales to automatic failover:
 #>                ALTER AVAILABILITY GROUP [Sales] MODIFY REPLICA ON N'N2' WITH (FAILOVER_MODE = AUTOMATIC) -- Run on N1.
 #>              with this fix, Sales recovers automatically in about 25 s (simulated)
@@ -14,7 +14,7 @@ callboard validate e.toml | labelled Fix
 ## A witness that is offline is not to be added
 trio
 sed -i 's/type = "Cloud Witness"/&, state = "Offline"/; /server-name = "N3"/d; s/, { name = "N3" }//' e.toml
-callboard validate e.toml | labelled Problem Cause Warning Fix
+callboard validate e.toml | labelled Problem Cause Warning Fix Try
 #> Problem  broken now: the witness Witness is not online, so it has no vote (CLU007 e.toml:3, CLU040 e.toml:7)
 #> Fix      bring Witness online:
 #>            Get-ClusterResource -Name 'Witness' | Start-ClusterResource
@@ -23,7 +23,7 @@ callboard validate e.toml | labelled Problem Cause Warning Fix
 ## The command of a fix is printed once, although the recovery makes that fix too
 trio '' 'granted-to-system = ["CONNECT SQL"]'
 sed -i '/server-name = "N3"/d' e.toml
-callboard what-if e.toml lose N1 | labelled Fix Recover Or
+callboard what-if e.toml lose N1 | labelled Fix Try Recover Or
 #> Fix      grant NT AUTHORITY\SYSTEM its permissions on N2
 #>          with this fix, Sales recovers automatically in about 25 s (simulated)
 #> Recover  bring N1 back; Sales is then online with no data loss (simulated)
@@ -73,7 +73,7 @@ callboard plan e.toml --change fix | without_basis
 
 ## A recovery resumes a database that SQL Server has suspended only after its cause
 trio '' '' "$suspended" "$one_required"
-callboard what-if e.toml lose N2 | labelled Recover
+callboard what-if e.toml lose N2 | labelled Recover Try
 #> Recover  follow these steps; Sales is then online with no data loss (simulated):
 #>          1 correct the cause of the suspension, which the error log of N3 gives (not simulated)
 #>          2 resume data movement of Sales to N3; run on N3:
@@ -82,10 +82,10 @@ callboard what-if e.toml lose N2 | labelled Recover
 ## A wrong SSIS file is one problem with one fix, although it does harm both now and after a failover
 cp -R "$PROJECT/scenarios/estates/k2" "$PROJECT/scenarios/estates/k2.toml" .
 sed -i 's/<ServerName>SQLV1</<ServerName>.</' k2/MsDtsSrvr.ini.xml
-callboard report k2.toml | labelled Verdict Problem Cause Fix
+callboard report k2.toml | labelled Verdict Problem Cause Fix Try
 callboard validate k2.toml | grep -c 'bring SSIS online'
 sed -i 's/<\/DtsServiceConfiguration>//' k2/MsDtsSrvr.ini.xml
-callboard report k2.toml | labelled Verdict Problem Cause Fix
+callboard report k2.toml | labelled Verdict Problem Cause Fix Try
 #> BROKEN NOW  K2 has 1 active problem
 #> Problem  broken now: SSIS runs with the wrong configuration: its configuration file points to a different server or folder
 #> Cause    ServerName "." means the node that runs SSIS; expected SQLV1 (SSIS015)

@@ -2,19 +2,19 @@
 
 ## The connection comes before the join, and the join before the resume, in report and what-if alike
 trio '' "$suspended, $unjoined, connect-error = 'error 10060'"
-callboard report e.toml 2> /dev/null | labelled Fix
+callboard report e.toml 2> /dev/null | labelled Fix Try
 #> Fix          check that N2 runs, and that it and the primary reach each other's endpoints; then seed or restore Cards on N2, and join the AG there; then correct the cause in its error log, such as a full disk, then run `ALTER DATABASE [Orders] SET HADR RESUME` on N2 (not simulated)
-callboard what-if e.toml failover Sales to N2 | labelled Problem 'To do'
+callboard what-if e.toml failover Sales to N2 | labelled Problem 'To do' Try
 #> Problem  SQL Server refuses (41142): N2 is DISCONNECTED; Sales stays online on N1
 #> To do    fail over to N3 instead, or check that N2 runs, and that it and the primary reach each other's endpoints; then seed or restore Cards on N2, and join the AG there; then correct the cause in its error log, such as a full disk, then run `ALTER DATABASE [Orders] SET HADR RESUME` on N2 (not simulated)
 
 ## The root can be on the primary
 trio 'endpoint-stopped = true' "$stalled" "$stalled"
-callboard what-if e.toml failover Sales to N2 | labelled 'To do'
+callboard what-if e.toml failover Sales to N2 | labelled 'To do' Try
 #> To do    start the endpoint of N1 (not simulated):
 #>            ALTER ENDPOINT [Hadr_endpoint] STATE = STARTED -- If the endpoint has another name, use that of sys.database_mirroring_endpoints.
 trio "suspended-databases = ['Orders'], suspend-reason = 'SUSPEND_FROM_USER'" "$stalled" "$stalled"
-callboard what-if e.toml failover Sales to N2 | labelled 'To do'
+callboard what-if e.toml failover Sales to N2 | labelled 'To do' Try
 #> To do    resume data movement of Orders on N1 (not simulated):
 #>            ALTER DATABASE [Orders] SET HADR RESUME
 
@@ -30,7 +30,7 @@ done
 
 ## A recovery does not resume a replica that has not joined
 trio '' '' "$unjoined" "$one_required"
-callboard what-if e.toml lose N2 | labelled Recover
+callboard what-if e.toml lose N2 | labelled Recover Try
 #> Recover  bring N2 back; Sales is then online with no data loss (simulated)
 
 ## A group that cannot commit is called that, and still has a primary to lose
@@ -50,7 +50,7 @@ callboard report e.toml 2> /dev/null | grep '^N1 is lost'
 
 ## Neither a recovery nor a fix plan resumes a node in the middle of an upgrade
 trio '' 'sql-server = "2022"'; sed -i 's/{ name = "N2"/&, state = "Paused"/' e.toml
-callboard what-if e.toml lose N1 | labelled Recover
+callboard what-if e.toml lose N1 | labelled Recover Try
 #> Recover  follow these steps; Sales is then online with no data loss (simulated):
 #>          1 fail over Sales to N3; run on N3:
 #>              ALTER AVAILABILITY GROUP [Sales] FAILOVER
@@ -62,7 +62,7 @@ trio; sed -i 's/{ name = "N2"/&, service = [{ name = "MSSQLSERVER", start-type =
 callboard plan e.toml --change fix | labelled Verdict
 #> READY  1 step, no outage, takes about 1 s, can be rolled back
 sed -i '1i platform = "azure"' e.toml
-callboard report e.toml 2> /dev/null | labelled Fix
+callboard report e.toml 2> /dev/null | labelled Fix Try
 #> Fix          manual step: set the startup type of the service MSSQLSERVER on N2 to Automatic:
 #>                Invoke-Command -ComputerName 'N2' { Set-Service -Name 'MSSQLSERVER' -StartupType Automatic }
 #>              this resolves it, and causes no new problem (simulated)

@@ -59,7 +59,7 @@ call = [
     { from = "Shop", to = "Orders", host = 'DB1\SALES', as = "stored-login" },
 ]
 END
-callboard validate my.toml | labelled Error Fix
+callboard validate my.toml | labelled Error Fix Try
 #> Error    SYN003 my.toml:3: `IIS server` is not a valid value for this key
 #> Fix      one of: iis, aspnet-core, winrm, sql-server, file-share, report-server, analysis-services, reverse-proxy, ldap, other, ssis-catalog
 #> Error    SYN005 my.toml:4: the service `Orders` has no `computer`
@@ -81,7 +81,7 @@ client = [{ name = "Anna" }]
 service = [{ name = "A", kind = "sql-server", computer = "DB1" }, { name = "B", kind = "sql-server", computer = "DB2" }]
 call = [{ from = "Anna", to = "A" }, { from = "A", to = "B" }, { from = "B", to = "A" }]
 END
-callboard validate my.toml | labelled Error Fix
+callboard validate my.toml | labelled Error Fix Try
 #> Error    SYN003 my.toml:3: the calls form a circle: A > B > A
 #> Fix      remove one of these calls; for a call back, add the service again under another name
 
@@ -129,7 +129,7 @@ callboard hop my.toml --kdc-update 2026-04 | labelled Verdict Unknown
 #> NO CHANGE  with the 2026-04 update on the domain controllers, no chain stops working
 #> Unknown  whether svc-sql has AES keys; that is assumed until you set `has-aes-keys`
 printf '[[directory.account]]\nname = "svc-sql"\nhas-aes-keys = false\n' >> my.toml
-callboard hop my.toml --kdc-update 2026-04 | labelled Verdict Problem Cause Fix
+callboard hop my.toml --kdc-update 2026-04 | labelled Verdict Problem Cause Fix Try
 #> FAILS AT HOP 2  with the 2026-04 update on the domain controllers, the chain stops working
 #> Problem  Anna does not reach Orders: the logon from WEB1 to DB1 fails
 #> Cause    the account CONTOSO\svc-sql has no AES keys, because its password is too old, and RC4 is not used (KDC_ERR_ETYPE_NOSUPP); some clients continue with NTLM, and the next server then sees ANONYMOUS LOGON

@@ -138,7 +138,7 @@ done
 #> possible: the directory has no account EAST\ben
 ## explain advises no delegation for SSIS
 callboard explain 'ANONYMOUS LOGON' shipped:ssis-own-role | head -1
-callboard explain delegation-fails shipped:ssis-own-role | labelled Fix
+callboard explain delegation-fails shipped:ssis-own-role | labelled Fix Try
 callboard explain delegation-fails shipped:ssis-same-role | head -1
 
 #> FOUND  client C1 can't manage packages in msdb of SQLV1 (double hop)

@@ -43,14 +43,14 @@ file ERRORLOG && start 09:00:30 N2
 error 09:00:50 9002 "The transaction log for database 'msdb' is full due to 'ACTIVE_TRANSACTION'."
 error 09:00:50 912 "Script level upgrade for database 'master' failed because upgrade step 'msdb110_upgrade.sql' encountered error 3602, state 251, severity 25."
 error 09:00:50 3417 'Cannot recover the master database. SQL Server is unable to run.'
-callboard explain . | labelled Verdict Fix
+callboard explain . | labelled Verdict Fix Try
 #> 1 INCIDENT  SQL Server failed to start on N2: an upgrade script failed because a transaction log is full
 #> Fix      Start with trace flag 902, give that log room to grow, and restart without the flag.
 
 ## A start that ends with an unknown error quotes it
 file ERRORLOG && start 09:00:30 N2
 error 09:00:31 9003 "The log scan number (20:1:1) passed to log scan in database 'model' is not valid."
-callboard explain . | labelled Verdict Fix
+callboard explain . | labelled Verdict Fix Try
 #> 1 INCIDENT  SQL Server failed to start on N2: The log scan number (20:1:1) passed to log scan in database 'model' is not valid.
 
 ## A failed start after a crash is an incident of its own

@@ -88,7 +88,7 @@ resource = [
 ]
 END
 sed "s/depends-on = 'A'/depends-on = 'B'/" now.toml > new.toml
-callboard plan now.toml new.toml | labelled Verdict Change Problem Warning 'To do'
+callboard plan now.toml new.toml | labelled Verdict Change Problem Warning 'To do' Try
 #> READY  1 step, no outage, takes about 1 s, can be rolled back; however, Name of role G is already offline
 #> Warning  broken afterwards: Name of role G is offline
 #>          a problem afterwards: the whole cluster can stop if N1 fails, because it has no other server

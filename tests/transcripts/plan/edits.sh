@@ -74,7 +74,7 @@ callboard plan needed.toml lost.toml | labelled Verdict Problem
 ## A new node gets SSIS with its file and DCOM access
 take tests/fixtures/edits/ssis.toml tests/fixtures/edits/config.xml
 sed s/N2/N3/ ssis.toml > new.toml
-callboard plan ssis.toml new.toml | labelled 'To do'
+callboard plan ssis.toml new.toml | labelled 'To do' Try
 
 #> To do    Before you start, give N3 Windows, its networks and its storage as the desired estate has them, and run Test-Cluster with it. Leave out the storage tests, which take disks offline.
 #>          Before you start, give N3 the SSIS service MsDtsServer160 (Automatic, as CORP\svc-etl); the file C:\Program Files\Microsoft SQL Server\160\DTS\Binn\MsDtsSrvr.ini.xml, with the content that the estate names; DCOM access to SSIS for CORP\ETL.

@@ -3,7 +3,7 @@
 ## A replaced object is named as lost, and a copied or enabled one is not
 with() {
     { group_estate 2022; echo "server-object = [{ availability-group = 'Sales', name = 'app', needed = true, $1 = ['N2'] }]"; } > now.toml
-    callboard plan now.toml --change fix | labelled Verdict Rollback 'To do' Table
+    callboard plan now.toml --change fix | labelled Verdict Rollback 'To do' Try Table
 }
 with "kind = 'login', differs-on"
 #> READY  1 step, no outage, no full rollback
@@ -43,7 +43,7 @@ done
 #> USE [Old_Orders]; EXEC sys.sp_cdc_add_job @job_type = N'cleanup'
 #> Copy-DbaAgentJob
 with cdc.Orders_capture N2 > now.toml
-callboard plan now.toml --change fix | labelled Verdict 'To do' Next
+callboard plan now.toml --change fix | labelled Verdict 'To do' Try Next
 #> NO STEPS  nothing to change by script; the rest is manual work
 #> Next     After a failover, create job "cdc.Orders_capture" with sp_cdc_add_job while N2 is the primary: USE [Orders]; EXEC sys.sp_cdc_add_job @job_type = N'capture'
 sed 's/owner-node = "N1"/owner-node = "N2"/' now.toml > moved.toml

@@ -1,7 +1,7 @@
 ## A site that is only for recovery is a limit of the design, and nobody is told to move votes
 cp "$PROJECT/scenarios/estates/two-data-centers.toml" e.toml
 diagnose
-callboard validate e.toml --only CLU007 | labelled Note Fix
+callboard validate e.toml --only CLU007 | labelled Note Fix Try
 #> NOTHING TO FIX  "Two data centers" survives the loss of any one server, the witness or site Recovery
 #> FAILURE                                       RECOVERY               DOWNTIME (RTO)    DATA LOSS (RPO)
 #> site Main is lost                             forced failover to N3  until you act     about 4 s
@@ -100,7 +100,7 @@ diagnose
 
 ## A role for one node does not hide that the cluster needs a witness
 pair '/group = "Files" }/s/ }/, possible-owners = ["N1"] }/' '/Witness/d'
-diagnose | labelled Problem Cause Fix
+diagnose | labelled Problem Cause Fix Try
 #> Problem      the whole cluster can stop if N1 or N2 fails
 #> Cause        too few votes are left for quorum, and there is no witness
 #> Fix          manual step: add a file share or cloud witness outside the cluster's servers and sites
@@ -108,7 +108,7 @@ diagnose | labelled Problem Cause Fix
 
 ## Manual failover is a mistake until it is acknowledged
 pair '/server-name = "N2"/s/AUTOMATIC/MANUAL/'
-diagnose | labelled Problem Cause Fix
+diagnose | labelled Problem Cause Fix Try
 echo 'acknowledge = [{ rule = "CLU042", reason = "the DBA decides" }]' >> e.toml
 diagnose
 #> Problem      Sales stays offline if N1 fails
@@ -127,7 +127,7 @@ diagnose
 
 ## Synchronous commit to another site is a decision, and is not planned
 pair 's/{ name = "N2" }/{ name = "N2", subnet = "far" }/' '/server-name = "N2"/s/"SYNC.*"/"ASYNCHRONOUS_COMMIT", failover-mode = "MANUAL"/'
-callboard plan e.toml --change fix | labelled Verdict Problem Cause Fix
+callboard plan e.toml --change fix | labelled Verdict Problem Cause Fix Try
 #> NO STEPS  nothing can be scripted: the problems need a manual fix or a decision
 #> Problem  needs a manual fix: Sales stays offline if N1 fails
 #> Cause    replica N2 is asynchronous
@@ -163,7 +163,7 @@ callboard plan e.toml --change fix | labelled Verdict Caution Unknown
 ## `sweep` names the cure of a broken promise
 pair 's/"IP Address"/&, possible-owners = ["N1"]/'
 echo 'promise = [{ group = "Files", is = "Online", after = "any-one-loss" }]' >> e.toml
-callboard sweep e.toml | labelled Fix 'To do' Next
+callboard sweep e.toml | labelled Fix Try 'To do' Next
 #> Fix      add N2 as a possible owner of IP:
 #>            Get-ClusterResource -Name 'IP' | Set-ClusterOwnerNode -Owners 'N1', 'N2'
 #>          with this fix, Files recovers automatically in about 40 s (simulated)

@@ -20,7 +20,7 @@ END
 row() { callboard report estate.toml -o - | tr '\n' ' ' | sed 's/<tr/\n&/g' | sed 's/<\/tr>.*//' | grep '^<tr class="\(part\|screen-only\)">.*[> ]'"$1[ ,<]" | sed 's/<[^>]*>/ /g; s/&quot;/"/g' | tr -s ' ' | sed 's/^ //'; }
 
 # The short answer of `report` on e.toml.
-diagnose() { callboard report e.toml | labelled Verdict Caution Problem Cause Fix Risk Unknown Table Exit; }
+diagnose() { callboard report e.toml | labelled Verdict Caution Problem Cause Fix Try Risk Unknown Table Exit; }
 
 # Two nodes with a file server and an availability group; each argument is a script of sed that spoils them.
 pair() {

@@ -1,7 +1,7 @@
 ## Two faults of a role each get their own fix, and the result is that of both
 take scenarios/estates/second-node.toml
 sed 's/^name = "Data Disk"/&\npossible-owners = ["SQL1"]/' second-node.toml > both.toml
-callboard report both.toml | labelled Problem Cause Fix
+callboard report both.toml | labelled Problem Cause Fix Try
 callboard diff both.toml second-node.toml | labelled Verdict Caution
 #> Problem  Ledger stays offline if SQL1 fails
 #> Cause    the possible owners of "Data Disk" are limited to SQL1
@@ -18,7 +18,7 @@ callboard diff both.toml second-node.toml | labelled Verdict Caution
 ## A fix claims no failover while a fault without a simulated fix remains
 take scenarios/estates/replica-pair.toml
 sed -i 's/^name = "N2"/&\nsubnet = "198.51.100.0\/24"/; $a granted-to-system = []' replica-pair.toml
-callboard report replica-pair.toml | labelled Problem Cause Fix
+callboard report replica-pair.toml | labelled Problem Cause Fix Try
 #> Problem      Sales stays offline if N1 fails
 #> Cause        NT AUTHORITY\SYSTEM lacks permissions on N2
 #> Fix          grant NT AUTHORITY\SYSTEM its permissions on N2:
@@ -67,7 +67,7 @@ callboard report week.toml --since report-without-facts.json --fail-on new | lab
 take scenarios/estates/replica-pair.toml
 printf "[[server-object]]\nkind = 'login'\nname = 'shop_app'\navailability-group = 'Sales AG'\ndiffers-on = ['N1', 'N2']\n" >> replica-pair.toml
 callboard report replica-pair.toml | labelled Warning
-callboard explain 'users cannot log in after the failover' replica-pair.toml | labelled Cause Fix
+callboard explain 'users cannot log in after the failover' replica-pair.toml | labelled Cause Fix Try
 #> Warning      user "shop_app" in a database of "Sales AG" is orphaned: the login of that name has its SID on no replica (CLU060)
 #> Cause        database user "shop_app" is orphaned: the login of that name has its SID on no replica
 #> Fix          if that login should have access, map the user to it with ALTER USER ... WITH LOGIN on the primary (not simulated)
@@ -76,7 +76,7 @@ callboard explain 'users cannot log in after the failover' replica-pair.toml | l
 take scenarios/estates/replica-pair.toml
 sed -i 's/^databases.*/databases = ["Orders", "Stock"]\nreplicated-databases = ["Stock"]/' replica-pair.toml
 printf "missing-databases = ['Stock']\nsuspended-databases = ['Orders']\nsuspend-reason = 'SUSPEND_FROM_USER'\n" >> replica-pair.toml
-callboard report replica-pair.toml | labelled Problem Cause Fix Risk
+callboard report replica-pair.toml | labelled Problem Cause Fix Try Risk
 #> Problem      broken now: replica N2 of Sales has not joined Stock
 #>              data movement is suspended (SUSPEND_FROM_USER) for Orders
 #> Fix          seed or restore Stock on N2, and join the AG there; then resume data movement of Orders on N2 (not simulated)
@@ -86,7 +86,7 @@ callboard report replica-pair.toml | labelled Problem Cause Fix Risk
 ## A node whose own SSIS service lists other stores is a problem
 take scenarios/estates/k2-before.toml scenarios/estates/k2
 sed -i '0,/shipped-default/s//relative-store/' k2-before.toml
-callboard report k2-before.toml | labelled Verdict Problem Cause Fix
+callboard report k2-before.toml | labelled Verdict Problem Cause Fix Try
 #> FIX NEEDED  "K2 before" does not survive the loss of N1
 #> Problem  if N1 fails, SSIS on N2 does not serve the packages in msdb of SQLV1
 #> Cause    SSIS on N2 has another ServerName, from C:\Program Files\Microsoft SQL Server\130\DTS\Binn\MsDtsSrvr.ini.xml
@@ -100,7 +100,7 @@ callboard report k2-before.toml | labelled Verdict Problem Cause Fix
 ## Wrong possible owners hide neither the startup type of SSIS nor its DCOM access
 take scenarios/estates/k2.toml scenarios/estates/k2
 sed -i 's/^name = "SSIS"/&\npossible-owners = ["N1"]/; /^name = "N2"/,$ { s/"Manual"/"Automatic"/; s/^dcom-access.*/dcom-access = []/ }' k2.toml
-callboard report k2.toml | labelled Problem Cause Fix
+callboard report k2.toml | labelled Problem Cause Fix Try
 #> Problem  SQLG stays offline if N1 fails
 #> Cause    the possible owners of SSIS are limited to N1
 #>          also: the startup type of MsDtsServer130 on N2 is Automatic, so SSIS starts at boot without its configuration file (SSIS035)
@@ -113,7 +113,7 @@ callboard report k2.toml | labelled Problem Cause Fix
 ## A group that waits for its clustered instance has the problem of that instance
 take scenarios/estates/clustered-replica.toml
 sed -i '0,/^possible-owners.*/s//possible-owners = ["N1"]/' clustered-replica.toml
-callboard report clustered-replica.toml | labelled Problem Cause Fix
+callboard report clustered-replica.toml | labelled Problem Cause Fix Try
 callboard what-if clustered-replica.toml lose N1 | labelled Cause
 #> Problem      Instance stays offline if N1 fails, and with it Sales
 #> Cause        the possible owners of Data are limited to N1
@@ -143,7 +143,7 @@ changes unclosed.toml two.toml
 ## A restart policy is no fix for two resources of one service
 take scenarios/estates/k2.toml scenarios/estates/k2
 printf '[[resource]]\nname = "SSIS 2"\ntype = "Generic Service"\ngroup = "SQLG"\nservice-name = "MsDtsServer130"\ndepends-on = ["SQL Server", "Disk S"]\n' >> k2.toml
-callboard report k2.toml | labelled Problem Cause Fix | grep -A 1 SSIS023
+callboard report k2.toml | labelled Problem Cause Fix Try | grep -A 1 SSIS023
 #>          SSIS and "SSIS 2" use the same service and can both run on N1, N2, where the second one would fail (SSIS023)
 #> Fix      keep one SSIS resource, and list the folders of both in its configuration file (not simulated)
 

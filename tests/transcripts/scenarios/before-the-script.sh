@@ -29,7 +29,7 @@ callboard apply plan.json --current pair.toml | labelled Verdict Warning
 pair; callboard what-if pair.toml lose N1 --save-scenario s.toml > /dev/null
 callboard plan pair.toml --change patch --update KB1 --scenarios s.toml -o plan.json > /dev/null
 halfway() { sed "s/AUTOMATIC/MANUAL/; s/^name = .$1./&\nstate = 'Paused'/; s/owner-node = .*/owner-node = '$2'/; s/^name = .SALESLSN./&\nonline-time = '2min'/" pair.toml > now.toml; }
-halfway N2 N1; callboard apply plan.json --current now.toml | labelled Verdict 'To do'
+halfway N2 N1; callboard apply plan.json --current now.toml | labelled Verdict 'To do' Try
 #> STALE  the export shows a new problem that affects the plan
 #> To do    the steps before step 6 interrupt nothing, and may still run:
 #>            .\apply.ps1 -StopBefore 6,7

@@ -44,14 +44,14 @@ callboard run s.toml | head -1; callboard run s.toml --estate moved.toml | label
 #> Problem  Sales AG should be Online at the end, but is Offline on N1, with the roles on their new nodes (s.toml)
 #>          role Sales stays offline until you act
 #> Note     it passes with Sales on N1, as when it was written; this is the run with today's owner nodes
-callboard what-if shipped:tutorial/before.json lose SQL1 --save-scenario tests/a.toml | labelled Fix Next > advice; cat advice
+callboard what-if shipped:tutorial/before.json lose SQL1 --save-scenario tests/a.toml | labelled Fix Try Next > advice; cat advice
 #> Fix      set replica SQL2 of Sales to automatic failover:
 #>            ALTER AVAILABILITY GROUP [Sales] MODIFY REPLICA ON N'SQL2' WITH (FAILOVER_MODE = AUTOMATIC) -- Run on SQL1.
 #>          with this fix, Sales recovers automatically in about 35 s (simulated)
 #> Next     plan the fix:
 #>            callboard plan shipped:tutorial/before.json --change fix
-callboard run tests | labelled Fix Next | diff advice -
-cp tests/a.toml tests/b.toml; callboard run tests | labelled Fix Next | diff -b advice -
+callboard run tests | labelled Fix Try Next | diff advice -
+cp tests/a.toml tests/b.toml; callboard run tests | labelled Fix Try Next | diff -b advice -
 #>
 
 ## A stored plan whose scenario passed wrongly is refused, unless its run has begun

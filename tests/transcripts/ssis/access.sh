@@ -1,6 +1,6 @@
 ## A local group grants nothing after a failover
 grant 'NODE1\\Etl' '"Modify"'
-problems Fix
+problems Fix Try
 verdict what-if estate.toml lose NODE1
 #> FIX NEEDED  CLU1 does not survive the loss of NODE1
 #> Problem      client PC loses access to packages if NODE1 fails
@@ -23,10 +23,10 @@ callboard what-if estate.toml lose NODE1 | labelled Impact
 
 ## A client that connects to a node is told the name of the role, whether or not SSIS runs there today
 edit "1a client = [{ name = 'PC', connects-to = 'NODE1' }]"
-problems Fix
-callboard hop estate.toml | labelled Verdict 'To do' Next
+problems Fix Try
+callboard hop estate.toml | labelled Verdict 'To do' Try Next
 edit "s/connects-to = 'NODE1'/connects-to = 'NODE2'/"
-problems Fix
+problems Fix Try
 edit "s/connects-to = 'NODE2'/connects-to = 'SALESSQL'/"
 problems
 
@@ -53,7 +53,7 @@ verdict what-if estate.toml lose NODE2
 edit "1a client = [{ name = 'PC', user = 'ops@corp.example' }, { name = 'PC2', user = 'guest@corp.example' }]"
 edit "/^name = \"NODE1\"/a dcom-access = ['ops@corp.example']"
 on_node2 "dcom-access = []"
-problems Fix
+problems Fix Try
 #> FIX NEEDED  CLU1 does not survive the loss of NODE1
 #> Problem      client PC loses access to packages if NODE1 fails
 #> Cause        while NODE2 owns SSIS, guest@corp.example, ops@corp.example cannot connect from another computer (DCOM: "Access is denied") (SSIS020)

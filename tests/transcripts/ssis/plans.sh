@@ -2,7 +2,7 @@
 sed -i 's/P:/D:/' shared.xml
 edit 's/Manual/Automatic/; s/"Daily"//'
 on_node2 "folder = [{ path = 'D:\Packages', packages = ['Daily'] }]"
-problems Fix | grep -o 'copy any.*'
+problems Fix Try | grep -o 'copy any.*'
 #> copy any packages from D:\Packages on NODE2 to P:\Packages
 
 ## Local packages get a shared folder if the shared file lists only msdb
@@ -10,7 +10,7 @@ without_folder
 with_local_entry
 edit 's/owner-node = "NODE1"/owner-node = "NODE2"/g'
 on_node2 "folder = [{ path = 'C:\Program Files\Microsoft SQL Server\150\DTS\Packages', packages = ['Daily'] }]"
-problems Fix | grep -oE '(copy any|add a folder).*'
+problems Fix Try | grep -oE '(copy any|add a folder).*'
 #> add a folder whose StorePath is "P:\Packages" in P:\SSIS\MsDtsSrvr.ini.xml
 #> copy any packages from C:\Program Files\Microsoft SQL Server\150\DTS\Packages on NODE2 and NODE1 to P:\Packages
 
@@ -19,12 +19,12 @@ cp shared.xml local.xml
 sed -i 's/P:\\Packages/P:\\Old/' shared.xml
 sed -i 's/P:/C:/' node.reg
 edit "s/folder = \[/&{ path = 'P:\\\\Old' }, /; /^registry/a file = [{ path = 'C:\\\\SSIS\\\\MsDtsSrvr.ini.xml', from = 'local.xml' }]"
-problems Fix | grep -o 'add a folder.*'
+problems Fix Try | grep -o 'add a folder.*'
 #> add a folder whose StorePath is "P:\Old" and change StorePath from "P:\Old" to "P:\Packages" in P:\SSIS\MsDtsSrvr.ini.xml
 
 ## A leftover second resource is named, and gets no step
 edit '/name = "SSIS"/a { name = "SSIS old", type = "Generic Service", group = "Sales", service-name = "MsDtsServer", state = "Offline" },'
-callboard plan estate.toml --change fix | labelled Verdict Problem Fix
+callboard plan estate.toml --change fix | labelled Verdict Problem Fix Try
 #> NO STEPS  nothing can be scripted: the problems need a manual fix or a decision
 #> Problem  needs a manual fix: "SSIS old" is a second SSIS resource beside SSIS, and is not online (SSIS023)
 #> Fix      remove the resource "SSIS old", and do not bring it online (not simulated)

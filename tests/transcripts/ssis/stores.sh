@@ -25,7 +25,7 @@ verdict plan estate.toml --change fix
 
 ## Unclustered SSIS whose file is on the shared disk is broken now
 without_resource
-problems Fix
+problems Fix Try
 #> BROKEN NOW  CLU1 has 1 active problem
 #> Problem      broken now: SSIS on NODE1 does not serve the packages in msdb of SALESSQL
 #> Cause        SSIS on NODE1 runs outside the cluster, and can read "P:\SSIS\MsDtsSrvr.ini.xml" only while NODE1 owns Disk (SSIS012); likewise for NODE2
@@ -43,7 +43,7 @@ problems
 without_resource
 sed -i 's/P:/C:/' node.reg
 edit "0,/Automatic/s//Disabled/; /^registry/a file = [{ path = 'C:\\\\SSIS\\\\MsDtsSrvr.ini.xml', from = 'shared.xml' }]"
-problems Fix Next
+problems Fix Try Next
 #> BROKEN NOW  CLU1 has 1 active problem
 #> Problem      broken now: SSIS on NODE1 does not serve the packages in msdb of SALESSQL
 #> Cause        no SSIS service runs on NODE1
@@ -75,7 +75,7 @@ problems
 sed -i '/FileSystemFolder/{p;s/File System/Other/;s/P:/T:/}' shared.xml
 edit 's/^group = \[/&{ name = "Other", owner-node = "NODE2" }, /'
 edit '/name = "SSIS"/a { name = "Disk T", type = "Physical Disk", group = "Other", volumes = ["T:"] },'
-problems Fix
+problems Fix Try
 #> BROKEN NOW  CLU1 has 1 active problem
 #> Problem      broken now: SSIS on NODE1 does not serve the packages in folder T:\Packages
 #> Cause        the disk in StorePath is not online on NODE1 when SSIS runs there

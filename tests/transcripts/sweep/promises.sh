@@ -183,13 +183,13 @@ resource = [
 ]
 promise = [{ group = 'Web', is = 'Online', within = '10s', after = 'any-one-fault' }]
 END
-callboard sweep estate.toml --only disks,resources | labelled 'To do' Next
+callboard sweep estate.toml --only disks,resources | labelled 'To do' Try Next
 #> To do    review the first fault that needs manual recovery:
 #>            callboard what-if estate.toml disk-path-loss 'Disk F' node=N1
 #> Next     start with the first missed objective:
 #>            callboard what-if estate.toml fail Site
 # No fault is to blame for a promise that is broken from the start.
 sed -i "s/is = 'Online'/is = 'Offline'/" estate.toml
-callboard sweep estate.toml --only disks,resources | labelled 'To do' Next
+callboard sweep estate.toml --only disks,resources | labelled 'To do' Try Next
 #> Next     review the first fault that needs manual recovery:
 #>            callboard what-if estate.toml disk-path-loss 'Disk F' node=N1

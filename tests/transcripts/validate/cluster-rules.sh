@@ -1,7 +1,7 @@
 # What validate says of roles, resources, the witness and the registry of a cluster, whatever it runs.
 
 ## A failback window needs hours from 0 to 23, and failback counts however it is allowed
-check CLU006 shipped:bare <<'END' | grep -v ^Fix
+check CLU006 shipped:bare <<'END' | grep -vE '^(Fix|Try)'
 change.group = [
     { name = 'G', failback-window-start = 22, failback-window-end = 24 },
     { name = 'H', auto-failback-type = 'allow' },
@@ -204,7 +204,7 @@ registry n2.reg "$key" '@="b"' "$key" '"Port"=dword:51' "$key" '"Pin"=dword:1' "
     "$key" '"Key"=hex:0a,0c' "$key" '"Host"="WEB"'
 with_checkpoint_of() {
     check CLU029 shipped:bare "$OWN_EXPORTS" "change.checkpoint = [{ resource = '$1', key = '$key' }]" \
-        "change.resource = [{ name = 'App', type = 'Generic Service', service-name = 'App', group = 'G' }]" | grep -v ^Fix
+        "change.resource = [{ name = 'App', type = 'Generic Service', service-name = 'App', group = 'G' }]" | grep -vE '^(Fix|Try)'
 }
 # The checkpoint of another role does not help.
 with_checkpoint_of Witness

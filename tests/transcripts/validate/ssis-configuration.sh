@@ -20,7 +20,7 @@ END
 
 ## Beside the right server, other servers are allowed, but not a node, the computer itself or an empty name
 configuration c.xml 'server=TCP:sqlv1.contoso.example' server=REPORTS server=192.0.2.10 server=N2 'server=(local)' 'server= '
-check SSIS015 shipped:k2 "change.resource = [$OWN_FILE, { name = 'SQL Server', instance-name = 'mssqlserver' }]" | grep -v ^Fix
+check SSIS015 shipped:k2 "change.resource = [$OWN_FILE, { name = 'SQL Server', instance-name = 'mssqlserver' }]" | grep -vE '^(Fix|Try)'
 #> Error    SSIS015 c.xml:6: `ServerName` `N2` is the node `N2`, which does not move with SQL Server; expected `SQLV1`
 #>          SSIS015 c.xml:7: `ServerName` `(local)` means the node that runs SSIS; expected `SQLV1`
 #>          SSIS015 c.xml:8: `ServerName` is empty; expected `SQLV1`
@@ -81,7 +81,7 @@ findings s.toml --only SSIS002 --show skipped
 
 ## Outside the cluster, an empty entry and other values leave SSIS with the file that setup installed
 registry n1.reg "$SSIS_KEY" '"Log"="S:\\Logs\\ssis.log"' "$ENTRY" '@=""'
-check SSIS012,SSIS015 shipped:k2-before "change.node = [{ name = 'N1', registry = 'n1.reg' }]" | grep -v ^Fix
+check SSIS012,SSIS015 shipped:k2-before "change.node = [{ name = 'N1', registry = 'n1.reg' }]" | grep -vE '^(Fix|Try)'
 #> Error    SSIS015 shipped:k2/shipped-default.ini.xml: SSIS cannot reach msdb: in its configuration file, `ServerName` `.` points to `N1`, which has no stand-alone instance `MSSQLSERVER`; likewise for `N2`
 
 ## A wrong store path beside a right one is only a warning
@@ -166,7 +166,7 @@ with_rights "'List Folders', 'Read'" "change.client = [{ name = 'C1', remove = t
 configuration a.ini.xml server=SQLV1
 configuration b.ini.xml server=SQLV1 server=SQLV2
 echo '<DtsServiceConfiguration>' > c.ini.xml
-findings a.ini.xml b.ini.xml c.ini.xml | grep -v ^Fix
+findings a.ini.xml b.ini.xml c.ini.xml | grep -vE '^(Fix|Try)'
 #> Error    SSIS021 c.ini.xml:1: `<DtsServiceConfiguration>` is not closed
 #> Warning  SSIS032 a.ini.xml:1: the SSIS configuration of `a.ini.xml` does not list `SQLV2`, but that of `b.ini.xml` does
 #> Unknown  whether the file fits its cluster; validate the estate file that refers to it

@@ -41,7 +41,7 @@ check SSIS009 shipped:k2 "change.resource = [{ name = 'SSIS', service-name = 'Sp
 ## A checkpoint key that only resembles the right one is told apart from one that Windows refuses
 with_key() {
     check SSIS010,SSIS011,SSIS022 shipped:k2 "change.checkpoint = [{ resource = 'SSIS', key = '$ENTRY', remove = true }," \
-        "{ resource = 'SSIS', key = '$1' }]" | grep -v ^Fix
+        "{ resource = 'SSIS', key = '$1' }]" | grep -vE '^(Fix|Try)'
 }
 with_key 'SOFTWARE\Microsoft\ServiceConfigFile'
 #> Error    SSIS011 s.toml:4: the checkpoint key `SOFTWARE\Microsoft\ServiceConfigFile` does not hold the configuration path of this SSIS release
@@ -190,7 +190,7 @@ findings s.toml --only CLU025
 #> Fix      remove the checkpoint from one of the two resources
 
 ## Removing a checkpoint in a script removes that one alone, in any letter case
-remove() { check SSIS010 shipped:k2 "$(steps "do = 'checkpoint-remove', target = '$1', key = '$2'")" | grep -v ^Fix; }
+remove() { check SSIS010 shipped:k2 "$(steps "do = 'checkpoint-remove', target = '$1', key = '$2'")" | grep -vE '^(Fix|Try)'; }
 remove SSIS 'software\microsoft\microsoft sql server\130\ssis\serviceconfigfile'
 #> Error    SSIS010 shipped:k2: `SSIS` has no registry checkpoint for its configuration path, so each node can load a different file
 remove SSIS 'SOFTWARE\Shop'

@@ -6,7 +6,7 @@ printf '[package\n' > d/damaged.toml
 printf '[package]\nname = "shop"\n' > d/Cargo.toml
 printf '\377\376<' > d/MsDtsSrvr.ini.xml
 printf '\377\376<' > d/pom.xml
-callboard validate d | grep -v ^Fix
+callboard validate d | grep -vE '^(Fix|Try)'
 #> 2 ERRORS  in 2 files
 #>
 #> Error    SYN001 d/damaged.toml:1: unclosed table, expected `]`

@@ -24,7 +24,7 @@ callboard what-if shipped:two-data-centers $split | without_basis
 #> Simulated from shipped:two-data-centers; your cluster was not touched. Assumed: 4 default values. More: -v
 
 ## Line 1 names two primaries, and their loss has no figure while both run
-callboard what-if shipped:two-data-centers $split $force | labelled Verdict Problem Data Recover Unknown
+callboard what-if shipped:two-data-centers $split $force | labelled Verdict Problem Data Recover Try Unknown
 data_loss shipped:two-data-centers $split $force
 #> NO  you have two clusters (N1 and N2; N3) and two primaries of Orders (N1 and N3), and can lose committed data, if the network from N1 and N2 to N3 fails, you force quorum on N3 and you force a failover of Orders to N3
 #> Problem  split brain: quorum was forced on N3, but the cluster also runs on N1 and N2
@@ -59,7 +59,7 @@ callboard what-if shipped:two-data-centers $split then stop N3 at=1h | labelled 
 ## Before Windows Server 2012 R2, somebody must stop the side that is to give way
 two_sites
 sed -i 's/2019/2012/' estate.toml
-callboard what-if estate.toml network-cut between=Near,Far then node-start B1 how=force-quorum | labelled Recover Or
+callboard what-if estate.toml network-cut between=Near,Far then node-start B1 how=force-quorum | labelled Recover Try Or
 #> Recover  when the link returns, neither side gives way on this version of Windows, and both clusters go on; to prevent that, follow these steps; there is then one cluster (simulated):
 #>          1 stop the Cluster service on B1; run on B1:
 #>              Stop-Service ClusSvc
@@ -118,10 +118,10 @@ callboard what-if shipped:replica-pair pause N2 then lose N2 | labelled Next
 ## The result of a fix is that of the night that was asked
 take scenarios/estates/replica-pair.toml
 sed -i 's/"AUTOMATIC"/"MANUAL"/' replica-pair.toml
-callboard what-if replica-pair.toml lose N1 | labelled Fix
-callboard what-if replica-pair.toml service-kill 'Sales AG' | labelled Fix
-callboard what-if replica-pair.toml set cluster SameSubnetThreshold=15 then lose N1 | labelled Fix
-callboard what-if shipped:contoso lose SQL1 then lose SQL2 | labelled Fix
+callboard what-if replica-pair.toml lose N1 | labelled Fix Try
+callboard what-if replica-pair.toml service-kill 'Sales AG' | labelled Fix Try
+callboard what-if replica-pair.toml set cluster SameSubnetThreshold=15 then lose N1 | labelled Fix Try
+callboard what-if shipped:contoso lose SQL1 then lose SQL2 | labelled Fix Try
 #> Fix      set replica N1 of Sales to automatic failover; then set replica N2 of Sales to automatic failover
 #>          with this fix, Sales recovers automatically in about 30 s (simulated)
 #> Fix      set replica N1 of Sales to automatic failover; then set replica N2 of Sales to automatic failover
@@ -136,7 +136,7 @@ callboard what-if shipped:contoso lose SQL1 then lose SQL2 | labelled Fix
 pair
 sed -i 's/{ name = "N1" }/{ name = "N1", service = [{ name = "Feed", start-type = "Manual" }] }/' estate.toml
 add resource '{ name = "Feed", type = "Generic Service", group = "Sales", service-name = "Feed" }'
-callboard what-if estate.toml lose N1 | labelled Recover
+callboard what-if estate.toml lose N1 | labelled Recover Try
 #> Recover      follow these steps; Sales is then online (simulated); this interrupts "SQL Server":
 #>              1 bring N1 back
 #>              2 move Sales to N1; run on N2:
@@ -193,7 +193,7 @@ callboard gate plan.json --current stopped.toml --approved "$(sed -n 's/^  "hash
 
 ## explain names the cause of a refused failover that what-if names
 for question in 'Msg 41142' 'the planned failover of Orders to N3 fails' 'unable to manually fail over' 'cannot fail over to N3'; do
-    callboard explain "$question" shipped:two-data-centers | labelled Cause Fix
+    callboard explain "$question" shipped:two-data-centers | labelled Cause Fix Try
 done
 callboard explain 'the failover failed' shipped:two-data-centers | labelled Verdict
 callboard explain 'Msg 41142' shipped:replica-pair | labelled Verdict
@@ -209,17 +209,17 @@ callboard explain 'Msg 41142' shipped:replica-pair | labelled Verdict
 #> KNOWN  SQL error 41142 · the replica is not synchronized, so it can't become the primary
 
 ## explain advises no mode that SQL Server would reject
-callboard explain 'the AG did not fail over' shipped:clustered-replica | labelled Cause Fix
+callboard explain 'the AG did not fail over' shipped:clustered-replica | labelled Cause Fix Try
 take scenarios/estates/two-data-centers.toml
 sed -i 's/^sql-server = .*/sql-server = "2014"/' two-data-centers.toml
-callboard explain 'no automatic failover to N3' two-data-centers.toml | labelled Cause Fix
+callboard explain 'no automatic failover to N3' two-data-centers.toml | labelled Cause Fix Try
 #> Cause        replica SQLV1 of Sales is set to manual failover; likewise for N3
 #> Fix          fail over to a synchronized secondary yourself; this cannot be automatic, because a failover cluster instance can have only manual failover
 #> Cause        replica N3 of Orders is set to manual failover, and is asynchronous
 #> Fix          fail over to a synchronized secondary yourself; this cannot be automatic, because this release of SQL Server allows no more replicas in that mode
 
 ## explain knows that the local node is not part of quorum
-callboard explain 'The local node is not part of quorum and is therefore unable to process this operation.' | labelled Verdict Fix
+callboard explain 'The local node is not part of quorum and is therefore unable to process this operation.' | labelled Verdict Fix Try
 #> KNOWN  not part of quorum · SQL Server does not see its node as a member of a cluster with quorum
 #> Fix      Check the Cluster service and quorum. If they are fine, disable and enable Always On on this instance, and restart the instance each time.
 

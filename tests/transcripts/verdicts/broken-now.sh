@@ -1,7 +1,7 @@
 ## A log is a problem from 95% if a backup will not free it, and an outage when it is full
 for case in '940 REPLICATION' '950 REPLICATION' '990 LOG_BACKUP' '1002 LOG_BACKUP'; do
     sales_with_log $case
-    callboard report sales.toml | labelled Verdict Problem Cause Fix Risk
+    callboard report sales.toml | labelled Verdict Problem Cause Fix Try Risk
 done
 #> NOTHING TO FIX  CLU1 survives the loss of any one server; review 1 warning
 #> Risk         in Orders, the log waits for REPLICATION now; if that lasts, writes stop after about 36 min
@@ -34,7 +34,7 @@ callboard explain 'the monthly job does not run after failover' sales.toml | lab
 sales_with_log 10 LOG_BACKUP
 sed -i 's/{ name = "N3" }/{ name = "N3", state = "Down" }/' sales.toml
 echo 'import-warning = [{ source = "now.json", text = "N3 is Quarantined", kind = "quarantined", object = "N3" }]' >> sales.toml
-callboard report sales.toml | labelled Problem Fix
+callboard report sales.toml | labelled Problem Fix Try
 callboard report sales.toml --format json | grep '"key": "node-'
 #> Problem      broken now: server N3 is quarantined
 #> Fix          find out in cluster.log why N3 kept leaving the cluster, then end its quarantine with Start-ClusterNode -ClearQuarantine (not simulated)

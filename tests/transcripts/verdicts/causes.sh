@@ -1,9 +1,9 @@
 ## A job that the DR replica lacks is not the cause of lost quorum, or of a refused failover
 take tests/fixtures/job-missing-in-dr.toml
-callboard what-if job-missing-in-dr.toml lose N1 N2 | labelled Cause Fix Warning
+callboard what-if job-missing-in-dr.toml lose N1 N2 | labelled Cause Fix Try Warning
 #> Cause    the cluster has no quorum
 #> Warning  another problem: Shop would be Online on DR1, but not working fully, because job "Nightly purge" is missing
-callboard what-if job-missing-in-dr.toml failover Shop to=DR1 | labelled Problem Cause Fix Warning
+callboard what-if job-missing-in-dr.toml failover Shop to=DR1 | labelled Problem Cause Fix Try Warning
 #> Problem  SQL Server refuses (41142): DR1 is asynchronous, so it is never synchronized; Shop stays online on N1
 #> Warning  another problem: Shop would be Online on DR1, but not working fully, because job "Nightly purge" is missing
 

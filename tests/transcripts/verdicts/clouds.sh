@@ -22,7 +22,7 @@ done
 ## The answer says that the role is Online, and the way back is simulated
 take scenarios/estates/replica-pair.toml
 sed -i '1i platform = "azure"' replica-pair.toml
-callboard what-if replica-pair.toml failover Sales to=N2 | labelled Verdict Problem Cause Recover Fix
+callboard what-if replica-pair.toml failover Sales to=N2 | labelled Verdict Problem Cause Recover Try Fix
 #> NO  do not fail over Sales to N2 yet
 #> Problem      role Sales is Online, but not working, until you act
 #> Cause        Azure does not route its address to N2, so clients time out
