@@ -4,6 +4,7 @@ use std::sync::atomic::AtomicBool;
 
 use callboard_sim::model::estate::Estate;
 use callboard_validator::change::ClusterDescription;
+use callboard_validator::finding::Finding;
 
 use super::gate::{Gate, Route};
 use super::selection::{Outcome, select};
@@ -11,15 +12,15 @@ use super::{Proved, ssis_plan};
 use crate::analysis::checkup::{Checkup, Fix, Problem, Reach, Remedy, Symptom};
 use crate::plan::document::Wording;
 
-/// Gives each cure its proof, or takes it back.
-pub(crate) fn prove_cures(checkup: &mut Checkup, wording: Wording, stop: &AtomicBool) {
-    let Some(stated) = checkup.stated().cloned() else { return };
-    let fixes = fixes_for_planner(checkup);
+/// Gives each cure its proof, or takes it back. Without this, an answer has only advice to try.
+pub(crate) fn with_proofs(mut checkup: Checkup, wording: Wording, stop: &AtomicBool) -> Checkup {
+    let Some(stated) = checkup.stated().cloned() else { return checkup };
+    let fixes = fixes_for_planner(&checkup);
     let is_ssis_open = checkup.problems.iter().any(ssis_plan::is_open_about_ssis);
     if !fixes.is_empty() || is_ssis_open {
         let gate = Gate::new(&stated, wording, stop);
-        withdraw_refuted(checkup, &fixes, &gate);
-        ssis_plan::offer(checkup, &stated, &gate);
+        withdraw_refuted(&mut checkup, &fixes, &gate);
+        ssis_plan::offer(&mut checkup, &stated, &gate);
     }
 
     // The search has examined a copy with each of the others, and no plan is offered for a decision.
@@ -28,6 +29,7 @@ pub(crate) fn prove_cures(checkup: &mut Checkup, wording: Wording, stop: &Atomic
             matches!(problem.remedy, Remedy::Change(_) | Remedy::Decision(_) | Remedy::Witness);
         problem.proof = is_simulated.then_some(Proved(()));
     }
+    checkup
 }
 
 /// Groups the positions of the problems whose fixes the planner must accept. Those of SSIS stand or fall together.
@@ -57,11 +59,8 @@ fn withdraw_refuted(checkup: &mut Checkup, fixes: &[Vec<usize>], gate: &Gate<'_>
         return;
     }
     let outcomes = select(fixes.len(), |chosen| {
-        let targets = chosen.iter().flat_map(|at| &fixes[*at]).map(|at| &checkup.problems[*at]);
-        let whole =
-            targets.filter(|one| matches!(&one.remedy, Remedy::Change(cure) if cure.reach != Reach::Partial));
-        let facts = whole.flat_map(|one| &one.symptoms).filter(|one| !one.is_effect(&checkup.exam.estate));
-        let targets = Vec::from_iter(facts.filter_map(Symptom::finding));
+        let problems = chosen.iter().flat_map(|at| &fixes[*at]).map(|at| &checkup.problems[*at]);
+        let targets = Vec::from_iter(problems.flat_map(corrected_findings));
         with_only(checkup, fixes, chosen)
             .map_or(Outcome::Untried, |changed| gate.prove(&changed, &targets, Route::FixPlan))
     });
@@ -78,6 +77,19 @@ fn withdraw_refuted(checkup: &mut Checkup, fixes: &[Vec<usize>], gate: &Gate<'_>
             Outcome::Untried => checkup.withdraw_cures(problems, None),
         }
     }
+}
+
+/// Iterates over the findings whose own automatic fix a cure makes. Another finding may only become harmless, as two
+/// registry entries do once a checkpoint copies one.
+fn corrected_findings(problem: &Problem) -> impl Iterator<Item = &Finding> {
+    let is_whole = matches!(&problem.remedy, Remedy::Change(cure) if cure.reach != Reach::Partial);
+    problem.symptoms.iter().filter_map(Symptom::finding).filter(move |finding| {
+        is_whole
+            && problem
+                .fixes()
+                .iter()
+                .any(|fix| matches!(fix, Fix::Suggestion(own) if own.code == finding.code))
+    })
 }
 
 /// Returns the cluster with the chosen ones of `fixes`, and with all that need no planner.

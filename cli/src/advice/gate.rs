@@ -17,8 +17,8 @@ use callboard_sim::verdict::diagnosis::grid::Grid;
 use callboard_validator::change::ClusterDescription;
 use callboard_validator::finding::{Finding, Report, Severity};
 
-use super::Refutation;
 use super::selection::Outcome;
+use super::{Proved, Refutation};
 use crate::analysis::checkup::causes::{Observation, State, Weight, compare};
 use crate::plan::document::{Wording, describe_first_blocker};
 use crate::plan::planner::gate::reasons::{HardPlanBlocker, OverridableBlocker};
@@ -141,6 +141,15 @@ pub(super) fn does_cause_remain(targets: &[&Finding], before: &[Finding], after:
     };
     let mut left = after.iter().filter(|one| one.severity > Severity::Info);
     left.any(|one| targets.iter().any(|target| target.is_same(one)) && !is_bystander(one))
+}
+
+impl Proved {
+    /// Tests the plan of a layout of SSIS that the user may choose. Its trade-offs are stated, and so no new harm.
+    pub(crate) fn by_layout_plan(plan: &Plan) -> Option<Proved> {
+        let end =
+            plan.safety_gate.allows_plan_to_run(false).then(|| plan.final_cluster.snapshot().report())?;
+        find_unfit_owner(plan, end.estate.as_deref()?, Route::SsisPlan).is_none().then_some(Proved(()))
+    }
 }
 
 fn find_unfit_owner(plan: &Plan, estate: &Estate, route: Route) -> Option<Refutation> {

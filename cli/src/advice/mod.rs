@@ -16,6 +16,6 @@ mod selection;
 mod ssis_plan;
 mod suggestions;
 
-pub(crate) use self::cures::prove_cures;
+pub(crate) use self::cures::with_proofs;
 pub(crate) use self::proof::{Proved, Refutation};
 pub(crate) use self::suggestions::{CheckedFile, Suggestions};

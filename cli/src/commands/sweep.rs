@@ -17,12 +17,13 @@ use clap::ValueEnum;
 
 use super::accepted::Accepted;
 use super::read_estate;
+use crate::advice::with_proofs;
 use crate::analysis::checkup::Checkup;
 use crate::analysis::checkup::accepted::Review;
 use crate::analysis::findings::roles_with_unsimulated_problems;
 use crate::analysis::sweep::{SweepResult, steps_that_break_first_promise, sweep_with_other_assumptions};
 use crate::analysis::{counter_example, sweep_recoveries};
-use crate::answer::checkup::with_proofs;
+use crate::answer::simulation::harms::PLAN_WORDING;
 use crate::cluster_exports::unimported;
 use crate::commands::options::view::{AnswerOrLinesFormat, VerbosityOptions, set_show_values};
 use crate::disk::{STANDARD_INPUT, portable_file_name, write};
@@ -182,6 +183,7 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
                 let describe = || ClusterDescription::read(io.files.as_ref(), &sweep.path);
                 let mut checkup = with_proofs(
                     Checkup::new(&estate, &report.findings, Known::default(), describe, &io.stop),
+                    PLAN_WORDING,
                     &io.stop,
                 );
                 if let Some(accepted) = accepted {

@@ -21,12 +21,14 @@ use clap::ValueEnum;
 use super::accepted::Accepted;
 use super::options::verbs::ActionArgs;
 use super::{report_cannot_simulate, warn_about_unrecognized_input, write_files_to_folder};
+use crate::advice::with_proofs;
 use crate::analysis::checkup::Checkup;
 use crate::analysis::checkup::accepted::Review;
 use crate::analysis::difference::lasting_changes;
 use crate::analysis::findings;
 use crate::analysis::recovery::WaysOut;
-use crate::answer::checkup::{accepted, with_proofs};
+use crate::answer::checkup::accepted;
+use crate::answer::simulation::harms::PLAN_WORDING;
 use crate::answer::what_if::{Stated, add_patch_plan, add_saved_scenario, scenario_title, what_if_answer};
 use crate::commands::options::view::{AnswerFormat, VerbosityOptions, set_show_values};
 use crate::disk::{STANDARD_INPUT, portable_file_name};
@@ -350,7 +352,7 @@ pub(super) fn check_up(name: &str, io: &Io<'_>) -> Option<Checkup> {
     let report = check::estate(io.files.as_ref(), name);
     let describe = || ClusterDescription::read(io.files.as_ref(), name);
     Checkup::unasked(report.estate.as_deref()?, &report.findings, describe, &io.stop)
-        .map(|checkup| with_proofs(checkup, &io.stop))
+        .map(|checkup| with_proofs(checkup, PLAN_WORDING, &io.stop))
 }
 
 /// Assesses the impact of a run. `seed` must be the one that the run was simulated with.

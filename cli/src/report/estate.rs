@@ -30,6 +30,7 @@ use super::statements::{self, VerdictStatementV1};
 use super::survival::{self, BareComponent, Component};
 use super::table::FailureTableV1;
 use super::takeover::{self, TakeoverRowV1};
+use crate::advice::with_proofs;
 use crate::analysis::checkup::Checkup;
 use crate::analysis::checkup::accepted::{Acceptances, Review};
 use crate::analysis::fault_recoveries::FaultRecoveries;
@@ -37,6 +38,7 @@ use crate::analysis::headroom::Outlook;
 use crate::analysis::single_failures;
 use crate::analysis::sweep::SweepResult;
 use crate::answer::phrases::unknown;
+use crate::answer::simulation::harms::PLAN_WORDING;
 use crate::answer::{self, Answer, Unknown, checkup};
 use crate::json::accepted::{AcceptancesV1, OfferedEntryV1};
 use crate::json::answer::AnswerV1;
@@ -241,7 +243,7 @@ fn check_up(
         swept: Some(Swept { faults, settings, found, evidence }),
         is_quick: false,
     };
-    checkup::with_proofs(Checkup::new(&faults.estate, &report.findings, known, describe, stop), stop)
+    with_proofs(Checkup::new(&faults.estate, &report.findings, known, describe, stop), PLAN_WORDING, stop)
 }
 
 /// Returns the caveats that precede the verdict: existing problems, missing facts, and an incomplete search.

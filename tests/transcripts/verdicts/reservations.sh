@@ -1,4 +1,4 @@
-## A yes names a log that is full already, but only in a role that the run interrupts.
+## A log that is full already is a no for a run that touches its role. A yes names it only if the role can run on the node.
 take scenarios/estates/contoso.toml scenarios/estates/contoso
 sed -i 's/used-mb = 1024/used-mb = 20480/; s/free-mb = 230400/free-mb = 0/' contoso.toml
 callboard what-if contoso.toml lose SQL2 | labelled Verdict

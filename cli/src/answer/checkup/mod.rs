@@ -24,7 +24,6 @@ mod statements;
 
 use std::collections::BTreeSet;
 use std::fmt::Debug;
-use std::sync::atomic::AtomicBool;
 
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::NodeSet;
@@ -47,11 +46,10 @@ pub(crate) use self::statements::{
 use super::phrases::actions::describe_action;
 use super::phrases::wording::{format_node, format_site};
 use super::{Answer, Citation, Headline, Mention, Statement, Subject};
-use crate::advice::{Proved, prove_cures};
+use crate::advice::Proved;
 use crate::analysis::checkup::{Checkup, Exam, Problem, Remedy, Symptom, unready_nodes};
 use crate::analysis::findings::role_of_finding;
 use crate::answer::phrases::{links, origin, takeover};
-use crate::answer::simulation::harms::PLAN_WORDING;
 use crate::json::checkup::{ProblemOrigin, ProblemV1, ProblemsV1, StatusV1};
 use crate::json::parts::{CommandV1, LabelV1, ToneV1};
 use crate::text::count_with_noun;
@@ -59,12 +57,6 @@ use crate::text::phrases::quote_argument;
 
 /// The most problems of one kind in a short answer.
 const MAX_LISTED: usize = 3;
-
-/// Takes the cures of a checkup through the gate. Without that, an answer has only advice to try.
-pub(crate) fn with_proofs(mut checkup: Checkup, stop: &AtomicBool) -> Checkup {
-    prove_cures(&mut checkup, PLAN_WORDING, stop);
-    checkup
-}
 
 pub(crate) fn describe_problems(checkup: &Checkup) -> ProblemsV1 {
     let exam = &checkup.exam;

@@ -3,6 +3,7 @@
 use callboard_validator::change::LiveCluster;
 use callboard_validator::change::ssis::{PLACEHOLDER_NAME, Request, Setup};
 
+use crate::advice::Proved;
 use crate::answer::{Answer, Priority, Statement};
 use crate::json::parts::{CommandV1, LabelV1};
 use crate::text::phrases::{join_list, quote_argument};
@@ -10,7 +11,7 @@ use crate::text::phrases::{join_list, quote_argument};
 /// The result of planning one layout.
 pub(crate) enum LayoutPlan<'a> {
     /// The plan passes the safety checks with these options.
-    Ready(Request<'a>),
+    Ready(Proved, Request<'a>),
     /// SSIS already has the layout.
     InPlace,
     Blocked,
@@ -78,7 +79,7 @@ pub(crate) fn add_plans(answer: &mut Answer, path: &str, given: Request<'_>, pla
     let mut has_example = false;
     for (layout, plan) in ["same-role", "own-role", "not-clustered"].into_iter().zip(plans) {
         match plan {
-            LayoutPlan::Ready(request) => {
+            LayoutPlan::Ready(_, request) => {
                 has_example |= request.name.is_some() && given.name.is_none()
                     || request.address.is_some() && given.address.is_none();
                 commands.push(CommandV1::callboard(plan_arguments(path, layout, request)));

@@ -5,7 +5,7 @@ use callboard_sim::verdict::SettingInfluence;
 use super::fetch::{self, Errand};
 use super::headline::{Headline, Joint};
 use super::{Priority, Prominence, Statement, Unknown, like_lines, repeated_causes, repeated_clauses};
-use crate::json::advice::AdviceKindV1;
+use crate::json::advice::{AdviceKindV1, AdviceV1};
 use crate::json::answer::TableV1;
 use crate::json::parts::{BlockV1, LabelV1, LineV1, PartsV1, StepV1, ToneV1};
 use crate::text::count_with_noun;
@@ -131,7 +131,11 @@ impl Layout<'_> {
         let candidates = self.groups.iter_mut().flat_map(|group| {
             let is_alone = group.iter().filter(|one| one.weight.has_line()).count() == 1;
             group.iter_mut().filter(|one| one.weight.has_line()).filter_map(move |statement| {
-                let is_advice = is_alone && statement.label == LabelV1::ToDo && statement.advice.is_some();
+                let is_task = |advice: &AdviceV1| {
+                    statement.label == LabelV1::ToDo
+                        || statement.label == LabelV1::Try && advice.kind == AdviceKindV1::Other
+                };
+                let is_advice = is_alone && statement.advice.as_ref().is_some_and(is_task);
                 let claim = statement.claim.into_iter().chain(is_advice.then_some(Priority::Advice)).min()?;
                 Some(((claim, statement.claim != Some(claim)), statement))
             })

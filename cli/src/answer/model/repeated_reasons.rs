@@ -129,10 +129,10 @@ mod tests {
     }
 
     #[test]
-    fn a_recovery_points_to_the_warning_that_has_its_reason() {
+    fn a_mention_points_to_the_warning_that_has_its_reason() {
         let warning = format!("Shop is Online on N2, but not working, because {REASON}");
         let lines = shortened([
-            (LabelV1::Recover, format!("Shop would not work yet, because {REASON}; Hr stays offline")),
+            (LabelV1::Effect, format!("Shop would not work yet, because {REASON}; Hr stays offline")),
             (LabelV1::Or, format!("Shop would not work yet, because {REASON} on N3")),
             (LabelV1::Warning, warning.clone()),
         ]);

@@ -367,8 +367,7 @@ impl Statement {
 
     /// Gives advice the label `Try`, and says in its sentence that it was not simulated.
     pub(crate) fn not_simulated(self) -> Statement {
-        let claim = self.claim.or((self.label == LabelV1::ToDo).then_some(Priority::Advice));
-        Statement { label: LabelV1::Try, is_marked_untried: true, claim, ..self }
+        Statement { label: LabelV1::Try, is_marked_untried: true, ..self }
     }
 
     pub(super) fn repeats(&self, earlier: &Statement) -> bool {

@@ -21,10 +21,12 @@ use super::phrases::validation::finding_clause;
 use super::phrases::wording::simulation_disclaimer;
 use super::simulation::AssessedRun;
 use super::{Answer, Citation, Headline, Mention, Priority, Prominence, Statement, Subject, checkup};
+use crate::advice::with_proofs;
 use crate::analysis::checkup::Checkup;
 use crate::analysis::checkup::attribution::RunHarms;
 use crate::analysis::outcome::{Outcome, Relocation, ScenarioImpact};
 use crate::analysis::recovery::WaysOut;
+use crate::answer::simulation::harms::PLAN_WORDING;
 use crate::json::answer::TableV1;
 use crate::json::parts::{CommandV1, LabelV1, ToneV1};
 use crate::text::count_with_noun;
@@ -251,7 +253,7 @@ fn describe_run_with_fixes(outcome: &Outcome, impact: &ScenarioImpact, ways_out:
     let defects = find_defects(estate);
     if Checkup::is_warranted(&defects, &outcome.report.findings, impact.assessment.verdict)
         && let Some(problems) =
-            faulty.check_up().map(|found| checkup::with_proofs(found, &AtomicBool::new(false)))
+            faulty.check_up().map(|found| with_proofs(found, PLAN_WORDING, &AtomicBool::new(false)))
     {
         let mut answer = describe_steps(outcome, impact, ways_out, &defects);
         let harms = RunHarms::new(estate, &impact.assessment, &impact.outcome.run.last);

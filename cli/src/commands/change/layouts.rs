@@ -8,6 +8,7 @@ use callboard_validator::change::{Key, Kind, LiveCluster, Setting};
 use callboard_validator::words::names::same_name;
 
 use super::decisions;
+use crate::advice::Proved;
 use crate::answer::compare::own_cluster::LayoutPlan;
 use crate::io::Io;
 use crate::json::plan::PlanInputsV1;
@@ -75,7 +76,7 @@ impl<'a> LayoutPlanner<'a> {
         }
     }
 
-    /// Returns `None` if a safety check blocks the plan.
+    /// Returns `None` if a safety check blocks the plan, or SSIS would not work on each node.
     fn try_plan<'b>(&self, layout: Layout, request: Request<'b>) -> Option<LayoutPlan<'b>> {
         let setup = ssis::set_up(self.cluster, layout, request).ok()?;
         let inputs = PlanInputsV1 {
@@ -84,8 +85,10 @@ impl<'a> LayoutPlanner<'a> {
         };
         let plan = crate::scenarios::guard::build_guarded_plan(&inputs).ok()?;
 
-        let outcome = if plan.steps.is_empty() { LayoutPlan::InPlace } else { LayoutPlan::Ready(request) };
-        plan.safety_gate.allows_plan_to_run(false).then_some(outcome)
+        if plan.steps.is_empty() {
+            return plan.safety_gate.allows_plan_to_run(false).then_some(LayoutPlan::InPlace);
+        }
+        Some(LayoutPlan::Ready(Proved::by_layout_plan(&plan)?, request))
     }
 }
 

@@ -17,9 +17,9 @@ use super::layouts::MAX_GROUP_TRIALS;
 use super::run_record::RunRecord;
 use super::script_folder::suggest_free_folder;
 use super::{decisions, stored};
+use crate::advice::with_proofs;
 use crate::analysis::checkup::Checkup;
 use crate::analysis::checkup::accepted::{Acceptances, AcceptedFile, Review, lookup};
-use crate::answer::checkup::with_proofs;
 use crate::answer::plan::{Hints, PlanPlace, Remaining};
 use crate::answer::simulation::harms::PLAN_WORDING;
 use crate::commands::options::files::prepare_output_file;
@@ -367,6 +367,7 @@ pub(in crate::commands) fn list_remaining_problems(
     let describe = || is_about_today.then(|| cluster.description().clone());
     let mut checkup = with_proofs(
         Checkup::unasked(report.estate.as_deref()?, &report.findings, describe, &io.stop)?,
+        PLAN_WORDING,
         &io.stop,
     );
     let path = estate_name.unwrap_or_else(|| "ESTATE".to_owned());
@@ -468,7 +469,7 @@ fn derive_fix(start: Start, accepted: Option<Arc<AcceptedFile>>, io: &Io<'_>) ->
     let _progress = ProgressLine::start("looking for fixes", &io.progress);
     let checkup =
         Checkup::new(&estate, &report.findings, Known::default(), || Some(current.clone()), &io.stop);
-    let checkup = with_proofs(checkup, &io.stop);
+    let checkup = with_proofs(checkup, PLAN_WORDING, &io.stop);
 
     // The search for cures can uncover further causes, which `report` has offered to accept too.
     let acceptances = Acceptances::new(accepted, &estate, Some(io.clock.today(None)));

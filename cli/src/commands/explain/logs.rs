@@ -5,14 +5,15 @@ use callboard_validator::logs::{LogDiagnosis, LogSummary};
 use super::code_or_message::{Args, ExplainFormat};
 use super::input::ExplainInput;
 use super::text::TextQuery;
+use crate::advice::with_proofs;
 use crate::analysis::log_errors::LogErrors;
 use crate::analysis::replay::Replays;
-use crate::answer::checkup::with_proofs;
 use crate::answer::incident::errors;
 use crate::answer::incident::focus::{Asked, Focus, Opening};
 use crate::answer::incident::lines::{RowLimits, describe_logs};
 use crate::answer::incident::ranking::choose_lead;
 use crate::answer::incident::tables::LogTables;
+use crate::answer::simulation::harms::PLAN_WORDING;
 use crate::answer::{self, Answer};
 use crate::error::Error;
 use crate::io::Io;
@@ -110,7 +111,7 @@ fn replay_on(path: &str, diagnosis: &LogDiagnosis, io: &mut Io<'_>) -> Replays {
     match inputs::resolve_estate(path.as_ref(), io) {
         Ok(name) => {
             let mut replays = Replays::new(path, &name, io.files.as_ref(), &diagnosis.incidents, &io.stop);
-            replays.checkup = replays.checkup.map(|checkup| with_proofs(checkup, &io.stop));
+            replays.checkup = replays.checkup.map(|checkup| with_proofs(checkup, PLAN_WORDING, &io.stop));
             replays
         }
         Err(error) => Replays::refused(path, error.to_string()),

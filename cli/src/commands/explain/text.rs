@@ -5,10 +5,12 @@ use callboard_validator::change::ClusterDescription;
 use callboard_validator::check;
 use callboard_validator::finding::NotChecked;
 
+use crate::advice::with_proofs;
 use crate::analysis::checkup::Checkup;
 use crate::analysis::checkup::inquiry::Inquiry;
 use crate::analysis::lessons;
-use crate::answer::checkup::{Facts, with_proofs};
+use crate::answer::checkup::Facts;
+use crate::answer::simulation::harms::PLAN_WORDING;
 use crate::error::Error;
 use crate::io::Io;
 use crate::json::answer::AnswerV1;
@@ -114,8 +116,11 @@ fn examine(path: &str, io: &mut Io<'_>) -> Result<(Checkup, Vec<NotChecked>), Er
             .to_owned(),
     })?;
     let describe = || ClusterDescription::read(files, &name);
-    let checkup =
-        with_proofs(Checkup::new(estate, &report.findings, Known::default(), describe, &io.stop), &io.stop);
+    let checkup = with_proofs(
+        Checkup::new(estate, &report.findings, Known::default(), describe, &io.stop),
+        PLAN_WORDING,
+        &io.stop,
+    );
     if let Some(pending) = &mut io.notices {
         pending.is_condition_answered = true;
     }

@@ -11,9 +11,11 @@ use callboard_validator::source::Place;
 use jiff::civil::Date;
 
 use super::targets::{ValidationTargets, identity_of};
+use crate::advice::with_proofs;
 use crate::analysis::checkup::Checkup;
 use crate::analysis::checkup::accepted::{Acceptances, AcceptedFile, Review, find_namesakes, lookup};
-use crate::answer::checkup::{ExaminedFile, accepted, entries, with_proofs};
+use crate::answer::checkup::{ExaminedFile, accepted, entries};
+use crate::answer::simulation::harms::PLAN_WORDING;
 use crate::commands::accepted::note_other_clusters;
 use crate::commands::options::selection::Selection;
 use crate::error::Error;
@@ -152,8 +154,11 @@ impl<'a> Checkups<'a> {
         let describe =
             || lists_problems.then(|| ClusterDescription::read_as_of(io.files.as_ref(), name, self.today))?;
         let known = Known { is_quick: true, ..Known::default() };
-        let checkup =
-            with_proofs(Checkup::new(estate, &report.findings, known, describe, &io.stop), &io.stop);
+        let checkup = with_proofs(
+            Checkup::new(estate, &report.findings, known, describe, &io.stop),
+            PLAN_WORDING,
+            &io.stop,
+        );
         let Some(acceptances) = acceptances else {
             return Some(ExaminedFile::new(&checkup, &mut report.findings));
         };

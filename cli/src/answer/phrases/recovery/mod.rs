@@ -22,7 +22,7 @@ use self::commands::Instruction;
 use super::failure_causes::availability_group_of_role;
 use super::wording::{format_nodes, format_resources, format_roles};
 use crate::advice::Proved;
-use crate::answer::checkup::outages::describe_briefly;
+use crate::answer::phrases::packages::describe_unserved;
 use crate::answer::{Priority, Prominence, Statement};
 use crate::json::advice::{AdviceKindV1, AdviceV1, WayBackV1};
 use crate::json::parts::{LabelV1, StepV1};
@@ -30,7 +30,7 @@ use crate::text::count_with_noun;
 use crate::text::fixes::describe;
 use crate::text::like_groups::Groups;
 use crate::text::line::{GROUP, Line};
-use crate::text::phrases::singular_or_plural;
+use crate::text::phrases::{quoted_name, singular_or_plural};
 use crate::text::side_effects::describe_gaps_with_harm;
 
 /// The most steps that the sentence of a recovery names. Its commands have all.
@@ -217,17 +217,26 @@ fn describe_outcome(estate: &Estate, recovery: &Recovery, way: &Way) -> String {
 
 /// Returns `None` for a lockout, which is worded with the other objects that the primary lacks.
 fn describe_shortcoming(estate: &Estate, role: GroupId, defect: &Defect) -> Option<String> {
-    Some(match defect {
-        Defect::LockedOut(..) => return None,
+    let reason = match defect {
         Defect::WrongConfiguration(service, _) => {
-            format!("{} would have the wrong configuration", format_resources(estate, &[*service]))
+            return Some(format!(
+                "{} would have the wrong configuration",
+                format_resources(estate, &[*service])
+            ));
         }
-        _ => format!(
-            "{} would not work yet, because {}",
-            format_roles(estate, &[role]),
-            describe_briefly(estate, defect)
-        ),
-    })
+        Defect::Offline(_, resources) => {
+            format!(
+                "{} {} offline",
+                format_resources(estate, resources),
+                singular_or_plural(resources.len(), "stays", "stay")
+            )
+        }
+        Defect::LogFull(_, log) => format!("the log of {} is full", quoted_name(&log.database)),
+        Defect::DatabaseUnusable(_, database) => format!("database {} is not online", quoted_name(database)),
+        Defect::PackagesUnserved(store) => describe_unserved(estate, *store),
+        _ => return None,
+    };
+    Some(format!("{} would not work yet, because {reason}", format_roles(estate, &[role])))
 }
 
 fn describe_interruption(estate: &Estate, way: &Way) -> Option<String> {
