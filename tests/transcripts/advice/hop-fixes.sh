@@ -9,7 +9,7 @@ callboard plan estate.toml --change fix | labelled Verdict Next
 
 #> FIX NEEDED  "estate" has 1 problem
 #> Problem      replica N2 of AG1 runs under "CORP\sql2", but "sql1" holds the listener's SPN, so Kerberos logons to the listener fail while N2 is the primary (CLU045)
-#> Fix          run every replica under the account "CORP\sql1", which holds the listener's SPN, and move the SPNs of the instances with them (not simulated)
+#> Try          run every replica under the account "CORP\sql1", which holds the listener's SPN, and move the SPNs of the instances with them
 #> [exit 1]
 #> FIX NEEDED  1 problem in estate.toml
 #> [exit 1]
@@ -75,7 +75,7 @@ callboard validate my.toml | labelled Fix Try
 #>          4 purge the Kerberos tickets on Ann:
 #>              klist purge
 #> Warning  confirm first that no other service that needs MSSQLSvc/orders runs as CORP\svc-sql; if orders is a listener, leave its SPN there and run every replica under that account, or logons fail after the next failover
-#> Fix      confirm the service account on its server with `Get-CimInstance Win32_Service | Format-Table Name, StartName`; then delete the SPN from `svc-sql` with `setspn -D`, and register it on `svc-typo` with `setspn -S`
+#> Try      confirm the service account on its server with `Get-CimInstance Win32_Service | Format-Table Name, StartName`; then delete the SPN from `svc-sql` with `setspn -D`, and register it on `svc-typo` with `setspn -S`
 ## ASP.NET Core has a fix for HTTP.sys, and needs none on Kestrel
 cat > my.toml <<'END'
 directory.domain = "corp.example"

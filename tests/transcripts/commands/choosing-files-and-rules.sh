@@ -12,7 +12,7 @@ callboard validate estate.toml --only CLU009,CLU016 --hide-acknowledged
 #> 1 ERROR  in estate.toml
 #>
 #> Error    CLU016 estate.toml:4: Network Name `SHOP` cannot come online, because it depends on no IP Address
-#> Fix      add an IP Address of the same role to its dependencies
+#> Try      add an IP Address of the same role to its dependencies
 #>
 #> Next     read more about the first finding:
 #>            callboard explain CLU016

@@ -109,7 +109,7 @@ callboard validate . --windows-server 2019 --only SSIS021 | grep -A1 '^1 ERROR\|
 #>
 #> --
 #> Error    SSIS021 ./unclosed.ini.xml:8: `<ServerName>` is not closed
-#> Fix      write `</ServerName>` before `</Folder>`; then restart SSIS
+#> Try      write `</ServerName>` before `</Folder>`; then restart SSIS
 
 ## An export that makes no cluster is refused, unless other files beside it can be checked
 mkdir exports && cd exports

@@ -194,6 +194,7 @@ END
 callboard what-if estate.toml lose N1 | labelled Problem Cause Recover Try
 #> Problem  role Shop ("IP East" and SHOP) stays offline until you act
 #> Cause    it has no address in the subnet of N2
+#> Try      give Shop an address in the subnet of N2
 #> Recover  follow these steps; Shop is then online (simulated):
 #>          1 bring N1 back
 #>          2 move Shop to N1; run on N2:

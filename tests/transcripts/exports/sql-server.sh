@@ -136,7 +136,7 @@ second 's/CONNECTED 0 1/CONNECTED NULL 0/'
 #> [[replica]]    estimated-data-loss = 0  missing-databases = ["Old bills"]  moving-state = "SYNCHRONIZED"  synchronization-state = "NOT SYNCHRONIZING"
 callboard validate imported/estate.toml | without_next | grep -A 1 CLU040
 #> Problem  broken now: replica N2 of "Sales EU" has not joined "Old bills" (CLU042 imported/estate.toml:145, CLU040 imported/estate.toml:159)
-#> Fix      seed or restore "Old bills" on N2, and join the AG there (not simulated)
+#> Try      seed or restore "Old bills" on N2, and join the AG there
 second 's/CONNECTED 0 1/CONNECTED 1 1/'
 #>   changed.txt: the query for replicas
 #>   changed.txt:6: on replica `N2` of `Sales EU`, data movement is suspended for database `Old bills`

@@ -163,15 +163,15 @@ for change in 's/ CONNECTED/ DISCONNECTED/' 's/SYNCHRONIZED/REVERTING/' 's/CONNE
     callboard what-if results.txt failover 'Sales EU' to N2 | labelled 'To do' Try Next
 done
 #> Cause    N1 is down, and no replica of "Sales EU" takes over: N2 is NOT SYNCHRONIZING
-#> To do    reconnect N2 or resume data movement to it and wait until it is synchronized (not simulated)
+#> Try      reconnect N2 or resume data movement to it and wait until it is synchronized
 #> Next     see all problems and their fixes:
 #>            callboard report results.txt
 #> Cause    N1 is down, and no replica of "Sales EU" takes over: database Old bills is REVERTING on N2, and would not start after a forced failover
-#> To do    wait until "Old bills" synchronizes on N2, or reseed it; do not force a failover, after which it would not start (not simulated)
+#> Try      wait until "Old bills" synchronizes on N2, or reseed it; do not force a failover, after which it would not start
 #> Next     see all problems and their fixes:
 #>            callboard report results.txt
 #> Cause    N1 is down, and no replica of "Sales EU" takes over: N2 has not joined the database Old bills
-#> To do    seed or restore "Old bills" on N2, and join the AG there (not simulated)
+#> Try      seed or restore "Old bills" on N2, and join the AG there
 #> Next     see all problems and their fixes:
 #>            callboard report results.txt
 

@@ -57,4 +57,4 @@ for node in 2 3 4; do ln 1.reg $node.reg; done
 { echo "windows-server = '2019'"; for node in 1 2 3 4; do printf "[[node]]\nname = 'N$node'\nregistry = '$node.reg'\n"; done; } > estate.toml
 callboard validate estate.toml | without_next | grep -A1 SYN008
 #> Error    SYN008 estate.toml:13: with `4.reg`, the files total more than four times the size limit for one file
-#> Fix      describe one cluster per estate
+#> Try      describe one cluster per estate

@@ -27,9 +27,9 @@ group = [{ name = 'G', owner-node = 'dock' }, { name = 'H', owner-node = 'doc' }
 END
 callboard validate estate.toml | grep -e 'is named' -e 'did you' -e known:
 #> Error    SYN006 estate.toml:3: no node is named `dock`
-#> Fix      did you mean `EAST-DOCK-01`?
+#> Try      did you mean `EAST-DOCK-01`?
 #> Error    SYN006 estate.toml:3: no node is named `doc`
-#> Fix      known: EAST-DOCK-01, WEST-DOCK-01
+#> Try      known: EAST-DOCK-01, WEST-DOCK-01
 
 ## Letters count, not bytes
 cat > estate.toml <<'END'
@@ -39,7 +39,7 @@ group = [{ name = 'G', owner-node = 'гаван1' }]
 END
 callboard validate estate.toml | without_next | grep -A1 SYN006
 #> Error    SYN006 estate.toml:3: no node is named `гаван1`
-#> Fix      did you mean `ГАВАНЬ`?
+#> Try      did you mean `ГАВАНЬ`?
 
 ## Names of more than 128 letters are not compared
 for length in 128 129; do
@@ -52,8 +52,8 @@ resource = [{ name = 'Disk', type = 'Physical Disk', group = '${name}b' }]
 END
   callboard validate estate.toml | without_next | grep -A1 SYN006 | tail -1 | tr -s x
 done
-#> Fix      did you mean `xa`?
-#> Fix      known: xa
+#> Try      did you mean `xa`?
+#> Try      known: xa
 
 ## Of many names the first 64 are listed, and the others counted
 for roles in 64 65 70; do
@@ -78,8 +78,8 @@ resource = [{ name = 'Disk', type = 'Physical Disk', group = 'Wages' }]
 END
   callboard validate estate.toml | grep known: | tr -s B
 done
-#> Fix      known: A1, B…
-#> Fix      known: A1 and 2 more
+#> Try      known: A1, B…
+#> Try      known: A1 and 2 more
 
 ## A name of more than 512 bytes is not searched for a part
 for length in 508 509; do
@@ -91,5 +91,5 @@ resource = [{ name = 'Disk', type = 'Physical Disk', group = 'Dock' }]
 END
   callboard validate estate.toml | without_next | grep -A1 SYN006 | tail -1 | tr -s z
 done
-#> Fix      did you mean `Dockz`?
-#> Fix      known: Dockz
+#> Try      did you mean `Dockz`?
+#> Try      known: Dockz

@@ -4,37 +4,37 @@
 advise() { printf '%s\n' "$1" > estate.toml; callboard validate estate.toml | without_next | grep -A1 SYN001; }
 advise 'path = "S:\SSIS"'
 #> Error    SYN001 estate.toml:1: in double quotes a backslash begins an escape
-#> Fix      put paths and accounts in single quotes: 'S:\SSIS'
+#> Try      put paths and accounts in single quotes: 'S:\SSIS'
 advise 'name = "Harbor'
 #> Error    SYN001 estate.toml:1: invalid basic string, expected `"`
-#> Fix      fix this first; callboard checks the rest once the file is valid TOML
+#> Try      fix this first; callboard checks the rest once the file is valid TOML
 advise 'path = "S:\\SSIS" "T:"'
 #> Error    SYN001 estate.toml:1: unexpected key or value, expected newline, `#`
-#> Fix      fix this first; callboard checks the rest once the file is valid TOML
+#> Try      fix this first; callboard checks the rest once the file is valid TOML
 advise 'owner node = "N1"'
 #> Error    SYN001 estate.toml:1: this key contains a space
-#> Fix      join its words with hyphens; if it is a name, put it in quotes
+#> Try      join its words with hyphens; if it is a name, put it in quotes
 advise '"Physical Disk" = "10s" "20s"'
 #> Error    SYN001 estate.toml:1: unexpected key or value, expected newline, `#`
-#> Fix      fix this first; callboard checks the rest once the file is valid TOML
+#> Try      fix this first; callboard checks the rest once the file is valid TOML
 advise 'name = ?'
 #> Error    SYN001 estate.toml:1: string values must be quoted, expected literal string
-#> Fix      fix this first; callboard checks the rest once the file is valid TOML
+#> Try      fix this first; callboard checks the rest once the file is valid TOML
 advise 'dynamic quorum = true'
 #> Error    SYN001 estate.toml:1: this key contains a space
-#> Fix      join its words with hyphens; if it is a name, put it in quotes
+#> Try      join its words with hyphens; if it is a name, put it in quotes
 advise 'node id = 2'
 #> Error    SYN001 estate.toml:1: this key contains a space
-#> Fix      join its words with hyphens; if it is a name, put it in quotes
+#> Try      join its words with hyphens; if it is a name, put it in quotes
 advise 'name = N1 # the “old” one'
 #> Error    SYN001 estate.toml:1: this value is not a number, so it needs quotes
-#> Fix      put it in quotes: `name = '...'`
+#> Try      put it in quotes: `name = '...'`
 
 ## Lines that end with a carriage return alone are named as the cause
 printf "windows-server = '2019'\r[[node]]\rname = 'N1'\r" > estate.toml
 callboard validate estate.toml | without_next | grep -A1 SYN001
 #> Error    SYN001 estate.toml:1: lines end with a carriage return alone
-#> Fix      save the file with the line endings of Windows or Unix
+#> Try      save the file with the line endings of Windows or Unix
 
 ## A mistake is found wherever it stands: in a key, in a text, or as a second key before a list or a table
 mistake() { printf "windows-server = '2019'\n$1\n" > estate.toml; callboard validate estate.toml | labelled Error; }
@@ -109,11 +109,11 @@ callboard validate estate.toml | labelled Error Fix Try
 #> Error    SYN003 estate.toml:2: expected an array, found a whole number
 #>          SYN003 estate.toml:3: expected an array, found a table: its header needs double brackets, `[[...]]`
 #>          SYN003 estate.toml:6: expected a whole number (0 or more), or text, found the number `1.5`
-#> Fix      a fraction needs a unit and quotes, such as `"1.5s"` or `"1.5h"`
+#> Try      a fraction needs a unit and quotes, such as `"1.5s"` or `"1.5h"`
 #> Error    SYN003 estate.toml:7: expected a whole number from 0 to 4294967295, found the number `1.5`
-#> Fix      write only digits, without a decimal point or a thousands separator
+#> Try      write only digits, without a decimal point or a thousands separator
 #> Error    SYN003 estate.toml:9: expected a duration, or one of { fixed = t }, { uniform = [low, high] }, { exponential = mean }, found the number `1.5`
-#> Fix      a fraction needs a unit and quotes, such as `"1.5s"` or `"1.5h"`
+#> Try      a fraction needs a unit and quotes, such as `"1.5s"` or `"1.5h"`
 
 ## The keys of something that is no table are not also reported as missing
 printf "windows-server = '2019'\nnode = [{ name = 'N1' }]\nshare = ['//FS1/ssis']\nacknowledge = ['CLU009']\n" > estate.toml
@@ -172,14 +172,14 @@ callboard validate estate.toml | labelled Error
 printf "windows-server = '2003'\nnode = [{ name = 'N1' }]\n" > estate.toml
 callboard validate estate.toml | labelled Error Fix Try
 #> Error    SYN003 estate.toml:1: `2003` is not a valid value for this key
-#> Fix      one of: 2008, 2008 R2, 2012, 2012 R2, 2016, 2019, 2022, 2025
-#> Fix      add a second node, or accept it in callboard-accepted.toml
+#> Try      one of: 2008, 2008 R2, 2012, 2012 R2, 2016, 2019, 2022, 2025
+#> Try      add a second node, or accept it in callboard-accepted.toml
 
 ## A merge conflict in the first line is TOML with a mistake, not XML
 printf '<<<<<<< HEAD\n' > estate.toml
 callboard validate estate.toml | labelled Error Fix Try
 #> Error    SYN001 estate.toml:1: this line marks a merge conflict
-#> Fix      keep one side, and delete the markers
+#> Try      keep one side, and delete the markers
 
 ## What the whole file lacks is reported at its start
 echo "node = [{ name = 'N1' }]" > estate.toml

@@ -45,7 +45,7 @@ done
 #> N1 is lost                                                             manual failover to N3  until you act     none
 #> N1 is lost                                                             forced failover to N2  until you act     possible
 #> N1 is lost                                                             manual failover to N3  until you act     none
-#> N1 is lost                         manual: bring it back; Sales stays offline  until you act   since last backup
+#> N1 is lost                                                             manual: bring it back; Sales stays offline  until you act     since last backup
 
 ## A plan does not solve an outage that a suspended partner still causes afterwards
 trio '' "$suspended"
@@ -67,7 +67,7 @@ callboard plan e.toml --change fix | without_basis
 #>          this removes the cause; a failover needs the other fixes too (simulated)
 #>          side effect: if you do not wait, a failover to N2 upgrades the databases for good
 #> Problem  needs a manual fix: replica N2 of Sales runs SQL Server 2022 and the primary 2019, so a failover to it upgrades the databases for good (CLU049)
-#> Fix      finish the upgrade; for the steps, give "callboard plan" a desired estate with the new version (not simulated)
+#> Try      finish the upgrade; for the steps, give "callboard plan" a desired estate with the new version
 #>
 #> Your cluster was not touched. More: -v
 
@@ -98,4 +98,4 @@ callboard report k2.toml | labelled Verdict Problem Cause Fix Try
 #> BROKEN NOW  K2 has 1 active problem
 #> Problem  broken now: SSIS runs with the wrong configuration: it can't read its configuration file and uses defaults
 #> Cause    "<DtsServiceConfiguration>" is not closed (SSIS021)
-#> Fix      write "</DtsServiceConfiguration>"; then restart SSIS (not simulated)
+#> Try      write "</DtsServiceConfiguration>"; then restart SSIS

@@ -3,19 +3,19 @@
 ## The connection comes before the join, and the join before the resume, in report and what-if alike
 trio '' "$suspended, $unjoined, connect-error = 'error 10060'"
 callboard report e.toml 2> /dev/null | labelled Fix Try
-#> Fix          check that N2 runs, and that it and the primary reach each other's endpoints; then seed or restore Cards on N2, and join the AG there; then correct the cause in its error log, such as a full disk, then run `ALTER DATABASE [Orders] SET HADR RESUME` on N2 (not simulated)
+#> Try          check that N2 runs, and that it and the primary reach each other's endpoints; then seed or restore Cards on N2, and join the AG there; then correct the cause in its error log, such as a full disk, then run `ALTER DATABASE [Orders] SET HADR RESUME` on N2
 callboard what-if e.toml failover Sales to N2 | labelled Problem 'To do' Try
 #> Problem  SQL Server refuses (41142): N2 is DISCONNECTED; Sales stays online on N1
-#> To do    fail over to N3 instead, or check that N2 runs, and that it and the primary reach each other's endpoints; then seed or restore Cards on N2, and join the AG there; then correct the cause in its error log, such as a full disk, then run `ALTER DATABASE [Orders] SET HADR RESUME` on N2 (not simulated)
+#> Try      fail over to N3 instead, or check that N2 runs, and that it and the primary reach each other's endpoints; then seed or restore Cards on N2, and join the AG there; then correct the cause in its error log, such as a full disk, then run `ALTER DATABASE [Orders] SET HADR RESUME` on N2
 
 ## The root can be on the primary
 trio 'endpoint-stopped = true' "$stalled" "$stalled"
 callboard what-if e.toml failover Sales to N2 | labelled 'To do' Try
-#> To do    start the endpoint of N1 (not simulated):
+#> Try      start the endpoint of N1:
 #>            ALTER ENDPOINT [Hadr_endpoint] STATE = STARTED -- If the endpoint has another name, use that of sys.database_mirroring_endpoints.
 trio "suspended-databases = ['Orders'], suspend-reason = 'SUSPEND_FROM_USER'" "$stalled" "$stalled"
 callboard what-if e.toml failover Sales to N2 | labelled 'To do' Try
-#> To do    resume data movement of Orders on N1 (not simulated):
+#> Try      resume data movement of Orders on N1:
 #>            ALTER DATABASE [Orders] SET HADR RESUME
 
 ## A resume ends a suspension, and no other fault

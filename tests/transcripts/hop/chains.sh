@@ -61,19 +61,19 @@ call = [
 END
 callboard validate my.toml | labelled Error Fix Try
 #> Error    SYN003 my.toml:3: `IIS server` is not a valid value for this key
-#> Fix      one of: iis, aspnet-core, winrm, sql-server, file-share, report-server, analysis-services, reverse-proxy, ldap, other, ssis-catalog
+#> Try      one of: iis, aspnet-core, winrm, sql-server, file-share, report-server, analysis-services, reverse-proxy, ldap, other, ssis-catalog
 #> Error    SYN005 my.toml:4: the service `Orders` has no `computer`
-#> Fix      set `computer` to where it runs, or `resource` to a resource of the cluster
+#> Try      set `computer` to where it runs, or `resource` to a resource of the cluster
 #> Error    SYN005 my.toml:5: the service `Logic` has no `service-class`
-#> Fix      set it to the part of its SPN before the slash
+#> Try      set it to the part of its SPN before the slash
 #> Error    SYN003 my.toml:6: more than one client or service is named `anna`
-#> Fix      give each a name of its own
+#> Try      give each a name of its own
 #> Error    SYN006 my.toml:9: no service is named `Ordres`
-#> Fix      did you mean `Orders`?
+#> Try      did you mean `Orders`?
 #> Error    SYN003 my.toml:10: `DB1\SALES` is not a host name
-#> Fix      write only the name or the address; `port` and `instance` are keys of the service
+#> Try      write only the name or the address; `port` and `instance` are keys of the service
 #> Error    SYN005 my.toml:10: the call has no `login`
-#> Fix      set `login` to a SQL login, or to 'DOMAIN\user'
+#> Try      set `login` to a SQL login, or to 'DOMAIN\user'
 
 ## A circle of calls is a finding
 cat > my.toml <<'END'
@@ -83,7 +83,7 @@ call = [{ from = "Anna", to = "A" }, { from = "A", to = "B" }, { from = "B", to 
 END
 callboard validate my.toml | labelled Error Fix Try
 #> Error    SYN003 my.toml:3: the calls form a circle: A > B > A
-#> Fix      remove one of these calls; for a call back, add the service again under another name
+#> Try      remove one of these calls; for a call back, add the service again under another name
 
 ## A computer account without its dollar sign means the computer
 callboard explain shipped:iis-to-sql-server | sed 's/^# \(\[\[directory\|ms-ds\)/\1/; s/^# name = .*/name = "WEB1"/' > my.toml

@@ -19,7 +19,7 @@ callboard validate LOG/ERRORLOG; callboard run - < LOG/ERRORLOG; callboard sweep
 #> 1 ERROR  in LOG/ERRORLOG
 #>
 #> Error    SYN001 LOG/ERRORLOG:1: it is an error log or event log
-#> Fix      give it to `callboard explain`
+#> Try      give it to `callboard explain`
 #>
 #> Next     read more about the first finding:
 #>            callboard explain SYN001

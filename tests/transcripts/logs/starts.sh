@@ -8,7 +8,7 @@ callboard explain . | labelled Verdict Impact
 #>
 #> Cause    SQL Server creates the files of tempdb at each start, but not their folder. A local folder must exist on every node, and a temporary disk in the cloud comes back empty.
 #> Impact   role SQLV1 went offline on N1
-#> Fix      Create the folder on every possible owner, and grant the service account Full Control on it. If the drive is gone, start with -f and move tempdb with ALTER DATABASE.
+#> Try      Create the folder on every possible owner, and grant the service account Full Control on it. If the drive is gone, start with -f and move tempdb with ALTER DATABASE.
 #> Unknown  whether the other nodes have the same problem
 #>          whether SQL Server has started since
 #> Time     2026-03-10, in local time of SQLV1, UTC+01:00
@@ -45,7 +45,7 @@ error 09:00:50 912 "Script level upgrade for database 'master' failed because up
 error 09:00:50 3417 'Cannot recover the master database. SQL Server is unable to run.'
 callboard explain . | labelled Verdict Fix Try
 #> 1 INCIDENT  SQL Server failed to start on N2: an upgrade script failed because a transaction log is full
-#> Fix      Start with trace flag 902, give that log room to grow, and restart without the flag.
+#> Try      Start with trace flag 902, give that log room to grow, and restart without the flag.
 
 ## A start that ends with an unknown error quotes it
 file ERRORLOG && start 09:00:30 N2

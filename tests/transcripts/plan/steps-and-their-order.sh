@@ -122,7 +122,7 @@ END
 callboard plan now.toml --change patch --since 2026-03-14T20:00Z | without_next | grep -v ^Approve
 #> READY  rolling patch in 9 steps, with an outage, no full rollback
 #> Problem  broken now: server N4 is down
-#> Fix      find out why N4 is down, and start it (not simulated)
+#> Try      find out why N4 is down, and start it
 #> Outage   Disk is offline for about 4 s
 #> Risk     While N2 is paused or down, the whole cluster could stop if N1 or N3 fails; likewise for N3 and N1 in place of N2.
 #> To do    Update N4 yourself: it is down.

@@ -10,7 +10,7 @@ callboard validate e.toml --only CLU007 | labelled Note Fix Try
 #> network "Main network" fails                  forced failover to N3  until you act     about 25 s
 #> any other component fails                     automatic              up to about 80 s  none
 #> Note     CLU007 e.toml:8: the cluster can stop if it loses site `Main`
-#> Fix      practice forcing quorum; recovery from that loss is manual by design
+#> Try      practice forcing quorum; recovery from that loss is manual by design
 
 ## A site from which a role fails over by itself must be survived
 pair 's/{ name = "N1" }/{ name = "N1", site = "A" }, { name = "N3", site = "A" }/' 's/{ name = "N2" }/{ name = "N2", site = "B" }/' '/Witness/d'
@@ -18,7 +18,7 @@ diagnose
 #> FIX NEEDED  "e" does not survive the loss of site A
 #> Problem      the whole cluster can stop if site A fails
 #> Cause        too few votes are left for quorum, and there is no witness
-#> Fix          decide whether the other site must take over automatically; if so, give both sites the same number of votes, with a witness in a third site; if not, acknowledge CLU007 (not simulated)
+#> Try          decide whether the other site must take over automatically; if so, give both sites the same number of votes, with a witness in a third site; if not, acknowledge CLU007
 #> FAILURE                            RECOVERY             DOWNTIME (RTO)    DATA LOSS (RPO)
 #> site A is lost                     forced quorum on N2  until you act     none
 #> N1 is lost                         automatic            about 30 s        none
@@ -33,7 +33,7 @@ sed -i 's/^estimated-data-loss = .*/estimated-data-loss = "9d"\nsynchronization-
 diagnose
 #> BROKEN NOW  "Two data centers" has 1 active problem
 #> Problem      broken now: replica N3 of Orders is not synchronizing, and is at least 9 days behind
-#> Fix          find out why N3 is not synchronizing: check connected_state_desc in sys.dm_hadr_availability_replica_states and suspend_reason_desc in sys.dm_hadr_database_replica_states (not simulated)
+#> Try          find out why N3 is not synchronizing: check connected_state_desc in sys.dm_hadr_availability_replica_states and suspend_reason_desc in sys.dm_hadr_database_replica_states
 #> Risk         the primary's log cannot be truncated, and grows until N3 synchronizes again
 #> FAILURE                                       RECOVERY               DOWNTIME (RTO)    DATA LOSS (RPO)
 #> site Main is lost                             forced failover to N3  until you act     about 9 days
@@ -48,7 +48,7 @@ diagnose
 callboard plan e.toml --change patch | labelled Problem Cause
 #> BROKEN NOW  "e" has 1 active problem
 #> Problem      broken now: replica N2 of Sales is not synchronizing
-#> Fix          find out why N2 is not synchronizing: check connected_state_desc in sys.dm_hadr_availability_replica_states and suspend_reason_desc in sys.dm_hadr_database_replica_states (not simulated)
+#> Try          find out why N2 is not synchronizing: check connected_state_desc in sys.dm_hadr_availability_replica_states and suspend_reason_desc in sys.dm_hadr_database_replica_states
 #> Risk         until what is broken now is repaired, the loss of N1 needs manual recovery
 #>              the primary's log cannot be truncated, and grows until N2 synchronizes again
 #> FAILURE                            RECOVERY               DOWNTIME (RTO)    DATA LOSS (RPO)
@@ -67,7 +67,7 @@ pair 's/{ name = "N2" }/{ name = "N2", state = "Down" }/' 's/"IP Address"/&, pos
 diagnose
 #> BROKEN NOW  "e" has 1 active problem, and 1 more in its configuration
 #> Problem      broken now: server N2 is down (CLU042)
-#> Fix          find out why N2 is down, and start it (not simulated)
+#> Try          find out why N2 is down, and start it
 #> Problem      Files stays offline if N1 fails
 #> Cause        the possible owners of IP are limited to N1
 #> Fix          add N2 as a possible owner of IP:

@@ -26,7 +26,7 @@ callboard report replica-pair.toml | labelled Problem Cause Fix Try
 #>              this removes the cause; a failover needs the other fixes too (simulated)
 #> Problem      N2 cannot take over Sales, even by a forced failover
 #> Cause        its listener has no address in the subnet of N2
-#> Fix          give the listener an address in the subnet of N2 (not simulated)
+#> Try          give the listener an address in the subnet of N2
 
 ## A login that the primary lacks is broken now, is new after a failover, and has a plan
 take scenarios/estates/replica-pair.toml
@@ -39,7 +39,7 @@ callboard plan moved.toml --change fix | labelled Verdict
 #> Problem  new in Replica pair: Sales is Online on N2, but not working
 #> Cause    login "shop_app" is missing on N2
 #> [exit 1]
-#> READY  1 step, no outage, can be rolled back; however, login "shop_app" is already locked out
+#> READY  1 step, no outage, can be rolled back; it ends an outage: login "shop_app" is already locked out
 
 ## A planned failover makes no fault new or fixed
 take scenarios/estates/replica-pair.toml
@@ -70,7 +70,7 @@ callboard report replica-pair.toml | labelled Warning
 callboard explain 'users cannot log in after the failover' replica-pair.toml | labelled Cause Fix Try
 #> Warning      user "shop_app" in a database of "Sales AG" is orphaned: the login of that name has its SID on no replica (CLU060)
 #> Cause        database user "shop_app" is orphaned: the login of that name has its SID on no replica
-#> Fix          if that login should have access, map the user to it with ALTER USER ... WITH LOGIN on the primary (not simulated)
+#> Try          if that login should have access, map the user to it with ALTER USER ... WITH LOGIN on the primary
 
 ## A replica with two faults gets both, and capture waits for it
 take scenarios/estates/replica-pair.toml
@@ -79,7 +79,7 @@ printf "missing-databases = ['Stock']\nsuspended-databases = ['Orders']\nsuspend
 callboard report replica-pair.toml | labelled Problem Cause Fix Try Risk
 #> Problem      broken now: replica N2 of Sales has not joined Stock
 #>              data movement is suspended (SUSPEND_FROM_USER) for Orders
-#> Fix          seed or restore Stock on N2, and join the AG there; then resume data movement of Orders on N2 (not simulated)
+#> Try          seed or restore Stock on N2, and join the AG there; then resume data movement of Orders on N2
 #> Risk         until what is broken now is repaired, the loss of N1 needs manual recovery
 #>              replication or CDC waits for replica N2 of Sales, and reads no changes of Stock until it synchronizes
 
@@ -108,7 +108,7 @@ callboard report k2.toml | labelled Problem Cause Fix Try
 #>          this removes the cause; a failover needs the other fixes too (simulated)
 #> Problem  client C1 loses access to packages if N1 fails
 #> Cause    while N2 owns SSIS, CONTOSO\dba cannot connect from another computer (DCOM: "Access is denied") (SSIS020)
-#> Fix      on every node, add the users to Distributed COM Users and grant launch, activation and access for SSIS in dcomcnfg (not simulated)
+#> Try      on every node, add the users to Distributed COM Users and grant launch, activation and access for SSIS in dcomcnfg
 
 ## A group that waits for its clustered instance has the problem of that instance
 take scenarios/estates/clustered-replica.toml
@@ -145,7 +145,7 @@ take scenarios/estates/k2.toml scenarios/estates/k2
 printf '[[resource]]\nname = "SSIS 2"\ntype = "Generic Service"\ngroup = "SQLG"\nservice-name = "MsDtsServer130"\ndepends-on = ["SQL Server", "Disk S"]\n' >> k2.toml
 callboard report k2.toml | labelled Problem Cause Fix Try | grep -A 1 SSIS023
 #>          SSIS and "SSIS 2" use the same service and can both run on N1, N2, where the second one would fail (SSIS023)
-#> Fix      keep one SSIS resource, and list the folders of both in its configuration file (not simulated)
+#> Try      keep one SSIS resource, and list the folders of both in its configuration file
 
 ## A second hop that fails is new, with a cluster or without one
 cat > calls.toml <<'END'

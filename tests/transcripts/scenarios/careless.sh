@@ -50,4 +50,4 @@ try "{ do = 'lose', target = 'N2', at = 5000 }" "downtime = [{ object = 'SQLG', 
 ## A plural header is the only error
 pair; sed -i 's/\[\[node\]\]/[[nodes]]/' pair.toml; callboard validate pair.toml | labelled Error Fix Try
 #> Error    SYN003 pair.toml:9: `nodes` is a single table, not a list
-#> Fix      did you mean `[[node]]`?
+#> Try      did you mean `[[node]]`?

@@ -37,15 +37,15 @@ callboard report shipped:m2 -o report.html
 callboard validate shipped:k2
 #> 2 warnings in shipped:estates/k2.toml; -v adds 3 notes.
 #> Warning: SSIS001 shipped:estates/k2.toml:123: Integration Services is clustered (resource `SSIS`), which Microsoft does not recommend
-#> Fix: weigh the three layouts with `callboard compare`, or accept it in callboard-accepted.toml
+#> Try: weigh the three layouts with `callboard compare`, or accept it in callboard-accepted.toml
 #> Warning: SSIS027 shipped:estates/k2.toml:123: `SSIS` shares the network name of `SQL Server`, but one Microsoft page asks for a separate name
-#> Fix: let SSIS depend on a Network Name with an IP Address of its own, or accept it in callboard-accepted.toml
+#> Try: let SSIS depend on a Network Name with an IP Address of its own, or accept it in callboard-accepted.toml
 #> SSIS033 shipped:estates/k2.toml:14: SSIS is installed on N1, N2: each node needs a SQL Server license
-#> Fix: check your licenses; include passive nodes, and nodes that only run packages
+#> Try: check your licenses; include passive nodes, and nodes that only run packages
 #> SSIS029 shipped:estates/k2.toml:123: `SSIS` keeps its configuration file and packages on `Disk S`, a disk of SQL Server
-#> Fix: move these files to a separate disk, as Microsoft recommends, and update their paths and dependencies
+#> Try: move these files to a separate disk, as Microsoft recommends, and update their paths and dependencies
 #> SSIS028 shipped:estates/k2.toml:127: `SSIS` does not depend on `SQL Server Agent`, which Microsoft recommends instead of SQL Server
-#> Fix: let SSIS depend on `SQL Server Agent`; SSIS then also goes offline when Agent fails
+#> Try: let SSIS depend on `SQL Server Agent`; SSIS then also goes offline when Agent fails
 #> Only files were checked, not your cluster.
 
 ## A script finds the hash of a plan after `Hash to approve:`, and the gate accepts it

@@ -5,7 +5,7 @@ verdict what-if estate.toml lose NODE1
 #> FIX NEEDED  CLU1 does not survive the loss of NODE1
 #> Problem      client PC loses access to packages if NODE1 fails
 #> Cause        "NODE1\Etl" is a local account, so its permission on "P:\Packages" counts only on NODE1 (SSIS014)
-#> Fix          grant the permission to a domain group of the users instead, and remove this entry (not simulated)
+#> Try          grant the permission to a domain group of the users instead, and remove this entry
 #> NO  if NODE1 loses power, PC loses access to packages
 
 ## The Administrators of one node are those of every node
@@ -57,4 +57,4 @@ problems Fix Try
 #> FIX NEEDED  CLU1 does not survive the loss of NODE1
 #> Problem      client PC loses access to packages if NODE1 fails
 #> Cause        while NODE2 owns SSIS, guest@corp.example, ops@corp.example cannot connect from another computer (DCOM: "Access is denied") (SSIS020)
-#> Fix          on every node, add the users to Distributed COM Users and grant launch, activation and access for SSIS in dcomcnfg (not simulated)
+#> Try          on every node, add the users to Distributed COM Users and grant launch, activation and access for SSIS in dcomcnfg

@@ -27,7 +27,7 @@ edit '/name = "SSIS"/a { name = "SSIS old", type = "Generic Service", group = "S
 callboard plan estate.toml --change fix | labelled Verdict Problem Fix Try
 #> NO STEPS  nothing can be scripted: the problems need a manual fix or a decision
 #> Problem  needs a manual fix: "SSIS old" is a second SSIS resource beside SSIS, and is not online (SSIS023)
-#> Fix      remove the resource "SSIS old", and do not bring it online (not simulated)
+#> Try      remove the resource "SSIS old", and do not bring it online
 
 ## The rollback restores Setup's file, which a typed estate leaves out
 callboard plan estate.toml --change ssis --ssis not-clustered -o plan.json | grep 'Write C:' | tr -s ' '

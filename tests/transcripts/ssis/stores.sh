@@ -29,7 +29,7 @@ problems Fix Try
 #> BROKEN NOW  CLU1 has 1 active problem
 #> Problem      broken now: SSIS on NODE1 does not serve the packages in msdb of SALESSQL
 #> Cause        SSIS on NODE1 runs outside the cluster, and can read "P:\SSIS\MsDtsSrvr.ini.xml" only while NODE1 owns Disk (SSIS012); likewise for NODE2
-#> Fix          copy the file to a local disk of every node, set the ServiceConfigFile entry to that copy, then restart the SSIS service; `plan` with `--change ssis --ssis not-clustered` has the steps (not simulated)
+#> Try          copy the file to a local disk of every node, set the ServiceConfigFile entry to that copy, then restart the SSIS service; `plan` with `--change ssis --ssis not-clustered` has the steps
 
 ## Unclustered SSIS whose entry names a missing file is a problem
 without_resource
@@ -79,4 +79,4 @@ problems Fix Try
 #> BROKEN NOW  CLU1 has 1 active problem
 #> Problem      broken now: SSIS on NODE1 does not serve the packages in folder T:\Packages
 #> Cause        the disk in StorePath is not online on NODE1 when SSIS runs there
-#> Fix          move the packages of each such folder to shared storage of the role, and correct its StorePath; `plan` with `--change ssis --ssis same-role` has the steps (not simulated)
+#> Try          move the packages of each such folder to shared storage of the role, and correct its StorePath; `plan` with `--change ssis --ssis same-role` has the steps

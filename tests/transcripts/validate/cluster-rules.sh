@@ -26,7 +26,7 @@ for mode in 0 1; do
     check CLU023 shipped:k2 "change.resource = [{ name = 'SQL Server', failure-condition-level = 0, maintenance-mode = $mode }]"
 done
 #> Problem  the cluster never restarts "SQL Server" or fails it over when it fails, because its FailureConditionLevel is 0 (CLU023 s.toml:3)
-#> Fix      set FailureConditionLevel back to 3 (the default) after the maintenance (not simulated)
+#> Try      set FailureConditionLevel back to 3 (the default) after the maintenance
 #> NO ERRORS
 
 ## A role with one owner gets the advice for availability groups only if the group itself is the limit
@@ -36,10 +36,10 @@ with_owners() {
 }
 with_owners "'N1'"
 #> Warning  CLU003 shipped:bare: only `N1` can own role `G`: if that node fails, the role cannot fail over
-#> Fix      in SQL Server, give it a synchronous replica with automatic failover, or acknowledge CLU003
+#> Try      in SQL Server, give it a synchronous replica with automatic failover, or acknowledge CLU003
 with_owners "'N1', 'N2'"
 #> Warning  CLU003 shipped:bare: only `N1` can own role `G`: if that node fails, the role cannot fail over
-#> Fix      allow its listener and addresses on the node of every replica, as SQL Server does
+#> Try      allow its listener and addresses on the node of every replica, as SQL Server does
 
 ## A role without any owner shows which resource has none
 scenario shipped:bare "change.resource = [{ name = 'App', type = 'Generic Application', group = 'G', possible-owners = ['Elsewhere'] }]"
@@ -59,7 +59,7 @@ change.resource = [
 END
 #> Error    CLU001 s.toml:4: `Disk` depends on itself
 #>          CLU001 s.toml:7: `Front` and `Back` depend on each other, so none of them can come online
-#> Fix      remove one dependency of the cycle
+#> Try      remove one dependency of the cycle
 
 ## A role that overloads the only other node that is up is reported once
 check CLU008 shipped:n3 <<'END'
@@ -68,7 +68,7 @@ change.node = [{ name = 'N3', state = 'Down' }, { name = 'N2', capacity.cpu = 2 
 change.resource = [{ name = 'a1', load.cpu = 3 }]
 END
 #> Warning  CLU008 s.toml:4: if `N1` fails, the load of a1 is 3 cpu on `N2`, which has only 2
-#> Fix      add capacity to the node, lower the load, or keep a role off this node
+#> Try      add capacity to the node, lower the load, or keep a role off this node
 
 ## A network name in the core group is foreign only if the cluster's own name is there too
 names() {
@@ -78,7 +78,7 @@ names() {
 }
 names bare 'Cluster Group'
 #> Warning  CLU026 s.toml:3: `Files` is in the core group `Cluster Group`, so its failure can move the cluster name and the witness
-#> Fix      move the resource to another role
+#> Try      move the resource to another role
 names other 'Cluster Group'
 #> NO ERRORS
 names bare G
@@ -90,7 +90,7 @@ change.resource-type = [{ name = 'Physical Disk', deadlock-timeout = '1min' }]
 change.resource = [{ name = 'App', type = 'Generic Service', service-name = 'App', group = 'G', pending-timeout = '4min' }]
 END
 #> Warning  CLU013 s.toml:3: PendingTimeout of `Witness` is 3 min, but DeadlockTimeout limits it to 1 min
-#> Fix      raise DeadlockTimeout to the same value, or lower PendingTimeout
+#> Try      raise DeadlockTimeout to the same value, or lower PendingTimeout
 
 ## A retry period of 0 is always too short, and one of "never" is long enough for any restart period
 check CLU014 shipped:k2 <<'END'
@@ -101,9 +101,9 @@ change.resource = [
 ]
 END
 #> Error    SYN003 s.toml:6: `60d` is outside the range of `restart-period`
-#> Fix      0 to 4294967295 milliseconds, or a text with a unit such as "15min"
+#> Try      0 to 4294967295 milliseconds, or a text with a unit such as "15min"
 #> Warning  CLU014 s.toml:4: RetryPeriodOnFailure of `SSIS` (0 s) is too short for its RestartPeriod (0 s)
-#> Fix      set RetryPeriodOnFailure to at least RestartPeriod, in whole minutes
+#> Try      set RetryPeriodOnFailure to at least RestartPeriod, in whole minutes
 
 ## A distributed network name serves a transaction coordinator as its name
 check CLU016 shipped:bare <<'END'
@@ -113,7 +113,7 @@ change.resource = [
 ]
 END
 #> Error    CLU016 s.toml:5: Distributed Transaction Coordinator `DTC` cannot come online, because it depends on no Physical Disk
-#> Fix      add a Physical Disk of the same role to its dependencies
+#> Try      add a Physical Disk of the same role to its dependencies
 
 ## An address without a network counts unless it is stated to be offline
 with_state() {
@@ -122,7 +122,7 @@ with_state() {
 }
 with_state Online
 #> Warning  CLU028 s.toml:4: role `G` cannot come online on N2, because `N2` has no client network for `IP`
-#> Fix      give the role an address in a client network of each owner, joined by `or`, or remove those possible owners
+#> Try      give the role an address in a client network of each owner, joined by `or`, or remove those possible owners
 with_state Offline
 #>
 
@@ -139,7 +139,7 @@ change.resource = [
 ]
 END
 #> Warning  CLU030 s.toml:5: by default, repeated failures of `Backup` fail over its whole role and interrupt `SQL Server`
-#> Fix      set its RestartAction to 1 (`restart-action = 1`), or give it a separate role
+#> Try      set its RestartAction to 1 (`restart-action = 1`), or give it a separate role
 
 ## Only enabled rules for different nodes keep roles apart, and only roles with resources count, each once
 check CLU018 shipped:bare <<'END'
@@ -154,18 +154,18 @@ change.affinity-rule = [
 ]
 END
 #> Warning  CLU018 s.toml:8: anti-affinity `Apart` needs a separate node for each of G, H and has only 2, so one stays offline if a node fails (event 1639)
-#> Fix      add a node, or set ClusterEnforcedAntiAffinity to 0 so that they can share one
+#> Try      add a node, or set ClusterEnforcedAntiAffinity to 0 so that they can share one
 
 ## A disk witness must be in the core group, have NTFS or ReFS, and hold no files
 check CLU017 shipped:k2 <<'END'
 change.resource = [{ name = 'Witness', group = 'SQLG', file-system = 'FAT32', folder = [{ path = 'Q:\Packages' }] }]
 END
 #> Warning  CLU017 s.toml:3: the witness `Witness` is in role `SQLG`, not in the core group
-#> Fix      use a witness in `Cluster Group` that no role uses
+#> Try      use a witness in `Cluster Group` that no role uses
 #> Warning  CLU017 s.toml:3: the witness `Witness` is formatted with FAT32
-#> Fix      use a disk with NTFS, or with ReFS on Windows Server 2012 and later
+#> Try      use a disk with NTFS, or with ReFS on Windows Server 2012 and later
 #> Warning  CLU017 s.toml:3: the witness `Witness` holds files of a role
-#> Fix      move the files to a disk of their role
+#> Try      move the files to a disk of their role
 
 ## The site of a witness is that of its own share, and matters to a cluster of two sites
 with_sites() {
@@ -178,12 +178,12 @@ END
 }
 with_sites West
 #> Warning  CLU017 s.toml:6: the witness `Witness` is in site `East`, so it fails together with the nodes there
-#> Fix      if roles must fail over between the sites by themselves, move the witness to a third site; otherwise it belongs in the main site
+#> Try      if roles must fail over between the sites by themselves, move the witness to a third site; otherwise it belongs in the main site
 #> Warning  CLU007 shipped:m4w: the cluster can stop if it loses site `East` with the witness in it
-#> Fix      move the witness to a separate site
+#> Try      move the witness to a separate site
 with_sites South
 #> Warning  CLU007 shipped:m4w: the cluster can stop if it loses site `East` with the witness in it
-#> Fix      move the witness to a separate site
+#> Try      move the witness to a separate site
 
 ## The loss of quorum is reported at the step that causes it, not at a client's request in between
 check CLU007 shipped:k2 <<'END'
@@ -194,7 +194,7 @@ script = [
 ]
 END
 #> Error    CLU007 s.toml:5: at 1 min 5.6 s the cluster stops: the remaining nodes have 0 of 1 votes and need 1
-#> Fix      keep the witness online, reorder the steps, or leave more time between them
+#> Try      keep the witness online, reorder the steps, or leave more time between them
 
 ## Registry settings that differ are shown only if both are numbers, because text may be a secret
 key='SYSTEM\CurrentControlSet\Services\App\Parameters'
@@ -239,7 +239,7 @@ for node in 1 2; do
 done
 check CLU029 shipped:stand-alone "$OWN_EXPORTS"
 #> Warning  CLU029 s.toml:3: the registry value `LoginMode` is 1 on `N1` but 2 on `N2`, and no checkpoint of `SQL Server` covers it
-#> Fix      make `SOFTWARE\Microsoft\Microsoft SQL Server\MSSQL13.MSSQLSERVER\MSSQLServer` the same on every possible owner, or add it as a registry checkpoint
+#> Try      make `SOFTWARE\Microsoft\Microsoft SQL Server\MSSQL13.MSSQLSERVER\MSSQLServer` the same on every possible owner, or add it as a registry checkpoint
 
 ## A rule is explained by its name in any letter case
 callboard explain Double-Hop | head -1
@@ -257,11 +257,11 @@ change.acknowledge = [
 ]
 END
 #> Error    SYN006 s.toml:8: no rule is named `CLU999`
-#> Fix      did you mean `CLU009`?
+#> Try      did you mean `CLU009`?
 #> Error    SYN005 s.toml:9: an acknowledgment has no `rule`
-#> Fix      name the rule: `rule = "SSIS001"`
+#> Try      name the rule: `rule = "SSIS001"`
 #> Error    CLU016 s.toml:3: Network Name `Files` cannot come online, because it depends on no IP Address
-#> Fix      add an IP Address of the same role to its dependencies
+#> Try      add an IP Address of the same role to its dependencies
 notes SYN012,CLU009,CLU016,CLU003
 #> info[SYN012]: the acknowledgment of CLU016 does not apply to an error
 #>  --> s.toml:6:14
@@ -291,9 +291,9 @@ for host in 192.0.2.10 127.0.0.1; do
         "change.resource = [{ name = 'W', type = 'File Share Witness', group = 'Cluster Group', share-path = '\\\\$host\\w' }]"
 done
 #> Warning  CLU017 s.toml:4: the witness `W` is a share on `192.0.2.10`, which is online only while this cluster runs
-#> Fix      use a share on a file server outside the cluster
+#> Try      use a share on a file server outside the cluster
 #> Warning  CLU017 s.toml:4: the witness `W` is a share on the node `localhost`, so it fails together with that node
-#> Fix      use a share on a file server outside the cluster
+#> Try      use a share on a file server outside the cluster
 
 ## The site of a witness is not that of a share whose name begins alike
 check CLU007,CLU017 shipped:m4w <<'END'
@@ -303,9 +303,9 @@ change.share = [{ path = '\\FS1\witness', site = 'North' }, { path = '\\FS1\witn
 change.resource = [{ name = 'Witness', share-path = '\\FS1\witness2' }]
 END
 #> Warning  CLU017 s.toml:6: the witness `Witness` is in site `East`, so it fails together with the nodes there
-#> Fix      if roles must fail over between the sites by themselves, move the witness to a third site; otherwise it belongs in the main site
+#> Try      if roles must fail over between the sites by themselves, move the witness to a third site; otherwise it belongs in the main site
 #> Warning  CLU007 shipped:m4w: the cluster can stop if it loses site `East` with the witness in it
-#> Fix      move the witness to a separate site
+#> Try      move the witness to a separate site
 
 ## Each repeated checkpoint is reported, also after another resource has taken the key
 cat > k.toml <<'END'

@@ -20,7 +20,7 @@ findings e.toml --only SYN | tail -1
 # The type's interval is read once for each disk.
 check SYN shipped:k2 "change.resource-type = [{ name = 'Physical Disk', is-alive-poll-interval = 0 }]"
 #> Error    SYN003 s.toml:3: `0` is outside the range of `is-alive-poll-interval`
-#> Fix      1 to 4294967295 milliseconds, or a text with a unit such as "15min"
+#> Try      1 to 4294967295 milliseconds, or a text with a unit such as "15min"
 
 ## Very long names are cut in messages, advice and objects
 long=$(printf 'x%.0s' $(seq 1200))
@@ -40,13 +40,13 @@ printf "windows-server = '2019'\nnode = [%s]\ngroup = [{ name = 'G', owner-node 
     "$(seq -f "{ name = 'N%g' }," 65)" > e.toml
 findings e.toml --only SYN
 #> Error    SYN003 e.toml:66: the estate has 65 nodes, but a cluster can have at most 64
-#> Fix      describe one cluster per estate
+#> Try      describe one cluster per estate
 
 ## An estate of more than 60,000 entries is refused, also by way of a scenario or a what-if
 { echo "node = [" && yes '{},' | head -60000 && echo "]"; } > e.toml
 findings e.toml
 #> Error    SYN008 e.toml:60001: the estate exceeds the limit of 60000 entries
-#> Fix      describe one cluster per estate
+#> Try      describe one cluster per estate
 check SYN e.toml '' | head -1
 #> Error    SYN008 e.toml:60001: the estate exceeds the limit of 60000 entries
 callboard what-if e.toml witness-loss | grep ^error
@@ -57,14 +57,14 @@ callboard what-if e.toml witness-loss | grep ^error
 printf "windows-server = '2019'\n[[node]]\nname = 'N1'\n[[node.folder]]\npath = 'C:/P'\npackages = [%s]\n" "$(seq -f "'%g'," 60001)" > e.toml
 findings e.toml --only SYN
 #> Error    SYN008 e.toml:1: the estate has too many clients, folders, checkpoints and registry values
-#> Fix      remove what the simulation does not need; in registry exports, keep only the keys of the services
+#> Try      remove what the simulation does not need; in registry exports, keep only the keys of the services
 
 ## An estate with too many clients for its folders is refused
 printf "windows-server = '2019'\nclient = [%s]\n[[node]]\nname = 'N1'\nfolder = [%s]\n" \
     "$(seq -f "{ name = 'C%g' }," 1415)" "$(seq -f "{ path = 'C:/%g' }," 1415)" > e.toml
 findings e.toml --only SYN
 #> Error    SYN008 e.toml:1: the estate has too many clients, folders, checkpoints and registry values
-#> Fix      remove what the simulation does not need; in registry exports, keep only the keys of the services
+#> Try      remove what the simulation does not need; in registry exports, keep only the keys of the services
 
 ## Nodes whose services were not read can't be given more than 60,000 together
 printf "windows-server = '2019'\ngroup = [{ name = 'G' }]\nnode = [%s]\nresource = [%s]\n" \
@@ -72,7 +72,7 @@ printf "windows-server = '2019'\ngroup = [{ name = 'G' }]\nnode = [%s]\nresource
     "$(seq 938 | sed "s/.*/{ name = 'R&', type = 'File Server', group = 'G', service-name = 'App&' },/")" > e.toml
 findings e.toml --only SYN | head -2
 #> Error    SYN008 e.toml:1: the nodes would have more than 60000 services together
-#> Fix      list the services of each node
+#> Try      list the services of each node
 
 ## At most 10,000 failures have rates
 for count in 10000 10001; do
@@ -80,12 +80,12 @@ for count in 10000 10001; do
 done
 #> NO ERRORS
 #> Error    SYN008 s.toml:10004: too many failures to sample (10001); the limit is 10000
-#> Fix      remove those that matter least
+#> Try      remove those that matter least
 
 ## A script has at most 30,000 steps
 check SYN shipped:bare "script = [" "$(yes "{ at = 0, do = 'dns-loss' }," | head -30001)" "]"
 #> Error    SYN008 s.toml:30004: the script has 30001 steps; the limit is 30000
-#> Fix      split the scenario
+#> Try      split the scenario
 
 ## Checkpoints may not cover more than two million values together
 # No node has more than half of the values, which keeps the estate itself below the limit.

@@ -12,11 +12,11 @@ name = ' '
 END
 #> Error    SYN003 s.toml:6: NodeID 2 is given twice
 #>          SYN005 s.toml:7: a service has no `name`
-#> Fix      set `name` to the service name, not the display name
+#> Try      set `name` to the service name, not the display name
 #> Error    SYN003 s.toml:7: the service `w3svc` is listed twice on this node
-#> Fix      list a service once per node
+#> Try      list a service once per node
 #> Error    CLU011 s.toml:9: a node has no name
-#> Fix      add `name = "..."`
+#> Try      add `name = "..."`
 notes CLU022
 #> info[CLU022]: service `W3SVC` on `N3` has no `start-type` in the file, and may be set to Automatic
 #>  --> s.toml:7:48
@@ -34,33 +34,33 @@ change.cluster.lower-quorum-priority-node-id = 3
 change.assumptions = { or-wiat = 'first', retry-mode = 'twice' }
 END
 #> Error    SYN006 s.toml:3: no resource is named `SISS`
-#> Fix      did you mean `SSIS`?
+#> Try      did you mean `SSIS`?
 #> Error    SYN006 s.toml:4: no resource is named `SSIS2`
-#> Fix      did you mean `SSIS`?
+#> Try      did you mean `SSIS`?
 #> Error    SYN006 s.toml:4: no role is named `SQLH`
-#> Fix      did you mean `SQLG`?
+#> Try      did you mean `SQLG`?
 #> Error    SYN006 s.toml:5: no role is named `SQL`
-#> Fix      did you mean `SQLG`?
+#> Try      did you mean `SQLG`?
 #> Error    SYN006 s.toml:5: no client is named `C2`
-#> Fix      did you mean `C1`?
+#> Try      did you mean `C1`?
 #> Error    SYN006 s.toml:6: no network is named `Cluster Network 2`
-#> Fix      did you mean `Cluster Network 1`?
+#> Try      did you mean `Cluster Network 1`?
 #> Error    SYN006 s.toml:7: no resource type is named `Physical Disc`
-#> Fix      did you mean `Physical Disk`?
+#> Try      did you mean `Physical Disk`?
 #> Error    SYN006 s.toml:8: no node is named `N3`
-#> Fix      did you mean `N1`?
+#> Try      did you mean `N1`?
 #> Error    SYN006 s.toml:9: no node has the NodeID 3
-#> Fix      without `node-id`, a node's NodeID is its position in the file
+#> Try      without `node-id`, a node's NodeID is its position in the file
 #> Error    SYN006 s.toml:10: no assumption is named `or-wiat`
-#> Fix      did you mean `or-wait`?
+#> Try      did you mean `or-wait`?
 #> Error    SYN003 s.toml:10: `twice` is not a valid value for `retry-mode`
-#> Fix      use one of series, once
+#> Try      use one of series, once
 
 ## An unknown resource type is a warning, with the nearest name
 check SYN shipped:k2 "change.resource = [{ name = 'Backup', type = 'Generic Aplication', group = 'SQLG' }]"
 
 #> Warning  SYN006 s.toml:3: `Generic Aplication` is not a resource type that callboard simulates
-#> Fix      did you mean `Generic Application`?
+#> Try      did you mean `Generic Application`?
 ## Values that Windows shows for "none" are no mistake
 check SYN shipped:k2 "change.cluster.lower-quorum-priority-node-id = 0" "change.group = [{ name = 'SQLG', default-owner = -1 }]"
 #> NO ERRORS
@@ -74,11 +74,11 @@ change.resource = [
 ]
 END
 #> Error    SYN003 s.toml:4: `Q:\a.xml` is listed under `Witness`, whose volumes are: none
-#> Fix      correct the path, or list its drive letter or mount point under the disk's `volumes`
+#> Try      correct the path, or list its drive letter or mount point under the disk's `volumes`
 #> Error    SYN005 s.toml:4: the file `Q:\a.xml` has no local copy to read
-#> Fix      add `from = "..."`, relative to this file
+#> Try      add `from = "..."`, relative to this file
 #> Error    SYN003 s.toml:6: `C:\ClusterStorage\V1\Packages` is listed under `CSV 2`, whose volumes are: `1`, `T:`
-#> Fix      correct the path, or list its drive letter or mount point under the disk's `volumes`
+#> Try      correct the path, or list its drive letter or mount point under the disk's `volumes`
 
 ## A configuration file on a Cluster Shared Volume is read on every node, whoever owns the disk
 configuration c.xml server=SQLV1 'store=S:\Packages'
@@ -106,16 +106,16 @@ quorum m2w "quorum-type = 'Majority'"
 #> NO ERRORS
 quorum m2w "quorum-type = 'DiskOnly'"
 #> Error    SYN003 s.toml:3: quorum type `DiskOnly` does not match this `quorum-resource`
-#> Fix      remove `quorum-type`; callboard derives it from the witness
+#> Try      remove `quorum-type`; callboard derives it from the witness
 quorum m2w "quorum-type = 'Unanimous'"
 #> Error    SYN003 s.toml:3: `Unanimous` is not a valid value for this key
-#> Fix      one of: NodeMajority, NodeAndDiskMajority, NodeAndFileShareMajority, NodeAndCloudMajority, Majority, DiskOnly
+#> Try      one of: NodeMajority, NodeAndDiskMajority, NodeAndFileShareMajority, NodeAndCloudMajority, Majority, DiskOnly
 quorum m2w "unset = ['quorum-resource']"
 #> Error    SYN005 shipped:m2w: this quorum type needs a `quorum-resource`
-#> Fix      add `quorum-resource = "..."`, a resource of `Cluster Group`
+#> Try      add `quorum-resource = "..."`, a resource of `Cluster Group`
 quorum m2w "quorum-resource = 'App'"
 #> Error    SYN003 s.toml:3: `App` cannot be a witness
-#> Fix      a witness is a Physical Disk, a File Share Witness or a Cloud Witness
+#> Try      a witness is a Physical Disk, a File Share Witness or a Cloud Witness
 
 ## Keys of a later release are reported and do nothing
 scenario shipped:m2 <<'END'
@@ -124,11 +124,11 @@ change.cluster = { cluster-group-wait-delay = 5, group-dependency-timeout = 5, h
 END
 findings s.toml --only SYN011
 #> Warning  SYN011 s.toml:4: `cluster-group-wait-delay` has no effect on Windows Server 2008 R2
-#> Fix      it needs Windows Server 2012 or later; remove it, or correct `windows-server`
+#> Try      it needs Windows Server 2012 or later; remove it, or correct `windows-server`
 #> Warning  SYN011 s.toml:4: `group-dependency-timeout` has no effect on Windows Server 2008 R2
-#> Fix      it needs Windows Server 2016 or later; remove it, or correct `windows-server`
+#> Try      it needs Windows Server 2016 or later; remove it, or correct `windows-server`
 #> Warning  SYN011 s.toml:4: `hang-recovery-action = 5` has no effect on Windows Server 2008 R2
-#> Fix      it needs Windows Server 2012 or later; remove it, or correct `windows-server`
+#> Try      it needs Windows Server 2012 or later; remove it, or correct `windows-server`
 # The default of this release applies, which stops the machine; with 5 nothing would end the hang.
 scenario shipped:m3 "change.windows-server = '2008 R2'" "change.cluster.hang-recovery-action = 5" \
     "script = [{ at = '0s', do = 'service-hang', target = 'ClusSvc', node = 'N1' }]" "expect.by = [{ object = 'N1', state = 'Down', within = '80s' }]"
@@ -140,7 +140,7 @@ for release in '2008 R2' 2012; do
     check SYN011 shipped:stand-alone "change.sql-server = '$release'" "change.resource = [{ name = 'SQL Server', failure-condition-level = 3 }]"
 done
 #> Warning  SYN011 s.toml:4: `failure-condition-level` has no effect on SQL Server 2008 R2
-#> Fix      it needs SQL Server 2012 or later; remove it, or correct `sql-server`
+#> Try      it needs SQL Server 2012 or later; remove it, or correct `sql-server`
 #> NO ERRORS
 scenario shipped:stand-alone "change.sql-server = '2012'" "script = [{ at = '1s', do = 'service-hang', target = 'SQL Server' }]" \
     "expect.by = [{ object = 'SQL Server', state = 'Failed', at = '65s' }]"
@@ -156,17 +156,17 @@ change.transfer = { package-size = '2 TB', link-speed = 10 }
 change.resource = [{ name = 'Disk S', folder = [{ path = 'S:\Packages', grant = [{ to = 'Everyone', rights = ['Wirte'] }] }] }]
 END
 #> Error    SYN003 s.toml:3: `2` is not a valid value for `role`
-#> Fix      one of: 0 (None), 1 (Cluster), 3 (ClusterAndClient)
+#> Try      one of: 0 (None), 1 (Cluster), 3 (ClusterAndClient)
 #> Error    SYN003 s.toml:5: this is not a valid timing
-#> Fix      a number of milliseconds, "5s", { uniform = ["3s", "8s"] } or { exponential = "5s" }, at most a year
+#> Try      a number of milliseconds, "5s", { uniform = ["3s", "8s"] } or { exponential = "5s" }, at most a year
 #> Error    SYN003 s.toml:6: `2 TB` is not a valid amount
-#> Fix      1 to 1099511627776 B, or a text with one of the units B, KB, MB, GB
+#> Try      1 to 1099511627776 B, or a text with one of the units B, KB, MB, GB
 #> Error    SYN003 s.toml:6: `10` is outside the range of this key
-#> Fix      1000 to 10000000000000 bps, or a text with one of the units bps, Kbps, Mbps, Gbps
+#> Try      1000 to 10000000000000 bps, or a text with one of the units bps, Kbps, Mbps, Gbps
 #> Error    SYN003 s.toml:7: `Wirte` is not a folder permission
-#> Fix      did you mean `Write`?
+#> Try      did you mean `Write`?
 #> Error    SYN003 shipped:k2: `SQLG` is owned by `N1`, which is down
-#> Fix      set `owner-node` to a node that is up
+#> Try      set `owner-node` to a node that is up
 
 ## Accounts need different names and known flags
 check SYN shipped:bare <<'END'
@@ -177,11 +177,11 @@ change.directory.account = [
 ]
 END
 #> Error    SYN005 s.toml:4: an account of the directory has no `name`
-#> Fix      set `name` to its sAMAccountName
+#> Try      set `name` to its sAMAccountName
 #> Error    SYN003 s.toml:5: `TRUSTED_FOR_DELEGATON` is not a userAccountControl flag that callboard knows
-#> Fix      did you mean `TRUSTED_FOR_DELEGATION`?
+#> Try      did you mean `TRUSTED_FOR_DELEGATION`?
 #> Error    SYN003 s.toml:6: the account `SVC-SQL` is listed twice
-#> Fix      list each account once
+#> Try      list each account once
 
 ## Group sets need different names and roles, and must not wait for themselves
 cat > e.toml <<'END'
@@ -198,23 +198,23 @@ affinity-rule = [{ name = 'Apart', type = 'DifferentNode' }, { name = 'apart' }]
 END
 findings e.toml --only SYN
 #> Error    SYN005 e.toml:5: this group set has no `name`
-#> Fix      add `name = "..."`
+#> Try      add `name = "..."`
 #> Error    SYN003 e.toml:6: `Data` depends on itself
-#> Fix      remove one `depends-on` to break the cycle
+#> Try      remove one `depends-on` to break the cycle
 #> Error    SYN003 e.toml:6: `g` is listed twice, but a role can be in only one group set
-#> Fix      remove one of the entries
+#> Try      remove one of the entries
 #> Error    SYN003 e.toml:7: `Front` depends on itself
-#> Fix      remove one `depends-on` to break the cycle
+#> Try      remove one `depends-on` to break the cycle
 #> Error    SYN006 e.toml:7: no group set is named `Cache`
-#> Fix      known: Data, Front, Alone
+#> Try      known: Data, Front, Alone
 #> Error    SYN003 e.toml:8: `Alone` depends on itself
-#> Fix      remove one `depends-on` to break the cycle
+#> Try      remove one `depends-on` to break the cycle
 #> Error    SYN003 e.toml:10: more than one affinity rule is named `Apart`
-#> Fix      give each a different name
+#> Try      give each a different name
 #> Error    SYN005 e.toml:10: an affinity rule has no `type`
-#> Fix      one of: SameNode, DifferentNode, SameFaultDomain, DifferentFaultDomain
+#> Try      one of: SameNode, DifferentNode, SameFaultDomain, DifferentFaultDomain
 #> Error    SYN003 e.toml:10: more than one affinity rule is named `apart`
-#> Fix      give each a different name
+#> Try      give each a different name
 
 ## A promise must say what holds and after what
 check SYN shipped:k2 <<'END' | grep -v 'see docs'
@@ -229,7 +229,7 @@ END
 #> Error    SYN005 s.toml:5: a promise needs `client` and `can` together
 #> Error    SYN005 s.toml:6: a promise needs a `package` to load-msdb
 #> Error    SYN003 s.toml:7: `any-one-los` is not a valid value for this key
-#> Fix      did you mean `any-one-loss`?
+#> Try      did you mean `any-one-loss`?
 
 ## Rates need both times, a crew, and verbs that are faults
 check SYN shipped:k2 <<'END'
@@ -244,34 +244,34 @@ failure = [
 ]
 END
 #> Error    SYN005 s.toml:4: the rates of nodes have only one of `mttf` and `mttr`
-#> Fix      set both the mean time to failure (`mttf`) and the mean time to repair (`mttr`)
+#> Try      set both the mean time to failure (`mttf`) and the mean time to repair (`mttr`)
 #> Error    SYN003 s.toml:5: repairs need at least one crew
-#> Fix      set 1 or more, or remove the key so that every repair starts immediately
+#> Try      set 1 or more, or remove the key so that every repair starts immediately
 #> Error    SYN005 s.toml:7: the failure `dns-loss` has no `mttf`
-#> Fix      set its mean time to failure
+#> Try      set its mean time to failure
 #> Error    SYN003 s.toml:8: `singly` is not a repair mode
-#> Fix      use "together" to repair all targets at once, or "each" to repair them separately
+#> Try      use "together" to repair all targets at once, or "each" to repair them separately
 #> Error    SYN003 s.toml:9: `pause` is not a fault
-#> Fix      one of: node-power-off, network-cut, witness-loss, service-kill, service-hang, dll-hang, disk-path-loss, disk-corrupt, ip-conflict, dns-loss, ad-loss, fail
+#> Try      one of: node-power-off, network-cut, witness-loss, service-kill, service-hang, dll-hang, disk-path-loss, disk-corrupt, ip-conflict, dns-loss, ad-loss, fail
 #> Error    SYN002 s.toml:10: `fail` needs no repair, because it ends immediately
-#> Fix      remove `mttr`
+#> Try      remove `mttr`
 check SYN shipped:k2 "change.rates = { mttf = 0, mttr = '1h' }"
 #> Error    SYN003 s.toml:3: this is not a valid rate
-#> Fix      a mean such as "1000h", or { fixed = "4h" }, { uniform = ["3h", "8h"] }, { exponential = "4h" }, from a millisecond to ten thousand years
+#> Try      a mean such as "1000h", or { fixed = "4h" }, { uniform = ["3h", "8h"] }, { exponential = "4h" }, from a millisecond to ten thousand years
 
 ## A recurring package needs a schedule within the limits
 runs() { check SYN shipped:k2 "change.rates.package-run = [" "$@" "]"; }
 load="target = 'SSIS', package = 'Load'"
 runs "{ $load, lasts = { uniform = ['1d', '31d'] } },"
 #> Error    SYN005 s.toml:4: a recurring package needs `every`
-#> Fix      set how often it starts (`every`) and how long it runs (`lasts`)
+#> Try      set how often it starts (`every`) and how long it runs (`lasts`)
 #> Error    SYN003 s.toml:4: this is not a valid duration for `lasts`
-#> Fix      a duration such as "1h", or { uniform = ["20min", "2h"] }, { exponential = "1h" }, from a millisecond to 30 days
+#> Try      a duration such as "1h", or { uniform = ["20min", "2h"] }, { exponential = "1h" }, from a millisecond to 30 days
 runs "{ $load, every = '1s', lasts = '30d' }," "{ $load, every = '1s', lasts = '408000s' },"
 #> NO ERRORS
 runs "{ $load, every = '1s', lasts = '30d' }," "{ $load, every = '1s', lasts = '408001s' },"
 #> Error    SYN008 s.toml:4: 3000001 packages would run at the same time; the limit is 3000000
-#> Fix      remove those that matter least
+#> Try      remove those that matter least
 
 ## A question of a lesson needs 2 to 8 choices, one explanation, and something to simulate
 # Writes a lesson whose question has the keys $1 and $2 choices.

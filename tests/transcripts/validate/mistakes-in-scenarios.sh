@@ -11,7 +11,7 @@ callboard validate a.toml b.toml --format github | grep ^::error | cut -d% -f1
 ## A scenario that says `step` for `script` is still read as a scenario
 check SYN shipped:bare "step = [{ at = '0s', do = 'witness-loss' }]"
 #> Error    SYN002 s.toml:3: unknown key `step`
-#> Fix      did you mean `script`?
+#> Try      did you mean `script`?
 
 ## An estate is not taken for a scenario, nor a scenario for an estate
 scenario shipped:bare
@@ -45,23 +45,23 @@ script = [
 ]
 END
 #> Error    SYN003 s.toml:4: `soon` is not a duration
-#> Fix      for example "60s", "1.5s", "15min"
+#> Try      for example "60s", "1.5s", "15min"
 #> Error    SYN003 s.toml:4: `long` is not a duration
-#> Fix      for example "10min"
+#> Try      for example "10min"
 #> Error    SYN003 s.toml:5: `quickly` is not a way to start a node
-#> Fix      one of: normal, force-quorum, prevent-quorum, clear-quarantine
+#> Try      one of: normal, force-quorum, prevent-quorum, clear-quarantine
 #> Error    SYN003 s.toml:6: `gently` is not a way to stop a node
-#> Fix      one of: cluster-service, shutdown
+#> Try      one of: cluster-service, shutdown
 #> Error    SYN003 s.toml:7: `later` is not a failback option
-#> Fix      one of: no, immediate, policy
+#> Try      one of: no, immediate, policy
 #> Error    SYN003 s.toml:8: `25:00` is not a time of day
-#> Fix      use "00:00" to "23:59", or add seconds as in "21:59:59.999"
+#> Try      use "00:00" to "23:59", or add seconds as in "21:59:59.999"
 #> Error    SYN003 s.toml:9: `mdsb` is not a package store
-#> Fix      did you mean `msdb`?
+#> Try      did you mean `msdb`?
 #> Error    SYN006 s.toml:10: no node, role or resource is named `SQLH`
-#> Fix      did you mean `SQLG`?
+#> Try      did you mean `SQLG`?
 check SYN shipped:k2 "script = [{ at = '0s', target = 'N1' }]" | tail -1
-#> Fix      say what happens, for example `do = "lose"`
+#> Try      say what happens, for example `do = "lose"`
 
 ## A cut needs a target or two known sides, and only sides can be cut one way
 check SYN shipped:k2 <<'END'
@@ -76,19 +76,19 @@ script = [
 ]
 END
 #> Error    SYN005 s.toml:4: `network-cut` needs the key `target`
-#> Fix      name a network, a node, or the two sides in `between`
+#> Try      name a network, a node, or the two sides in `between`
 #> Error    SYN006 s.toml:5: no network or node is named `N3`
-#> Fix      did you mean `N1`?
+#> Try      did you mean `N1`?
 #> Error    SYN006 s.toml:6: no network is named `Private`
-#> Fix      known: Cluster Network 1
+#> Try      known: Cluster Network 1
 #> Error    SYN003 s.toml:7: `one-way` does not fit this cut
-#> Fix      with `between`, `one-way` means that only the first side stops hearing the second
+#> Try      with `between`, `one-way` means that only the first side stops hearing the second
 #> Error    SYN003 s.toml:8: `both-ways` does not fit this cut
-#> Fix      the same as above
+#> Try      the same as above
 #> Error    SYN003 s.toml:9: `between` names 3 sides
-#> Fix      name two sides: `between = ["N1", ["N2", "N3"]]`
+#> Try      name two sides: `between = ["N1", ["N2", "N3"]]`
 #> Error    SYN006 s.toml:10: no node or site is named `West`
-#> Fix      known: N1, N2
+#> Try      known: N1, N2
 
 ## A service is named by its resource, or with a node that has it
 check SYN shipped:k2 <<'END'
@@ -100,11 +100,11 @@ script = [
 ]
 END
 #> Error    SYN005 s.toml:5: `service-kill` needs the key `node`
-#> Fix      add the node that runs the service, or name its cluster resource instead
+#> Try      add the node that runs the service, or name its cluster resource instead
 #> Error    SYN006 s.toml:6: no resource is named `SISS`
-#> Fix      did you mean `SSIS`?
+#> Try      did you mean `SSIS`?
 #> Error    SYN006 s.toml:7: no service is named `Spooler`
-#> Fix      known: MsDtsServer130, MSSQLSERVER
+#> Try      known: MsDtsServer130, MSSQLSERVER
 
 ## An edit needs a key without a leading backslash, or a full path with a node only if it is local
 check SYN shipped:k2 <<'END'
@@ -115,11 +115,11 @@ script = [
 ]
 END
 #> Error    SYN003 s.toml:4: the key begins with a backslash
-#> Fix      write it relative to HKEY_LOCAL_MACHINE
+#> Try      write it relative to HKEY_LOCAL_MACHINE
 #> Error    SYN003 s.toml:5: a file on shared storage does not belong to a node
-#> Fix      remove `node`
+#> Try      remove `node`
 #> Error    SYN003 s.toml:6: `a.xml` is not the full path of a file
-#> Fix      start with the drive letter
+#> Try      start with the drive letter
 
 ## A script has at most eight settings
 cat > e.toml <<'END'
@@ -130,7 +130,7 @@ set -- $(seq 9)
 for seconds; do shift && set -- "$@" "do = 'set', target = 'cluster', property = 'quarantine-duration', value = $seconds"; done
 check SYN e.toml "$(steps "$@")"
 #> Error    SYN008 s.toml:12: the script has more than 8 `set` steps
-#> Fix      split the scenario
+#> Try      split the scenario
 
 ## An expected state must be one that its object can have
 check SYN shipped:k2 <<'END'
@@ -146,21 +146,21 @@ expect.never = [
 ]
 END
 #> Error    SYN005 s.toml:4: an expectation of `never` needs an `object` and a `state`
-#> Fix      see docs/scenario.md
+#> Try      see docs/scenario.md
 #> Error    SYN006 s.toml:5: no node, role or resource is named `SQLH`
-#> Fix      did you mean `SQLG`?
+#> Try      did you mean `SQLG`?
 #> Error    SYN003 s.toml:6: `Up` is not a valid state for this object
-#> Fix      one of: Online, PartialOnline, Offline, Failed, Pending
+#> Try      one of: Online, PartialOnline, Offline, Failed, Pending
 #> Error    SYN006 s.toml:7: no node is named `N3`
-#> Fix      did you mean `N1`?
+#> Try      did you mean `N1`?
 #> Error    SYN003 s.toml:8: only a clustered SSIS service has a configuration to check
-#> Fix      remove the part in parentheses
+#> Try      remove the part in parentheses
 #> Error    SYN003 s.toml:9: `broken` is not a configuration status
-#> Fix      one of: wrong configuration, any configuration, as-intended, wrong-file, wrong-values, defaults, default-file, unknown
+#> Try      one of: wrong configuration, any configuration, as-intended, wrong-file, wrong-values, defaults, default-file, unknown
 #> Error    SYN003 s.toml:10: the node state `Up` cannot have an owner node
-#> Fix      remove the `@` and the name after it
+#> Try      remove the `@` and the name after it
 #> Error    SYN003 s.toml:11: `Drained` is not a node status
-#> Fix      one of: Normal, Isolated, Quarantined, DrainInProgress, DrainCompleted, DrainFailed, AvoidPlacement
+#> Try      one of: Normal, Isolated, Quarantined, DrainInProgress, DrainCompleted, DrainFailed, AvoidPlacement
 
 ## Other expectations need their keys, and names and words that exist
 check SYN shipped:k2 <<'END' | grep -v 'see docs'
@@ -181,19 +181,19 @@ END
 #> Error    SYN005 s.toml:4: an expectation of `by` needs either `at` or `within`
 #> Error    SYN005 s.toml:6: an expectation of `client` needs `client`, `verdict`, and `store` or `at`
 #> Error    SYN006 s.toml:7: no client is named `C2`
-#> Fix      did you mean `C1`?
+#> Try      did you mean `C1`?
 #> Error    SYN003 s.toml:7: `alowed` is not a valid value for this key
-#> Fix      did you mean `allowed`?
+#> Try      did you mean `allowed`?
 #> Error    SYN005 s.toml:10: an expectation of `outage` needs an `object`
 #> Error    SYN006 s.toml:11: no resource is named `SISS`
-#> Fix      did you mean `SSIS`?
+#> Try      did you mean `SSIS`?
 #> Error    SYN003 s.toml:11: `soon` is not a duration
-#> Fix      for example "60s", "1.5s", "15min"
+#> Try      for example "60s", "1.5s", "15min"
 #> Error    SYN005 s.toml:12: an expectation of `outage` needs a `from` with its `to`
 #> Error    SYN005 s.toml:14: an expectation of `event` needs an `id` and a `node`
-#> Fix      for example { id = 1135, node = "N1" }
+#> Try      for example { id = 1135, node = "N1" }
 #> Error    SYN006 s.toml:15: no node is named `N3`
-#> Fix      did you mean `N1`?
+#> Try      did you mean `N1`?
 
 ## A node may be called Witness, and is then the one that `votes` means
 cat > e.toml <<'END'
@@ -207,9 +207,9 @@ callboard run s.toml | head -1
 ## A choice needs all its keys and a known kind
 check SYN shipped:bare "choice = [{ number = 0, what = 'placement' }, { number = 1, what = 'placment', takes = 0 }]"
 #> Error    SYN005 s.toml:3: a choice needs `number`, `what` and `takes`
-#> Fix      see docs/scenario.md
+#> Try      see docs/scenario.md
 #> Error    SYN003 s.toml:3: no random choice is named `placment`
-#> Fix      did you mean `placement`?
+#> Try      did you mean `placement`?
 
 ## The horizon is a time from the last step up to 100 years
 for horizon in 1min 59s 100years soon; do
@@ -217,10 +217,10 @@ for horizon in 1min 59s 100years soon; do
 done
 #> NO ERRORS
 #> Error    SYN003 s.toml:3: a step or expectation at 60 s is after the horizon (59 s)
-#> Fix      set `horizon` to a time after the last step and expectation
+#> Try      set `horizon` to a time after the last step and expectation
 #> NO ERRORS
 #> Error    SYN003 s.toml:3: `soon` is not a duration
-#> Fix      for example "10min"
+#> Try      for example "10min"
 
 ## Healing one network leaves another cut
 printf "windows-server = '2019'\nnode = [{ name = 'N1' }, { name = 'N2' }]\nnetwork = [{ name = 'Public' }, { name = 'Private', role = 1 }]\n" > e.toml
@@ -231,12 +231,12 @@ callboard what-if e.toml network-cut Public then network-heal on=Private | label
 ## `target` beside `targets` gets a warning
 check SYN shipped:k2 "change.rates.failure = [{ do = 'fail', target = 'Nonsense', targets = ['SSIS'], mttf = '1h' }]"
 #> Warning  SYN002 s.toml:3: `target` is ignored, because the failure has `targets`
-#> Fix      put every name into `targets`
+#> Try      put every name into `targets`
 
 ## An acknowledgment in small letters is told that it does not apply to an error
 check SYN shipped:bare "change.resource = [{ name = 'Files', type = 'Network Name', group = 'G' }]" "change.acknowledge = [{ rule = 'clu016', reason = 'x' }]"
 #> Note     SYN012 s.toml:4: the acknowledgment of clu016 does not apply to an error
-#> Fix      you can acknowledge only warnings; fix the error, or skip the rule with --ignore
+#> Try      you can acknowledge only warnings; fix the error, or skip the rule with --ignore
 
 ## A failure without a rate, a step without a verb and a cut with one side are each named for what they lack
 check SYN shipped:k2 <<'END'
@@ -245,8 +245,8 @@ script = [{ at = 0, target = 'N1' }, { at = 0, do = 'network-cut', between = ['N
 expect.by = [{ object = 'N1', state = 'Up', within = 'soon' }]
 END
 #> Error    SYN005 s.toml:3: the failure `fail SSIS` has no `mttf`
-#> Fix      set its mean time to failure
+#> Try      set its mean time to failure
 #> Error    SYN005 s.toml:4: a step needs the key `do`
-#> Fix      say what happens, for example `do = "lose"`
+#> Try      say what happens, for example `do = "lose"`
 #> Error    SYN003 s.toml:4: `between` names only one side
-#> Fix      name two sides: `between = ["N1", ["N2", "N3"]]`
+#> Try      name two sides: `between = ["N1", ["N2", "N3"]]`

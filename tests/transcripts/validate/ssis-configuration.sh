@@ -4,7 +4,7 @@
 configuration c.xml server=SQLV1 'store=\\N1\ssis' 'store=\\isv1.contoso.example\ssis' 'store=\\SQLV1\ssis'
 check DEL002 shipped:k2d "change.resource = [{ name = 'Disk P', file = [{ path = 'P:\SSIS\MsDtsSrvr.ini.xml', from = 'c.xml' }] }]"
 #> Warning  DEL002 c.xml:6: users on C1 cannot open the packages in `\\SQLV1\ssis`: `SSIS` cannot pass credentials to `sqlv1` (double hop); callboard cannot tell whether that share exists
-#> Fix      keep the packages on a disk of the role, or manage them on its owner node
+#> Try      keep the packages on a disk of the role, or manage them on its owner node
 
 ## Outside the cluster, only a remote client of a node with SSIS meets the double hop
 check DEL001 shipped:stand-alone <<'END'
@@ -16,7 +16,7 @@ change.client = [
 ]
 END
 #> Warning  DEL001 s.toml:5: users on C1 cannot manage packages in msdb: SSIS on `N1` cannot pass credentials to `SQL Server` (double hop)
-#> Fix      run Management Studio on that node, or connect to an SSIS service on the client computer; through the active node it may work in practice
+#> Try      run Management Studio on that node, or connect to an SSIS service on the client computer; through the active node it may work in practice
 
 ## Beside the right server, other servers are allowed, but not a node, the computer itself or an empty name
 configuration c.xml 'server=TCP:sqlv1.contoso.example' server=REPORTS server=192.0.2.10 server=N2 'server=(local)' 'server= '
@@ -30,9 +30,9 @@ check SSIS015 shipped:k2 "change.resource = [$OWN_FILE, { name = 'SQL Server', i
 configuration c.xml server=192.0.2.10 server=192.0.2.11
 check SSIS015 shipped:k2 "change.resource = [$OWN_FILE, { name = 'Backup IP', type = 'IP Address', group = 'SQLG', address = '192.0.2.11' }]"
 #> Error    SSIS015 c.xml:4: `ServerName` `192.0.2.11` leads to `Backup IP`, where no SQL Server listens; expected `SQLV1`
-#> Fix      set `ServerName` to `SQLV1`, then restart the SSIS resource
+#> Try      set `ServerName` to `SQLV1`, then restart the SSIS resource
 #> Warning  SSIS015 c.xml:3: `ServerName` `192.0.2.10` is the IP address of SQL Server, not its name; expected `SQLV1`
-#> Fix      the same as above
+#> Try      the same as above
 
 ## UseNetworkName helps a dot only if the name is that of SQL Server
 configuration c.xml server=.
@@ -44,13 +44,13 @@ change.resource = [
 ]
 END
 #> Error    SSIS015 c.xml:3: `ServerName` `.` leads to `ISV1`, where no SQL Server listens; expected `SQLV1`
-#> Fix      set `ServerName` to `SQLV1`, then restart the SSIS resource
+#> Try      set `ServerName` to `SQLV1`, then restart the SSIS resource
 
 ## A configuration without a folder for SQL Server is an error
 configuration c.xml 'store=S:\Packages'
 check SSIS015 shipped:k2 "change.resource = [$OWN_FILE]"
 #> Error    SSIS015 c.xml:1: the configuration file has no `SqlServerFolder`, so nobody can reach msdb through SSIS
-#> Fix      add a folder whose `ServerName` is `SQLV1`
+#> Try      add a folder whose `ServerName` is `SQLV1`
 
 ## Outside the cluster, a local name is corrected to the clustered instance that it names
 configuration c.xml 'server=.\DWH' 'server=.\TEST'
@@ -63,9 +63,9 @@ change.node = [
 change.resource = [{ name = 'DWH', type = 'SQL Server', group = 'SQLG', virtual-server-name = 'SQLV2', instance-name = 'DWH' }]
 END
 #> Error    SSIS015 c.xml:3: SSIS cannot reach msdb: in its configuration file, `ServerName` `.\DWH` points to `N1`, which has no stand-alone instance `MSSQL$DWH`; likewise for `N2`
-#> Fix      set `ServerName` to `SQLV2\DWH`, then restart the SSIS service
+#> Try      set `ServerName` to `SQLV2\DWH`, then restart the SSIS service
 #> Error    SSIS015 c.xml:4: SSIS cannot reach msdb: in its configuration file, `ServerName` `.\TEST` points to `N1`, which has no stand-alone instance `MSSQL$TEST`
-#> Fix      replace this folder with one for each instance, with its network name, then restart the SSIS service
+#> Try      replace this folder with one for each instance, with its network name, then restart the SSIS service
 #> Unknown  whether the cluster passes 1 more rule (--show skipped)
 #>          to collect it, run the collector on any node and import its output:
 #>            callboard import --collector -o collect.ps1
@@ -90,16 +90,16 @@ check SSIS016 shipped:k2 "change.resource = [$OWN_FILE]"
 #> Warning  SSIS016 c.xml:5: `StorePath` `S:Packages` is relative, because it has no backslash after the drive letter
 #>          SSIS016 c.xml:6: `StorePath` `"S:\Packages"` contains quotation marks
 #>          SSIS016 c.xml:7: `StorePath` is empty
-#> Fix      set `StorePath` to the full path of an existing folder, or remove the entry, then restart the SSIS resource
+#> Try      set `StorePath` to the full path of an existing folder, or remove the entry, then restart the SSIS resource
 #> Warning  SSIS016 c.xml:8: `StorePath` `\\?\UNC\FS1\ssis` is a network path, which Microsoft's procedure does not cover
-#> Fix      use a folder on a shared disk of the role, or check the share with `callboard hop` and accept it in callboard-accepted.toml
+#> Try      use a folder on a shared disk of the role, or check the share with `callboard hop` and accept it in callboard-accepted.toml
 
 ## A folder without a store path is reported once, as a damaged file
 configuration c.xml server=SQLV1 store=
 sed -i 's|<StorePath></StorePath>||' c.xml
 check SSIS016,SSIS021 shipped:k2 "change.resource = [$OWN_FILE]"
 #> Error    SSIS021 c.xml:4: a folder has no `<StorePath>`
-#> Fix      add `<StorePath>`; then restart SSIS
+#> Try      add `<StorePath>`; then restart SSIS
 
 ## The package folder is found in any letter case, and proposed only if there is just one
 configuration c.xml server=SQLV1 'store=D:\Packages' 'store=S:\PACKAGES'
@@ -109,10 +109,10 @@ with_folders() {
 }
 with_folders
 #> Warning  SSIS016 c.xml:4: `StorePath` `D:\Packages` is on a local disk (no clustered disk has `D:` among its volumes), so the packages do not fail over
-#> Fix      copy the packages to a folder of their own on a shared disk of the role, set `StorePath` to its full path, then restart the SSIS resource
+#> Try      copy the packages to a folder of their own on a shared disk of the role, set `StorePath` to its full path, then restart the SSIS resource
 with_folders "{ path = 'S:\Old\Packages' }"
 #> Warning  SSIS016 c.xml:4: `StorePath` `D:\Packages` is on a local disk (no clustered disk has `D:` among its volumes), so the packages do not fail over
-#> Fix      copy the packages to a folder of their own on a shared disk of the role, set `StorePath` to its full path, then restart the SSIS resource
+#> Try      copy the packages to a folder of their own on a shared disk of the role, set `StorePath` to its full path, then restart the SSIS resource
 
 ## A package folder is not called missing on a disk that lists no folders
 configuration c.xml server=SQLV1 'store=T:\Packages'
@@ -126,7 +126,7 @@ check SSIS013 shipped:k2 "change.resource = [{ name = 'Disk T', type = 'Physical
 configuration c.xml server=SQLV1 'store=T:\Packages' 'store=T:\Archive'
 findings s.toml --only SSIS007,SSIS016
 #> Error    SSIS007 shipped:k2: `SSIS` can start before `Disk T`, which holds its packages
-#> Fix      add `Disk T` to the dependencies of SSIS
+#> Try      add `Disk T` to the dependencies of SSIS
 findings s.toml --only SSIS013 --show skipped | tail -1
 #>   SSIS013  unknown          SSIS: the estate lists no folders on the disks of its role
 
@@ -140,9 +140,9 @@ change.node = [{ name = 'N1', registry = 'n1.reg', $services }, { name = 'N2', r
 change.resource = [$OWN_FILE, { name = 'SSIS 2014', type = 'Generic Service', group = 'SQLG', service-name = 'MsDtsServer120' }]
 END
 #> Error    SSIS017 n1.reg:3: no node has the registry entry `SOFTWARE\Microsoft\Microsoft SQL Server\120\SSIS\ServiceConfigFile`, so SSIS loads each node's local configuration file
-#> Fix      with SSIS offline, set the entry to the full path of the shared file on every node, add a checkpoint, and bring SSIS online
+#> Try      with SSIS offline, set the entry to the full path of the shared file on every node, add a checkpoint, and bring SSIS online
 #> Error    SSIS016 c.xml:4: `StorePath` `D:\Old` is on a local disk (no clustered disk has `D:` among its volumes), so the packages do not fail over
-#> Fix      copy the packages to a folder of their own on a shared disk of the role, set `StorePath` to its full path, then restart the SSIS resource
+#> Try      copy the packages to a folder of their own on a shared disk of the role, set `StorePath` to its full path, then restart the SSIS resource
 #> Unknown  whether the cluster passes 1 more rule (--show skipped)
 #>          to collect it, run the collector on any node and import its output:
 #>            callboard import --collector -o collect.ps1
@@ -157,10 +157,10 @@ with_rights() {
 }
 with_rights "'List Folders', 'Write'"
 #> Warning  SSIS014 s.toml:7: `CONTOSO\dba` can list and save packages in `S:\Packages`, but cannot open them
-#> Fix      grant Read too, although Microsoft's procedure does not mention it
+#> Try      grant Read too, although Microsoft's procedure does not mention it
 with_rights "'List Folders', 'Read'" "change.client = [{ name = 'C1', remove = true }]"
 #> Error    SSIS014 s.toml:7: nobody can save packages in `S:\Packages`: no account has both List Folders and Write
-#> Fix      grant List Folders, Read and Write on the folder to a domain group of the users
+#> Try      grant List Folders, Read and Write on the folder to a domain group of the users
 
 ## Configuration files side by side are compared without the one that can't be read, which is reported once
 configuration a.ini.xml server=SQLV1
@@ -173,7 +173,7 @@ findings a.ini.xml b.ini.xml c.ini.xml | grep -vE '^(Fix|Try)'
 registry a.reg "$SSIS_KEY" 'Version=13'
 findings a.ini.xml a.reg --only SYN
 #> Error    SYN010 a.reg:3: `Version=13` is neither a key nor a value
-#> Fix      write a key as `[HKEY_LOCAL_MACHINE\...]`, and a value as `"name"=data` or `@=data`
+#> Try      write a key as `[HKEY_LOCAL_MACHINE\...]`, and a value as `"name"=data` or `@=data`
 
 ## An instance in the connect box is reported, but not a node written with two backslashes
 check SSIS030 shipped:k2 "change.client = [{ name = 'C1', connects-to = 'SQLV1\DWH' }, { name = 'C2', connects-to = '\\\\N1' }]" | grep SSIS030
@@ -191,7 +191,7 @@ change.resource = [
 ]
 END
 #> Warning  CLU004 s.toml:4: with RestartAction 2, repeated failures of `SSIS` fail over its whole role and interrupt `SQL Server`
-#> Fix      set `restart-action = 1` for SSIS, or accept it in callboard-accepted.toml if you want the failover
+#> Try      set `restart-action = 1` for SSIS, or accept it in callboard-accepted.toml if you want the failover
 notes SSIS028
 #> info[SSIS028]: `SQL Server Agent` fails over the whole role when it reaches its restart threshold
 #>  --> s.toml:5:51
@@ -213,7 +213,7 @@ second "command-line = 'MsDtsSrvr.exe'"
 scenario shipped:k2 "change.resource = [{ name = 'SSIS', depends-on = '[SQL Server] and' }]"
 findings s.toml --only CLU001,SSIS006,SSIS007 --show skipped
 #> Error    CLU001 s.toml:3: the dependency expression of `SSIS` is invalid: expected a name in square brackets or `(`, found the end
-#> Fix      write a list of names, or an expression such as `([a] or [b]) and [c]`
+#> Try      write a list of names, or an expression such as `([a] or [b]) and [c]`
 #> Unknown  whether the cluster passes 2 more rules (--show skipped)
 #>          to collect it, run the collector on any node and import its output:
 #>            callboard import --collector -o collect.ps1
@@ -225,16 +225,16 @@ findings s.toml --only CLU001,SSIS006,SSIS007 --show skipped
 ## What is intended must be on shared storage and name an instance of the estate
 check SYN shipped:k2 "change.ssis.intended = { configuration-file = 'C:\a.xml', store-path = 'C:\Packages', server-name = 'SQLV2' }"
 #> Error    SYN003 s.toml:3: `C:\a.xml` is not on shared storage, so each node has its own
-#> Fix      use a path on a clustered disk or a share
+#> Try      use a path on a clustered disk or a share
 #> Error    SYN003 s.toml:3: `C:\Packages` is not on shared storage, so each node has its own
-#> Fix      the same as above
+#> Try      the same as above
 #> Error    SYN006 s.toml:3: no SQL Server failover cluster instance is named `SQLV2`
-#> Fix      did you mean `SQLV1`?
+#> Try      did you mean `SQLV1`?
 
 ## Without an SSIS resource only the intended server counts
 check SYN shipped:stand-alone "change.ssis.intended = { store-path = 'S:\Packages', server-name = 'SQLV1' }"
 #> Note     SYN003 s.toml:3: `S:\Packages` is not checked, because no resource runs SSIS
-#> Fix      for SSIS outside the cluster, state only `server-name`, with a failover cluster instance of the estate
+#> Try      for SSIS outside the cluster, state only `server-name`, with a failover cluster instance of the estate
 ## An instance name that only the name of the resource shows is no mistake
 take scenarios/estates/k2.toml scenarios/estates/k2
 without_engine k2.toml

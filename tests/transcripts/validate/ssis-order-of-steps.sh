@@ -50,12 +50,12 @@ cp n1.reg n2.reg
 put="do = 'file-edit', target = 'S:\New\MsDtsSrvr.ini.xml', from = 'c.xml'"
 check SSIS015,SSIS017 shipped:k2 "$OWN_EXPORTS" "$(steps "$put")"
 #> Error    SSIS015 c.xml:3: `ServerName` `N1` is the node `N1`, which does not move with SQL Server; expected `SQLV1`
-#> Fix      set `ServerName` to `SQLV1`, then restart the SSIS resource
+#> Try      set `ServerName` to `SQLV1`, then restart the SSIS resource
 check SSIS015,SSIS017 shipped:k2 "$(steps "$put")"
 #> NO ERRORS
 check SSIS015,SSIS017 shipped:k2 "$(steps "do = 'file-edit', target = 'S:\SSIS\MsDtsSrvr.ini.xml'")"
 #> Error    SSIS017 shipped:k2/n1.reg: the ServiceConfigFile entry on `N1` names the missing file `S:\SSIS\MsDtsSrvr.ini.xml`, so SSIS uses its defaults (event 272); likewise for `N2` (shipped:k2/n2.reg:6)
-#> Fix      put the file on a shared disk of the role; then, with SSIS offline, remove its checkpoint, set the entry to the full path of the shared file on every node, add a checkpoint, and bring SSIS online
+#> Try      put the file on a shared disk of the role; then, with SSIS offline, remove its checkpoint, set the entry to the full path of the shared file on every node, add a checkpoint, and bring SSIS online
 #> Unknown  whether the cluster passes 1 more rule (--show skipped)
 #>          to collect it, run the collector on any node and import its output:
 #>            callboard import --collector -o collect.ps1
@@ -115,11 +115,11 @@ edit="do = 'registry-edit', target = 'N1', key = '$ENTRY', data = 'S:\b.xml'"
 check SSIS018 shipped:k2 "$(steps "do = 'offline', target = 'Disk S'" "do = 'online', target = 'Disk S'" "$edit" "do = 'restart', target = 'SSIS'")"
 check SSIS025 shipped:k2 "$(steps "do = 'offline', target = 'Disk S'" "do = 'online', target = 'Disk S'" "$edit")"
 #> Warning  SSIS018 shipped:k2/n2.reg: the configuration path on `N2` is `S:\SSIS\MsDtsSrvr.ini.xml`, but on `N1` it is `S:\b.xml`
-#> Fix      with SSIS offline, remove its checkpoint, set the entry to `S:\SSIS\MsDtsSrvr.ini.xml` on every node, add a checkpoint, and bring SSIS online
+#> Try      with SSIS offline, remove its checkpoint, set the entry to `S:\SSIS\MsDtsSrvr.ini.xml` on every node, add a checkpoint, and bring SSIS online
 #> Warning  SSIS025 s.toml:6: `SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS\ServiceConfigFile` changes while `SSIS` runs, and takes effect only at the next restart or failover
-#> Fix      restart the resource right after the change
+#> Try      restart the resource right after the change
 
 ## An edit on the new owner waits for a restart
 check SSIS025 shipped:k2 "$(steps "do = 'move', target = 'SQLG', to = 'N2'" "do = 'registry-edit', target = 'N2', key = '$ENTRY', data = 'S:\b.xml'")"
 #> Warning  SSIS025 s.toml:5: `SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS\ServiceConfigFile` changes while `SSIS` runs, and takes effect only at the next restart or failover
-#> Fix      restart the resource right after the change
+#> Try      restart the resource right after the change

@@ -5,9 +5,9 @@ entry n1.reg '\\FS1\ssis\MsDtsSrvr.ini.xml'
 entry n2.reg '\\n2.contoso.example\ssis\MsDtsSrvr.ini.xml'
 check SSIS012 shipped:k2 "$OWN_EXPORTS"
 #> Error    SSIS012 n2.reg:3: the configuration file `\\n2.contoso.example\ssis\MsDtsSrvr.ini.xml` is on a node's share, which is lost when that node fails
-#> Fix      copy the file to a shared disk of the role; then, with SSIS offline, remove its checkpoint, set the entry to `S:\SSIS\MsDtsSrvr.ini.xml` on every node, add a checkpoint, and bring SSIS online
+#> Try      copy the file to a shared disk of the role; then, with SSIS offline, remove its checkpoint, set the entry to `S:\SSIS\MsDtsSrvr.ini.xml` on every node, add a checkpoint, and bring SSIS online
 #> Warning  SSIS012 n1.reg:3: the configuration file `\\FS1\ssis\MsDtsSrvr.ini.xml` is on a file share, which the cluster does not monitor
-#> Fix      the same as above
+#> Try      the same as above
 
 ## Rules that need the release of SQL Server say that they were skipped without it
 scenario shipped:k2 "change.unset = ['sql-server']" "change.resource = [{ name = 'SSIS', service-name = 'MsDtsSvc' }]" \
@@ -27,16 +27,16 @@ findings s.toml --only SSIS002,SSIS009,SSIS010,SSIS022 --show skipped
 ## A resource counts as SSIS by its checkpoint, its display name or a misspelled service name
 check SSIS009 shipped:k2 "change.resource = [{ name = 'SSIS', unset = ['service-name'] }]"
 #> Error    SSIS009 s.toml:3: `SSIS` has no `service-name`, so it cannot start SSIS
-#> Fix      set `service-name` to `MsDtsServer130`
+#> Try      set `service-name` to `MsDtsServer130`
 check SSIS009 shipped:k2 "change.resource = [{ name = 'SSIS', service-name = 'SQL Server Integration Services 13.0' }]"
 #> Error    SSIS009 s.toml:3: the SSIS resource has the service name `SQL Server Integration Services 13.0`, but the service of this version is `MsDtsServer130`
-#> Fix      set `service-name` to `MsDtsServer130`
+#> Try      set `service-name` to `MsDtsServer130`
 check SSIS009 shipped:k2 "change.resource = [{ name = 'SSIS', service-name = 'MsDstServer130' }]"
 #> Error    SSIS009 s.toml:3: the SSIS resource has the service name `MsDstServer130`, but the service of this version is `MsDtsServer130`
-#> Fix      set `service-name` to `MsDtsServer130`
+#> Try      set `service-name` to `MsDtsServer130`
 check SSIS009 shipped:k2 "change.resource = [{ name = 'SSIS', service-name = 'Spooler' }]"
 #> Error    SSIS009 s.toml:3: the SSIS resource has the service name `Spooler`, but the service of this version is `MsDtsServer130`
-#> Fix      set `service-name` to `MsDtsServer130`
+#> Try      set `service-name` to `MsDtsServer130`
 
 ## A checkpoint key that only resembles the right one is told apart from one that Windows refuses
 with_key() {
@@ -70,7 +70,7 @@ cp n1.reg n2.reg
 check SSIS011 shipped:k2 "$OWN_EXPORTS" \
     "change.checkpoint = [{ resource = 'SSIS', key = 'SOFTWARE\Microsoft\MSDTS\ServiceConfigFile' }]"
 #> Error    SSIS011 shipped:k2: the checkpoint key `SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS\ServiceConfigFile` does not exist on `N1`, where the entry is the value `ServiceConfigFile` of `SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS`
-#> Fix      add the checkpoint for the parent key `SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS` instead
+#> Try      add the checkpoint for the parent key `SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS` instead
 callboard validate s.toml --only SSIS011 --format json | grep '"grade"'
 #>       "grade": "derived",
 
@@ -79,7 +79,7 @@ entry n1.reg 'S:\SSIS\MsDtsSrvr.ini.xml'
 entry n2.reg ''
 check SSIS018 shipped:k2 "$OWN_EXPORTS" "change.checkpoint = [{ resource = 'SSIS', key = '$ENTRY', copy = 'n1.reg' }]"
 #> Error    SSIS018 n2.reg:3: the configuration path on `N2` is an empty value (event 274), but the checkpoint will overwrite it with `S:\SSIS\MsDtsSrvr.ini.xml`
-#> Fix      with SSIS offline, remove its checkpoint, set the entry to `S:\SSIS\MsDtsSrvr.ini.xml` on every node, add a checkpoint, and bring SSIS online
+#> Try      with SSIS offline, remove its checkpoint, set the entry to `S:\SSIS\MsDtsSrvr.ini.xml` on every node, add a checkpoint, and bring SSIS online
 
 ## When no node has the entry, look-alikes are pointed out in any letter case
 registry n1.reg 'software\wow6432node\microsoft\microsoft sql server\130\ssis\serviceconfigfile' '@="S:\\a.xml"' \
@@ -87,7 +87,7 @@ registry n1.reg 'software\wow6432node\microsoft\microsoft sql server\130\ssis\se
 registry n2.reg 'software\microsoft\microsoft sql server\130\ssis\serviceconfigfile' '"Path"="S:\\c.xml"'
 check SSIS017 shipped:k2 "$OWN_EXPORTS"
 #> Error    SSIS017 n1.reg:3: no node has the registry entry `SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS\ServiceConfigFile`, so SSIS loads each node's local configuration file
-#> Fix      with SSIS offline, remove its checkpoint, set the entry to `S:\SSIS\MsDtsSrvr.ini.xml` on every node, add a checkpoint, and bring SSIS online
+#> Try      with SSIS offline, remove its checkpoint, set the entry to `S:\SSIS\MsDtsSrvr.ini.xml` on every node, add a checkpoint, and bring SSIS online
 labels SSIS017
 #> the entry of another release
 #> a value with that name, but the entry must be the key's default value
@@ -97,14 +97,14 @@ entry n1.reg 'S:\SSIS.2016'
 cp n1.reg n2.reg
 check SSIS017 shipped:k2 "$OWN_EXPORTS" "change.resource = [{ name = 'Disk S', folder = [{ path = 'S:\SSIS.2016' }] }]" | head -2
 #> Error    SSIS017 n1.reg:3: the ServiceConfigFile entry on `N1` names a folder, not a file: `S:\SSIS.2016`; likewise for `N2` (n2.reg:3)
-#> Fix      with SSIS offline, remove its checkpoint, set the entry to `S:\SSIS\MsDtsSrvr.ini.xml` on every node, add a checkpoint, and bring SSIS online
+#> Try      with SSIS offline, remove its checkpoint, set the entry to `S:\SSIS\MsDtsSrvr.ini.xml` on every node, add a checkpoint, and bring SSIS online
 
 ## A file is called missing only where the estate shows what the volume holds
 entry n1.reg 'D:\SSIS\MsDtsSrvr.ini.xml'
 entry n2.reg 'C:\ClusterStorage\Volume1\MsDtsSrvr.ini.xml'
 check SSIS017 shipped:k2 "$OWN_EXPORTS"
 #> Error    SSIS017 n1.reg:3: the ServiceConfigFile entry on `N1` names the missing file `D:\SSIS\MsDtsSrvr.ini.xml`, so SSIS uses its defaults (event 272)
-#> Fix      with SSIS offline, remove its checkpoint, set the entry to `S:\SSIS\MsDtsSrvr.ini.xml` on every node, add a checkpoint, and bring SSIS online
+#> Try      with SSIS offline, remove its checkpoint, set the entry to `S:\SSIS\MsDtsSrvr.ini.xml` on every node, add a checkpoint, and bring SSIS online
 # D: may be a volume of the witness disk.
 check SSIS017 shipped:k2 "$OWN_EXPORTS" "change.resource = [{ name = 'Witness', unset = ['volumes'], unknown = ['volumes'] }]"
 #>
@@ -121,12 +121,12 @@ entry n1.reg 'C:\Program Files\Microsoft SQL Server\120\DTS\Binn\MsDtsSrvr.ini.x
 entry n2.reg 'C:\Program Files\Microsoft SQL Server\130\DTS\Binn\MsDtsSrvr.ini.xml'
 check SSIS022 shipped:k2 "$OWN_EXPORTS"
 #> Error    SSIS022 n1.reg:3: the ServiceConfigFile entry on `N1` is the default path of SQL Server 2014, but the estate has 2016
-#> Fix      with SSIS offline, remove its checkpoint, set the entry to `S:\SSIS\MsDtsSrvr.ini.xml` on every node, add a checkpoint, and bring SSIS online
+#> Try      with SSIS offline, remove its checkpoint, set the entry to `S:\SSIS\MsDtsSrvr.ini.xml` on every node, add a checkpoint, and bring SSIS online
 
 ## A profile is found in any letter case, and decides the service name
 check SSIS009 shipped:k2 "change.profile = 'SQL2014'"
 #> Error    SSIS009 shipped:k2: the SSIS resource has the service name `MsDtsServer130`, but the service of this version is `MsDtsServer120`
-#> Fix      set `service-name` to `MsDtsServer120`; `MsDtsServer130` is the service of SQL Server 2016
+#> Try      set `service-name` to `MsDtsServer120`; `MsDtsServer130` is the service of SQL Server 2016
 #> Note     s.toml is checked against the names and keys of profile sql2014
 
 ## An export alone is checked for an entry that is empty, quoted or a folder
@@ -141,17 +141,17 @@ registry none.reg "$SSIS_KEY" '"Version"="13.0"'
 findings none.reg
 #> Unknown  whether the file fits its cluster; validate the estate file that refers to it
 #> Note     SSIS017 none.reg:2: the export has no ServiceConfigFile entry, so SSIS loads its default file (event 274, normal after setup)
-#> Fix      check that you exported the SSIS key, for SQL Server 2016 `HKLM\SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS`
+#> Try      check that you exported the SSIS key, for SQL Server 2016 `HKLM\SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS`
 entry only.reg 'S:\a.xml' "$wow"
 findings only.reg
 #> Warning  SSIS017 only.reg:3: the ServiceConfigFile entry is only in the 32-bit registry, which the 64-bit service does not read
-#> Fix      set the entry in `SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS\ServiceConfigFile`
+#> Try      set the entry in `SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS\ServiceConfigFile`
 #> Unknown  whether the file fits its cluster; validate the estate file that refers to it
 registry both.reg "$wow" '@="S:\\a.xml"' "$SSIS_KEY" '"serviceconfigfile"="S:\\a.xml"'
 findings both.reg
 #> Unknown  whether the file fits its cluster; validate the estate file that refers to it
 #> Note     SSIS017 both.reg:5: the configuration path (value `serviceconfigfile` of the key `SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS`) is `S:\a.xml`
-#> Fix      add the registry checkpoint for the parent key, because a checkpoint cannot name a value
+#> Try      add the registry checkpoint for the parent key, because a checkpoint cannot name a value
 
 ## Exports side by side are compared by their entries alone
 registry n1.reg "$SSIS_KEY" '"Installed"="Monday"' "$ENTRY" '@="S:\\a.xml"'
@@ -159,7 +159,7 @@ registry n2.reg "$SSIS_KEY" '"Installed"="Friday"' "$ENTRY" '@="s:\\A.XML"'
 entry n3.reg 'S:\b.xml'
 findings n1.reg n2.reg n3.reg --only SSIS018
 #> Warning  SSIS018 n3.reg:3: the configuration path in `n3.reg` is `S:\b.xml`, but in `n1.reg` it is `S:\a.xml`
-#> Fix      set the same path on every node, unless a registry checkpoint restores it at failover
+#> Try      set the same path on every node, unless a registry checkpoint restores it at failover
 #> Unknown  whether the file fits its cluster; validate the estate file that refers to it
 
 ## Each role's SSIS resource may have left its own entry on the node that it runs on
@@ -183,11 +183,11 @@ END
 ## A key that SSIS shares with a resource of another kind is reported
 check CLU025 shipped:k2 "change.checkpoint = [{ resource = 'SQL Server', key = '$ENTRY' }]"
 #> Warning  CLU025 s.toml:3: `SSIS` and `SQL Server` both have a checkpoint for `SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS\ServiceConfigFile`, and can overwrite each other's values
-#> Fix      remove the checkpoint from one of the two resources
+#> Try      remove the checkpoint from one of the two resources
 scenario shipped:k2 "change.checkpoint = [{ resource = 'SQL Server', key = 'SOFTWARE\Shop' }, { resource = 'SSIS', key = 'software\shop' }]"
 findings s.toml --only CLU025
 #> Warning  CLU025 s.toml:3: `SQL Server` and `SSIS` both have a checkpoint for `software\shop`, and can overwrite each other's values
-#> Fix      remove the checkpoint from one of the two resources
+#> Try      remove the checkpoint from one of the two resources
 
 ## Removing a checkpoint in a script removes that one alone, in any letter case
 remove() { check SSIS010 shipped:k2 "$(steps "do = 'checkpoint-remove', target = '$1', key = '$2'")" | grep -vE '^(Fix|Try)'; }
@@ -213,7 +213,7 @@ checkpoint = [{ resource = 'App', key = 'SOFTWARE\Shop' }, { resource = 'App', k
 END
 findings e.toml --only CLU019
 #> Error    CLU019 e.toml:5: `App` has two checkpoints for `software\shop`, which Windows rejects (error 183)
-#> Fix      remove one of the two checkpoints
+#> Try      remove one of the two checkpoints
 # The cluster has it once, so the second removal finds nothing.
 callboard what-if e.toml checkpoint-remove App 'key=SOFTWARE\Shop' then checkpoint-remove App 'key=SOFTWARE\Shop' --format lines | grep -o 'action=[a-z-]*'
 #> action=votes-counted
@@ -229,15 +229,15 @@ for key in "$ENTRY\\" " $ENTRY" 'SOFTWARE\\Microsoft\\Microsoft SQL Server\\130\
     callboard run s.toml | labelled Verdict Problem Outage
 done
 #> Warning  SSIS018 default.reg:6: the configuration path on `N2` is `C:\Program Files\Microsoft SQL Server\130\DTS\Binn\MsDtsSrvr.ini.xml`, but on `N1` it is `S:\SSIS\MsDtsSrvr.ini.xml`
-#> Fix      set the same path on this node, although the checkpoint restores it at the next failover
+#> Try      set the same path on this node, although the checkpoint restores it at the next failover
 #> PASS  A test: 1 of 1 expectation met
 #> Outage   SQLG is offline for about 55 s, N1 -> N2
 #> Warning  SSIS018 default.reg:6: the configuration path on `N2` is `C:\Program Files\Microsoft SQL Server\130\DTS\Binn\MsDtsSrvr.ini.xml`, but on `N1` it is `S:\SSIS\MsDtsSrvr.ini.xml`
-#> Fix      set the same path on this node, although the checkpoint restores it at the next failover
+#> Try      set the same path on this node, although the checkpoint restores it at the next failover
 #> PASS  A test: 1 of 1 expectation met
 #> Outage   SQLG is offline for about 55 s, N1 -> N2
 #> Warning  SSIS018 default.reg:6: the configuration path on `N2` is `C:\Program Files\Microsoft SQL Server\130\DTS\Binn\MsDtsSrvr.ini.xml`, but on `N1` it is `S:\SSIS\MsDtsSrvr.ini.xml`
-#> Fix      set the same path on this node, although the checkpoint restores it at the next failover
+#> Try      set the same path on this node, although the checkpoint restores it at the next failover
 #> PASS  A test: 1 of 1 expectation met
 #> Outage   SQLG is offline for about 55 s, N1 -> N2
 notes SSIS011

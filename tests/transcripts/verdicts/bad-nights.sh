@@ -130,7 +130,7 @@ callboard what-if shipped:contoso lose SQL1 then lose SQL2 | labelled Fix Try
 #>          your steps were not repeated with it, but it removes the cause (simulated)
 #> Fix      add a registry checkpoint to Import service for `SOFTWARE\Microsoft\Microsoft SQL Server\150\SSIS\ServiceConfigFile`
 #>          this removes the cause, but is not enough for what you asked about (simulated)
-#> Fix      prepare another node, and make it a possible owner of every resource in Documents (not simulated)
+#> Try      prepare another node, and make it a possible owner of every resource in Documents
 
 ## A recovery moves a role rather than let it fail again, and names what that interrupts
 pair
@@ -198,13 +198,13 @@ done
 callboard explain 'the failover failed' shipped:two-data-centers | labelled Verdict
 callboard explain 'Msg 41142' shipped:replica-pair | labelled Verdict
 #> Cause    a failover of Orders to N3 fails: N3 is asynchronous
-#> Fix      set replica N3 of Orders to synchronous commit, and wait until N3 is synchronized (not simulated)
+#> Try      set replica N3 of Orders to synchronous commit, and wait until N3 is synchronized
 #> Cause        a failover of Orders to N3 fails: N3 is asynchronous
-#> Fix          set replica N3 of Orders to synchronous commit, and wait until N3 is synchronized (not simulated)
+#> Try          set replica N3 of Orders to synchronous commit, and wait until N3 is synchronized
 #> Cause        a failover of Orders to N3 fails: N3 is asynchronous
-#> Fix          set replica N3 of Orders to synchronous commit, and wait until N3 is synchronized (not simulated)
+#> Try          set replica N3 of Orders to synchronous commit, and wait until N3 is synchronized
 #> Cause        replica N3 of Orders is set to manual failover, and is asynchronous
-#> Fix          make both replicas synchronous, and wait for SYNCHRONIZED; then fail over yourself, or make them automatic too (not simulated)
+#> Try          make both replicas synchronous, and wait for SYNCHRONIZED; then fail over yourself, or make them automatic too
 #> NO CAUSE FOUND  your files do not show why the role did not fail over
 #> KNOWN  SQL error 41142 · the replica is not synchronized, so it can't become the primary
 
@@ -214,14 +214,14 @@ take scenarios/estates/two-data-centers.toml
 sed -i 's/^sql-server = .*/sql-server = "2014"/' two-data-centers.toml
 callboard explain 'no automatic failover to N3' two-data-centers.toml | labelled Cause Fix Try
 #> Cause        replica SQLV1 of Sales is set to manual failover; likewise for N3
-#> Fix          fail over to a synchronized secondary yourself; this cannot be automatic, because a failover cluster instance can have only manual failover
+#> Try          fail over to a synchronized secondary yourself; this cannot be automatic, because a failover cluster instance can have only manual failover
 #> Cause        replica N3 of Orders is set to manual failover, and is asynchronous
-#> Fix          fail over to a synchronized secondary yourself; this cannot be automatic, because this release of SQL Server allows no more replicas in that mode
+#> Try          fail over to a synchronized secondary yourself; this cannot be automatic, because this release of SQL Server allows no more replicas in that mode
 
 ## explain knows that the local node is not part of quorum
 callboard explain 'The local node is not part of quorum and is therefore unable to process this operation.' | labelled Verdict Fix Try
 #> KNOWN  not part of quorum · SQL Server does not see its node as a member of a cluster with quorum
-#> Fix      Check the Cluster service and quorum. If they are fine, disable and enable Always On on this instance, and restart the instance each time.
+#> Try      Check the Cluster service and quorum. If they are fine, disable and enable Always On on this instance, and restart the instance each time.
 
 ## A primary that cannot commit leaves its synchronous secondary no further behind
 take scenarios/estates/two-data-centers.toml

@@ -8,12 +8,12 @@ done
 #> BROKEN NOW  CLU1 has 1 active problem
 #> Problem      broken now: the log of Orders on N1 is nearly full and cannot be truncated (50 MB left, or about 30 min of writes)
 #> Cause        the log waits for REPLICATION (CLU086)
-#> Fix          start the Log Reader Agent or the CDC capture job, or remove leftover replication; then take a log backup; to gain time, enlarge the log of Orders (not simulated)
+#> Try          start the Log Reader Agent or the CDC capture job, or remove leftover replication; then take a log backup; to gain time, enlarge the log of Orders
 #> NOTHING TO FIX  CLU1 survives the loss of any one server; review 1 warning
 #> BROKEN NOW  CLU1 has 1 active problem
 #> Problem      broken now: the log of Orders on N1 is full and cannot grow, so writes fail (error 9002)
 #> Cause        the log waits for LOG_BACKUP (CLU086)
-#> Fix          take a log backup; to allow writes at once, enlarge the log of Orders (not simulated)
+#> Try          take a log backup; to allow writes at once, enlarge the log of Orders
 
 ## A sweep and a placement name a present outage
 sales_with_log 1000 LOG_BACKUP
@@ -37,7 +37,7 @@ echo 'import-warning = [{ source = "now.json", text = "N3 is Quarantined", kind 
 callboard report sales.toml | labelled Problem Fix Try
 callboard report sales.toml --format json | grep '"key": "node-'
 #> Problem      broken now: server N3 is quarantined
-#> Fix          find out in cluster.log why N3 kept leaving the cluster, then end its quarantine with Start-ClusterNode -ClearQuarantine (not simulated)
+#> Try          find out in cluster.log why N3 kept leaving the cluster, then end its quarantine with Start-ClusterNode -ClearQuarantine
 #>           "key": "node-down/n3",
 
 ## SSIS that waits for a failed disk is not blamed on a missing start, and explain names it before general advice

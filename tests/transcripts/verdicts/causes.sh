@@ -5,6 +5,7 @@ callboard what-if job-missing-in-dr.toml lose N1 N2 | labelled Cause Fix Try War
 #> Warning  another problem: Shop would be Online on DR1, but not working fully, because job "Nightly purge" is missing
 callboard what-if job-missing-in-dr.toml failover Shop to=DR1 | labelled Problem Cause Fix Try Warning
 #> Problem  SQL Server refuses (41142): DR1 is asynchronous, so it is never synchronized; Shop stays online on N1
+#> Try      fail over to N2 instead, or set replica DR1 of Shop to synchronous commit, and wait until DR1 is synchronized
 #> Warning  another problem: Shop would be Online on DR1, but not working fully, because job "Nightly purge" is missing
 
 ## A lost backup disk does not hide the restart of SQL Server, and does not come back by itself

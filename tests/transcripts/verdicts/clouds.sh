@@ -26,7 +26,7 @@ callboard what-if replica-pair.toml failover Sales to=N2 | labelled Verdict Prob
 #> NO  do not fail over Sales to N2 yet
 #> Problem      role Sales is Online, but not working, until you act
 #> Cause        Azure does not route its address to N2, so clients time out
-#> Fix          use a load balancer with a probe port, a distributed network name, or a subnet for each node (not simulated)
+#> Try          use a load balancer with a probe port, a distributed network name, or a subnet for each node
 #> Recover      follow these steps; Sales is then online with no data loss (simulated):
 #>              1 fail over Sales to N1; run on N1:
 #>                  ALTER AVAILABILITY GROUP [Sales AG] FAILOVER

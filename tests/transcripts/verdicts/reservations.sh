@@ -3,16 +3,17 @@ take scenarios/estates/contoso.toml scenarios/estates/contoso
 sed -i 's/used-mb = 1024/used-mb = 20480/; s/free-mb = 230400/free-mb = 0/' contoso.toml
 callboard what-if contoso.toml lose SQL2 | labelled Verdict
 callboard what-if contoso.toml lose SQL3 | labelled Verdict
-#> YES, IF  nothing else fails, the cluster survives when SQL2 loses power; however, the log of Orders is already full
+#> NO  if SQL2 loses power, Orders does not work: the log of Orders is already full
+#> YES  the cluster survives if SQL3 loses power; however, the log of Orders is already full
 callboard what-if contoso.toml move Documents to SQL1 | labelled Verdict
 #> YES  you can move role Documents to SQL1
 ## A service that can start on no node gets a no, and the answer has the reason.
 take scenarios/estates/k2.toml scenarios/estates/k2
 sed -i 's/service-name = "MsDtsServer130"/service-name = "MsDtsServer"/' k2.toml
 callboard what-if k2.toml lose N1 | labelled Verdict Problem Cause Note
-#> YES, IF  nothing else fails, the cluster survives when N1 loses power; however, SSIS of role SQLG is already offline
-#> Warning  broken now: SSIS of role SQLG is offline
-#>          the SSIS resource has the service name MsDtsServer, but the service of this version is MsDtsServer130 (SSIS009)
+#> NO  if N1 loses power, SSIS of role SQLG is still offline
+#> Problem  broken now: SSIS of role SQLG is offline
+#> Cause    the SSIS resource has the service name MsDtsServer, but the service of this version is MsDtsServer130 (SSIS009)
 #> Note     one mistake above comes from Microsoft's instructions, which are out of date
 ## Ordered downtime keeps its verdict, and the first line states it if it is long.
 callboard what-if shipped:ssis-same-role offline SQLG then online SQLG at=72h | labelled Verdict
