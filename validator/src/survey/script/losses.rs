@@ -53,10 +53,11 @@ fn lasting_fault(name: &str, survey: &Survey) -> Option<&'static str> {
     let share = witness.and_then(|one| survey.document.resource[one].value.share_path.text());
     let is_database = survey.databases().any(|(_, database)| same_name(database, name));
     Some(match survey.resource(name) {
+        // A resource of the same name has verbs of its own, and its loss is the milder question.
+        _ if survey.node(name).is_some() => "node-power-off",
         found @ Some(_) if found == witness => WITNESS_LOSS,
         Some(disk) if survey.resources[disk].kind == ResourceType::PhysicalDisk => "disk-path-loss",
         Some(_) => "fail",
-        None if survey.node(name).is_some() => "node-power-off",
         None if survey.group(name).is_some() && !is_database => "fail",
         None if survey.is_site_name(name) => "site-loss",
         None if survey.network(name).is_some() => "network-cut",
