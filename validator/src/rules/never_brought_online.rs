@@ -1,6 +1,7 @@
 //! SSIS019: the SSIS resource must be online after the last step.
 
 use callboard_sim::states::ResourceState;
+use callboard_sim::working::{Condition, condition};
 
 use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, HarmDemonstration, Rule, ScenarioWithRun};
@@ -34,7 +35,14 @@ fn check_ssis_ends_online(rehearsed: &ScenarioWithRun<'_>, findings: &mut Findin
             continue;
         };
         let state = rehearsed.run.last.resources[id].state;
-        if state == ResourceState::Online || !is_meant_to_run(survey, ssis, &rehearsed.script.lines) {
+        // A role that is retired as a whole is an outage that its owner can accept, and no forgotten step.
+        let estate = &rehearsed.scenario.estate;
+        let is_retired = rehearsed.script.lines.is_empty()
+            && condition(estate, &rehearsed.run.last, estate.resources[id].group) == Condition::Off;
+        if state == ResourceState::Online
+            || is_retired
+            || !is_meant_to_run(survey, ssis, &rehearsed.script.lines)
+        {
             continue;
         }
         let message = match state {
