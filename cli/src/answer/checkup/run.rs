@@ -165,7 +165,7 @@ pub(crate) fn add_to_run(
     if let Some(proof) = proof_of_plan {
         statements::suggest_fix_plan(answer, proof, path);
     } else if let Some(plan) = ssis_plan {
-        statements::offer_ssis_plan(answer, path, plan);
+        statements::offer_ssis_plan(answer, path, plan, "");
     } else if has_more {
         answer.suggest(
             Priority::Advice,

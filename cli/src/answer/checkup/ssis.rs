@@ -62,7 +62,7 @@ fn explains(finding: &Finding, defect: &Defect) -> bool {
 pub(crate) fn add_remedy(answer: &mut Answer, path: &str, checkup: &Checkup, label: LabelV1) {
     let Some(entry) = describe_entry(checkup) else {
         let plan = checkup.problems.iter().find_map(|one| one.ssis_plan.as_ref());
-        return plan.into_iter().for_each(|plan| statements::offer_ssis_plan(answer, path, plan));
+        return plan.into_iter().for_each(|plan| statements::offer_ssis_plan(answer, path, plan, ""));
     };
     answer.withdraw(LabelV1::ToDo, &Subject::SsisSetup);
 

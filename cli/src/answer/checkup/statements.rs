@@ -54,7 +54,7 @@ pub(crate) fn add_problems(answer: &mut Answer, path: &str, problems: &ProblemsV
         }
         Some(proof) => answer
             .add(Statement::to_do("plan what a script can fix").with_commands([fix_command(proof, path)])),
-        None => suggest_ssis_plan(answer, path, problems),
+        None => suggest_ssis_plan(answer, path, problems, ""),
     }
     answer.problems = Some(problems.clone());
 }
@@ -64,15 +64,17 @@ pub(crate) fn list_first(problems: &ProblemsV1) -> Vec<&ProblemV1> {
     problems.shown().into_iter().flat_map(|list| list.iter().take(MAX_LISTED)).collect()
 }
 
-/// Gives the command for the plan of `--change ssis`, if that would end one of the problems.
-pub(crate) fn suggest_ssis_plan(answer: &mut Answer, path: &str, problems: &ProblemsV1) {
+/// Gives the command for the plan of `--change ssis`, if that would end one of the problems. `output` is the user's
+/// own `-o` with a leading space, or empty.
+pub(crate) fn suggest_ssis_plan(answer: &mut Answer, path: &str, problems: &ProblemsV1, output: &str) {
     if let Some(plan) = problems.shown().into_iter().flatten().find_map(|one| one.ssis_plan.as_ref()) {
-        offer_ssis_plan(answer, path, plan);
+        offer_ssis_plan(answer, path, plan, output);
     }
 }
 
-pub(super) fn offer_ssis_plan(answer: &mut Answer, path: &str, plan: &SsisPlan) {
-    let command = CommandV1::callboard(format!("plan {} {}", quote_argument(path), ssis_plan_options(plan)));
+pub(super) fn offer_ssis_plan(answer: &mut Answer, path: &str, plan: &SsisPlan, output: &str) {
+    let command =
+        CommandV1::callboard(format!("plan {} {}{output}", quote_argument(path), ssis_plan_options(plan)));
     answer.add(Statement::next(Priority::Fix, "plan the fix for SSIS").with_commands([command]));
 }
 

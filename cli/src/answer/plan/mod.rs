@@ -78,6 +78,12 @@ pub(crate) fn plan_answer(
 ) -> AnswerV1 {
     let verdict = plan_verdict(plan, document);
     let mut answer = Answer::new(headline::headline(document, verdict));
+    // A plan that takes the place of this one goes to the same file.
+    let output = if let PlanPlace::File(file) = place {
+        format!(" -o {}", quote_argument(file))
+    } else {
+        String::new()
+    };
     answer.verdict = Some(verdict);
     answer.data_loss = worst_data_losses(plan);
     answer.roles = interrupted_roles(plan, document);
@@ -117,7 +123,7 @@ pub(crate) fn plan_answer(
                 "make these changes by hand, or take them out of the desired estate",
             ));
         } else if let Some((path, problems)) = estate_name.zip(document.origin.problems.as_ref()) {
-            checkup::suggest_ssis_plan(&mut answer, path, problems);
+            checkup::suggest_ssis_plan(&mut answer, path, problems, &output);
             if problems.has_only_warnings() {
                 answer.suggest(
                     Priority::Look,
@@ -131,7 +137,7 @@ pub(crate) fn plan_answer(
         answer.suggest(
             Priority::Objection,
             "name the group that manages the packages, such as this one",
-            arguments,
+            format!("{arguments}{output}"),
         );
     } else {
         let may_be_accepted = document.gate.unread.is_empty() && document.gate.obstacles.is_empty();
