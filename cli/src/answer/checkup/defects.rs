@@ -16,24 +16,21 @@ use callboard_sim::model::time::Millis;
 use callboard_sim::verdict::diagnosis::{Defect, cannot_commit};
 use callboard_validator::words::names::same_name;
 
-use super::full_logs;
 use super::naming::Naming;
-use super::remedies;
+use super::{full_logs, remedies};
 use crate::analysis::checkup::causes::{
     excess_redo, failed_beside, failed_providers, is_disconnected_without_reason,
 };
-use crate::answer::phrases::packages;
 use crate::answer::phrases::wording::{
     describe_wrong_configuration, format_node, format_resource, format_resources, format_role,
 };
-use crate::answer::phrases::{links, stalls};
+use crate::answer::phrases::{links, packages, stalls};
 use crate::json::checkup::ProblemV1;
 use crate::text::fixes::{self, name_replica};
 use crate::text::phrases::{display_duration, display_host, join_list, singular_or_plural};
-use crate::text::printable;
 use crate::text::side_effects::describe_gaps;
 use crate::text::takeover::{describe_fix, describe_flaw};
-use crate::text::tsql;
+use crate::text::{printable, tsql};
 
 pub(super) const HOP_ADVICE: &str = "choose one of the fixes that `callboard hop` simulates";
 
@@ -317,8 +314,10 @@ fn advise(estate: &Estate, defect: &Defect) -> String {
                 singular_or_plural(resources.len(), "is offline", "are offline")
             };
             format!(
-                "find out why {} {state}, with `callboard explain` on the cluster log",
-                format_resources(estate, resources)
+                "find out why {} {state}, and bring {} online once that is repaired; `callboard explain` reads the \
+                 cluster log",
+                format_resources(estate, resources),
+                singular_or_plural(resources.len(), "it", "them")
             )
         }
         Defect::WrongConfiguration(service, _) => {

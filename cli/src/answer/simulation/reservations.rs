@@ -2,7 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use callboard_sim::verdict::diagnosis::Defect;
+use callboard_sim::model::verb::Action;
+use callboard_sim::verdict::diagnosis::{Defect, Urgency};
 use callboard_sim::verdict::{MissingEvidence, Verdict};
 
 use super::AssessedRun;
@@ -31,20 +32,33 @@ impl AssessedRun<'_> {
         answer.state(LabelV1::Effect, unwatched);
 
         let stated = &self.scenario.estate;
-        let present = self.present_outages();
+        let end = End { estate, world: &self.run.last };
+        let mut present = self.present_outages();
+        // Whoever starts a role knows that it is offline.
+        present.retain(|outage| !(self.starts_role_of(outage) && end.has_ended(stated, outage)));
         // An unexplained failure has a caution of its own.
         let is_unsaid = |outage: &&Defect| {
             let doubt = outage.role(stated).map(MissingEvidence::UnexplainedFailure);
             doubt.is_none_or(|one| !self.effects().missing_evidence.contains(&one))
         };
         let unsaid = Vec::from_iter(present.iter().copied().filter(is_unsaid));
-        outages::add_assumed_recoveries(answer, stated, &unsaid, End { estate, world: &self.run.last });
+        outages::add_assumed_recoveries(answer, stated, &unsaid, end);
         if self.assessment.verdict < Verdict::Unknown {
             answer.extend_headline(&match agent_node {
                 Some(node) if present.is_empty() => format!("; however, jobs stop on {node}"),
                 Some(_) | None => outages::for_headline(stated, &present),
             });
         }
+    }
+
+    fn starts_role_of(&self, outage: &Defect) -> bool {
+        let estate = &self.scenario.estate;
+        outage.urgency(estate) == Urgency::TakenOffline
+            && self.injected_actions.iter().any(|(_, action)| match action {
+                Action::OnlineGroup(role) => outage.role(estate) == Some(*role),
+                Action::OnlineResource(one) => outage.role(estate) == Some(estate.resources[*one].group),
+                _ => false,
+            })
     }
 
     /// Lists the outages that there are before the run, in the roles that it acts on or interrupts.
