@@ -93,13 +93,18 @@ class State:
             return [str(item.get("name")) for item in read(ESTATE, self.files[ESTATE]).get(table, [])]
         return []
 
+    def is_in_use(self, role: str) -> bool:
+        """A role is retired if it has no resource, or if each is stated as Offline."""
+        resources = read(ESTATE, self.files[ESTATE]).get("resource", [])
+        return any(item.get("group") == role and item.get("state") != "Offline" for item in resources)
+
     @property
     def errors(self) -> list[Json]:
         return [finding for finding in self.ask(*VALIDATE).get("findings", []) if finding["severity"] == "error"]
 
     def run_oracle(self) -> dict[str, tuple[Json, dict[Claim, Json]]]:
         """For now and for each lost node: the final state, and the result of each claim. Empty if the files do not load."""
-        roles = [claim for claim in self.cluster.claims if len(claim) == 1 and claim[0] in self.names("group")]
+        roles = [claim for claim in self.cluster.claims if len(claim) == 1 and claim[0] in self.names("group") and self.is_in_use(claim[0])]
         requests = [claim for claim in self.cluster.claims if len(claim) == 3 and claim[0] in self.names("client")]
         clients = ", ".join(f'{{ client = "{c}", store = "{s}", request = "{r}", verdict = "allowed" }}' for c, s, r in requests)
         expect = f"[expect]\nworks = {json.dumps([f'role:{role}' for role, in roles])}\nclient = [{clients}]\n"

@@ -62,3 +62,27 @@ callboard report estate.toml -o page.html | labelled Verdict Problem Try Next
 #> FIX NEEDED  "estate" has 1 problem
 #> Problem  ServerName FINSQL leads to FINSQL, where no SQL Server listens (SSIS015)
 #> Try      name the server and instance that has the packages, or remove the folder, then restart the SSIS resource
+
+## A retired role with SSIS is no error, can be accepted, and can be started
+finance -e '/group = "Finance"/s/ },$/, state = "Offline" },/; s/owner-node = "N1"/&, persistent-state = 0/'
+callboard what-if estate.toml lose N1 | labelled Verdict
+callboard what-if estate.toml start Finance | labelled Verdict
+callboard report estate.toml -v -o page.html | sed -n '/^\[\[accept/,/^$/p' | sed 's/^reason = .*/reason = "retired"/' > callboard-accepted.toml
+callboard validate estate.toml | labelled Verdict Error Exit
+#> YES  the cluster survives if N1 loses power; however, "SQL Server" and SSIS of role Finance are already offline
+#> YES  you can bring role Finance online
+#> NO ERRORS  in estate.toml, and 4 notes; 3 accepted
+
+## The loss of a name that a node and a disk share is that of the node
+finance -e 's/"Data Disk"/"N2"/g'
+callboard what-if estate.toml lose N2 | labelled Verdict
+#> YES, IF  nothing else fails, the cluster survives when N2 loses power
+
+## A plan that takes the place of another keeps its file
+finance -e "s/ file = \[[^]]*\],//"
+callboard plan estate.toml --change fix -o mine.json | labelled Next
+callboard plan shipped:ssis-before --change ssis --ssis same-role --ssis-drive S -o mine.json | labelled Next
+#> Next     plan the fix for SSIS:
+#>            callboard plan estate.toml --change ssis --ssis same-role -o mine.json
+#> Next     name the group that manages the packages, such as this one:
+#>            callboard plan shipped:ssis-before --change ssis --ssis same-role --ssis-drive S --ssis-group 'CONTOSO\OPS' -o mine.json
