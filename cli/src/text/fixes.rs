@@ -173,7 +173,8 @@ fn describe_among(names: &dyn Names, fix: &Fix, all: &[Fix]) -> String {
         Fix::Repair(repair) => describe_repair(names, repair, fix.safety(estate)),
         Fix::Provide(need) => describe_provision(names, *need),
         Fix::SsisEntries(ssis) => format!(
-            "with {} offline and its checkpoint removed, point every node to the shared configuration file",
+            "with {} offline and its checkpoint removed, point every node to the shared configuration file, \
+             then add the checkpoint again",
             names.resource_name(*ssis)
         ),
     }

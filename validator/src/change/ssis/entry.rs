@@ -4,10 +4,18 @@ use callboard_sim::model::version::SqlVersion;
 
 use crate::change::{ClusterDescription, Registry, RegistryData};
 use crate::survey::Survey;
+use crate::survey::paths::canonical;
 
 /// Looks the entry up in the registry of a node, or in the saved values of a checkpoint.
 pub(super) fn find_entry(registry: &Registry, version: SqlVersion) -> Option<&RegistryData> {
     Survey::configuration_path_entries(version).iter().find_map(|(key, name)| registry.get(key, name))
+}
+
+/// SSIS takes the entry literally, so it must be a string without blanks around it.
+pub(super) fn names_file(entry: &RegistryData, path: &str) -> bool {
+    [RegistryData::STRING, RegistryData::EXPAND_STRING].contains(&entry.kind)
+        && entry.text.trim() == entry.text
+        && canonical(&entry.text) == canonical(path)
 }
 
 impl ClusterDescription {

@@ -8,7 +8,7 @@ use callboard_sim::model::version::{SqlVersion, ssis_versions_of_service};
 
 use super::choice::installed_versions;
 use super::configuration::{add_folder, folders, is_unedited};
-use super::entry::find_entry;
+use super::entry::{find_entry, names_file};
 use super::merge::{add_shared_stores, file_folders, keep_names_in_use};
 use super::package_folder;
 use crate::artefact::service_configuration::FolderKind;
@@ -84,7 +84,9 @@ impl ClusterDescription {
         let mut next = self.clone();
         let mut was_stale = false;
         let key = version.ssis_names().configuration_key;
-        for checkpoint in &mut next.checkpoints {
+        // A renewal saves the entry of the owner node, so a plan renews nothing while that is unread.
+        let can_renew = estate.cluster.nodes[owner].registry_known;
+        for checkpoint in next.checkpoints.iter_mut().filter(|_| can_renew) {
             if checkpoint.resource == resource.name && is_at_or_below(key, &checkpoint.key) {
                 was_stale |= checkpoint
                     .saved_values
@@ -184,11 +186,4 @@ impl ClusterDescription {
             if let Value::File(content) = value { Some((Some(volume), content)) } else { None }
         })
     }
-}
-
-/// SSIS takes the entry literally, so it must be a string without blanks around it.
-fn names_file(entry: &RegistryData, path: &str) -> bool {
-    [RegistryData::STRING, RegistryData::EXPAND_STRING].contains(&entry.kind)
-        && entry.text.trim() == entry.text
-        && canonical(&entry.text) == canonical(path)
 }
