@@ -88,15 +88,16 @@ impl Survey {
         by_name.or(self.sql)
     }
 
-    /// Returns the SSIS release that a resource should run: the installed one that its service name or else its
-    /// checkpoint shows (`ssis:D-03`). `sql-server` may be the release of the database engine, so it comes last.
+    /// Returns the SSIS release that a resource should run: the installed one that its service name or, if that is wrong,
+    /// its checkpoint shows (`ssis:D-03`). `sql-server` may be the release of the database engine, so it comes last.
     pub(crate) fn intended_version(&self, resource: usize) -> Option<SqlVersion> {
         let own = self.ssis_version(resource);
         let is_named = |version: &SqlVersion| {
             self.service_name(resource)
                 .is_some_and(|name| same_name(name.value, version.ssis_names().service_name))
         };
-        let mut shown = own.filter(is_named).into_iter().chain(self.version_of_checkpoint(resource));
+        let saved = self.version_of_checkpoint(resource);
+        let mut shown = saved.into_iter().chain(own.filter(is_named));
         shown.find(|version| self.is_release_installed(resource, *version)).or_else(|| {
             let installed =
                 self.resources[resource].owners.iter().filter_map(|node| self.ssis_release_on(*node));
@@ -104,16 +105,39 @@ impl Survey {
         })
     }
 
-    /// Returns the release whose key a resource saves, if it names a service that no node has. Microsoft's procedure
-    /// gives the key of 2008 for every release, so that one shows nothing.
+    /// Returns the release whose key a resource saves, if it names a service that no node has or that another resource
+    /// runs. Microsoft's procedure gives the key of 2008 for every release, so that one shows nothing.
     fn version_of_checkpoint(&self, resource: usize) -> Option<SqlVersion> {
-        let saves = |row: &&SsisReleaseNames| {
-            self.checkpoints_of(resource).any(|one| same_name(&one.key.value, row.configuration_key))
-        };
-        let mut versions = SSIS_RELEASE_NAMES.iter().filter(saves).map(|row| row.version);
-        versions
-            .find(|version| version.ssis_names().number != SqlVersion::Sql2008.ssis_names().number)
-            .filter(|_| self.installations_on_owners(resource).is_empty())
+        let mut versions = SSIS_RELEASE_NAMES.iter().map(|row| row.version);
+        let saved = versions.find(|version| {
+            version.ssis_names().number != SqlVersion::Sql2008.ssis_names().number
+                && self.saves_key_of(resource, *version)
+        })?;
+
+        (self.has_taken_service(resource, saved) || self.installations_on_owners(resource).is_empty())
+            .then_some(saved)
+    }
+
+    fn saves_key_of(&self, resource: usize, version: SqlVersion) -> bool {
+        let key = version.ssis_names().configuration_key;
+        self.checkpoints_of(resource).any(|checkpoint| same_name(&checkpoint.key.value, key))
+    }
+
+    /// Whether another resource runs the service of `resource` on its nodes, while none claims the release `saved`.
+    ///
+    /// SSIS15 names MsDtsServer130 like SSIS, but only SSIS15 saves the key of 150. So its service name is wrong.
+    fn has_taken_service(&self, resource: usize, saved: SqlVersion) -> bool {
+        let owners = &self.resources[resource].owners;
+        let mut others = self.ssis_resource_indexes.iter().copied().filter(|other| {
+            *other != resource && self.resources[*other].owners.iter().any(|node| owners.contains(node))
+        });
+        let Some(service) = self.service_name(resource) else { return false };
+        let runs = |other, name: &str| self.service_name(other).is_some_and(|own| same_name(own.value, name));
+
+        others.clone().any(|other| runs(other, service.value))
+            && !others
+                .any(|other| runs(other, saved.ssis_names().service_name) || self.saves_key_of(other, saved))
+            && !self.ssis_version(resource).is_some_and(|own| self.saves_key_of(resource, own))
     }
 
     fn is_release_installed(&self, resource: usize, version: SqlVersion) -> bool {

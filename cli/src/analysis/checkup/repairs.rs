@@ -253,8 +253,13 @@ impl Checkup {
             return own;
         }
         let victim = Symptom::Defect(defect.clone()).victim(estate);
-        let related =
-            self.problems.iter().filter(|one| victim.is_none() || one.lead().victim(estate) == victim);
+        // One wrong service name can misconfigure its own role, and keep another from failing over.
+        let is_misconfigured = matches!(defect, Defect::WrongConfiguration(..));
+        let related = self.problems.iter().filter(|one| {
+            victim.is_none()
+                || one.lead().victim(estate) == victim
+                || is_misconfigured && one.symptoms.iter().any(|symptom| symptom.victim(estate) == victim)
+        });
         related
             .flat_map(
                 |one| if let Remedy::Change(cure) = &one.remedy { cure.edits.clone() } else { Vec::new() },
