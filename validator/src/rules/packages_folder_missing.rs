@@ -1,5 +1,6 @@
 //! SSIS013: the package folder must exist on the shared disk.
 
+use crate::finding::suggestion::Edit;
 use crate::finding::{Findings, Grade, Severity, SkipReason};
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::package_stores::{Existence, FileFolder, PathForm, ResolvedConfiguration};
@@ -120,10 +121,14 @@ fn check_existence(
         PathForm::Share(_) => ("its share".to_owned(), Severity::Error),
         _ => (lacking.join(" and "), Severity::Warning),
     };
-    findings
-        .report(path, folder.written.place, missing_on(&place))
-        .severity(severity)
-        .help("create the folder or correct `StorePath`; if the folder exists, list it in the estate");
+    let finding = findings.report(path, folder.written.place, missing_on(&place)).severity(severity);
+    match survey.mistyped_folder(folder, &configuration.file_folders).map(|meant| &meant.path.value) {
+        Some(meant) => finding
+            .help(format!("set `StorePath` to `{meant}`, then {}", configuration.restart_advice()))
+            .suggest(Edit::element_text(folder.written.place, meant)),
+        None => finding
+            .help("create the folder or correct `StorePath`; if the folder exists, list it in the estate"),
+    };
 }
 
 fn report_doubt(folder: &FileFolder, findings: &mut Findings<'_>) {

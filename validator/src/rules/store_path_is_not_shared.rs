@@ -211,7 +211,9 @@ fn unlisted_packages_folder<'a>(
         survey.intended_configuration_for(ssis).is_some_and(|one| one.store_path.text().is_some());
     let is_other_share =
         |one: &FileFolder| matches!(one.resolved.form, PathForm::Share(_)) && !one.resolved.leads_to(path);
-    (!is_stated && configuration.file_folders.iter().all(is_other_share)).then_some(path)
+    let folders = &configuration.file_folders;
+    (!is_stated && folders.iter().all(is_other_share) && !survey.is_old_copy(ssis, path, folders))
+        .then_some(path)
 }
 
 fn has_packages(survey: &Survey, path: &str) -> bool {

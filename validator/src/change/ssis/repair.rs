@@ -30,7 +30,7 @@ pub enum Correction {
 ///
 /// The service comes first, because its version decides which key counts. The entries precede the checkpoint, which
 /// saves them. The file precedes the dependencies, because it says which disks SSIS needs.
-pub const CORRECTIONS: [(&str, Correction); 14] = [
+pub const CORRECTIONS: [(&str, Correction); 15] = [
     ("SSIS004", Correction::Value),
     ("SSIS009", Correction::Value),
     ("SSIS035", Correction::Value),
@@ -42,6 +42,7 @@ pub const CORRECTIONS: [(&str, Correction); 14] = [
     ("SSIS011", Correction::Value),
     ("SSIS010", Correction::Value),
     ("SSIS015", Correction::Value),
+    ("SSIS013", Correction::Value),
     ("SSIS016", Correction::Value),
     ("SSIS006", Correction::Value),
     ("SSIS007", Correction::Value),

@@ -178,7 +178,9 @@ impl Survey {
         // An export also lists folders that SSIS has nothing to do with, such as the source of an earlier copy.
         let is_evident =
             self.is_collected() && working.is_some_and(|folder| self.is_described_on_disk(folder));
-        let usual = self.usual_folder(ssis, &listed).filter(|_| !is_evident);
+        let usual = self
+            .usual_folder(ssis, &listed)
+            .filter(|folder| !is_evident && !self.is_old_copy(ssis, &folder.path.value, &listed));
         if let Some(folder) =
             usual.filter(|folder| folder.has_packages() || position_in(&listed, folder).is_some())
         {
@@ -188,10 +190,29 @@ impl Survey {
             return working.map(|folder| folder.written.value.clone());
         }
 
+        if let Some(meant) = listed.iter().find_map(|folder| self.mistyped_folder(folder, &listed)) {
+            return Some(meant.path.value.clone());
+        }
+
         let target = self.is_collected().then(|| self.usual_packages_folder(ssis)).flatten();
         target
             .or_else(|| Some(usual?.path.value.clone()))
             .or_else(|| Some(listed.first()?.written.value.clone()))
+    }
+
+    /// Whether the folder at `path` is unlisted, and its packages have moved to one that the file lists or means.
+    ///
+    /// The same package name shows the move. Where the packages were only counted, any on a share do.
+    pub(crate) fn is_old_copy(&self, ssis: usize, path: &str, listed: &[FileFolder]) -> bool {
+        let Some(old) = self.folders.iter().find(|folder| folder.path.value == path) else { return false };
+        let mut in_use = listed.iter().filter_map(|folder| {
+            let working = self.fails_over_with(ssis, folder).then(|| self.listed_folder(folder, 0));
+            working.unwrap_or_else(|| self.mistyped_folder(folder, listed))
+        });
+
+        old.has_packages()
+            && position_in(listed, old).is_none()
+            && in_use.any(|new| has_packages_of(new, old))
     }
 
     fn is_described_on_disk(&self, folder: &FileFolder) -> bool {
@@ -238,6 +259,17 @@ impl Survey {
             )
         });
         named.or(own.first().filter(|_| own.len() == 1)).copied()
+    }
+}
+
+/// Nobody moves packages to a share by accident, so one of them is enough there. On a disk it takes all.
+fn has_packages_of(new: &FolderFacts, old: &FolderFacts) -> bool {
+    let is_in_new = |package: &String| new.packages.iter().any(|other| same_name(other, package));
+    let are_named = !old.packages.is_empty() && !new.packages.is_empty();
+    match (new.at, are_named) {
+        (FileLocation::Share, true) => old.packages.iter().any(is_in_new),
+        (FileLocation::Share, false) => new.has_packages(),
+        _ => are_named && old.packages.iter().all(is_in_new),
     }
 }
 

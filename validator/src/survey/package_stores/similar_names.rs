@@ -1,7 +1,10 @@
-//! Finds the name of the cluster that a server outside the estate may be a misspelling of.
+//! Finds the name of the cluster that an unknown server or a missing folder may be a misspelling of.
 
 use callboard_sim::model::service::server_name_of;
 
+use super::{Existence, FileFolder};
+use crate::survey::files::{FileLocation, FolderFacts};
+use crate::survey::paths::{canonical, file_name};
 use crate::survey::server_names::ServerName;
 use crate::survey::{ResourceType, Survey, folded};
 
@@ -40,6 +43,27 @@ impl Survey {
         most_similar(host, names.map(|name| (name, ()))).map(|(name, ())| name.to_owned())
     }
 
+    /// Returns the only folder that a missing one on a share or a Cluster Shared Volume can mean.
+    ///
+    /// It leaves out the folders in `listed`, and those with another number, which is how people name a second folder.
+    pub(crate) fn mistyped_folder(&self, folder: &FileFolder, listed: &[FileFolder]) -> Option<&FolderFacts> {
+        let missing = folder.resolved.shared().filter(|resolved| {
+            resolved.at == FileLocation::Share && resolved.existence == Existence::Missing
+        })?;
+        let written = canonical(&missing.path);
+        let limit = max_edits(file_name(&written));
+
+        let mut similar = self.folders.iter().filter(|known| {
+            let path = canonical(&known.path.value);
+            known.at == FileLocation::Share
+                && path.len().abs_diff(written.len()) <= limit
+                && path.matches(char::is_numeric).eq(written.matches(char::is_numeric))
+                && strsim::osa_distance(&path, &written) <= limit
+                && !listed.iter().any(|other| other.resolved.leads_to(&path))
+        });
+        similar.next().filter(|_| similar.next().is_none())
+    }
+
     fn network_names_beside(&self, kind: ResourceType) -> impl Iterator<Item = &str> {
         self.resources_of_type(kind)
             .filter_map(|resource| self.resources[resource].group)
@@ -49,9 +73,13 @@ impl Survey {
     }
 }
 
+fn max_edits(name: &str) -> usize {
+    if name.len() < MIN_LENGTH_FOR_TWO_EDITS { 1 } else { 2 }
+}
+
 fn most_similar<'a, T>(written: &str, known: impl Iterator<Item = (&'a str, T)>) -> Option<(&'a str, T)> {
     let written = folded(written);
-    let limit = if written.len() < MIN_LENGTH_FOR_TWO_EDITS { 1 } else { 2 };
+    let limit = max_edits(&written);
     known
         .filter(|(host, _)| host.len() <= MAX_HOST_LENGTH && host.len().abs_diff(written.len()) <= limit)
         .map(|one| (strsim::osa_distance(&written, &folded(one.0)), one))
