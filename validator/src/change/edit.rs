@@ -3,7 +3,7 @@
 use serde_json::Value as Json;
 
 use super::description::{ClusterDescription, Kind};
-use super::estate_files::{ESTATE_FILE, WrittenEstate};
+use super::estate_files::{ESTATE_FILE, FileSharing, WrittenEstate};
 use super::object::find_or_insert_table;
 use crate::check;
 use crate::document::keys::Key;
@@ -51,8 +51,10 @@ impl ClusterDescription {
 
     /// Returns a copy with the automatic fixes of the findings that `is_wanted` selects.
     pub fn with_suggestions(&self, is_wanted: impl Fn(&Finding) -> bool) -> Option<ClusterDescription> {
-        let (WrittenEstate { mut files, .. }, report) =
-            self.write_and_validate(|files, name| check::estate(files, name));
+        let (WrittenEstate { mut files, .. }, report) = self
+            .write_and_validate_with(FileSharing::SameContentAndPath, |files, name| {
+                check::estate(files, name)
+            });
         for file in corrected(&report, is_wanted) {
             files.0.insert(file.name, encode(&file.after, file.encoding));
         }

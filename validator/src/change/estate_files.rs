@@ -35,6 +35,15 @@ struct EstateWriter<'a> {
     /// The byte ranges of optional entries, which are omitted if they refer to an object that does not exist.
     optional_entry_spans: Vec<std::ops::Range<usize>>,
     omitted_entry_indices: BTreeSet<usize>,
+    sharing: FileSharing,
+}
+
+/// The configuration files of the cluster that are written as one file.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum FileSharing {
+    SameContent,
+    /// An edit of the written file must not reach a copy at another path.
+    SameContentAndPath,
 }
 
 /// The files of a description.
@@ -134,6 +143,14 @@ impl ClusterDescription {
 
     pub(super) fn write_and_validate(
         &self,
+        check: impl FnMut(&MemoryFiles, &str) -> Report,
+    ) -> (WrittenEstate, Report) {
+        self.write_and_validate_with(FileSharing::SameContent, check)
+    }
+
+    pub(super) fn write_and_validate_with(
+        &self,
+        sharing: FileSharing,
         mut check: impl FnMut(&MemoryFiles, &str) -> Report,
     ) -> (WrittenEstate, Report) {
         let mut left_out = BTreeSet::new();
@@ -145,6 +162,7 @@ impl ClusterDescription {
                 cluster_paths_by_file: Vec::new(),
                 optional_entry_spans: Vec::new(),
                 omitted_entry_indices: left_out,
+                sharing,
             };
             writer.write_estate();
             writer.files.0.insert(ESTATE_FILE.to_owned(), writer.toml.into_bytes());
@@ -322,7 +340,10 @@ impl EstateWriter<'_> {
                 )
             }
             Json::Object(_) => {
-                let from = self.description.stored_file(value).map(|file| self.add_text_file(file));
+                let from = self
+                    .description
+                    .stored_file(value)
+                    .map(|file| self.add_text_file(file, path_of_entry(value)));
                 self.cluster_paths_by_file.extend(
                     from.iter().map(|name| (text_or_empty(name).to_owned(), path_of_entry(value).to_owned())),
                 );
@@ -336,17 +357,29 @@ impl EstateWriter<'_> {
         }
     }
 
-    fn add_text_file(&mut self, file: &TextFile) -> Json {
-        let text = file.unicode_text();
-        self.add_file(
-            "ini.xml",
-            encode(&text, if file.is_utf16 { Encoding::Utf16Le } else { Encoding::Utf8 }),
-        )
+    fn add_text_file(&mut self, file: &TextFile, path: &str) -> Json {
+        let bytes =
+            encode(&file.unicode_text(), if file.is_utf16 { Encoding::Utf16Le } else { Encoding::Utf8 });
+        if self.sharing == FileSharing::SameContent {
+            return self.add_file("ini.xml", bytes);
+        }
+
+        let known = self.cluster_paths_by_file.iter().find(|(name, known)| {
+            canonical(known) == canonical(path) && self.files.0.get(name) == Some(&bytes)
+        });
+        match known {
+            Some((name, _)) => name.clone().into(),
+            None => self.add_new_file("ini.xml", bytes),
+        }
     }
 
     fn add_file(&mut self, ending: &str, bytes: Vec<u8>) -> Json {
         let known = self.files.0.iter().find(|(_, known)| **known == bytes).map(|(name, _)| name.clone());
-        let name = known.unwrap_or_else(|| format!("files/{}.{ending}", self.files.0.len() + 1));
+        known.map_or_else(|| self.add_new_file(ending, bytes), Json::from)
+    }
+
+    fn add_new_file(&mut self, ending: &str, bytes: Vec<u8>) -> Json {
+        let name = format!("files/{}.{ending}", self.files.0.len() + 1);
         self.files.0.insert(name.clone(), bytes);
         name.into()
     }

@@ -74,6 +74,10 @@ fn lists_instance(configuration: &ResolvedConfiguration, sql: usize) -> bool {
     configuration.msdb_folders.iter().any(|folder| folder.resolved.clustered_instance() == Some(sql))
 }
 
+fn store_paths(configuration: &ResolvedConfiguration) -> Vec<&str> {
+    configuration.file_folders.iter().map(|folder| folder.written.value.as_str()).collect()
+}
+
 /// Notes a local `ServerName` such as `.` in a file without an estate. It can be correct, so this is only
 /// information.
 fn check_file_without_estate(file: &ConfigurationFile, findings: &mut Findings<'_>) {
@@ -185,7 +189,7 @@ impl FileCheck<'_> {
         let number = |name: &str| String::from_iter(name.chars().filter(char::is_ascii_digit));
         let is_typo = matches!(fault, Some(NameFault::Similar(meant)) if same_name(meant, &wanted))
             && number(&folder.resolved.as_written.to_string()) == number(&wanted);
-        if is_typo && self.configuration.msdb_folders.len() == 1 {
+        if (is_typo || self.is_copy_from_other_role(folder)) && self.configuration.msdb_folders.len() == 1 {
             return self.suggest_name(finding, folder, &wanted);
         }
 
@@ -200,6 +204,16 @@ impl FileCheck<'_> {
                 &unused_folder_name("MSDB", all),
                 &wanted,
             ));
+    }
+
+    /// Whether the file is an unedited copy from the role of the folder's instance, whose own SSIS serves that msdb.
+    fn is_copy_from_other_role(&self, folder: &MsdbFolder) -> bool {
+        let Some((ssis, sql)) = self.configuration.resource.zip(folder.resolved.clustered_instance()) else {
+            return false;
+        };
+        let paths = store_paths(self.configuration);
+        let mut originals = self.survey.configurations_in_other_role(ssis, sql);
+        !paths.is_empty() && originals.any(|other| lists_instance(other, sql) && store_paths(other) == paths)
     }
 
     fn report<'f>(

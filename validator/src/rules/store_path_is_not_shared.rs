@@ -160,7 +160,9 @@ fn check_configuration(survey: &Survey, configuration: &ResolvedConfiguration, f
             continue;
         };
         let nodes = if folder.resolved.shared().is_some() { "" } else { " on each node" };
-        let copy = may_have_packages(configuration, folder)
+        let stays_served =
+            configuration.resource.is_some_and(|ssis| is_served_by_its_role(survey, ssis, folder));
+        let copy = (may_have_packages(configuration, folder) && !stays_served)
             .then(|| format!("copy the packages from `{}`{nodes} to `{path}`", written.value));
         let edit = match &copy {
             Some(copy) => format!("{copy}, set `StorePath` to that folder"),
@@ -241,6 +243,13 @@ fn may_have_packages(configuration: &ResolvedConfiguration, folder: &FileFolder)
         || configuration.nodes.iter().any(|node| folder.resolved.existence_on(*node) != Existence::Missing)
 }
 
+/// Whether a folder is on the disk of another role, whose own SSIS lists it. Its packages belong to that role.
+fn is_served_by_its_role(survey: &Survey, ssis: usize, folder: &FileFolder) -> bool {
+    let PathForm::Disk(disk) = folder.resolved.form else { return false };
+    let mut listed = survey.configurations_in_other_role(ssis, disk).flat_map(|other| &other.file_folders);
+    listed.any(|other| other.resolved.leads_to(&folder.written.value))
+}
+
 /// Adds the advice for a path that no automatic fix may change.
 fn advise_person(finding: &mut Finding, configuration: &ResolvedConfiguration, folder: &FileFolder) {
     const TARGET: &str = "a folder of their own on a shared disk of the role";
@@ -294,12 +303,13 @@ fn problem_in_role(
         PathForm::SharedVolume => return None,
         PathForm::Disk(disk) if !survey.shares_group(disk, ssis) => {
             let disk = &survey.resources[disk].name.value;
-            PathProblem::for_a_person(
-                Severity::Error,
-                format!(
+            PathProblem {
+                severity: Severity::Error,
+                predicate: format!(
                     "is on `{disk}`, which is in another role, so SSIS can open it only while both roles run on one node"
                 ),
-            )
+                may_be_replaced: is_served_by_its_role(survey, ssis, folder),
+            }
         }
         PathForm::Disk(disk) => wrong_folder_problem(&survey.resources[disk].name.value, folder, usual?)?,
     })

@@ -120,6 +120,18 @@ impl Survey {
         self.ssis_configurations().iter().filter(move |configuration| configuration.resource == ssis)
     }
 
+    /// Iterates over the files of the SSIS resources in the role of `member`, unless that is the role of `ssis`.
+    pub(crate) fn configurations_in_other_role(
+        &self,
+        ssis: usize,
+        member: usize,
+    ) -> impl Iterator<Item = &ResolvedConfiguration> {
+        self.ssis_configurations().iter().filter(move |configuration| {
+            !self.shares_group(ssis, member)
+                && configuration.resource.is_some_and(|other| self.shares_group(other, member))
+        })
+    }
+
     /// Returns the failover cluster instances that an SSIS resource or the unclustered services list, in file order.
     pub(crate) fn listed_instances(&self, ssis: Option<usize>) -> Vec<usize> {
         let mut instances = Vec::new();
