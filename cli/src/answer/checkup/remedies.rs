@@ -5,10 +5,10 @@ use callboard_sim::impact::fix::{Fix, Need, Repair};
 use callboard_sim::impact::readiness::Objection;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::flaw::FlawKind;
-use callboard_sim::model::ids::NodeSet;
+use callboard_sim::model::ids::{NodeSet, ResourceId};
 use callboard_sim::model::service::StartType;
 use callboard_sim::model::verb::Action;
-use callboard_sim::verdict::diagnosis::UnfitTarget;
+use callboard_sim::verdict::diagnosis::{Defect, UnfitTarget, find_defects};
 use callboard_sim::verdict::{HarmKind, HarmedObject};
 use callboard_validator::finding::{Finding, how_to_accept};
 use callboard_validator::rule::Implication;
@@ -24,7 +24,7 @@ use crate::analysis::findings::flaws_of_finding;
 use crate::answer::phrases::fixes::describe_refutation;
 use crate::answer::phrases::packages::{describe_how_to_serve, ssis_plan_options};
 use crate::answer::phrases::validation::help_clause;
-use crate::answer::phrases::wording::{format_node, format_nodes};
+use crate::answer::phrases::wording::{format_node, format_nodes, format_resource};
 use crate::json::checkup::{ProblemV1, RemedyV1};
 use crate::plan::only_command;
 use crate::text::fixes;
@@ -235,6 +235,13 @@ fn advise_on_refusal(estate: &Estate) -> String {
     if estate.call_graph.calls.is_empty() { for_ssis } else { HOP_ADVICE }.to_owned()
 }
 
+/// Whether SSIS runs with a wrong configuration today, so that its owner node is no model for another.
+fn is_wrong_on_owner(estate: &Estate, ssis: ResourceId) -> bool {
+    find_defects(estate)
+        .iter()
+        .any(|defect| matches!(defect, Defect::WrongConfiguration(id, _) if *id == ssis))
+}
+
 /// Says what a person must provide or find out where no candidate works.
 fn describe_open_question(estate: &Naming<'_>, problem: &Problem) -> String {
     let of_fact = problem.facts(estate).first().and_then(|(_, fact)| advise(estate, fact));
@@ -264,6 +271,12 @@ fn describe_open_question(estate: &Naming<'_>, problem: &Problem) -> String {
                 (Some(Objection::ClientsRefused), _) => help.unwrap_or(advise_on_refusal(estate)),
                 (Some(Objection::Unfit(..)), _) => {
                     help.unwrap_or(format!("allow the role's resources on {node}"))
+                }
+                (Some(Objection::WrongConfiguration(ssis)), _) if is_wrong_on_owner(estate, *ssis) => {
+                    let name = format_resource(estate, *ssis);
+                    help.unwrap_or(format!(
+                        "correct the configuration of {name}, which is wrong on its owner node too"
+                    ))
                 }
                 (Some(Objection::WrongConfiguration(_)), _) | (_, Some(_)) => help.unwrap_or(format!(
                     "set {node} up like the role's owner node, or remove it from the possible owners"
