@@ -96,6 +96,12 @@ impl FolderChange {
             self.new.iter().filter(|one| is_replaced && !one.folder.is_on_another_node_than(&old.folder)),
         );
 
+        // The packages stay with their SSIS resource, whatever the folders of another one are called.
+        let is_own = |one: &&ServedFolder| old.resource.is_some() && one.resource == old.resource;
+        if found.iter().any(is_own) {
+            found.retain(is_own);
+        }
+
         let namesake = found.iter().copied().find(|one| same_name(&one.name, name));
         let chosen = namesake.or_else(|| found.iter().copied().find(is_added));
         found.retain(|one| chosen.is_some_and(|chosen| one.name == chosen.name));

@@ -85,6 +85,15 @@ pub(super) struct ServedFolder {
     pub(super) name: String,
     pub(super) folder: PackageFolder,
     pub(super) exists: bool,
+    /// The SSIS resource that serves the folder, where that is known.
+    pub(super) resource: Option<String>,
+}
+
+/// An SSIS service, with the resource that runs it or is meant to.
+#[derive(Clone, Copy)]
+struct Server {
+    service: ServiceId,
+    resource: Option<ResourceId>,
 }
 
 impl ServedFolder {
@@ -129,24 +138,40 @@ impl LiveCluster {
     }
 
     /// Iterates over the folders of the clustered services on their owner nodes, and of the others on every node.
-    fn top_level_folders(&self) -> impl Iterator<Item = (ServiceId, &TopLevelFolder)> {
-        let (estate, world) = (self.estate(), self.simulation.world());
-        let serves = move |service: &ServiceId| {
-            let node = estate.services[*service].node;
-            let runs_it = |resource: &_| estate.service_of(*resource, node).is_none_or(|own| own == *service);
-            let owners: Vec<NodeId> = estate
-                .intended
-                .iter()
-                .map(|ssis| ssis.resource)
-                .filter(runs_it)
-                .map(|ssis| world.owner_of(estate, ssis))
-                .collect();
-            self.is_ssis_in_use(*service) && (owners.is_empty() || owners.contains(&node))
-        };
-        estate.services.ids().filter(serves).flat_map(move |service| {
-            let loaded = self.configuration_of(service);
-            estate.configuration(loaded.content).folders.iter().map(move |folder| (service, folder))
+    fn top_level_folders(&self) -> impl Iterator<Item = (Server, &TopLevelFolder)> {
+        let estate = self.estate();
+        let in_use = estate.services.ids().filter(|service| self.is_ssis_in_use(*service));
+        in_use.filter_map(|service| self.as_server(service)).flat_map(move |server| {
+            let loaded = self.configuration_of(server.service);
+            estate.configuration(loaded.content).folders.iter().map(move |folder| (server, folder))
         })
+    }
+
+    /// Returns `None` for the service of a passive node, and for a stopped one beside clustered SSIS.
+    fn as_server(&self, service: ServiceId) -> Option<Server> {
+        let (estate, world) = (self.estate(), self.simulation.world());
+        let node = estate.services[service].node;
+        let all = estate.intended.iter().map(|ssis| ssis.resource);
+        let resources = Vec::from_iter(all.filter(|resource| self.may_mean(*resource, service)));
+
+        if resources.is_empty() {
+            let serves = estate.intended.is_empty() || world.services[service].is_some();
+            return serves.then_some(Server { service, resource: None });
+        }
+        let active = resources.into_iter().find(|resource| world.owner_of(estate, *resource) == node)?;
+        Some(Server { service, resource: Some(active) })
+    }
+
+    /// Whether a resource runs a service. One whose service the node lacks may mean any that no other resource runs.
+    fn may_mean(&self, resource: ResourceId, service: ServiceId) -> bool {
+        let estate = self.estate();
+        let node = estate.services[service].node;
+        match estate.service_of(resource, node) {
+            Some(own) => own == service,
+            None => {
+                estate.intended.iter().all(|other| estate.service_of(other.resource, node) != Some(service))
+            }
+        }
     }
 
     /// Returns the configuration that an SSIS service has loaded, or would load if it started now.
@@ -165,7 +190,8 @@ impl LiveCluster {
             let passive_nodes = estate.cluster.nodes.ids().filter(|node| *node != owner);
             for service in passive_nodes.filter_map(|node| self.meant_service(resource, node)) {
                 let loaded = self.configuration_after_failover(resource, service);
-                listed.extend(estate.configuration(loaded.content).folders.iter().map(|one| (service, one)));
+                let server = Server { service, resource: Some(resource) };
+                listed.extend(estate.configuration(loaded.content).folders.iter().map(|one| (server, one)));
             }
         }
 
@@ -180,9 +206,8 @@ impl LiveCluster {
         let is_misnamed = estate.cluster.nodes.ids().all(|any| estate.service_of(resource, any).is_none());
         if is_misnamed {
             return estate
-                .services
-                .ids()
-                .find(|id| self.is_ssis_in_use(*id) && estate.services[*id].node == node);
+                .services_on(node)
+                .find(|id| self.is_ssis_in_use(*id) && self.may_mean(resource, *id));
         }
         estate.service_of(resource, node)
     }
@@ -222,12 +247,12 @@ impl LiveCluster {
     /// Finds the volume and path of each file system folder that a service lists.
     fn locate_folders<'a>(
         &self,
-        listed: impl IntoIterator<Item = (ServiceId, &'a TopLevelFolder)>,
+        listed: impl IntoIterator<Item = (Server, &'a TopLevelFolder)>,
     ) -> Vec<ServedFolder> {
         let estate = self.estate();
         let mut all: Vec<ServedFolder> = Vec::new();
-        for (service, TopLevelFolder { name, store }) in listed {
-            let service = &estate.services[service];
+        for (server, TopLevelFolder { name, store }) in listed {
+            let service = &estate.services[server.service];
             let (FolderStore::FileSystem { folder: Some(folder), .. }, ServiceKind::Ssis(version)) =
                 (store, &service.kind)
             else {
@@ -235,7 +260,9 @@ impl LiveCluster {
             };
             let store = &estate.stores[folder.on(service.node)];
             let located = self.locate_folder(store, name, Some((service.node, *version)));
-            all.extend(located.filter(|folder| !folder.is_among(&all)));
+            let resource = server.resource.map(|id| estate.resources[id].name.clone());
+            let new = located.filter(|folder| !folder.is_among(&all));
+            all.extend(new.map(|folder| ServedFolder { resource, ..folder }));
         }
         all
     }
@@ -258,6 +285,6 @@ impl LiveCluster {
 
         let shared = || super::choice::disk_with(self, &path).map(|disk| Volume::Disk(disk.name));
         let folder = PackageFolder { volume: self.volume_by_name(*volume).or_else(shared), path };
-        Some(ServedFolder { name: name.to_owned(), folder, exists: *exists })
+        Some(ServedFolder { name: name.to_owned(), folder, exists: *exists, resource: None })
     }
 }
