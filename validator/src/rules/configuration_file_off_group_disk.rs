@@ -1,7 +1,7 @@
 //! SSIS012: the configuration file must be on a shared disk in the role of SSIS.
 
 use crate::finding::suggestion::Edit;
-use crate::finding::{Findings, Grade, Severity, SkipReason, Subject};
+use crate::finding::{Finding, Findings, Grade, Severity, SkipReason, Subject};
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::source::Place;
 use crate::survey::Survey;
@@ -108,10 +108,9 @@ fn check_configuration_path(
                 "the configuration file `{path}` is on `{}` in role `{group}`, not in the role of `{}`",
                 disk.name.value, facts.name.value
             );
-            findings
-                .report(&facts.name.value, place, message)
-                .help(advice)
-                .add_related(disk.name.place, "the disk");
+            let finding = findings.report(&facts.name.value, place, message);
+            finding.help(advice).add_related(disk.name.place, "the disk");
+            suggest_own_file(survey, resource, path, finding);
         }
         PathKind::Unc if survey.node_of_share(path).is_some() => {
             let message = format!(
@@ -124,6 +123,25 @@ fn check_configuration_path(
         }
         PathKind::Unc => report_share(survey, resource, path, place, findings),
         PathKind::Disk(_) | PathKind::ClusterStorage | PathKind::Relative | PathKind::Empty => {}
+    }
+}
+
+/// Points a resource that reads the file of another SSIS to its own file, which a copy would overwrite.
+fn suggest_own_file(survey: &Survey, resource: usize, wrong: &str, finding: &mut Finding) {
+    let own =
+        survey.ssis_configuration_in_other_role(resource).and(survey.right_configuration_path(resource));
+    let Some((own, version)) = own.zip(survey.intended_version(resource)) else { return };
+    finding.help(survey.how_to_set_entry(resource, Some(own)));
+
+    // Two resources of one version share the entry, which is then right for the other one.
+    let mut all = survey.ssis_resources().into_iter();
+    if all.any(|other| other != resource && survey.intended_version(other) == Some(version)) {
+        return;
+    }
+    let entries =
+        survey.resources[resource].owners.iter().filter_map(|node| survey.path_value(*node, version));
+    for entry in entries.filter(|entry| canonical(&entry.data) == canonical(wrong)) {
+        finding.suggest(Edit::registry_data(entry.place, own));
     }
 }
 

@@ -20,11 +20,20 @@ impl Survey {
         let entered = Vec::from_iter(both.filter(|file| self.has_misplaced_entry(ssis, file)));
         if !entered.is_empty() {
             entered
-        } else if !on_disks.is_empty() || self.has_entry_for_own_disk(ssis) {
+        } else if !on_disks.is_empty() {
             on_disks
-        } else {
+        } else if !on_shares.is_empty() && !self.has_entry_for_own_disk(ssis) {
             on_shares
+        } else {
+            Vec::from_iter(self.file_of_any_name(ssis))
         }
+    }
+
+    /// Returns the only file on the disks of the role, if it is an XML file that SSIS accepts.
+    fn file_of_any_name(&self, ssis: usize) -> Option<&FileFacts> {
+        let file = self.file_at(self.only_configuration_file(ssis)?, 0)?;
+        let is_valid = file.content.as_ref().is_some_and(|content| content.configuration.is_some());
+        (is_valid && file.canonical_path.ends_with(".xml")).then_some(file)
     }
 
     /// Returns the path that every registry entry of a resource should have, if only one file fits.

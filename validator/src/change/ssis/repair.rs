@@ -107,6 +107,7 @@ impl ClusterDescription {
             let in_use = self.named_configuration(name(node), version);
             if let Some((_, old)) = self.find_configuration(estate, node, &in_use)
                 && (node == owner || !is_unedited(&old.text))
+                && !files_of_others(estate, ssis).any(|(_, file)| canonical(file) == canonical(&in_use))
             {
                 add_shared_stores(&mut shared.text, &old.text, estate);
                 if node == owner {
@@ -161,12 +162,12 @@ impl ClusterDescription {
             .find(|version| installed.contains(version) || estate.sql_server == Some(*version))
     }
 
-    /// Whether the entry of a node names the file of another SSIS resource.
+    /// Whether the entry of a node names the file of another SSIS resource that reads the same entry.
     fn serves_other_ssis(&self, estate: &Estate, ssis: ResourceId, node: &str, version: SqlVersion) -> bool {
-        let others = estate.intended.iter().filter(|other| other.resource != ssis);
-        let mut files = others.filter_map(|other| other.configuration_file);
-        self.ssis_entry(node, version)
-            .is_some_and(|entry| files.any(|file| names_file(entry, &estate.files[file].path)))
+        let mut files = files_of_others(estate, ssis).filter(|(other, _)| {
+            self.ssis_version_of(estate, &estate.resources[*other].name).is_none_or(|own| own == version)
+        });
+        self.ssis_entry(node, version).is_some_and(|entry| files.any(|(_, file)| names_file(entry, file)))
     }
 
     /// Finds the file that a path names on a node, if it was read. A file on a share has no volume.
@@ -187,4 +188,10 @@ impl ClusterDescription {
             if let Value::File(content) = value { Some((Some(volume), content)) } else { None }
         })
     }
+}
+
+/// Iterates over the other SSIS resources, each with the path of the file that it is meant to read.
+fn files_of_others(estate: &Estate, ssis: ResourceId) -> impl Iterator<Item = (ResourceId, &str)> {
+    let others = estate.intended.iter().filter(move |other| other.resource != ssis);
+    others.filter_map(|other| Some((other.resource, estate.files[other.configuration_file?].path.as_str())))
 }
