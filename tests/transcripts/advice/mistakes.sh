@@ -66,7 +66,7 @@ finance; sed -i 's/>FINSQL</>FINSQ</' MsDtsSrvr.ini.xml
 callboard plan estate.toml --change fix | labelled Verdict 'To do' Try Exit
 fixed; grep -o '<ServerName>[^<]*' MsDtsSrvr.ini.xml
 #> READY  3 steps, with an outage, takes about 8 s, can be rolled back
-#> To do    Before you start, copy the packages in msdb of FINSQ to msdb of FINSQL, with dtutil /COPY, because SSIS will no longer show them.
+#> To do    Before you start, if a server FINSQ exists, copy the packages in msdb of FINSQ to msdb of FINSQL, with dtutil /COPY, because SSIS will no longer show them.
 #>          First pause the SSIS jobs, and let running packages finish. SSIS stops in step 1, which cancels them.
 #>          At the end, resume the SSIS jobs.
 #> NOTHING TO FIX

@@ -18,6 +18,8 @@ pub struct ListedStore {
     pub can_be_lost: bool,
     /// Whether a checkpoint keeps SSIS from reading the file that lists the store.
     pub is_overridden: bool,
+    /// The server of an msdb, if it is outside the estate and looks like a typo.
+    pub doubtful_server: Option<String>,
     /// `None` for an msdb.
     pub(super) folder: Option<ServedFolder>,
     /// The resource of a clustered instance, which keeps its msdb under another network name.
@@ -64,6 +66,7 @@ impl LiveCluster {
                     && !store.is_missing()
                     && place.is_none_or(|own| self.may_be_used(own)),
                 is_overridden: listing.is_overridden,
+                doubtful_server: doubtful_server_of(store),
                 folder,
                 instance: instance.map(|sql| estate.resources[sql].name.clone()),
             });
@@ -88,6 +91,11 @@ impl LiveCluster {
         let is_unread = table[Key::FolderPackages].is_null() && table[Key::PackageCount].is_null();
         !self.description.package_files(volume, path).is_empty() || is_unread && !is_made_by_setup(path)
     }
+}
+
+fn doubtful_server_of(store: &Store) -> Option<String> {
+    let StoreKind::UnlistedMsdb(instance) = &store.kind else { return None };
+    instance.similar.is_some().then(|| instance.to_string())
 }
 
 /// Returns the node and the version whose Setup has made a folder.

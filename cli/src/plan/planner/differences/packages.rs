@@ -52,8 +52,12 @@ pub(in crate::plan::planner) fn describe_rescue(lost: &ListedStore, end: &LiveCl
     });
     let heir = heirs.iter().min_by_key(|store| store.folder().is_some() != lost.folder().is_some());
     let heir = heir.map_or("a store that fails over", |store| &store.name);
+    let condition = lost
+        .doubtful_server
+        .as_ref()
+        .map_or(String::new(), |server| format!("if a server {server} exists, "));
     format!(
-        "copy the packages in {} to {heir}, with dtutil /COPY, because SSIS will no longer show them",
+        "{condition}copy the packages in {} to {heir}, with dtutil /COPY, because SSIS will no longer show them",
         lost.name
     )
 }
