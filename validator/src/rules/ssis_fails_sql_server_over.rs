@@ -39,7 +39,10 @@ fn check_ssis_restart_action(survey: &Survey, findings: &mut Findings<'_>) {
         );
         findings
             .report(&facts.name.value, written.place().unwrap_or(facts.name.place), message)
-            .help(format!("set `restart-action = 1` for SSIS, or {ACCEPT_IT} if you want the failover"))
+            .help(format!(
+                "set `restart-action = 1` for {}, or {ACCEPT_IT} if you want the failover",
+                facts.name.value
+            ))
             .suggest(Edit::number(EstateTable::Listed("resource", ssis), "restart-action", 1))
             .add_related(sql.place, "would be interrupted");
     }
