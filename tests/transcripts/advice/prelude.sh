@@ -109,3 +109,22 @@ replica = [
 ]
 END
 }
+
+# Gives `finance` a checkpoint that has saved the path of Setup.
+stale_checkpoint() {
+    finance -e '/^checkpoint/s/ }\]/, copy = "saved.reg" }]/' "$@"
+    sed 's/E:\\\\SSIS/C:\\\\Program Files\\\\Microsoft SQL Server\\\\150\\\\DTS\\\\Binn/' ssis.reg > saved.reg
+}
+
+# Adds the role HR on N2, with an instance and SSIS 2016 of its own. Its file is H:\hr.xml.
+with_hr() {
+    finance -e 's/{ name = "MsDtsServer150", start-type = "Manual" }/{ name = "MsDtsServer130", start-type = "Manual" }, &/' \
+        -e '/^group/s/\]$/, { name = "HR", owner-node = "N2" }]/' -e '/^client/d' \
+        -e '/name = "\(SQL IP\|FINSQL\)",/{p; s/Finance/HR/; s/SQL IP/HR IP/; s/FINSQL/HRSQL/; s/\.50/.51/}' \
+        -e '/name = "ETL Disk"/{p; s/ETL Disk/HR Disk/; s/Finance/HR/; s/SSIS.MsDtsSrvr.ini/hr/; s/MsDtsSrvr.ini/hr/; s/E:/H:/g; s/Ledger/Pay/}' \
+        -e '/name = "SQL Server"/{p; s/"SQL Server"/"SQL Server (HR)"/; s/Finance/HR/; s/FINSQL/HRSQL/; s/Data Disk/HR Disk/}' \
+        -e '/{ name = "SSIS",/{p; s/"SSIS"/"HR SSIS"/; s/Finance/HR/; s/150/130/; s/"SQL Server", "ETL Disk"/"SQL Server (HR)", "HR Disk"/}' \
+        -e '/^checkpoint/s/\[\(.*\)150\(.*\)\]/[\1150\2, \1130\2]/; /^checkpoint/s/"SSIS"/"HR SSIS"/2'
+    sed 's/FINSQL/HRSQL\\HR/; s/E:/H:/' MsDtsSrvr.ini.xml > hr.xml
+    sed -n '2,$ { s/150/130/; s/^@=.*/@="H:\\\\hr.xml"/; p }' ssis.reg > hr.reg && cat hr.reg >> ssis.reg
+}

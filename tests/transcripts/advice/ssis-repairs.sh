@@ -1,0 +1,145 @@
+# A fix of SSIS corrects what is wrong, and leaves alone what is right.
+
+## A stale checkpoint of an online SSIS is removed and added again
+stale_checkpoint
+callboard validate estate.toml --only SSIS018 | labelled Fix Try
+plan_steps --change fix
+plan_steps --change ssis --ssis same-role
+
+#> Fix      remove the registry checkpoint of SSIS; then add a registry checkpoint to SSIS for `SOFTWARE\Microsoft\Microsoft SQL Server\150\SSIS\ServiceConfigFile`
+#> READY  2 steps, no outage, takes about 2 s, can be rolled back
+#> #  STEP
+#> 1  Remove the registry checkpoint of SSIS
+#> 2  Add a registry checkpoint to SSIS
+#> READY  2 steps, no outage, takes about 2 s, can be rolled back
+#> #  STEP
+#> 1  Remove the registry checkpoint of SSIS
+#> 2  Add a registry checkpoint to SSIS
+## Also beside another fix
+stale_checkpoint -e '/name = "N2"/s/Manual/Automatic/'
+plan_steps --change fix
+
+#> READY  3 steps, no outage, takes about 9 s, can be rolled back
+#> #  STEP
+#> 1  Remove the registry checkpoint of SSIS
+#> 2  Add a registry checkpoint to SSIS
+#> 3  Stop MsDtsServer150 on N2, and set its startup type to Manual
+## A desired estate that keeps the checkpoint gets no renewal
+stale_checkpoint
+sed 's/restart-action = 1/restart-action = 0/' estate.toml > desired.toml
+plan_steps desired.toml
+
+#> READY  1 step, no outage, takes about 1 s, can be rolled back
+#> #  STEP
+#> 1  Set RestartAction of SSIS to 0
+## Two roles with a version each need nothing
+with_hr
+plan_steps --change fix
+
+#> NOTHING TO DO  the cluster has no failover problem to fix, only warnings
+## The checkpoint shows the version if another resource runs the service
+with_hr
+sed -i '/name = "HR SSIS"/s/130/150/' estate.toml
+callboard plan estate.toml --change fix | labelled Problem Fixes Try
+plan_steps --change fix
+fixed
+
+#> Fixes    "HR SSIS" runs with the wrong configuration: it can't read its configuration file and uses defaults
+#> READY  4 steps, with an outage, can be rolled back
+#> #  STEP
+#> 1  Copy the packages to H:\Packages
+#> 2  Take HR SSIS offline
+#> 3  Set ServiceName of HR SSIS to MsDtsServer130
+#> 4  Bring HR SSIS online
+#> NOTHING TO FIX
+## A failed resource with a wrong service name gets no packages of the other version
+with_hr
+sed -i '/name = "HR SSIS"/s/"MsDtsServer130"/"MsDtsServer", state = "Failed"/' estate.toml
+plan_steps --change fix
+
+#> READY  4 steps, no outage, takes about 7 s, no full rollback; it ends an outage: "HR SSIS" of role HR is already offline
+#> #  STEP
+#> 1  Set ServiceName of HR SSIS to MsDtsServer130
+#> 2  Remove the registry checkpoint of HR SSIS
+#> 3  Add a registry checkpoint to HR SSIS
+#> 4  Bring HR SSIS online
+## Only the copy of another role's file is edited
+with_hr
+cp MsDtsSrvr.ini.xml hr.xml
+callboard validate estate.toml | labelled Fix 'To do'
+plan_steps --change fix
+
+#> Fix      correct SSIS in this order
+#>          1. take HR SSIS offline
+#>          2. change ServerName from FINSQL to "HRSQL\HR" and change StorePath from "E:\Packages" to "H:\Packages" in H:\hr.xml
+#>          3. bring HR SSIS online
+#> READY  3 steps, with an outage, takes about 8 s, can be rolled back
+#> #  STEP
+#> 1  Take HR SSIS offline
+#> 2  Write H:\hr.xml
+#> 3  Bring HR SSIS online
+## Also if the estate has one file for both
+with_hr
+sed -i 's/"hr.xml"/"MsDtsSrvr.ini.xml"/' estate.toml
+plan_steps --change fix
+fixed; grep -o '<S[a-zA-Z]*>[^<]*' MsDtsSrvr.ini.xml
+
+#> READY  3 steps, with an outage, takes about 8 s, can be rolled back
+#> #  STEP
+#> 1  Take HR SSIS offline
+#> 2  Write H:\hr.xml
+#> 3  Bring HR SSIS online
+#> BROKEN NOW
+#> <ServerName>FINSQL
+#> <StorePath>E:\Packages
+## An entry that names the file of the other role is pointed to the role's own file
+with_hr
+sed -i 's/H:\\\\hr.xml/E:\\\\SSIS\\\\MsDtsSrvr.ini.xml/' ssis.reg
+plan_steps --change fix
+fixed; grep '^@' ssis.reg
+
+#> READY  7 steps, with an outage, can be rolled back
+#> #  STEP
+#> 1  Take HR SSIS offline
+#> 2  Remove the registry checkpoint of HR SSIS
+#> 3  Copy the packages to H:\Packages
+#> 4  Point SSIS on N1 to H:\hr.xml
+#> 5  Point SSIS on N2 to H:\hr.xml
+#> 6  Add a registry checkpoint to HR SSIS
+#> 7  Bring HR SSIS online
+#> NOTHING TO FIX
+#> @="E:\\SSIS\\MsDtsSrvr.ini.xml"
+#> @="H:\\hr.xml"
+## An old copy of the packages on the disk does not make the share wrong
+on_share
+sed -i "s/volumes = \[\"E:\"\]/&, folder = [{ path = 'E:\\\\Packages', packages = ['Ledger'] }]/" estate.toml
+callboard report estate.toml | labelled Verdict
+plan_steps --change fix
+
+#> NOTHING TO FIX  "estate" survives the loss of any one server or the witness; review 5 warnings
+#> NOTHING TO DO  the cluster has no failover problem to fix, only warnings
+## A mistyped folder on a share is corrected
+on_share
+sed -i 's/Packages</Pakages</' MsDtsSrvr.ini.xml
+callboard validate estate.toml --only SSIS013 | labelled Fix Try
+sed -i "s/volumes = \[\"E:\"\]/&, folder = [{ path = 'E:\\\\Packages', packages = ['Ledger'] }]/" estate.toml
+store_paths --change fix
+fixed
+
+#> Fix      correct SSIS in this order
+#>          1. take SSIS offline
+#>          2. change StorePath from "\\NAS\etl\Pakages" to "\\NAS\etl\Packages" in \\NAS\etl\SSIS\MsDtsSrvr.ini.xml
+#>          3. bring SSIS online
+#> <StorePath>\\\\NAS\\etl\\Packages
+#> NOTHING TO FIX
+## A folder with another number is no typo
+on_share
+sed -i 's/Packages</Packages2</' MsDtsSrvr.ini.xml
+callboard validate estate.toml --only SSIS013 | labelled Fix Try
+
+#> Try      create the folder or correct `StorePath`; if the folder exists, list it in the estate
+## Advice names the resource that it concerns
+with_hr
+sed -i '/name = "HR SSIS"/s/, restart-action = 1//' estate.toml
+callboard validate estate.toml --only CLU004 | labelled Fix Try
+#> Fix      set `restart-action = 1` for HR SSIS, or accept it in callboard-accepted.toml if you want the failover
