@@ -83,7 +83,11 @@ impl<'a> Gate<'a> {
         let is_explained =
             !left.checkup.problems.is_empty() || report.findings.iter().any(|one| one.acknowledged.is_some());
         if route == Route::SsisPlan || !is_explained {
-            find_unfit_owner(&plan, after, route).map_or(Ok(()), |why| Err(Outcome::Refuted(why)))?;
+            // What a person must do by hand is in the changed copy, but not in the cluster that the steps leave.
+            let end = (route != Route::Files && is_all_in_steps(&plan))
+                .then(|| plan.final_cluster.snapshot().report());
+            let end = end.as_ref().and_then(|end| end.estate.as_deref()).unwrap_or(after);
+            find_unfit_owner(&plan, end, route).map_or(Ok(()), |why| Err(Outcome::Refuted(why)))?;
         }
         Ok(left)
     }
@@ -106,6 +110,14 @@ impl<'a> Gate<'a> {
             is_fix: route == Route::FixPlan,
         };
         let mut plan = build_plan(self.description.clone(), &goal).map_err(|_| Outcome::Untried)?;
+
+        if route == Route::FixPlan
+            && plan.steps.is_empty()
+            && plan.safety_gate.allows_plan_to_run(false)
+            && is_all_in_steps(&plan)
+        {
+            return Err(Outcome::Untried);
+        }
 
         // Neither a missing fact nor a server that must come back first says anything against the change itself.
         let must_wait = find_defects(before)
@@ -141,6 +153,12 @@ pub(super) fn does_cause_remain(targets: &[&Finding], before: &[Finding], after:
     };
     let mut left = after.iter().filter(|one| one.severity > Severity::Info);
     left.any(|one| targets.iter().any(|target| target.is_same(one)) && !is_bystander(one))
+}
+
+fn is_all_in_steps(plan: &Plan) -> bool {
+    plan.manual_preparations.is_empty()
+        && plan.manual_follow_ups.is_empty()
+        && plan.steps.iter().all(|one| one.step.is_simulated)
 }
 
 impl Proved {
