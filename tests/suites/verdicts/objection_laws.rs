@@ -75,7 +75,8 @@ cases! {
     OutOfReach => [(Group, "", "platform = 'azure'", Current), (Instance, "", "platform = 'azure'", Current)],
     NoListener => [(Group, "", NO_LISTENER, Stale)],
     DirectClients => [(Group, "", "direct-client = [{ availability-group = 'Orders AG', host = 'APP3', connects-to = 'N1' }]", Current)],
-    OtherListenerAccount => [(Group, "", replica(r"account = 'CONTOSO\svc-two'"), Current)],
+    // Where the holder of the SPN was read, it is a finding: see the transcript `hop-fixes`.
+    OtherListenerAccount => [(Group, "directory.account = [{ name = 'svc-sql', remove = true }]", replica(r"account = 'CONTOSO\svc-two'"), Current)],
     NewerVersion => [(Group, "", replica("sql-server = '2022'"), Current)],
     WrongConfiguration(_) => [(Instance, NO_CHECKPOINT, node("registry = 'shipped:estates/k2/default.reg'"), Stale)],
     ClientsRefused => [

@@ -42,11 +42,11 @@ fn check(title: &str, name: &str, files: &Overlay, wrong: &mut Vec<String>) -> u
                 node,
             ]));
         }
-        // A patch takes nothing from a service that runs on no node, so a refusal would be a false alarm.
+        // A patch takes nothing from a service that runs on no node, so its plan is not refused. But the role stays broken.
         let is_down_now = run(&["what-if", name, "witness-loss"]).contains("is already offline");
         if is_down_now {
             let said = run(&["what-if", name, "patch"]);
-            assert!(said.contains("is already offline"), "{title}: {said}");
+            assert!(said.starts_with("NO") && said.contains("is still offline"), "{title}: {said}");
         } else if has_two_nodes {
             answers.push(run(&["what-if", name, "patch"]));
             answers.push(run(&["plan", name, "--change", "patch", "-o", &folder.path("plan.json")]));
