@@ -50,7 +50,7 @@ pub(crate) fn add_problems(answer: &mut Answer, path: &str, problems: &ProblemsV
     }
     match Proved::of_fix_plan(problems) {
         Some(proof) if problems.broken_now.iter().all(ProblemV1::is_planned) => {
-            suggest_fix_plan(answer, proof, path)
+            suggest_fix_plan(answer, proof, path);
         }
         Some(proof) => answer
             .add(Statement::to_do("plan what a script can fix").with_commands([fix_command(proof, path)])),

@@ -56,7 +56,7 @@ impl<'a> LayoutPlanner<'a> {
             match ssis::set_up(self.cluster, layout, request) {
                 Ok(setup) if setup.disk == shown.disk => return Some(request),
                 Err(Obstacle::Version(_)) if request.version.is_none() => {
-                    request.version = Some(shown.version)
+                    request.version = Some(shown.version);
                 }
                 Err(Obstacle::NameAndAddress) if request.name.is_none() || request.address.is_none() => {
                     request.name = Some(request.name.or(self.example_name.as_deref())?);

@@ -41,7 +41,7 @@ pub(crate) fn ssis_service_for_client(
         resources.retain(|resource| is_in_role(*resource));
     }
     if resources.is_empty() {
-        choose_outside_cluster(estate, world, answering, node, store)
+        choose_outside_cluster(estate, world, &answering, node, store)
     } else {
         choose_clustered(estate, world, answering, &resources, store)
     }
@@ -88,7 +88,7 @@ fn choose_clustered(
 fn choose_outside_cluster(
     estate: &Estate,
     world: &World,
-    answering: Vec<Answering>,
+    answering: &[Answering],
     node: NodeId,
     store: StoreId,
 ) -> Option<Answering> {
