@@ -234,6 +234,13 @@ impl FileCheck<'_> {
         finding
             .help(format!("set `ServerName` to `{wanted}`, then {}", self.configuration.restart_advice()))
             .suggest(has_text.then(|| Edit::element_text(folder.written.place, wanted)));
+        // Nothing tells a typo from another server with a similar name.
+        finding.manual_step = matches!(folder.resolved.mistake, Some(NameMistake::TypoOf(_))).then(|| {
+            format!(
+                "copy the packages in msdb of `{}` to `{wanted}`, if that server exists",
+                folder.written.value
+            )
+        });
     }
 
     fn check_has_msdb_folder(&self, findings: &mut Findings<'_>) {
