@@ -224,6 +224,8 @@ def follow(state: State, route: str) -> Iterator[Miss]:
     if len(seen) > 1 and not seen[0].all_clear:
         stores = state.cluster.original.stores()  # a refused store with nearly such a name is a typo, not another design
         typos = sorted(new for new, _ in state.stores(refused=True) for old, _ in stores if 0.9 < SequenceMatcher(None, new, old).ratio() < 1)
+        # If the estate has that very folder, the fix has rightly followed it there.
+        typos = [store for store in typos if f"'{store.partition(' ')[2]}'" not in state.files[ESTATE]]
         if (state.failed or typos) and state.all_clear:
             yield "d", f"after {route} report has nothing to fix, but {state.show(state.failed) if state.failed else typos[0] + ' is refused'}"
 

@@ -57,7 +57,7 @@ fn check_advice(files: &TestFolder, input: &str, fault: &Fault) -> Vec<String> {
     for call in calls {
         let answer = files.run(&call).out;
         let advice = Vec::from_iter(
-            labelled(&answer, &["Fix", "To do", "Next"]).filter(|line| has_words(line, &fault.fix)),
+            labelled(&answer, &["Fix", "Try", "To do", "Next"]).filter(|line| has_words(line, &fault.fix)),
         );
         // Two objects can each need the same kind of fix.
         let clauses = BTreeSet::from_iter(advice.iter().map(|line| line.split_once("  ").unwrap().1.trim()));
