@@ -190,6 +190,11 @@ impl FileCheck<'_> {
         let is_typo = matches!(fault, Some(NameFault::Similar(meant)) if same_name(meant, &wanted))
             && number(&folder.resolved.as_written.to_string()) == number(&wanted);
         if (is_typo || self.is_copy_from_other_role(folder)) && self.configuration.msdb_folders.len() == 1 {
+            // Nothing tells a typo from another server with a similar name.
+            let written = &folder.written.value;
+            finding.manual_step = is_typo.then(|| {
+                format!("copy the packages in msdb of `{written}` to `{wanted}`, if that server exists")
+            });
             return self.suggest_name(finding, folder, &wanted);
         }
 
@@ -234,13 +239,6 @@ impl FileCheck<'_> {
         finding
             .help(format!("set `ServerName` to `{wanted}`, then {}", self.configuration.restart_advice()))
             .suggest(has_text.then(|| Edit::element_text(folder.written.place, wanted)));
-        // Nothing tells a typo from another server with a similar name.
-        finding.manual_step = matches!(folder.resolved.mistake, Some(NameMistake::TypoOf(_))).then(|| {
-            format!(
-                "copy the packages in msdb of `{}` to `{wanted}`, if that server exists",
-                folder.written.value
-            )
-        });
     }
 
     fn check_has_msdb_folder(&self, findings: &mut Findings<'_>) {
