@@ -40,6 +40,7 @@ impl Choice<'_> {
                 Some(existing) => self.merged(existing, &today),
                 None => today.clone(),
             };
+            self.align_msdb(&mut file.text, &today.text);
             in_use.iter().for_each(|used| keep_names_in_use(&mut file.text, &used.text));
             let file = self.adapt(file, desired, role);
 

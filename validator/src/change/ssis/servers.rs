@@ -51,12 +51,7 @@ impl Choice<'_> {
             return;
         };
         if all.iter().any(|one| one.store.names_instance(sql.id)) {
-            // Where Setup's folder leads nowhere, it has no packages, and could only give an error.
-            let dead = all
-                .iter()
-                .rev()
-                .filter(|one| one.mistake == Some(NameMistake::NoInstance) && one.is_from_setup());
-            dead.for_each(|one| remove_folder(text, &one.folder));
+            remove_dead_folders(text, &all);
             return;
         }
 
@@ -67,6 +62,22 @@ impl Choice<'_> {
             Some(one) => set_location(text, &one.folder, &self.corrected_name(sql, &one.folder)),
             None if self.works_without_instance(all.is_empty()) => {}
             None => add_folder(text, FolderKind::SqlServer, title, &sql.server_name()),
+        }
+    }
+
+    /// Outside the cluster each node keeps its own file. Makes it list msdb exactly if the file of `today` does.
+    pub(super) fn align_msdb(&self, text: &mut String, today: &str) {
+        if self.layout != Layout::NotClustered {
+            return;
+        }
+        let estate = self.cluster.estate();
+        let (own, wanted) = (msdb_folders(text, estate), msdb_folders(today, estate));
+        if own.is_empty() {
+            for MsdbFolder { folder, .. } in &wanted {
+                add_folder(text, folder.kind, name_of(folder), location_of(folder));
+            }
+        } else if self.works_without_instance(wanted.is_empty()) {
+            remove_dead_folders(text, &own);
         }
     }
 
@@ -96,6 +107,13 @@ impl Choice<'_> {
         estate.services.iter().any(|one| matches!(one.kind, ServiceKind::SqlServer { .. }))
             || estate.resources.iter().any(|one| one.is_availability_group())
     }
+}
+
+/// Where Setup's folder leads nowhere, it has no packages, and could only give an error.
+fn remove_dead_folders(text: &mut String, all: &[MsdbFolder<'_>]) {
+    let dead =
+        all.iter().rev().filter(|one| one.mistake == Some(NameMistake::NoInstance) && one.is_from_setup());
+    dead.for_each(|one| remove_folder(text, &one.folder));
 }
 
 /// Lists the msdb folders of `other` that are no certain mistake, and whose server `text` lacks.
