@@ -116,6 +116,10 @@ impl World {
         for node in world.nodes.ids() {
             world.set_cluster_service(node, world.nodes[node].cluster);
         }
+        let without_quorum = estate.nodes_without_quorum();
+        for node in without_quorum.iter() {
+            world.nodes[node].machine = Machine::On;
+        }
         if world.view.is_empty() {
             // The cluster start that these resources wait for has not happened yet.
             world.resources.ids().for_each(|resource| world.resources[resource].parked = false);
@@ -124,6 +128,9 @@ impl World {
         world.database = if world.view.is_empty() { estate.cluster.all_nodes() } else { world.view };
         start_automatic_services(estate, &mut world);
         let lost_witness = mark_witness_initially_lost(estate, &mut world);
+        // A node without quorum has not seen the witness, so nothing may count on it.
+        world.witness_reachable &= without_quorum.is_empty() || estate.cluster.witness.is_none();
+        adopt_roles_of_lost_primaries(estate, &mut world);
         mark_initially_failed_resources(estate, &mut world, lost_witness);
         start_initially_online_resources(estate, &mut world);
         crate::engine::resources::replicas::start::initialize_replicas(estate, &mut world);
@@ -175,6 +182,18 @@ fn initial_node_state(node: &crate::model::cluster::Node) -> NodeWorld {
 
 fn initial_network_state() -> NetworkWorld {
     NetworkWorld { state: NetworkState::Up, failed: NodeSet::EMPTY }
+}
+
+/// An estate names the last primary as the owner of a group's role. If that node is down, the cluster has given the
+/// role to a member, where it is offline (`wsfc:W-PLC-07`).
+fn adopt_roles_of_lost_primaries(estate: &Estate, world: &mut World) {
+    let Some(member) = world.view.iter().next() else { return };
+    for group in &estate.availability_groups {
+        let resource = &estate.resources[group.resource];
+        if !resource.starts_online && !world.view.contains(world.groups[resource.group].owner) {
+            world.groups[resource.group].owner = member;
+        }
+    }
 }
 
 fn initial_group_state(group: &crate::model::group::Group) -> GroupWorld {
@@ -347,7 +366,7 @@ fn try_start_initially_online(estate: &Estate, world: &mut World, resource: Reso
                 state.parked = true;
             }
         }
-    } else if estate.availability_group(resource).is_some_and(|group| group.is_primary_stopped) {
+    } else if estate.availability_group(resource).is_some_and(|group| group.is_primary_stopped()) {
         state.state = ResourceState::Failed;
         state.parked = true;
     } else {

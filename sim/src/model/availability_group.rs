@@ -25,8 +25,9 @@ pub struct AvailabilityGroup {
     pub replicas: Vec<ReplicaId>,
     /// The primary replica when a scenario starts.
     pub initial_primary: ReplicaId,
-    /// Whether the instance of that primary is stopped, so that the group is not online whatever its stated state.
-    pub is_primary_stopped: bool,
+    /// The replicas whose instance does not run when a scenario starts. One that has not answered during an outage
+    /// of its group is among them.
+    pub stopped_instances: Vec<ReplicaId>,
     /// `DB_FAILOVER`: whether a database that goes offline triggers a failover (`ag:AG-17`).
     pub db_failover: bool,
     /// `REQUIRED_SYNCHRONIZED_SECONDARIES_TO_COMMIT`: how many secondaries must confirm each commit
@@ -57,6 +58,12 @@ pub struct AvailabilityGroup {
 }
 
 impl AvailabilityGroup {
+    /// Returns whether the instance of the first primary is stopped, so that the group is not online whatever its
+    /// stated state.
+    pub fn is_primary_stopped(&self) -> bool {
+        self.stopped_instances.contains(&self.initial_primary)
+    }
+
     /// Iterates over the kinds of object that stay on their instance when the group fails over.
     pub fn kinds_left_behind(&self) -> impl Iterator<Item = ServerObjectKind> {
         // A contained group can have linked servers and credentials in its own master database too.

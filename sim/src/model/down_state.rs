@@ -1,7 +1,9 @@
-//! Why the cluster lists a node as Down. The simulation treats all reasons alike, but each has its own repair.
+//! Why a node is Down in an estate. Each reason has its own repair. In the simulation, only the server of a node
+//! without quorum runs.
 
 use super::estate::Estate;
 use super::ids::{NodeId, NodeSet};
+use super::object::Object;
 use super::replica_health::ReportedRole;
 use super::service::CLUSTER_SERVICE;
 use super::unknown::WarningKind;
@@ -15,6 +17,28 @@ pub enum DownState {
     ClusterServiceStopped,
     /// SQL Server has answered there, without a connection to the cluster.
     OutOfCluster,
+    /// The export was taken there, while the node had no quorum.
+    WithoutQuorum,
+    /// The export was taken on another node without quorum, so this one may well be running.
+    Unseen,
+}
+
+impl Estate {
+    /// Returns the nodes on which an export was taken without quorum. It is empty if the estate has a member.
+    #[doc(hidden)]
+    pub fn nodes_without_quorum(&self) -> NodeSet {
+        if self.cluster.nodes.iter().any(|node| node.starts_up) {
+            return NodeSet::EMPTY;
+        }
+        let nodes = self.cluster.nodes.ids();
+        nodes.filter(|node| DownState::of(self, *node) == DownState::WithoutQuorum).collect()
+    }
+
+    /// Returns whether all that is known of the cluster comes from nodes without quorum.
+    #[doc(hidden)]
+    pub fn is_known_only_without_quorum(&self) -> bool {
+        self.is_unknown(Object::Cluster, "node") && !self.nodes_without_quorum().is_empty()
+    }
 }
 
 impl DownState {
@@ -30,6 +54,8 @@ impl DownState {
         let reported = own.find_map(|state| match state.kind {
             WarningKind::Quarantined => Some(DownState::Quarantined),
             WarningKind::Isolated => Some(DownState::Isolated),
+            WarningKind::NoQuorum => Some(DownState::WithoutQuorum),
+            WarningKind::Unseen => Some(DownState::Unseen),
             WarningKind::Down
             | WarningKind::Disconnected
             | WarningKind::Suspended
@@ -62,6 +88,8 @@ impl DownState {
             DownState::Isolated => "is isolated from the cluster",
             DownState::ClusterServiceStopped => "runs, but its Cluster service is stopped",
             DownState::OutOfCluster => "runs, but the cluster lists it as Down",
+            DownState::WithoutQuorum => "runs, but has no quorum",
+            DownState::Unseen => "was not reached",
         }
     }
 }

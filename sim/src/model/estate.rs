@@ -132,7 +132,7 @@ impl Estate {
     #[doc(hidden)]
     pub fn ignore_stopped_primaries(&mut self) {
         for group in &mut self.availability_groups {
-            group.is_primary_stopped = false;
+            group.stopped_instances.clear();
         }
     }
 

@@ -3,6 +3,9 @@
 use super::availability_group::{Replica, SynchronizationState, SystemPermission};
 use super::time::Millis;
 
+/// The `suspend_reason_desc` of every secondary after a forced failover.
+pub const SUSPENDED_BY_FORCED_FAILOVER: &str = "SUSPEND_FROM_PARTNER";
+
 /// A kind of fact that an estate states only if it is bad, so that its absence alone proves nothing.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum ReplicaCheck {

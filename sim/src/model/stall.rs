@@ -105,10 +105,10 @@ impl Stall<'_> {
             Stall::NoPrimary
             | Stall::Resolving
             | Stall::ServerDown
+            | Stall::InstanceStopped
             | Stall::Suspended
             | Stall::Unusable(UnusableState::Suspect) => false,
             Stall::SecondPrimary
-            | Stall::InstanceStopped
             | Stall::UnfitEndpoint(..)
             | Stall::UnusableOnPrimary(_)
             | Stall::Endpoint(_)

@@ -46,6 +46,10 @@ pub enum WarningKind {
     Stopped,
     /// No instance has answered, so the estate's release of SQL Server is only that of SSIS.
     Unasked,
+    /// The node runs, and has no quorum. So the export shows nothing of the rest of the cluster.
+    NoQuorum,
+    /// No node with quorum has answered, so nobody knows whether this one runs.
+    Unseen,
 }
 
 impl WarningKind {
@@ -59,6 +63,8 @@ impl WarningKind {
         ("stalled", Self::Stalled),
         ("stopped", Self::Stopped),
         ("unasked", Self::Unasked),
+        ("no-quorum", Self::NoQuorum),
+        ("unseen", Self::Unseen),
     ];
 
     pub fn name(self) -> &'static str {

@@ -67,6 +67,7 @@ impl IneligibleReplica {
             | AsynchronousCommit
             | AsynchronousCommitOnPrimary
             | NotSynchronized
+            | DatabaseLost
             | DataMovementSuspended
             | InstanceStopped
             | InstanceHangs

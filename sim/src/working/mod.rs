@@ -175,9 +175,10 @@ fn has_unexplained_failure(estate: &Estate, id: ResourceId) -> bool {
         && estate
             .service_of(id, owner)
             .is_none_or(|one| estate.services[one].start_type == StartType::Disabled);
-    let lacks_instance = estate
-        .availability_group(id)
-        .is_some_and(|group| estate.replicas[group.initial_primary].health.is_instance_stopped);
+    let lacks_instance = estate.availability_group(id).is_some_and(|group| {
+        group.is_primary_stopped() || estate.replicas[group.initial_primary].health.is_instance_stopped
+    });
+    let awaits_forced_failover = estate.cluster.starts_forced && resource.is_availability_group();
 
     is_needed_by_clients(estate, id)
         && estate.cluster.nodes[owner].starts_up
@@ -185,4 +186,5 @@ fn has_unexplained_failure(estate: &Estate, id: ResourceId) -> bool {
         && !estate.is_outside_subnet(id, owner)
         && !lacks_service
         && !lacks_instance
+        && !awaits_forced_failover
 }

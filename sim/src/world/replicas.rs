@@ -74,8 +74,8 @@ pub struct ReplicaWorld {
     /// Whether it is unknown if the replica is ready for failover, because its synchronization state was not
     /// imported from the real cluster.
     pub sync_state_is_unknown: bool,
-    /// Whether the replica was the primary before a forced failover, and can have transactions that the new
-    /// primary lacks (`ag:AG-64`).
+    /// Whether the replica can have transactions that the primary lacks since a forced failover. A resume rolls
+    /// them back, on a former secondary too (`ag:AG-64`).
     pub has_diverged: bool,
     /// Whether the replica failed as the primary, so that its node is not a possible owner until it is ready
     /// again (`ag:AG-42`).

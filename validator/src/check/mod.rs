@@ -445,6 +445,7 @@ fn build_report(
 ) -> Report {
     let mut findings = std::mem::take(&mut reader.findings).into_findings();
     findings.retain(|finding| !reader.follows_from_other_error(finding));
+    estate.iter().for_each(|estate| unknown::drop_findings_that_need_quorum(estate, &mut findings));
     let Reader { sources, mut not_checked, misread, .. } = reader;
     if let Some(survey) = survey {
         unknown::skip_findings_on_unread_keys(survey, &mut findings, &mut not_checked);

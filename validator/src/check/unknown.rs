@@ -3,6 +3,8 @@
 
 use std::collections::BTreeSet;
 
+use callboard_sim::model::estate::Estate;
+
 use crate::finding::Subject;
 use crate::finding::{Finding, NotChecked, SkipReason};
 use crate::rules::rule::KeyLookupScope;
@@ -46,6 +48,18 @@ pub(super) fn skip_findings_on_unread_keys(
             }
         }
     }
+}
+
+/// An export without quorum shows the state of no other node and of no resource. Alone, it shows only its own node.
+pub(super) fn drop_findings_that_need_quorum(estate: &Estate, findings: &mut Vec<Finding>) {
+    const ABOUT_STATES: [&str; 3] = ["CLU007", "CLU039", "CLU040"];
+    if estate.nodes_without_quorum().is_empty() {
+        return;
+    }
+    findings.retain(|finding| {
+        let is_about_cluster = finding.code.starts_with("CLU") && finding.name_of(Subject::Node).is_none();
+        !(ABOUT_STATES.contains(&finding.code) || is_about_cluster && estate.is_known_only_without_quorum())
+    });
 }
 
 /// Whether `key` was not read from the real cluster for the object of a finding, or for another object within

@@ -130,7 +130,7 @@ pub struct ImportWarningDocument {
     pub text: Field<String>,
     /// 0 if no verdict on this cluster needs what was not read. It is then listed as not checked. Default 1.
     pub could_decide: Field<super::values::Flag>,
-    /// The state that it reports: "down", "quarantined" or "isolated" for a node, "disconnected",
+    /// The state that it reports: "down", "quarantined", "isolated", "no-quorum" or "unseen" for a node, "disconnected",
     /// "suspended", "stalled", "stopped" or "no-connect-grant" for a replica, "unasked" for a clustered instance.
     /// Default: none.
     pub kind: Field<String>,

@@ -67,7 +67,14 @@ impl Lowering<'_, '_> {
         let is_machine =
             |resource: &ResourceId| same_name(&resources[*resource].type_name, VIRTUAL_MACHINE.name);
         let classes = document.anti_affinity_class_names.value().map_or(&[][..], Vec::as_slice);
-        self.check_owner_is_up(index, cluster);
+        // The owner of a group that is not online stands for its last primary.
+        let lacks_primary = facts.members.iter().any(|member| {
+            !resources[self.ids.resources[*member]].starts_online
+                && self.survey.replicas_of(*member).next().is_some()
+        });
+        if !lacks_primary {
+            self.check_owner_is_up(index, cluster);
+        }
         Group {
             name: facts.name.value.clone(),
             owner_node: facts.owner.map_or(first_up, |owner| self.ids.nodes[owner]),

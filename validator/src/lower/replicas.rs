@@ -46,6 +46,7 @@ impl Lowering<'_, '_> {
                 None => estate.availability_groups_with_unknown_owners.push(self.ids.resources[index]),
             }
         }
+        stop_silent_instances(estate);
     }
 
     /// Reports a word that a key does not take. The model has no place for the value.
@@ -143,11 +144,12 @@ impl Lowering<'_, '_> {
             lacks_listener: survey.lacks_listener(index),
             server_objects: server_objects.collect(),
             direct_clients: direct_clients.collect(),
+            stopped_instances: (survey.replicas_of(index).zip(&replicas))
+                .filter(|(replica, _)| survey.is_instance_stopped(replica.instance))
+                .map(|(_, id)| *id)
+                .collect(),
             replicas,
             initial_primary: primary,
-            is_primary_stopped: survey
-                .initial_primary(index)
-                .is_some_and(|replica| survey.is_instance_stopped(replica.instance)),
             db_failover: self.is_flag_key_enabled(Key::DbFailover, &document.db_failover),
             required_synchronized_secondaries: self.u8_or_default(
                 Key::RequiredSynchronizedSecondaries,
@@ -318,4 +320,34 @@ impl Lowering<'_, '_> {
 
 fn names(list: &[Located<String>]) -> Vec<String> {
     list.iter().map(|name| name.value.clone()).collect()
+}
+
+/// While a group is down and one replica is RESOLVING, every other that runs would be RESOLVING too. So an instance
+/// that has not said so counts as stopped, unless it has answered for another group or is its primary.
+fn stop_silent_instances(estate: &mut Estate) {
+    let has_answered = |id: &ReplicaId| estate.replicas[*id].health.reported_role.is_some();
+    let is_online = |group: &AvailabilityGroup| estate.resources[group.resource].starts_online;
+    let running: Vec<ReplicaInstance> = (estate.availability_groups.iter())
+        .flat_map(|group| {
+            let replicas = group.replicas.iter();
+            replicas.filter(|id| has_answered(id) || is_online(group) && **id == group.initial_primary)
+        })
+        .map(|id| estate.replicas[*id].instance)
+        .collect();
+    let is_silent = |id: &ReplicaId| {
+        estate.stand_alone_instance(*id).is_some_and(|(node, _)| estate.cluster.nodes[node].starts_up)
+            && !running.contains(&estate.replicas[*id].instance)
+    };
+
+    let down = estate
+        .availability_groups
+        .iter()
+        .filter(|group| !is_online(group) && group.replicas.iter().any(has_answered));
+    let silent = BTreeSet::from_iter(down.flat_map(|group| group.replicas.iter().copied()).filter(is_silent));
+    for group in &mut estate.availability_groups {
+        let new = Vec::from_iter(
+            group.replicas.iter().filter(|id| silent.contains(id) && !group.stopped_instances.contains(id)),
+        );
+        group.stopped_instances.extend(new);
+    }
 }

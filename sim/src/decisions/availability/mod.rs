@@ -15,6 +15,7 @@ use crate::model::availability_group::{
 };
 use crate::model::estate::Estate;
 use crate::model::ids::{NodeId, ReplicaId, ResourceId};
+use crate::model::stall::Stall;
 use crate::model::version::SqlVersion;
 use crate::world::replicas::{AvailabilityGroupWorld, ReplicaSessionState};
 use crate::world::{ClusterService, ResourceState, World};
@@ -164,6 +165,28 @@ impl<'a> AvailabilityGroupView<'a> {
     #[doc(hidden)]
     pub fn has_unusable_copy(self, replica: ReplicaId) -> bool {
         replica != self.primary() && !self.estate.replicas[replica].health.unusable_databases.is_empty()
+    }
+
+    /// Returns whether a database of a replica has lost its files, or would not start.
+    #[doc(hidden)]
+    pub fn has_damaged_database(self, replica: ReplicaId) -> bool {
+        let health = &self.estate.replicas[replica].health;
+        // The databases of a primary wait for their offline group in RECOVERY_PENDING.
+        let may_only_wait = replica == self.group.initial_primary
+            && !self.estate.resources[self.group.resource].starts_online
+            && !health.suspect_states.is_empty();
+        self.world.replica(replica).has_lost_database
+            || !health.unusable_databases.is_empty() && !may_only_wait
+    }
+
+    /// Returns whether a replica can have commits that another one lacks. Only one that had stopped getting data,
+    /// while the other went on, is known to be behind.
+    pub(crate) fn may_be_ahead(self, replica: ReplicaId, other: ReplicaId) -> bool {
+        let gets_no_data = |one| self.world.replica(one).is_suspended || self.is_older_than_primary(one);
+        // An export shows a replica as NOT SYNCHRONIZING also if its server went down only with the primary.
+        let has_stopped_earlier =
+            gets_no_data(replica) && !self.estate.stalls(replica).contains(&Stall::ServerDown);
+        replica != other && (!has_stopped_earlier || gets_no_data(other))
     }
 
     /// Returns the oldest release among the replicas, which limits the options of the group.

@@ -21,6 +21,8 @@ pub enum FailoverObstacle {
     ManualFailoverModeOnPrimary,
     /// The replica has not caught up with the primary (`ag:AG-05`, `AG-12`).
     NotSynchronized,
+    /// A database of the replica has lost its files (`ag:AG-17`).
+    DatabaseLost,
     /// Data movement to the replica is suspended (`ag:AG-07`).
     DataMovementSuspended,
     /// The replica's SQL Server instance does not run.
@@ -51,7 +53,7 @@ impl FailoverObstacle {
                 "manual-failover"
             }
             FailoverObstacle::OlderRelease => "older-release",
-            FailoverObstacle::NotSynchronized => "not-synchronized",
+            FailoverObstacle::NotSynchronized | FailoverObstacle::DatabaseLost => "not-synchronized",
             FailoverObstacle::DataMovementSuspended => "suspended",
             FailoverObstacle::InstanceStopped | FailoverObstacle::InstanceHangs => "instance-not-running",
             FailoverObstacle::NotInCluster | FailoverObstacle::NodeDown => "replica-down",
@@ -113,6 +115,7 @@ pub(super) fn find_obstacle(
         (!view.is_instance_responding(replica), FailoverObstacle::InstanceHangs),
         (!view.is_replica_up(replica), FailoverObstacle::NotInCluster),
         (view.is_older_than_primary(replica), FailoverObstacle::OlderRelease),
+        (is_behind && state.has_lost_database, FailoverObstacle::DatabaseLost),
         (is_behind && !state.modes.is_synchronous(), FailoverObstacle::AsynchronousCommit),
         (is_behind && !view.is_synchronous(replica), FailoverObstacle::AsynchronousCommitOnPrimary),
         (is_behind && state.is_suspended, FailoverObstacle::DataMovementSuspended),

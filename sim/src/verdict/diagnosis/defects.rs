@@ -31,6 +31,10 @@ pub fn find_defects(estate: &Estate) -> Vec<Defect> {
     if let Some(today) = with_stopped_primaries(estate) {
         return find_defects(&today);
     }
+    // Such an export shows the state of no other node, role or replica.
+    if !estate.nodes_without_quorum().is_empty() {
+        return vec![Defect::NoQuorum];
+    }
 
     let (world, nodes) = (World::new(&Scenario::without_script(estate.clone())), &estate.cluster.nodes);
     let of_roles = estate.groups.ids().flat_map(|role| working::own_defects(estate, &world, role));
@@ -90,9 +94,9 @@ pub fn cannot_commit(estate: &Estate, resource: ResourceId) -> bool {
 fn with_stopped_primaries(estate: &Estate) -> Option<Estate> {
     let mut today = None;
     for (position, group) in estate.availability_groups.iter().enumerate() {
-        if !group.is_primary_stopped && estate.replicas[group.initial_primary].health.is_instance_stopped {
-            today.get_or_insert_with(|| estate.clone()).availability_groups[position].is_primary_stopped =
-                true;
+        if !group.is_primary_stopped() && estate.replicas[group.initial_primary].health.is_instance_stopped {
+            let copy = today.get_or_insert_with(|| estate.clone());
+            copy.availability_groups[position].stopped_instances.push(group.initial_primary);
         }
     }
     today
@@ -154,6 +158,15 @@ pub(super) fn repair(estate: &Estate, defects: &[Defect]) -> Option<Estate> {
                         (true, false, true);
                 }
             }
+            Defect::NoQuorum if !estate.nodes_without_quorum().is_empty() => {
+                let estate = repaired.get_or_insert_with(|| estate.clone());
+                estate.cluster.nodes.iter_mut().for_each(|node| node.starts_up = true);
+                estate
+                    .resources
+                    .iter_mut()
+                    .for_each(|one| one.starts_online |= one.persistent_state && !one.starts_failed);
+                estate.availability_groups.iter_mut().for_each(|group| group.stopped_instances.clear());
+            }
             Defect::ForcedQuorum => {
                 repaired.get_or_insert_with(|| estate.clone()).cluster.starts_forced = false;
             }
@@ -189,7 +202,7 @@ fn synchronize(estate: &mut Estate, replica: ReplicaId) {
     // Its instance then runs, also for the groups of which it is the primary.
     let instance = estate.replicas[replica].instance;
     for group in &mut estate.availability_groups {
-        group.is_primary_stopped &= estate.replicas[group.initial_primary].instance != instance;
+        group.stopped_instances.retain(|one| estate.replicas[*one].instance != instance);
     }
 }
 

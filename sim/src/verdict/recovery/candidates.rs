@@ -5,6 +5,7 @@ use crate::decisions::{affinity, placement};
 use crate::model::availability_group::ReplicaInstance;
 use crate::model::estate::Estate;
 use crate::model::ids::{GroupId, NodeId, NodeSet, ReplicaId};
+use crate::model::replica_health::ReportedRole;
 use crate::model::resource::ResourceKind;
 use crate::model::scenario::ScriptStep;
 use crate::model::verb::{Action, Fault, ResumeFailback, ServiceTarget, StartKind};
@@ -46,6 +47,14 @@ impl<'a> Candidates<'a> {
     }
 
     pub(super) fn cluster_service_starts(self) -> Vec<Action> {
+        // The export shows that these nodes get no quorum without the others.
+        let without_quorum = self.estate.nodes_without_quorum();
+        if without_quorum == self.running_machines()
+            && without_quorum != self.estate.cluster.all_nodes()
+            && self.world.working_members().is_empty()
+        {
+            return Vec::new();
+        }
         let start = |node: NodeId| {
             let state = &self.world.nodes[node];
             let how = state.quarantined_until.map_or(StartKind::Normal, |_| StartKind::ClearQuarantine);
@@ -100,7 +109,7 @@ impl<'a> Candidates<'a> {
         self.resumes_of(|replica| !self.world.replica(replica).has_diverged)
     }
 
-    /// Returns the resumes of data movement that roll back what only a former primary has.
+    /// Returns the resumes of data movement that roll back what the new primary lacks.
     pub(super) fn rollbacks(self) -> Vec<Action> {
         self.resumes_of(|replica| self.world.replica(replica).has_diverged)
     }
@@ -112,6 +121,7 @@ impl<'a> Candidates<'a> {
                 self.world.replica(*one).is_suspended
                     && view.is_replica_up(*one)
                     && !view.needs_more_than_resume(*one)
+                    && !view.has_damaged_database(*one)
                     && is_wanted(*one)
             });
             resumes.extend(suspended.map(|one| Action::ResumeReplica {
@@ -151,6 +161,7 @@ impl<'a> Candidates<'a> {
         let mut replicas = view.group.replicas.clone();
         replicas.retain(|one| {
             (allows_loss || view.has_all_commits(*one))
+                && !view.has_damaged_database(*one)
                 && view.check_manual_failover(*one, is_forced).is_ok()
                 && self.may_run_on(role, view.replica_node(*one))
         });
@@ -167,6 +178,22 @@ impl<'a> Candidates<'a> {
             allow_data_loss: is_forced,
         };
         replicas.into_iter().map(failover).collect()
+    }
+
+    /// Returns the best failover without loss to a replica that the estate shows as RESOLVING.
+    pub(super) fn failover_to_resolving(self, role: GroupId) -> Option<Action> {
+        let view = self.group_in(role)?;
+        // A listener that has failed would fail on the other node too.
+        let mut members = self.estate.groups[role].resources.iter();
+        if members.any(|one| *one != view.group.resource && self.estate.resources[*one].starts_failed) {
+            return None;
+        }
+        let is_resolving = |replica: ReplicaId| {
+            self.estate.replicas[replica].health.reported_role == Some(ReportedRole::Resolving)
+        };
+        self.failovers(role, false, false).into_iter().find(|action| {
+            matches!(*action, Action::Failover { to: Some(node), .. } if view.replica_on_node(node).is_some_and(is_resolving))
+        })
     }
 
     /// Returns the replica whose data loss an answer states.

@@ -9,6 +9,7 @@ mod fixed_targets;
 pub mod fixes;
 mod reunion;
 mod search;
+mod stated;
 mod way_back;
 
 use std::collections::BTreeSet;
@@ -32,6 +33,9 @@ pub struct Recovery {
     pub ways: Vec<Way>,
     /// The roles that none of the ways brings back.
     pub unrestored: Vec<GroupId>,
+    /// Whether it ends an outage that the estate states, and so is meant to be followed now.
+    #[doc(hidden)]
+    pub is_for_stated_outage: bool,
 }
 
 /// A simulated sequence of steps that brings roles back.
@@ -99,18 +103,33 @@ impl Recovery {
     /// Searches for the ways to bring back `roles`, which `run` leaves offline, and to make one cluster of two.
     /// Returns `None` if neither is needed, or if the cluster is still changing.
     pub fn find(scenario: &Scenario, run: &Run, roles: &[GroupId]) -> Option<Recovery> {
+        Recovery::find_with(scenario, run, roles, &[])
+    }
+
+    /// Like [`Recovery::find`], but also brings back some resources that were down before the run.
+    fn find_with(
+        scenario: &Scenario,
+        run: &Run,
+        roles: &[GroupId],
+        older: &[ResourceId],
+    ) -> Option<Recovery> {
         let split = run.last.split();
-        if roles.is_empty() && split.is_none() || !is_at_rest(run) {
+        if roles.is_empty() && older.is_empty() && split.is_none() || !is_at_rest(run) {
             return None;
         }
 
         let mut search = Search::after(scenario, run, roles);
+        search.add_stated_outage(older);
         let ways = match split {
             Some(sides) => search.find_reunions(sides),
             None => search.find_ways(),
         };
-        let is_unrestored = |role: &GroupId| ways.iter().all(|way| !way.restores.contains(role));
-        Some(Recovery { unrestored: roles.iter().copied().filter(is_unrestored).collect(), ways })
+
+        let mut unrestored = roles.to_vec();
+        let of_older = BTreeSet::from_iter(older.iter().map(|one| scenario.estate.resources[*one].group));
+        unrestored.extend(of_older.into_iter().filter(|role| !roles.contains(role)));
+        unrestored.retain(|role| ways.iter().all(|way| !way.restores.contains(role)));
+        Some(Recovery { ways, unrestored, is_for_stated_outage: !older.is_empty() })
     }
 
     /// Returns whether a way brings a role back with all its data, even if no failed component returns.
@@ -168,9 +187,13 @@ impl Path {
 
     /// Returns whether a step overrides a protection of the cluster or of SQL Server.
     pub fn uses_force(&self) -> bool {
-        self.forces_quorum()
-            || self.gives_up_secondaries()
-            || self.actions().any(|action| matches!(action, Action::Failover { allow_data_loss: true, .. }))
+        self.forces_quorum() || self.gives_up_secondaries() || self.forces_failover()
+    }
+
+    /// Returns whether a step is a failover that allows a loss of data.
+    #[doc(hidden)]
+    pub fn forces_failover(&self) -> bool {
+        self.actions().any(|action| matches!(action, Action::Failover { allow_data_loss: true, .. }))
     }
 
     /// Returns whether a step lets a group commit without its secondaries.

@@ -4,14 +4,16 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::candidates::Candidates;
 use super::fixes::Assignment;
+use super::stated::possible_primaries;
 use super::{Path, Step, Way};
+use crate::decisions::availability::AvailabilityGroupView;
 use crate::impact;
 use crate::impact::fix::Fix;
 use crate::model::effect::SettingSideEffects;
 use crate::model::estate::Estate;
 use crate::model::ids::{GroupId, NodeId, NodeSet, ResourceId};
 use crate::model::scenario::Scenario;
-use crate::model::verb::{Action, Setting, SettingTarget, StartKind};
+use crate::model::verb::{Action, ServiceTarget, Setting, SettingTarget, StartKind};
 use crate::run::Run;
 use crate::verdict::trial::{Sequel, Settled};
 use crate::working::{Condition, condition, defects_while_online};
@@ -47,13 +49,17 @@ pub(super) struct Search<'a> {
     provokes_failovers: bool,
     /// Whether such a start was put off, in favor of the other attempts.
     has_deferred_start: bool,
+    /// Whether the start is an outage that the estate states.
+    is_stated: bool,
+    /// Whether stopped instances stay so, as if they could not be started.
+    leaves_instances: bool,
 }
 
 impl<'a> Search<'a> {
     pub(super) fn new(scenario: &'a Scenario, start: &'a World) -> Self {
         let estate = scenario.estate_version(start.estate);
         let serving =
-            |one: &ResourceId| impact::is_needed_by_clients(estate, *one) && start.serving(estate, *one);
+            |one: &ResourceId| impact::is_needed_by_clients(estate, *one) && is_usable(estate, start, *one);
         let needed = estate.resources.ids().filter(serving).collect();
         Search {
             scenario,
@@ -66,6 +72,8 @@ impl<'a> Search<'a> {
             avoided: NodeSet::EMPTY,
             provokes_failovers: false,
             has_deferred_start: false,
+            is_stated: false,
+            leaves_instances: false,
         }
     }
 
@@ -77,6 +85,25 @@ impl<'a> Search<'a> {
             roles.contains(&estate.resources[*one].group) && impact::is_needed_by_clients(estate, *one)
         }));
         search
+    }
+
+    /// Adds resources that were down before the run.
+    pub(super) fn add_stated_outage(&mut self, resources: &[ResourceId]) {
+        self.needed.extend(resources);
+        self.is_stated = !resources.is_empty();
+    }
+
+    /// Returns a way that does without the instances that another one starts, because they may not start.
+    fn find_way_without_instances(&mut self, other: &Way) -> Option<Way> {
+        if !self.is_stated || !other.path.actions().any(|action| matches!(action, Action::ServiceStart(_))) {
+            return None;
+        }
+        self.leaves_instances = true;
+        let mut path = Path::at(self.start.clone());
+        self.start_roles(&mut path);
+        let path = self.force(&path, true);
+        self.leaves_instances = false;
+        self.finish(path).filter(|way| way.restores == other.restores)
     }
 
     /// Returns a way with the survivors that loses no data and upgrades no database, if another way might do so.
@@ -104,10 +131,16 @@ impl<'a> Search<'a> {
         let mut unaided = Path::at(self.start.clone());
         self.start_roles(&mut unaided);
         if self.is_done(&unaided) && unaided.provoked_failovers().is_empty() {
-            return Vec::from_iter(self.finish(unaided));
+            let mut ways = Vec::from_iter(self.finish(unaided));
+            ways.extend(ways.first().and_then(|first| self.find_way_without_instances(first)));
+            return ways;
         }
         let mut repaired = Path::at(self.start.clone());
-        self.repair(&mut repaired, StartKind::Normal);
+        // A majority that can't see the forced nodes would form a second cluster.
+        self.repair(
+            &mut repaired,
+            if self.start.forced { StartKind::PreventQuorum } else { StartKind::Normal },
+        );
         let has_repairs = !repaired.steps.is_empty();
         if has_repairs {
             self.start_roles(&mut repaired);
@@ -159,7 +192,7 @@ impl<'a> Search<'a> {
     }
 
     fn offline_resources(&self, world: &World) -> impl Iterator<Item = ResourceId> {
-        self.needed.iter().copied().filter(move |one| !world.serving(self.estate, *one))
+        self.needed.iter().copied().filter(move |one| !is_usable(self.estate, world, *one))
     }
 
     fn is_done(&self, path: &Path) -> bool {
@@ -178,6 +211,9 @@ impl<'a> Search<'a> {
     pub(super) fn repair(&mut self, path: &mut Path, how: StartKind) {
         self.take(path, self.candidates(path).repairs(&self.scenario.script));
         self.take(path, self.candidates(path).power_ons(how));
+        if !self.estate.nodes_without_quorum().is_empty() {
+            self.take(path, self.candidates(path).cluster_service_starts());
+        }
     }
 
     /// Starts, resumes or ends whatever else keeps a running machine from taking roles.
@@ -185,7 +221,9 @@ impl<'a> Search<'a> {
         self.take(path, self.candidates(path).cluster_service_starts());
         self.take(path, self.candidates(path).node_resumes());
         self.take(path, self.candidates(path).kills_of_hung_services());
-        self.take(path, self.candidates(path).instance_starts());
+        if !self.leaves_instances {
+            self.take(path, self.candidates(path).instance_starts());
+        }
         self.take(path, self.candidates(path).replica_resumes());
     }
 
@@ -209,6 +247,10 @@ impl<'a> Search<'a> {
         // One role can need another, as an availability group needs its failover cluster instance.
         while !path.end.working_members().is_empty() {
             let offline = self.offline_roles(&path.end);
+            // An export does not prove which replica was the primary. A failover works whichever it was.
+            if self.is_stated {
+                self.fail_over_resolving(path);
+            }
             self.attempt_each(path, |state, role| Some(vec![state.online(role)?]));
             self.fail_over(path, false, false);
             for node in path.end.working_members().iter() {
@@ -221,6 +263,10 @@ impl<'a> Search<'a> {
                 return;
             }
         }
+    }
+
+    fn fail_over_resolving(&mut self, path: &mut Path) {
+        self.attempt_each(path, |state, role| Some(vec![state.failover_to_resolving(role)?]));
     }
 
     /// Starts only the resources that were lost, for a role with another that can't start.
@@ -279,7 +325,7 @@ impl<'a> Search<'a> {
             self.fail_over(path, true, true);
         }
         if path.steps.len() > step_count {
-            self.take(path, self.candidates(path).replica_resumes());
+            self.resume_all(path);
         }
         if allows_loss {
             let state = self.candidates(path);
@@ -289,6 +335,12 @@ impl<'a> Search<'a> {
             let groups: Vec<_> = groups.map(|group| group.resource).take(MAX_UNPROTECTED_GROUPS).collect();
             self.require_secondaries(path, &groups, 0);
         }
+    }
+
+    /// Resumes every secondary that runs, also if that rolls commits back.
+    pub(super) fn resume_all(&mut self, path: &mut Path) {
+        self.take(path, self.candidates(path).replica_resumes());
+        self.take(path, self.candidates(path).rollbacks());
     }
 
     pub(super) fn make_fix(&mut self, path: &mut Path, fix: Fix, node: NodeId) {
@@ -421,8 +473,7 @@ impl<'a> Search<'a> {
         let mut way_back = None;
         if path.uses_force() || path.loses_data() {
             // The roles do not need their secondaries, but until these are resumed the log grows.
-            let resumes = self.candidates(&path).replica_resumes();
-            self.take(&mut path, resumes);
+            self.resume_all(&mut path);
             way_back = self.way_back(&path);
         }
         // Without its replicas, nothing shows that a group has all its data on the nodes that were forced.
@@ -495,6 +546,17 @@ impl<'a> Search<'a> {
         if matches!(path.steps[at].actions[0], Action::NodeStop { .. }) {
             return None;
         }
+        if self.is_stated && !path.uses_force() {
+            let awaited = possible_primaries(self.estate);
+            let is_awaited =
+                |action: &Action| self.started_node(action).is_some_and(|node| awaited.contains(node));
+            let mut dropped = path.steps[at].actions.iter().filter(|action| !actions.contains(action));
+            if dropped.any(is_awaited)
+                && path.actions().any(|other| is_awaited(other) && self.starts_primary(other))
+            {
+                return None;
+            }
+        }
         // Each setting builds on the version of the estate that the one before has made.
         let mut settings = path.steps[at..].iter().map(|step| matches!(step.actions[0], Action::Set(_)));
         if settings.next() == Some(true) && settings.any(|is_setting| is_setting) {
@@ -516,10 +578,37 @@ impl<'a> Search<'a> {
         is_as_good.then_some(other)
     }
 
+    /// Returns the node of a server or a stand-alone instance that an action starts.
+    fn started_node(&self, action: &Action) -> Option<NodeId> {
+        match *action {
+            Action::NodeStart { node, .. } => Some(node),
+            Action::ServiceStart(ServiceTarget::Service(service)) => Some(self.estate.services[service].node),
+            _ => None,
+        }
+    }
+
+    /// Returns whether an action starts a node or an instance that a stated outage may be waiting for.
+    fn starts_primary(&self, action: &Action) -> bool {
+        let Some(node) = self.started_node(action) else { return false };
+        let mut down =
+            AvailabilityGroupView::all(self.estate, self.start).filter(|view| !view.has_active_primary());
+        !self.estate.nodes_without_quorum().is_empty()
+            || down.any(|view| view.replica_node(view.primary()) == node)
+    }
+
     fn push(&self, path: &mut Path, actions: Vec<Action>, Settled { world, costs }: Settled) {
         let fix = self.fixes.iter().find(|(action, _)| *action == actions[0]).map(|(_, fix)| fix.clone());
         path.steps.push(Step { actions, before: std::mem::replace(&mut path.end, world), fix, costs });
     }
+}
+
+/// Returns whether clients can use a resource. An availability group can be Online without one of its databases.
+pub(super) fn is_usable(estate: &Estate, world: &World, resource: ResourceId) -> bool {
+    let is_damaged = |group| {
+        let view = AvailabilityGroupView { estate, world, group };
+        view.has_damaged_database(view.primary())
+    };
+    world.serving(estate, resource) && !estate.availability_group(resource).is_some_and(is_damaged)
 }
 
 /// Returns whether two actions differ at most in their targets, so that one command line has both.

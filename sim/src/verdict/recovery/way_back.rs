@@ -16,8 +16,7 @@ impl Search<'_> {
         let how = if recovery.forces_quorum() { StartKind::PreventQuorum } else { StartKind::Normal };
         self.repair(&mut path, how);
         self.prepare(&mut path);
-        let rollbacks = self.candidates(&path).rollbacks();
-        self.take(&mut path, rollbacks);
+        self.resume_all(&mut path);
 
         let moved = self.displaced_groups(&path);
         let mut returned = self.fail_back(&path, &moved);

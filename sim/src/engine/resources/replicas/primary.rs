@@ -40,7 +40,12 @@ fn promote_to_primary(
     let (from, can_lose_data) = (before.primary(), !before.has_all_commits(to));
     let was_lost = !cx.world.view.contains(before.replica_node(from));
     let was_forced = cx.world.availability_group(group.resource).needs_forced_failover;
-    let suspends = kind == FailoverKind::Forced && (can_lose_data || was_forced || from == to);
+    let may_lack_commits =
+        can_lose_data || kind == FailoverKind::Forced && cx.world.replica(to).sync_state_is_unknown;
+    let suspends = kind == FailoverKind::Forced && (may_lack_commits || was_forced || from == to);
+    let ahead = Vec::from_iter(
+        group.replicas.iter().copied().filter(|one| may_lack_commits && before.may_be_ahead(*one, to)),
+    );
     record_primary_change(cx, group, to, kind);
     *cx.world.availability_group_mut(group.resource) = AvailabilityGroupWorld {
         primary: to,
@@ -51,8 +56,10 @@ fn promote_to_primary(
         primary_was_available: true,
         is_move_to_primary_pending: false,
     };
-    let old = cx.world.replica_mut(from);
-    (old.has_diverged, old.is_excluded_from_owners) = (can_lose_data, was_lost);
+    cx.world.replica_mut(from).is_excluded_from_owners = was_lost;
+    for replica in ahead {
+        cx.world.replica_mut(replica).has_diverged = true;
+    }
     sessions::cancel_session_timers(cx, to);
     let new = cx.world.replica_mut(to);
     *new = ReplicaWorld {

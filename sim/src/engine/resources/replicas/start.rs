@@ -3,16 +3,19 @@
 use crate::decisions::availability::AvailabilityGroupView;
 use crate::model::availability_group::{AvailabilityGroup, Replica, ReplicaInstance, SynchronizationState};
 use crate::model::estate::Estate;
+use crate::model::ids::ReplicaId;
 use crate::model::object::Object;
+use crate::model::replica_health::SUSPENDED_BY_FORCED_FAILOVER;
 use crate::model::service::StartType;
+use crate::model::stall::Stall;
 use crate::world::replicas::{AvailabilityGroupWorld, ReplicaSessionState, ReplicaWorld};
 use crate::world::{Machine, RunningService, World};
 
 /// Initializes each availability group and replica. The states of the resources must be initialized already.
 pub(crate) fn initialize_replicas(estate: &Estate, world: &mut World) {
     estate.replicas.iter().for_each(|replica| mark_instance_running(estate, world, replica));
-    for group in estate.availability_groups.iter().filter(|group| group.is_primary_stopped) {
-        if let ReplicaInstance::StandAlone(service) = estate.replicas[group.initial_primary].instance {
+    for stopped in estate.availability_groups.iter().flat_map(|group| &group.stopped_instances) {
+        if let ReplicaInstance::StandAlone(service) = estate.replicas[*stopped].instance {
             world.services[service] = None;
         }
     }
@@ -21,9 +24,7 @@ pub(crate) fn initialize_replicas(estate: &Estate, world: &mut World) {
         world.replication.availability_groups.set(group.resource, initial_group_state(estate, group));
         let primary = &estate.replicas[group.initial_primary];
         for replica in &group.replicas {
-            let state =
-                initial_replica_state(&estate.replicas[*replica], primary, *replica == group.initial_primary);
-            world.replication.replicas.set(*replica, state);
+            world.replication.replicas.set(*replica, initial_replica_state(estate, group, *replica));
         }
         // Where the owner was not read, the primary is a guess, and may be a secondary that is behind.
         let role = Object::Group(estate.resources[group.resource].group);
@@ -53,7 +54,8 @@ fn initial_group_state(estate: &Estate, group: &AvailabilityGroup) -> Availabili
         primary: group.initial_primary,
         keeps_stated_possible_owners: group.initial_possible_owners.is_some(),
         keeps_stated_preferred_owners: !role.preferred_owners.is_empty(),
-        needs_forced_failover: false,
+        needs_forced_failover: estate.cluster.starts_forced
+            && !estate.resources[group.resource].starts_online,
         failover_request: None,
         primary_was_available: false,
         is_move_to_primary_pending: false,
@@ -69,13 +71,16 @@ fn mark_instance_running(estate: &Estate, world: &mut World, replica: &Replica) 
     }
 }
 
-fn initial_replica_state(replica: &Replica, primary: &Replica, is_primary: bool) -> ReplicaWorld {
+fn initial_replica_state(estate: &Estate, group: &AvailabilityGroup, id: ReplicaId) -> ReplicaWorld {
+    let (replica, primary) = (&estate.replicas[id], &estate.replicas[group.initial_primary]);
+    let is_primary = id == group.initial_primary;
     let is_synchronous = !is_primary && replica.modes.is_synchronous() && primary.modes.is_synchronous();
     let state = replica.synchronization_state;
-    let is_suspended = !is_primary && state == SynchronizationState::NotSynchronizing;
+    let gets_no_data = !is_primary && state == SynchronizationState::NotSynchronizing;
+    let is_suspended = gets_no_data && !catches_up_by_itself(estate, group, id);
     ReplicaWorld {
         modes: replica.modes,
-        session: if is_suspended {
+        session: if gets_no_data {
             ReplicaSessionState::Disconnected
         } else {
             ReplicaSessionState::Connected
@@ -84,10 +89,21 @@ fn initial_replica_state(replica: &Replica, primary: &Replica, is_primary: bool)
         is_suspended,
         never_synchronizes: is_synchronous && state == SynchronizationState::Synchronizing,
         sync_state_is_unknown: is_synchronous && replica.synchronization_state_is_unknown,
-        has_diverged: false,
+        has_diverged: is_suspended
+            && replica.health.suspend_reason.as_deref() == Some(SUSPENDED_BY_FORCED_FAILOVER),
         is_excluded_from_owners: false,
         stopped_since_last_session: false,
         hung_as_primary: false,
         has_lost_database: false,
     }
+}
+
+/// Returns whether a secondary only waits for its instance to start, or for a primary.
+fn catches_up_by_itself(estate: &Estate, group: &AvailabilityGroup, id: ReplicaId) -> bool {
+    let stalls = estate.stalls_under(group.initial_primary, id);
+    let is_wait = |stall: &Stall<'_>| {
+        *stall == Stall::NoPrimary
+            || *stall == Stall::InstanceStopped && group.stopped_instances.contains(&id)
+    };
+    !stalls.is_empty() && stalls.iter().all(is_wait)
 }
