@@ -237,8 +237,6 @@ pub(crate) fn add_estate_to_file_reader(
         }
         return incomplete(if failures::is_refused(&imported) {
             failures::LACKS_RIGHT
-        } else if imported.notes.instances.has_isolated {
-            import::LISTS_ONLY_ITSELF
         } else {
             "it lists no nodes; put it into a folder with the output of Get-ClusterNode, and name the folder"
         });

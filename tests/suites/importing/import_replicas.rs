@@ -167,9 +167,9 @@ fn a_replica_is_not_synchronized_on_the_evidence_of_some_databases() {
 #[test]
 fn rows_that_do_not_describe_a_group_of_this_cluster_are_a_finding() {
     let text = result("ssms-saved-no-headers.csv");
-    let alone = text.lines().take(2).collect::<Vec<_>>().join("\n").replace("PRIMARY", "RESOLVING");
+    let alone = text.lines().take(2).collect::<Vec<_>>().join("\n").replace("PRIMARY", "SECONDARY");
     for (text, words) in [
-        (alone, "without quorum"),
+        (alone, "only the rows of one secondary"),
         (text.replace("1,0,0,wsfc", "1,1,0,wsfc"), "distributed"),
         (text.replace("A4,Orders,", "A4,Stock,"), "no availability group of that name"),
         (text.replace("ALMA3", "BIRCH"), "`BIRCH` is no node"),

@@ -9,6 +9,7 @@ use super::instances::{Links, Listing, Roster};
 use super::inventory::{COLLECTION_TIME_PROPERTY, Inventory, InventoryObject};
 use super::names::{NameIndexEntry, ObjectNameIndex};
 use super::notes::Notes;
+use super::outage::Present;
 use super::record::ObjectKind;
 use super::warnings::FileWarning;
 use super::{answers, kept, leftovers, update};
@@ -124,6 +125,18 @@ impl LastImport {
             _ => return Ok(()),
         };
         Err(format!("the files describe {new}, but the folder holds {old}; choose another folder with -o"))
+    }
+
+    /// Takes the objects of exports from before an outage as if they had been imported by themselves.
+    pub(super) fn add_earlier_exports(&mut self, mut earlier: Inventory, notes: &mut Notes) {
+        self.add_previous_facts(&mut earlier, notes);
+        self.things = earlier.to_objects();
+        self.listed = earlier.listed_object_kinds;
+        self.complete = earlier.fully_listed_kinds;
+    }
+
+    pub(super) fn forget_outdated_states(&mut self, present: &Present) {
+        present.forget_outdated_states(&mut self.things);
     }
 
     /// Adds the cluster objects and property values of the previous import to those of the new exports.

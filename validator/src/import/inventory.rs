@@ -7,6 +7,7 @@ use std::fmt;
 use serde::{Deserialize, Serialize};
 
 use super::record::ObjectKind;
+use super::replicas::ONLY_ITSELF_PROPERTY;
 use super::views::{ALL_LISTENERS_KNOWN_PROPERTY, MEMBER_STATE_PROPERTY};
 use crate::syntax::to_toml_string;
 use crate::words::names::{folded, same_name};
@@ -265,6 +266,10 @@ impl Inventory {
             groups_with_all_replicas: self
                 .objects_of_kind(ObjectKind::Replica)
                 .iter()
+                .filter(|replica| {
+                    let group = self.get(ObjectKind::AvailabilityGroup, &[replica.parent_name()]);
+                    group.is_none_or(|group| group.number_fact(ONLY_ITSELF_PROPERTY).is_none())
+                })
                 .map(|replica| folded(replica.parent_name()))
                 .collect(),
             groups_with_all_listeners: (self.objects_of_kind(ObjectKind::AvailabilityGroup).iter())

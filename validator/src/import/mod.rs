@@ -4,7 +4,7 @@
 //! follows from that, `estate` writes the files, and `folder` merges those with the user's earlier edits.
 //!
 //! `instances` merges what each SQL Server reports, by source, time and completeness. `chain` imports the facts
-//! about a chain of calls. The collector `collect.ps1` and the replica query `query.sql` are in this folder too.
+//! about a chain of calls. `outage` reads an export that was taken during one. The collector `collect.ps1` and the replica query `query.sql` are in this folder too.
 
 mod answers;
 mod archive;
@@ -32,6 +32,7 @@ mod names;
 mod notes;
 mod numbers;
 mod origin;
+mod outage;
 mod parts;
 mod read;
 mod recognize;
@@ -66,7 +67,6 @@ pub use read::formats::{
     FileCommand, ForeignFile, describe_binary_file, describe_foreign_file, identify, identify_foreign_file,
     is_log,
 };
-pub use replicas::LISTS_ONLY_ITSELF;
 pub use report::notes_to_report;
 pub use script_errors::{ErrorSource, ScriptError};
 
@@ -270,14 +270,15 @@ fn import_cluster(
     exports.sort_by_key(|export| Reverse(export.export_time));
     let is_recognized = exports.iter().any(|export| export.has_known_format);
     let formats = exports.iter().map(|export| (export.name.clone(), export.format)).collect();
-    let other_nodes: Vec<_> =
-        exports.iter_mut().flat_map(|export| std::mem::take(&mut export.other_nodes)).collect();
-    exports.extend(other_nodes);
+    let (state, mut earlier) = outage::Present::split_off(&mut exports);
+    add_other_nodes(&mut exports);
+    add_other_nodes(&mut earlier);
+    let present_count = exports.len();
+    exports.append(&mut earlier);
     for export in &exports {
         notes.script_errors.extend(export.errors.iter().map(|error| (export.name.clone(), error.clone())));
         notes.denials.extend(instances::find_denials(export));
     }
-    exports.sort_by_key(|export| Reverse(export.export_time));
     let mut last = LastImport::load(read_output_file).map_err(ImportError::Refused)?;
     let present = read_output_file(ESTATE_FILE_NAME).map_err(ImportError::Refused)?;
     let present = present.and_then(|bytes| decode(bytes).ok()).map(|file| file.text.replace("\r\n", "\n"));
@@ -290,8 +291,16 @@ fn import_cluster(
         report_several_domains(&exports, &mut notes);
     }
     let new_listings = instances::read_listings(&exports, &last.listings, &mut notes);
-    results::drop_superseded(&mut exports, &last.listings, &mut notes);
-    let mut inventory = merge::merge_exports(&exports, &name_index, options.node.as_deref(), &mut notes);
+    let (newest, earlier) = exports.split_at_mut(present_count);
+    results::drop_superseded(newest, &last.listings, &mut notes);
+    let mut inventory = merge::merge_exports(newest, &name_index, options.node.as_deref(), &mut notes);
+    state.add_nodes(&mut inventory);
+    if !earlier.is_empty() {
+        results::drop_superseded(earlier, &last.listings, &mut notes);
+        let objects = merge::merge_exports(earlier, &name_index, options.node.as_deref(), &mut notes);
+        last.require_same_cluster(&objects, read_output_file).map_err(ImportError::Refused)?;
+        last.add_earlier_exports(objects, &mut notes);
+    }
     if let Some(windows) = options.windows {
         let at = "--windows-server".to_owned();
         inventory
@@ -300,7 +309,9 @@ fn import_cluster(
             .insert("Release".to_owned(), Fact { value: FactValue::from_text(windows.name()), at });
     }
     last.require_same_cluster(&inventory, read_output_file).map_err(ImportError::Refused)?;
+    last.forget_outdated_states(&state);
     last.add_previous_facts(&mut inventory, &mut notes);
+    state.update(&mut inventory);
     last.warnings = warnings::carry_over(std::mem::take(&mut last.warnings), &exports, &mut notes);
     let unread = last.warnings.iter().filter_map(|warning| warning.unread_part.as_ref());
     collector_parts::note_servers(unread.clone(), &inventory, &mut notes);
@@ -344,6 +355,7 @@ fn import_cluster(
         estate::append_warnings(&mut files, &notes);
     }
     if describes_cluster(&inventory, &exports)
+        || state.lacks_quorum()
         || has_only_accounts
         || read_output_file(ESTATE_FILE_NAME).map_err(ImportError::Refused)?.is_some()
     {
@@ -376,6 +388,14 @@ fn import_cluster(
         has_only_accounts,
         chain: None,
     })
+}
+
+/// Makes an export of what the collector has read on each other node, and puts the newest first.
+fn add_other_nodes(exports: &mut Vec<ParsedExport>) {
+    let other_nodes =
+        Vec::from_iter(exports.iter_mut().flat_map(|export| std::mem::take(&mut export.other_nodes)));
+    exports.extend(other_nodes);
+    exports.sort_by_key(|export| Reverse(export.export_time));
 }
 
 /// Reports that accounts, or those whose delegation they accept, are in several domains while the estate has one.

@@ -4,6 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::group_kinds::GroupKind;
+use super::outage::Sighting;
 use super::read::log::LoggedTimesAndMoves;
 use super::record::{ExportRecord, ParsedExport};
 use super::results::{self, QueryResult};
@@ -30,6 +31,8 @@ pub struct ExportPart {
     pub results: Vec<(String, Option<i64>)>,
     /// The time that the whole file states.
     pub time: Option<i64>,
+    /// Whether it shows a node without quorum or a group without a primary, and so may lack the configuration.
+    pub shows_outage: bool,
     /// How much of it was read.
     pub condition: PartCondition,
     origin: FileNameOrigin,
@@ -94,6 +97,7 @@ impl ExportPart {
             names: ClusterNames::default(),
             results: Vec::new(),
             time: None,
+            shows_outage: false,
             condition,
             origin,
             parsed: None,
@@ -137,6 +141,9 @@ impl ExportPart {
             let mut part = unparsed(is_export, condition_of(&export, &start));
             part.is_split = is_split;
             part.names = ClusterNames::of(results.iter().flat_map(|result| result.rows(&export)));
+            let sighting = Sighting::of(&export);
+            part.shows_outage = sighting.shows_outage();
+            part.names.nodes.extend(sighting.nodes_without_quorum());
             part.results =
                 results.into_iter().filter_map(|one| Some((one.server?, one.origin.time))).collect();
             part.time = export.export_time.map(|time| time.as_second());

@@ -9,8 +9,9 @@ use super::health::{engine_of_replica, is_node_down, is_stopped};
 use super::hosts::host_of_server_name;
 use super::inventory::{Inventory, InventoryObject};
 use super::notes::{Note, Notes};
+use super::outage::NO_PRIMARY_PROPERTY;
 use super::record::ObjectKind;
-use super::replicas::PRIMARY_REPLICA_PROPERTY;
+use super::replicas::{ONLY_ITSELF_PROPERTY, PRIMARY_REPLICA_PROPERTY};
 use crate::syntax::nearest::join_names;
 use crate::words::names::same_name;
 
@@ -40,7 +41,19 @@ pub(super) fn complete(inventory: &mut Inventory, notes: &mut Notes) {
         report_troubles(replica, inventory, notes);
     }
     for group in inventory.objects_of_kind(ObjectKind::AvailabilityGroup) {
-        if group.has_fact(QUERIED_PROPERTY) && !has_no_primary(group, inventory) {
+        let is_known_by_one = group.number_fact(ONLY_ITSELF_PROPERTY) == Some(1);
+        if let ([only], true) =
+            (&inventory.children_of(ObjectKind::Replica, &[group.name()])[..], is_known_by_one)
+            && inventory.listed_object_kinds.contains(&ObjectKind::Node)
+        {
+            let text = format!(
+                "the other replicas of `{}` were not read, because `{}` lists only itself",
+                group.name(),
+                only.name()
+            );
+            notes.push_finding(&only.at, text);
+        }
+        if group.has_fact(QUERIED_PROPERTY) && !is_known_by_one && !has_no_primary(group, inventory) {
             report_unread_lag(group, inventory, notes);
         }
     }
@@ -75,17 +88,18 @@ fn report_troubles(replica: &InventoryObject, inventory: &Inventory, notes: &mut
     }
 }
 
-fn is_resolving(replica: &InventoryObject) -> bool {
+pub(super) fn is_resolving(replica: &InventoryObject) -> bool {
     replica.text_fact(ROLE) == Some("RESOLVING")
 }
 
-/// One RESOLVING replica may only be cut off, so each must say so or be down.
+/// One RESOLVING replica may only be cut off, so each must say so or be down, unless the cluster has said it.
 pub(super) fn has_no_primary(group: &InventoryObject, inventory: &Inventory) -> bool {
     let replicas = inventory.children_of(ObjectKind::Replica, &[group.name()]);
-    replicas.iter().any(|one| is_resolving(one))
-        && replicas
-            .iter()
-            .all(|one| is_resolving(one) || is_node_down(inventory, host_of_server_name(one.name())))
+    group.has_fact(NO_PRIMARY_PROPERTY)
+        || replicas.iter().any(|one| is_resolving(one))
+            && replicas
+                .iter()
+                .all(|one| is_resolving(one) || is_node_down(inventory, host_of_server_name(one.name())))
 }
 
 fn is_secondary(replica: &InventoryObject, inventory: &Inventory) -> bool {

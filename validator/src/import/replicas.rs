@@ -15,6 +15,7 @@ use super::inventory::{Fact, FactValue, Inventory};
 use super::listed_databases::ListedDatabases;
 use super::notes::Notes;
 use super::numbers::parse_number;
+use super::outage::WAS_READY_PROPERTY;
 use super::record::{ExportRecord, ObjectKind, ParsedExport, PropertyValue, lowercase_alphanumerics};
 use super::replica_states;
 use super::views::{ADDED_BY_SCRIPT, CREATOR_COLUMN, SCRIPT_MARKER, View};
@@ -32,9 +33,9 @@ pub(super) const GROUP_ID_PROPERTY: &str = "GroupId";
 /// The name of the imported property that holds the replica on which a script creates an availability group.
 pub(super) const CREATOR_PROPERTY: &str = "Creator";
 
-/// The reason why the result of an instance without quorum is not imported.
-pub const LISTS_ONLY_ITSELF: &str =
-    "the instance lists only itself, as it does without quorum; run the query again on the primary";
+/// The name of the imported property that marks a group of which only instances without quorum have answered. Each
+/// lists no replica but its own.
+pub(super) const ONLY_ITSELF_PROPERTY: &str = "OnlyItself";
 
 /// The largest number of replicas that any release allows in one group (`ag:AG-02`).
 const MAX_REPLICAS: usize = 9;
@@ -137,6 +138,10 @@ impl<'a> ReplicaRow<'a> {
         self.has_role("primary")
     }
 
+    fn is_failover_ready(&self) -> Option<bool> {
+        self.record.sql_value(&["isfailoverready"]).and_then(parse_number).map(|value| value != 0)
+    }
+
     fn read_at(&self) -> Option<i64> {
         Some(self.record.read_at?.as_second())
     }
@@ -177,13 +182,22 @@ impl<'a> InstanceQueryResult<'a> {
             Some(reason)
         } else if self.rows_by_replica.len() > MAX_REPLICAS {
             Some("they are more than SQL Server allows")
-        } else if has_roles && self.rows_by_replica.len() == 1 && self.primary_rows().is_none() {
-            Some(LISTS_ONLY_ITSELF)
+        } else if has_roles
+            && self.rows_by_replica.len() == 1
+            && self.primary_rows().is_none()
+            && !self.lists_only_itself()
+        {
+            Some("the result has only the rows of one secondary; run the query of `callboard import --query`")
         } else if !self.rows().all(has_known_modes) {
             Some("a mode of one of them is missing or not known; run the query of `callboard import --query`")
         } else {
             None
         }
+    }
+
+    /// An instance without quorum does so.
+    fn lists_only_itself(&self) -> bool {
+        self.rows_by_replica.len() == 1 && self.first_row().has_role("resolving")
     }
 
     fn kind(&self, listed: &ListedKinds) -> Option<GroupKind> {
@@ -311,7 +325,6 @@ pub(super) fn add_availability_groups(
         views.retain(|view| {
             view.rejection_reason(&kinds)
                 .inspect(|why| {
-                    notes.instances.has_isolated |= *why == LISTS_ONLY_ITSELF;
                     notes.push_finding(
                         &view.first_row().file_and_line,
                         rejection(view.availability_group, why),
@@ -332,13 +345,17 @@ pub(super) fn add_availability_groups(
                 .collect();
             (
                 view.primary_rows().is_none(),
+                view.lists_only_itself(),
                 Reverse(view.export_time),
                 (!view.is_scripted()).then_some((Reverse(modes.len()), modes)),
             )
         });
         if !views.is_empty() {
             let name = views[0].availability_group;
-            if !has_cluster && views.iter().all(|view| !view.is_scripted() && view.kind(&kinds).is_none()) {
+            if !has_cluster
+                && !views[0].lists_only_itself()
+                && views.iter().all(|view| !view.is_scripted() && view.kind(&kinds).is_none())
+            {
                 notes.push_assumption(format!(
                     "a Windows failover cluster manages `{name}`; the result of `callboard import --query` tells"
                 ));
@@ -426,7 +443,10 @@ fn add_availability_group(views: &[InstanceQueryResult<'_>], inventory: &mut Inv
         {
             set_group_fact(key, value);
         }
-        if record.get("databasename").is_some() {
+        let only_itself = if view.lists_only_itself() { FactValue::Number(1) } else { FactValue::LeftOut };
+        set_group_fact(ONLY_ITSELF_PROPERTY, only_itself);
+        if record.get("databasename").is_some() && !(view.lists_only_itself() && view.databases().is_empty())
+        {
             set_group_fact(
                 "databases",
                 FactValue::List(view.databases().into_values().map(str::to_owned).collect()),
@@ -532,6 +552,14 @@ fn add_states(views: &[InstanceQueryResult<'_>], listed: &ListedDatabases<'_>, i
                 fill(key, fact);
             }
         }
+        if primary.is_none() {
+            let ready = results.iter().flat_map(|(_, rows)| rows.iter()).map(ReplicaRow::is_failover_ready);
+            let all = ready.collect::<Option<Vec<bool>>>().and_then(|all| all.into_iter().min());
+            fill(
+                WAS_READY_PROPERTY,
+                here(all.map_or(FactValue::LeftOut, |all| FactValue::Number(all.into()))),
+            );
+        }
         let Some(state) = health.state else {
             if primary.is_some() {
                 fill("estimated-data-loss", here(FactValue::LeftOut));
@@ -602,6 +630,7 @@ fn report_conflicting_results(views: &[InstanceQueryResult<'_>], notes: &mut Not
         for (replica, rows) in &view.rows_by_replica {
             let (row, other) = (&rows[0], best.rows_by_replica.get(replica).map(|rows| &rows[0]));
             let difference = match other {
+                None if best.lists_only_itself() => continue,
                 None => "is missing",
                 Some(other) if modes(other) != modes(row) => "has other modes, which the estate has,",
                 Some(_) if row.is_primary() && view.is_rival_of(best) => {

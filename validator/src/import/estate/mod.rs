@@ -25,6 +25,7 @@ use crate::check;
 use crate::finding::{Finding, Severity};
 use crate::source::files::MemoryFiles;
 use crate::source::limits::MAX_FINDINGS;
+pub(super) use replicas::node_of_replica;
 pub(super) use roles::{CORE_GROUP, is_built_in, resource_type_of};
 use section::EstateSection;
 

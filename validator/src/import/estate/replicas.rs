@@ -171,6 +171,18 @@ fn resolve_replica<'a>(
     })
 }
 
+/// Returns the node of a replica. For a failover cluster instance, that is the owner of its role.
+pub(in crate::import) fn node_of_replica<'a>(
+    inventory: &'a Inventory,
+    replica: &'a InventoryObject,
+) -> Option<&'a str> {
+    let resolved = resolve_replica(inventory, replica).ok()?;
+    match resolved.clustered_instance {
+        Some(instance) => role_of_resource(inventory, instance)?.text_fact("owner-node"),
+        None => Some(resolved.host),
+    }
+}
+
 /// Finds the SQL Server resource whose network name is `host`, by its `VirtualServerName` or else by the
 /// Network Name resource in its role.
 fn find_clustered_instance<'a>(inventory: &'a Inventory, host: &str) -> Option<&'a InventoryObject> {

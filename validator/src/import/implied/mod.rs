@@ -27,6 +27,7 @@ pub(super) fn complete(stated: &Inventory, notes: &mut Notes) -> Inventory {
     }
     roles::add_listener_ports(stated, &mut inventory);
     votes::place_witness(&mut inventory, notes);
+    super::outage::complete(&mut inventory, notes);
     votes::settle_dynamic_quorum(&mut inventory, notes);
     let nodes = stated.objects_of_kind(ObjectKind::Node);
     if nodes.iter().any(|node| node.has_same_source("State", MEMBER_STATE_PROPERTY)) {

@@ -17,7 +17,9 @@ use crate::import::inventory::{Fact, FactValue, Inventory};
 use crate::import::notes::{Note, Notes};
 use crate::import::numbers::parse_whole;
 use crate::import::record::ObjectKind;
+use crate::import::replica_states::is_resolving;
 use crate::words::names::{folded, same_name};
+use crate::words::releases::parse_sql_release;
 
 /// The time before the expiry of a certificate from which it is a warning, in minutes (assumed).
 const EXPIRY_NOTICE: i64 = 30 * 24 * 60;
@@ -177,13 +179,29 @@ impl<'a> Writer<'a> {
         }
     }
 
+    fn is_newer_than_primary(&self) -> bool {
+        let release = |name: &str| {
+            parse_sql_release(self.inventory.get(ObjectKind::Instance, &[name])?.text_fact("ProductVersion")?)
+        };
+        let primary = self.primary().and_then(|primary| release(&primary.name));
+        primary.is_some() && release(&self.replica.name) > primary
+    }
+
     fn add_databases(&mut self) {
         if self.replica.exact(Part::Health).is_some() {
             let states = self.rows_of_databases(Subject::DatabaseState).into_iter();
             // A secondary passes through the other states in normal work.
             let must_be_online = self.replica.is_primary || self.is_stalled(self.replica);
-            let suspect = states.filter(|row| {
-                UnusableState::named(&row.state).is_some() || must_be_online && row.state != "ONLINE"
+            // A RESOLVING replica cannot recover its databases, so they wait in RECOVERY_PENDING.
+            let imported = self.inventory.get(ObjectKind::Replica, &[&self.group.name, &self.replica.name]);
+            let only_waits = imported.is_some_and(is_resolving);
+            let is_newer = self.is_newer_than_primary();
+            let suspect = states.filter(|row| match row.state.as_str() {
+                "ONLINE" => false,
+                "RECOVERY_PENDING" | "RECOVERING" if only_waits => false,
+                // An upgraded secondary stays in recovery until the failover (`ag:AG-134`).
+                "RECOVERING" if is_newer => false,
+                state => must_be_online || UnusableState::named(state).is_some(),
             });
             let has_other_state = suspect.clone().any(|row| row.state != UnusableState::Suspect.name());
             self.set(

@@ -109,7 +109,7 @@ struct Replica<'a> {
     instance: Option<&'a Instance>,
 }
 
-fn is_asynchronous(replica: &InventoryObject) -> bool {
+pub(super) fn is_asynchronous(replica: &InventoryObject) -> bool {
     let [availability, _] = REPLICA_MODE_PROPERTIES;
     let mode = replica.text_fact(availability).and_then(|mode| parse_keyword(mode, AvailabilityMode::NAMED));
     matches!(mode, Some((_, AvailabilityMode::AsynchronousCommit)))

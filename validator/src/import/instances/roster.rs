@@ -32,8 +32,6 @@ pub struct ClusterInstances {
     pub unread: Vec<String>,
     /// The folded names of those that are left out on purpose.
     pub excluded: BTreeSet<String>,
-    /// Whether one has answered without quorum.
-    pub has_isolated: bool,
 }
 
 impl Roster {
