@@ -95,8 +95,8 @@ impl LogErrors {
 
     fn add_open(&mut self, fault: &LastingFault, records: &[&Observation]) {
         let is_in_incident = is_near(fault.last, records);
-        // The incident says what became of the other replica.
-        if fault.kind == LastingKind::Disconnected && is_in_incident {
+        // The incident says what became of the other replica, or of the cluster.
+        if matches!(fault.kind, LastingKind::Disconnected | LastingKind::WaitsForCluster) && is_in_incident {
             return;
         }
         let message = search_log_error(&fault.text);
@@ -215,7 +215,7 @@ pub(crate) fn reasons_of(fault: &LastingFault) -> &[String] {
             &[]
         }
         LastingKind::Suspended | LastingKind::NotRecovered => &fault.reasons,
-        LastingKind::LogFull | LastingKind::Disconnected => &[],
+        LastingKind::LogFull | LastingKind::Disconnected | LastingKind::WaitsForCluster => &[],
     }
 }
 

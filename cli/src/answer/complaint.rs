@@ -3,12 +3,15 @@
 use super::checkup::Facts;
 use super::model::fetch::collector_command;
 use super::phrases::known_message::GET_CLUSTER_LOGS;
-use super::{Answer, Headline, Priority, Statement};
+use super::phrases::origin::describe_basis;
+use super::{Answer, Headline, Priority, Prominence, Statement};
 use crate::analysis::checkup::inquiry::Standing;
 use crate::json::answer::{AnswerV1, TableV1};
 use crate::json::parts::{CommandV1, LabelV1, StepV1, ToneV1};
 use crate::json::symptom::{InquiryV1, JudgedCauseV1, NamedSymptomV1};
-use crate::reference::complaints::{Collection, Complaint, OrderedCause, UsualCause, find_close_rival};
+use crate::reference::complaints::{
+    Collection, Complaint, NormalState, OrderedCause, UsualCause, find_close_rival,
+};
 use crate::saved_answer::NOTHING_READ;
 use crate::text::phrases::quote_argument;
 
@@ -24,6 +27,12 @@ pub(crate) fn describe(
         None => usual_causes(complaint, &ranked, is_verbose),
     };
 
+    if !answer.has_label(LabelV1::Cause) || facts.is_none() {
+        let normal = complaint
+            .normal_states()
+            .map(|state| Statement::new(LabelV1::Note, format!("this is normal: {}", state.text)));
+        answer.add_all(normal.map(|note| note.weighing(Prominence::Verbose)));
+    }
     if let Some(rival) = find_close_rival(text, complaint) {
         let command = CommandV1::callboard(ask(&rival.name, facts.map(|facts| facts.path)));
         answer.add(
@@ -35,6 +44,35 @@ pub(crate) fn describe(
         answer.finish(),
         InquiryV1 { symptom: Some(NamedSymptomV1::of(complaint)), causes, ..InquiryV1::default() },
     )
+}
+
+/// Says that a state is normal; `None` if the user's cluster has no such role, or something in it is broken.
+pub(crate) fn describe_normal(
+    state: &NormalState,
+    facts: Option<&Facts<'_>>,
+) -> Option<(AnswerV1, InquiryV1)> {
+    let complaint = state.symptom()?;
+    let mut answer = from_reference(Headline::new(ToneV1::Neutral, "LIKELY NORMAL").saying(&state.text));
+    if let Some(Facts { inquiry, path, .. }) = facts {
+        if !inquiry.present_problems().is_empty()
+            || state.concerns.is_some_and(|kind| !inquiry.concerns(kind))
+        {
+            return None;
+        }
+        answer.state(LabelV1::Result, ["your files show nothing that is broken now".to_owned()]);
+        answer.basis = describe_basis(&inquiry.checkup.exam.estate, path);
+    }
+
+    answer.state(LabelV1::Caution, [format!("it is a fault if {}", state.unless)]);
+    answer.suggest(
+        Priority::Look,
+        "in that case, see the usual causes",
+        ask(&complaint.name, facts.map(|facts| facts.path)),
+    );
+    Some((
+        answer.finish(),
+        InquiryV1 { symptom: Some(NamedSymptomV1::of(complaint)), ..InquiryV1::default() },
+    ))
 }
 
 /// Returns what a symptom adds to the answer about an incident: the causes that the cluster's facts prove, or else
@@ -64,15 +102,20 @@ pub(crate) fn beside_logs(complaint: &'static Complaint, facts: Option<&Facts<'_
     answer
 }
 
-/// Asks which symptom is meant. The user's cluster only completes the commands: facts must not confirm a guess.
+/// Asks which symptom is meant. Facts must not confirm a guess, so of the user's cluster only an outage is told.
 pub(crate) fn offer(
     offered: &[&'static Complaint],
     text: &str,
     cluster: Option<&str>,
+    facts: Option<&Facts<'_>>,
 ) -> (AnswerV1, InquiryV1) {
     let mut answer = from_reference(
         Headline::new(ToneV1::Neutral, "CHOOSE").saying("your words can mean several symptoms"),
     );
+    if let Some(facts) = facts.filter(|facts| facts.way_back.is_some()) {
+        facts.add_present_problems(&mut answer, &[]);
+        answer.basis = describe_basis(&facts.inquiry.checkup.exam.estate, facts.path);
+    }
     let steps = offered
         .iter()
         .map(|one| StepV1::new(title_with_clue(one, text), [CommandV1::callboard(ask(&one.name, cluster))]));
@@ -130,6 +173,9 @@ fn usual_causes(
     let mut answer = from_reference(
         Headline::new(ToneV1::Caution, "LIKELY").quoting(format!("symptom · {}", complaint.title)),
     );
+    let way_back =
+        "if it is still down, collect on any node that runs; `callboard report` then gives the way back";
+    answer.add_all(complaint.is_outage.then(|| Statement::new(LabelV1::Caution, way_back)));
     let lead = if ranked[0].has_clue {
         "one of these, the closest to your words first"
     } else {

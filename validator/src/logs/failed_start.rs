@@ -1,6 +1,7 @@
 //! Finds the starts of SQL Server that fail, each with the errors that led up to it.
 //!
-//! The line that ends a start is only the last of a chain. The first error of the same session is the cause.
+//! The line that ends a start is only the last of a chain. The first error of the same session is the cause,
+//! unless that could not open a database of which another session has said why.
 
 use std::collections::VecDeque;
 
@@ -34,6 +35,11 @@ const SYSTEM_DATABASES: [&str; 9] = [
 /// The words of errors that SQL Server logs without a number.
 const FAILURE_WORDS: [&str; 6] = ["failed", "could not", "unable to", "cannot", "invalid", "not have access"];
 
+/// The words with which any session says why a database is not open.
+const DATABASE_STATES: [&str; 3] =
+    ["could not open file", "unable to open the physical file", "belongs to an availability group"];
+const MAX_DATABASE_STATES: usize = 1_000;
+
 /// The meaning of a record for a start.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum StartEvent {
@@ -58,6 +64,8 @@ pub(super) struct FailedStart {
 #[derive(Default)]
 pub(super) struct StartWatch {
     recent: VecDeque<LogRecord>,
+    /// The records of this start with one of [`DATABASE_STATES`]. An upgrade script can log hundreds after them.
+    database_states: Vec<LogRecord>,
     /// The time at which the log began, until the start is complete.
     starting_since: Option<Timestamp>,
     /// Whether SQL Server accepts connections. Upgrade scripts and tempdb can still fail after that.
@@ -85,7 +93,10 @@ impl StartWatch {
         }
         self.is_ready |= record.text.starts_with("SQL Server is now ready");
         match event {
-            StartEvent::Begins => self.starting_since = record.time,
+            StartEvent::Begins => {
+                self.starting_since = record.time;
+                self.database_states.clear();
+            }
             StartEvent::IsOver => self.starting_since = None,
             _ if self.fatal.is_some() => self.records_since_fatal += 1,
             StartEvent::Fails => self.fatal = Some(record.clone()),
@@ -93,6 +104,12 @@ impl StartWatch {
                 self.fatal = self.last_error(record.time, |_| true);
             }
             StartEvent::Exits | StartEvent::Other => {}
+        }
+        if self.starting_since.is_some()
+            && self.database_states.len() < MAX_DATABASE_STATES
+            && contains_any(&record.text, &DATABASE_STATES)
+        {
+            self.database_states.push(record.clone());
         }
         if self.recent.len() == MAX_RECENT_RECORDS {
             self.recent.pop_front();
@@ -111,7 +128,7 @@ impl StartWatch {
             let ends_early = !self.is_ready && before_last.is_some_and(|one| one.text.contains("Severity:"));
             self.fatal = self.last_error(end, |text| ends_early || contains_any(text, &SYSTEM_DATABASES));
         }
-        let StartWatch { recent, fatal, .. } = std::mem::take(self);
+        let StartWatch { recent, fatal, mut database_states, .. } = std::mem::take(self);
         let fatal = fatal?;
         let is_related =
             |one: &LogRecord| one.source == fatal.source && is_within(one.time, fatal.time, MAX_CHAIN_MS);
@@ -127,13 +144,22 @@ impl StartWatch {
                 contains_any(&one.text, &FAILURE_WORDS) && !one.text.contains("informational");
             is_number || is_text_of_error || tells_of_failure || one.line == fatal.line
         });
+        let unopened = Vec::from_iter(related.iter().filter_map(|one| unopened_database(&one.text)));
+        database_states.retain(|one| {
+            one.source != fatal.source && unopened.iter().any(|name| names_database(&one.text, name))
+        });
         let mut errors = String::new();
-        for one in &related {
+        for one in database_states.iter().chain(&related) {
             if errors.len() < MAX_CHAIN_BYTES || one.line == fatal.line {
                 errors.extend([&one.text, "\n"]);
             }
         }
-        let first_error = related.into_iter().find(|one| one.error_number().is_none()).unwrap_or(fatal);
+        database_states.retain(|one| contains_any(&one.text, &FAILURE_WORDS));
+        let first_error = database_states
+            .into_iter()
+            .chain(related)
+            .find(|one| one.error_number().is_none())
+            .unwrap_or(fatal);
         Some(FailedStart { first_error, errors })
     }
 
@@ -143,6 +169,17 @@ impl StartWatch {
         let (_, text) = pairs.rfind(|(number, text)| number.error_number().is_some() && fits(&text.text))?;
         is_within(text.time, time, MAX_CHAIN_MS).then(|| text.clone())
     }
+}
+
+/// Returns the database of error 945.
+fn unopened_database(text: &str) -> Option<&str> {
+    Some(text.strip_prefix("Database '")?.split_once("' cannot be opened")?.0)
+}
+
+/// A file counts if it has the name that SQL Server gives by default.
+fn names_database(text: &str, name: &str) -> bool {
+    let name = name.to_ascii_lowercase();
+    contains_any(text, &[&format!("'{name}'"), &format!("\\{name}."), &format!("\\{name}_log.")])
 }
 
 /// Whether two times are close, or cannot be compared.

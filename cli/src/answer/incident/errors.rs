@@ -10,7 +10,7 @@ use crate::answer::phrases::known_message::{self, title_of_match};
 use crate::answer::{Answer, Headline, Priority, Statement};
 use crate::json::answer::TableV1;
 use crate::json::incident::{LogAnalysisV1, LogPositionV1, LoggedErrorV1, UnresolvedV1};
-use crate::json::parts::{LabelV1, ToneV1};
+use crate::json::parts::{CommandV1, LabelV1, ToneV1};
 use crate::reference::messages::heading::list_name;
 use crate::text::phrases::{display_host, join_list, quoted_name, singular_or_plural, truncate_chars};
 use crate::text::{count_with_noun, printable};
@@ -39,7 +39,7 @@ pub(crate) fn add_to_analysis(logs: &mut LogAnalysisV1, errors: &LogErrors, file
     };
     let fault = |fault: &OpenFault| UnresolvedV1 {
         text: describe_fault(fault),
-        subjects: fault.subjects.clone(),
+        subjects: fault.subjects.iter().filter(|name| !name.is_empty()).cloned().collect(),
         last: position(fault.latest.last, files),
         reason: fault.reason.as_ref().map(|reason| reason.entry().id),
         may_have_ended: fault.latest.is_translated,
@@ -61,6 +61,9 @@ fn describe_fault(fault: &OpenFault) -> String {
     let on = fault.latest.node.as_ref().map(|node| format!(" on {}", display_host(node))).unwrap_or_default();
     let is = if fault.latest.is_translated { "was" } else { "is" };
     match fault.latest.kind {
+        LastingKind::WaitsForCluster => {
+            format!("SQL Server{on} is waiting for its cluster, so no replica has started there")
+        }
         LastingKind::Suspended => format!("data movement of {databases} {is} suspended{on}"),
         LastingKind::NotRecovered => format!("the recovery of {databases} has failed{on}"),
         LastingKind::LogFull => format!("the transaction log of {databases} {is} full{on}"),
@@ -74,6 +77,7 @@ pub(super) fn describe_open(logs: &LogAnalysisV1, errors: &LogErrors, leads: boo
     let mut groups = Vec::new();
     for (fault, described) in errors.open.iter().zip(&logs.unresolved) {
         let missing = match fault.latest.kind {
+            LastingKind::WaitsForCluster => "no end of the wait",
             LastingKind::Suspended => "no resume",
             LastingKind::NotRecovered => "no new start",
             LastingKind::LogFull => "no log backup",
@@ -104,6 +108,16 @@ pub(super) fn describe_open(logs: &LogAnalysisV1, errors: &LogErrors, leads: boo
 }
 
 fn cause_and_fix(fault: &OpenFault) -> Vec<Statement> {
+    // The message itself is routine, so its entry has no cause of a wait that lasts.
+    if fault.latest.kind == LastingKind::WaitsForCluster {
+        let fix = "check the Cluster service on that node and the others; `callboard report` gives the way back from an export";
+        return vec![
+            Statement::new(LabelV1::Cause, "the Cluster service there is stopped, or has no quorum"),
+            Statement::new(LabelV1::Try, fix)
+                .with_commands([CommandV1::on_server("Get-Service ClusSvc; Get-ClusterNode")]),
+        ];
+    }
+
     let own = fault.message.iter().map(|one| &one.found);
     let known = fault.reason.as_ref();
     let Some(before) = known.map(|one| &one.text).or(reasons_of(&fault.latest).first()) else {

@@ -1,5 +1,6 @@
 //! `explain` with a text: decides whether it is a symptom or a message, and judges its causes by the user's cluster.
 
+use callboard_sim::model::ids::GroupId;
 use callboard_sim::verdict::diagnosis::Known;
 use callboard_validator::change::ClusterDescription;
 use callboard_validator::check;
@@ -9,14 +10,16 @@ use crate::advice::with_proofs;
 use crate::analysis::checkup::Checkup;
 use crate::analysis::checkup::inquiry::Inquiry;
 use crate::analysis::lessons;
+use crate::analysis::recovery::find_way_back;
 use crate::answer::checkup::Facts;
 use crate::answer::simulation::harms::PLAN_WORDING;
+use crate::commands::accepted::Accepted;
 use crate::error::Error;
 use crate::io::Io;
 use crate::json::answer::AnswerV1;
 use crate::json::symptom::InquiryV1;
 use crate::notices::NoticeKind;
-use crate::reference::complaints::{self, Complaint, Recognition};
+use crate::reference::complaints::{self, Complaint, NormalState, Recognition};
 use crate::reference::messages::find::{MatchQuality, MessageSearchResult};
 use crate::{answer, inputs};
 
@@ -43,14 +46,14 @@ impl TextQuery<'_> {
             return Ok(answer::complaint::list(self.cluster));
         }
         let lesson = lessons::names().find(|name| name.replace('-', " ").eq_ignore_ascii_case(text.trim()));
-        let complaint = match self.recognize(found, self.cluster.is_some()).filter(|_| lesson.is_none()) {
-            Some(Recognition::Choice(offered)) => {
-                return Ok(answer::complaint::offer(&offered, text, self.cluster));
-            }
-            Some(Recognition::Sure(complaint)) => Some(complaint),
-            None => None,
+        let recognized = self.recognize(found, self.cluster.is_some()).filter(|_| lesson.is_none());
+        let normal = recognized.as_ref().and_then(|_| NormalState::described_by(text));
+        let complaint = match &recognized {
+            Some(Recognition::Sure(complaint)) => Some(*complaint),
+            Some(Recognition::Choice(_)) | None => None,
         };
-        if let Some(answer) = self.ask_hop(found, complaint, io) {
+        let is_choice = matches!(recognized, Some(Recognition::Choice(_)));
+        if !is_choice && let Some(answer) = self.ask_hop(found, complaint, io) {
             return Ok(answer);
         }
 
@@ -60,6 +63,14 @@ impl TextQuery<'_> {
         }
         let examined = examined.and_then(Result::ok);
         let facts = self.facts(examined.as_ref(), complaint);
+        if let Some(answer) =
+            normal.and_then(|normal| answer::complaint::describe_normal(normal, facts.as_ref()))
+        {
+            return Ok(answer);
+        }
+        if let Some(Recognition::Choice(offered)) = recognized {
+            return Ok(answer::complaint::offer(&offered, text, self.cluster, facts.as_ref()));
+        }
         Ok(match complaint {
             Some(complaint) => answer::complaint::describe(complaint, text, facts.as_ref(), self.is_verbose),
             None => answer::message::describe(text, found, lesson, facts.as_ref(), self.is_verbose),
@@ -82,11 +93,15 @@ impl TextQuery<'_> {
 
     fn facts<'a>(
         &'a self,
-        examined: Option<&'a (Checkup, Vec<NotChecked>)>,
+        examined: Option<&'a Examined>,
         complaint: Option<&'static Complaint>,
     ) -> Option<Facts<'a>> {
-        let (checkup, skipped) = examined?;
-        Some(Facts { path: self.cluster?, inquiry: Inquiry::new(checkup, skipped, self.text, complaint) })
+        let Examined { checkup, skipped, excused } = examined?;
+        Some(Facts {
+            path: self.cluster?,
+            inquiry: Inquiry::new(checkup, skipped, self.text, complaint),
+            way_back: find_way_back(&checkup.exam, excused),
+        })
     }
 
     fn recognize(&self, found: &MessageSearchResult, has_files: bool) -> Option<Recognition> {
@@ -104,8 +119,16 @@ impl TextQuery<'_> {
     }
 }
 
-/// Examines the cluster as `report` does. It comes with the rules that could not be applied.
-fn examine(path: &str, io: &mut Io<'_>) -> Result<(Checkup, Vec<NotChecked>), Error> {
+struct Examined {
+    checkup: Checkup,
+    /// The rules that could not be applied.
+    skipped: Vec<NotChecked>,
+    /// The roles whose outage is accepted.
+    excused: Vec<GroupId>,
+}
+
+/// Examines the cluster as `report` does.
+fn examine(path: &str, io: &mut Io<'_>) -> Result<Examined, Error> {
     let name = inputs::resolve_estate(path.as_ref(), io)?;
     let files = io.files.as_ref();
     let report = check::estate(files, &name);
@@ -124,5 +147,6 @@ fn examine(path: &str, io: &mut Io<'_>) -> Result<(Checkup, Vec<NotChecked>), Er
     if let Some(pending) = &mut io.notices {
         pending.is_condition_answered = true;
     }
-    Ok((checkup, report.not_checked))
+    let excused = Accepted::read(&name, io).map(|one| one.review.accepted_outages(&checkup.exam.estate));
+    Ok(Examined { checkup, skipped: report.not_checked, excused: excused.unwrap_or_default() })
 }

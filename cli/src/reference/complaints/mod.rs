@@ -3,11 +3,12 @@
 //!
 //! `recognize` decides what a text means, from its `vocabulary`, the `pattern`s of plain phrases and its `similarity`
 //! to the examples. `pasted` keeps messages out, `owner` other products, and `audit` tests the data.
-//! `clues` puts the causes in order.
+//! `clues` puts the causes in order, and `normal` has the states that only look like a symptom.
 
 mod audit;
 mod cause;
 mod clues;
+mod normal;
 mod owner;
 mod pasted;
 mod pattern;
@@ -23,6 +24,7 @@ pub use self::audit::audit_symptoms;
 use self::cause::CAUSES;
 pub(crate) use self::cause::{Need, RoleKind, Sign, UsualCause, all_causes, causes_of_message};
 pub(crate) use self::clues::OrderedCause;
+pub(crate) use self::normal::NormalState;
 use self::pattern::Pattern;
 pub(crate) use self::recognize::{Recognition, find_close_rival, recognize};
 
@@ -35,6 +37,7 @@ static TABLE: LazyLock<Table> = LazyLock::new(|| {
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
 struct Table {
     symptom: Vec<Complaint>,
+    normal: Vec<NormalState>,
     unlisted: Vec<String>,
     other_subjects: Vec<String>,
 }
@@ -49,6 +52,9 @@ pub(crate) struct Complaint {
     /// Whether its cause is on the node that shows it.
     #[serde(default)]
     pub(crate) is_local: bool,
+    /// Whether it may still last, so that the way back comes before its causes.
+    #[serde(default)]
+    pub(crate) is_outage: bool,
     confirmed_by: Option<String>,
     causes: Vec<String>,
     /// The ids of the messages that state the symptom itself, so that each of its causes can give them.

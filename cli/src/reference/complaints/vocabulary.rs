@@ -17,6 +17,8 @@ const MAX_PHRASE_WORDS: usize = 5;
 const MIN_LETTERS_TO_CORRECT: usize = 6;
 /// The most terms from "after" to the failover that it makes a mere point in time.
 const MAX_TERMS_OF_TIME: usize = 3;
+/// The term of a text which says that a failover took place.
+const HAPPENED: &str = "happened";
 
 #[expect(clippy::expect_used, reason = "the file is built in, and tests read it")]
 pub(super) static VOCABULARY: LazyLock<Vocabulary> = LazyLock::new(|| {
@@ -85,7 +87,7 @@ impl Vocabulary {
     }
 
     pub(super) fn has_term(&self, term: &str) -> bool {
-        term == UNKNOWN || self.terms.contains_key(term)
+        [UNKNOWN, HAPPENED].contains(&term) || self.terms.contains_key(term)
     }
 
     pub(super) fn is_ordinary(&self, word: &str) -> bool {
@@ -105,7 +107,9 @@ impl Vocabulary {
     /// Returns the terms of a text. The longest phrase wins, and any other word is `unknown`.
     pub(super) fn read(&self, text: &str) -> Vec<&str> {
         let mut terms = Vec::new();
+        let mut has_happened = false;
         for clause in text.replace(". ", ";").split([';', ',', '?', '!']) {
+            let start = terms.len();
             let stems = Vec::from_iter(self.split(clause).iter().map(|word| self.corrected_stem(word)));
             let mut rest = stems.as_slice();
             while !rest.is_empty() {
@@ -116,7 +120,12 @@ impl Vocabulary {
                 terms.push(term);
                 rest = &rest[length..];
             }
+            let mut before = terms[start..].iter().take_while(|term| **term != "failover");
+            has_happened |= has_past_failover(clause) && before.all(|term| *term != "not");
             terms.push(CLAUSE_END);
+        }
+        if has_happened {
+            terms.extend([HAPPENED, CLAUSE_END]);
         }
         let is_move_a_failover = self.failover_context.matches(&terms);
         for at in 0..terms.len() {
@@ -164,7 +173,13 @@ pub(super) fn lowercase_words(text: &str) -> Vec<String> {
 }
 
 pub(super) fn is_telling(term: &str) -> bool {
-    ![UNKNOWN, PLAIN, CLAUSE_END].contains(&term)
+    ![UNKNOWN, PLAIN, CLAUSE_END, HAPPENED].contains(&term)
+}
+
+/// Stems have no tense, but "failed over" says that a failover took place.
+fn has_past_failover(clause: &str) -> bool {
+    let words = lowercase_words(clause);
+    words.windows(2).any(|pair| ["failed", "switched"].contains(&&*pair[0]) && pair[1] == "over")
 }
 
 /// People number their objects: `node2` is a node, and `AG1` a group.

@@ -19,6 +19,8 @@ const MAX_REASONS: usize = 6;
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 #[doc(hidden)]
 pub enum LastingKind {
+    /// The replicas of the instance can't start. It has no subject.
+    WaitsForCluster,
     Suspended,
     NotRecovered,
     /// The transaction log is full until its next backup.
@@ -30,8 +32,12 @@ pub enum LastingKind {
 /// Words that a record has, and the texts before and after the name of its subject.
 struct Sign(LastingKind, &'static str, [&'static str; 2]);
 
+const NO_SUBJECT: [&str; 2] = ["", ""];
+
 #[rustfmt::skip]
-const BEGINNINGS: [Sign; 6] = [
+const BEGINNINGS: [Sign; 8] = [
+    Sign(LastingKind::WaitsForCluster, "Waiting for local Windows Server Failover Clustering", NO_SUBJECT),
+    Sign(LastingKind::WaitsForCluster, "replica manager is waiting for the host computer", NO_SUBJECT),
     Sign(LastingKind::Suspended, "' has been suspended", ["movement for database '", "'"]),
     Sign(LastingKind::NotRecovered, "error occurred during recovery, preventing", ["database '", "'"]),
     Sign(LastingKind::NotRecovered, "marked SUSPECT by recovery", ["Database '", "'"]),
@@ -41,7 +47,12 @@ const BEGINNINGS: [Sign; 6] = [
 ];
 
 #[rustfmt::skip]
-const ENDS: [Sign; 10] = [
+const ENDS: [Sign; 15] = [
+    Sign(LastingKind::WaitsForCluster, "Failover Clustering node is online", NO_SUBJECT),
+    Sign(LastingKind::WaitsForCluster, "' is starting", NO_SUBJECT),
+    Sign(LastingKind::WaitsForCluster, "from 'NOT_AVAILABLE'", NO_SUBJECT),
+    Sign(LastingKind::WaitsForCluster, "to 'SECONDARY_NORMAL'", NO_SUBJECT),
+    Sign(LastingKind::WaitsForCluster, "to 'PRIMARY_NORMAL'", NO_SUBJECT),
     Sign(LastingKind::Suspended, "' has been resumed", ["movement for database '", "'"]),
     Sign(LastingKind::Suspended, "Database was restored", ["Database: ", ","]),
     Sign(LastingKind::NotRecovered, "Starting up database", ["database '", "'"]),
@@ -186,9 +197,16 @@ impl FaultWatch {
             let in_any_file = (topic.clone(), 0)..=(topic.clone(), usize::MAX);
             let follows =
                 |place: &LogPlace| are_one_log(*file, place.file_index) && place.order() > fault.last.order();
+            // A routine wait ends within the second, and the log viewer lists the newest first.
+            let ends = |place: &LogPlace| {
+                follows(place)
+                    || fault.kind == LastingKind::WaitsForCluster
+                        && place.time.is_some()
+                        && place.is_within(0, fault.last)
+            };
             if !self.faults.range(in_any_file.clone()).any(|(_, other)| follows(&other.last)) {
                 all.push(LastingFault {
-                    end: self.ends.range(in_any_file).map(|(_, end)| *end).find(follows),
+                    end: self.ends.range(in_any_file).map(|(_, end)| *end).find(ends),
                     node: fault.node.clone().or_else(|| writers.of_file(*file).node.clone()),
                     ..fault.clone()
                 });

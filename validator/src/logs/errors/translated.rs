@@ -32,7 +32,7 @@ pub(super) fn beginning<'a>(message: &Message<'a>) -> Option<Beginning<'a>> {
         LastingKind::LogFull => {
             Some(format!("The transaction log for database '{subject}' is full due to '{LOG_BACKUP}'."))
         }
-        LastingKind::NotRecovered | LastingKind::Disconnected => None,
+        LastingKind::NotRecovered | LastingKind::Disconnected | LastingKind::WaitsForCluster => None,
     };
     Some(Beginning { kind, subject, english })
 }
