@@ -259,7 +259,7 @@ fn an_import_is_found_however_it_is_written() {
 
 #[test]
 fn nothing_in_answer_simulates() {
-    const SIMULATIONS: [&str; 10] = [
+    const SIMULATIONS: [&str; 12] = [
         "simulate_chain",
         "CAUSES",
         "Trial",
@@ -267,6 +267,8 @@ fn nothing_in_answer_simulates() {
         "chain::simulate",
         "Assessment::",
         "Recovery::find",
+        "Recovery::of_stated",
+        "find_way_back(",
         "find_recovery(",
         "commands_succeed(",
         "WaysOut::",

@@ -6,7 +6,9 @@ use std::mem::discriminant;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{GroupId, NodeId, ResourceId};
 use callboard_sim::model::object::Object;
+use callboard_sim::model::verb::Action;
 use callboard_sim::placement::possible_owners;
+use callboard_sim::verdict::RunEffects;
 use callboard_sim::verdict::diagnosis::Defect;
 use callboard_sim::working::{Condition, condition};
 use callboard_sim::world::World;
@@ -57,6 +59,29 @@ pub(crate) fn select<'a>(
     roles: &BTreeSet<GroupId>,
 ) -> Vec<&'a Defect> {
     defects.iter().filter(|one| one.is_outage(estate) && concerns(estate, one, roles)).collect()
+}
+
+/// Selects the outages in the roles that a run acts on or interrupts.
+pub(crate) fn select_for_run<'a, 'b>(
+    estate: &Estate,
+    defects: &'a [Defect],
+    actions: impl Iterator<Item = &'b Action>,
+    effects: &RunEffects,
+) -> Vec<&'a Defect> {
+    let mut roles =
+        BTreeSet::from_iter(actions.flat_map(|action| roles_concerned_by(estate, action.target().0)));
+    roles.extend(effects.interrupted_roles.iter().map(|hit| hit.role));
+    select(estate, defects, &roles)
+}
+
+/// Selects the outages that the way back must end: all but those of the `excused` roles.
+pub(crate) fn select_to_end<'a>(
+    estate: &Estate,
+    defects: &'a [Defect],
+    excused: &[GroupId],
+) -> Vec<&'a Defect> {
+    let is_excused = |one: &Defect| one.role(estate).is_some_and(|role| excused.contains(&role));
+    defects.iter().filter(|one| one.is_outage(estate) && !is_excused(one)).collect()
 }
 
 /// The state in which a simulation ends. Its estate can number the objects differently.

@@ -10,7 +10,11 @@ use callboard_sim::model::verb::{Action, ResumeFailback, Verb};
 use callboard_sim::run::{Failover, Run};
 use callboard_sim::verdict::recovery::{Recovery, Way, commands_succeed};
 use callboard_sim::verdict::{Assessment, CommandFailure, CommandFailureCause, FailedCommand, RunEffects};
+use callboard_sim::working::Defect;
 use callboard_sim::world::World;
+
+use super::checkup::Exam;
+use super::outages;
 
 /// The simulated remedies for the harm of one run.
 pub(crate) struct WaysOut {
@@ -27,6 +31,29 @@ impl WaysOut {
         assessment: &Assessment,
     ) -> WaysOut {
         WaysOut::find(&what_if.scenario, &outcome.before, &outcome.run, assessment)
+    }
+
+    /// Like [`WaysOut::of_what_if`]. If an outage among the `defects` concerns the question, the recovery ends all that
+    /// are not `excused`, as that of `report` does.
+    pub(crate) fn with_outages(
+        what_if: &WhatIfSequence,
+        outcome: &WhatIfSequenceOutcome,
+        assessment: &Assessment,
+        defects: &[Defect],
+        excused: &[GroupId],
+    ) -> WaysOut {
+        let Scenario { estate, script, .. } = &what_if.scenario;
+        let concerned = outages::select_for_run(
+            estate,
+            defects,
+            script.iter().map(|step| &step.action),
+            &assessment.effects,
+        );
+        let mut all = outages::select_to_end(estate, defects, excused);
+        if all.iter().all(|one| !concerned.contains(one)) {
+            all.clear();
+        }
+        WaysOut::search(&what_if.scenario, &outcome.before, &outcome.run, assessment, &all)
     }
 
     /// Returns the failovers of a run, and those that are still needed. The simulated recovery decides which of
@@ -60,6 +87,16 @@ impl WaysOut {
 
     /// Searches after `run`, which began in the state `before`.
     pub(crate) fn find(scenario: &Scenario, before: &World, run: &Run, assessment: &Assessment) -> WaysOut {
+        WaysOut::search(scenario, before, run, assessment, &[])
+    }
+
+    fn search(
+        scenario: &Scenario,
+        before: &World,
+        run: &Run,
+        assessment: &Assessment,
+        outages: &[&Defect],
+    ) -> WaysOut {
         let effects = &assessment.effects;
         let estate = scenario.estate_version(run.last.estate);
         let roles: Vec<GroupId> = effects.roles_left_offline.iter().map(|lost| lost.impact.role).collect();
@@ -69,8 +106,16 @@ impl WaysOut {
         if !get_command_done(&workarounds, scenario, before) {
             workarounds.clear();
         }
-        WaysOut { recovery: Recovery::find(scenario, run, &roles), proven_workarounds: workarounds }
+        WaysOut {
+            recovery: Recovery::find_with_outages(scenario, run, &roles, outages),
+            proven_workarounds: workarounds,
+        }
     }
+}
+
+/// Searches for the way back from the outages of an examined cluster, other than those of the `excused` roles.
+pub(crate) fn find_way_back(Exam { estate, diagnosis, .. }: &Exam, excused: &[GroupId]) -> Option<Recovery> {
+    Recovery::of_stated(estate, &outages::select_to_end(estate, &diagnosis.defects, excused))
 }
 
 /// Lists the failovers of a way that can lose data. A recovery measures no lag, so they have no estimate.

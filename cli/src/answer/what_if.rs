@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use callboard_sim::chain::{WhatIfSequence, WhatIfSequenceOutcome};
+use callboard_sim::decisions::availability::AvailabilityGroupView;
 use callboard_sim::model::effect::{RuntimeProperty, SettingEffect};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::NodeSet;
@@ -109,6 +110,9 @@ pub(crate) fn what_if_answer(
         let harms =
             RunHarms::new(estate, assessment, &outcome.run.last).acting_on(estate, &targets, &affected_roles);
         checkup::add_to_run(&mut answer, path, checkup, problems, rerun, &harms);
+        if let Some(recovery) = ways_out.recovery.as_ref().filter(|one| one.is_for_stated_outage) {
+            checkup::way_back::demote_other_advice(&mut answer, checkup, estate, recovery);
+        }
     } else {
         checkup::outages::add_defects(&mut answer, estate, defects);
         // The error that explains the harm of this run outweighs the others.
@@ -146,7 +150,18 @@ fn advise_return(simulated: &AssessedRun<'_>) -> Statement {
         clause += &format!(", and resume {}", format_nodes(estate, paused));
     }
 
+    let views = AvailabilityGroupView::all(estate, &simulated.run.last);
+    let damaged = views.flat_map(|view| {
+        let replicas = view.group.replicas.iter().filter(move |one| view.has_damaged_database(**one));
+        replicas.map(move |one| view.replica_node(*one))
+    });
+    let damaged = damaged.collect::<NodeSet>().intersection(lost);
+    if !damaged.is_empty() {
+        clause += &format!(", and restore or reseed the lost database on {}", format_nodes(estate, damaged));
+    }
+
     let is_all = simulated.assessment.verdict < Verdict::Unknown
+        && damaged.is_empty()
         && effects.split.is_none()
         && paused.is_empty()
         && !simulated.has_manual_recovery()

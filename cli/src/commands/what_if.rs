@@ -226,7 +226,7 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     }
     let requested = requested_actions(&verbs, &chain, &outcome);
     let build_answer = |assessment| {
-        let ways_out = WaysOut::of_what_if(&chain, &outcome, assessment);
+        let ways_out = WaysOut::with_outages(&chain, &outcome, assessment, &defects, &excused);
         let rerun = checkup.as_ref().and_then(|checkup| checkup.rerun(&chain, &outcome.run.last, assessment));
         let stated = Stated {
             report: &report,

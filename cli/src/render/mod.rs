@@ -20,7 +20,7 @@ pub(crate) mod page;
 pub(crate) mod parts;
 pub(crate) mod placement;
 pub(crate) mod plan;
-mod recovery;
+pub(crate) mod recovery;
 pub(crate) mod run;
 pub(crate) mod said;
 pub(crate) mod sample;

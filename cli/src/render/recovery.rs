@@ -6,7 +6,7 @@ use crate::json::advice::{AdviceCommandV1, AdviceV1};
 use crate::text::phrases::quote_argument;
 use crate::text::printable;
 
-pub(super) fn print_recoveries(advice: &[AdviceV1], out: &mut dyn Write) -> io::Result<()> {
+pub(crate) fn print_recoveries(advice: &[AdviceV1], out: &mut dyn Write) -> io::Result<()> {
     for (number, way) in (1..).zip(advice.iter().filter(|advice| !advice.commands.is_empty())) {
         writeln!(
             out,
@@ -29,6 +29,10 @@ fn print_steps(commands: &[AdviceCommandV1], actions: &[Vec<String>], out: &mut 
             writeln!(out, "      on {}: {command}", printable(server))?;
         }
     }
+    if actions.is_empty() {
+        return Ok(());
+    }
+
     let words = actions.iter().flat_map(|words| {
         std::iter::once("--then".to_owned()).chain(words.iter().map(|word| quote_argument(word)))
     });

@@ -4,6 +4,7 @@ use callboard_sim::model::estate::Estate;
 use callboard_sim::model::time::Millis;
 use callboard_sim::model::verb::Action;
 use callboard_sim::verdict::diagnosis::Loss;
+use callboard_sim::verdict::recovery::Recovery;
 use callboard_sim::verdict::survival::{ComponentKind, worst_damage_and_outage};
 use schemars::JsonSchema;
 use serde::Serialize;
@@ -88,9 +89,26 @@ impl DiagnosisV1 {
     }
 
     /// Begins the answer about the cluster `name`, whose estate is at `path`.
-    pub(super) fn to_answer(&self, name: &str, path: &str, checkup: &Checkup) -> Answer {
-        let mut answer = Answer::new(self.headline_of(name, &checkup.exam.estate));
+    pub(super) fn to_answer(
+        &self,
+        name: &str,
+        path: &str,
+        checkup: &Checkup,
+        way_back: Option<&Recovery>,
+    ) -> Answer {
+        let estate = &checkup.exam.estate;
+        let mut answer = Answer::new(self.headline_of(name, estate));
         checkup::add_problems(&mut answer, path, &self.problems, checkup::Form::Full);
+        if let Some(recovery) = way_back {
+            answer.extend_headline(&checkup::way_back::for_headline(estate, recovery));
+            checkup::way_back::add(&mut answer, estate, recovery, "add --show recovery");
+            checkup::way_back::demote_other_advice(&mut answer, checkup, estate, recovery);
+        }
+        // Without quorum, no state of another node was read, and no further failure matters.
+        if !estate.nodes_without_quorum().is_empty() {
+            return answer;
+        }
+
         answer.state(LabelV1::Risk, describe_exposure(&checkup.exam));
         checkup::add_reservations(&mut answer, checkup);
         checkup::accepted::add_acknowledged(&mut answer, checkup);

@@ -35,8 +35,10 @@ use crate::analysis::checkup::Checkup;
 use crate::analysis::checkup::accepted::{Acceptances, Review};
 use crate::analysis::fault_recoveries::FaultRecoveries;
 use crate::analysis::headroom::Outlook;
+use crate::analysis::recovery::find_way_back;
 use crate::analysis::single_failures;
 use crate::analysis::sweep::SweepResult;
+use crate::answer::checkup::way_back;
 use crate::answer::phrases::unknown;
 use crate::answer::simulation::harms::PLAN_WORDING;
 use crate::answer::{self, Answer, Unknown, checkup};
@@ -154,9 +156,14 @@ impl EstateReportV1 {
         let name = super::estate_display_name(estate, &swept.path);
         let heading =
             crate::library::listed_name(&swept.path).map_or_else(|| quoted_name(&name), str::to_owned);
-        let mut answer = diagnosis.to_answer(&heading, &swept.path, &to_do);
+        let own = &checkup.exam.estate;
+        let accepted_roles = review.as_ref().map(|review| review.accepted_outages(own)).unwrap_or_default();
+        let way_back =
+            find_way_back(&checkup.exam, &accepted_roles).filter(|one| way_back::is_worth_stating(own, one));
+        let mut answer = diagnosis.to_answer(&heading, &swept.path, &to_do, way_back.as_ref());
         answer.extend_headline(&checkup::accepted::count_for_headline(&accepted));
         checkup::accepted::add_all(&mut answer, accepted.as_ref());
+        let short = (!estate.nodes_without_quorum().is_empty()).then(|| answer.clone());
         let outlook = Outlook::of(estate, &world);
         answer::phrases::headroom::add_to_report(&mut answer, estate, &outlook);
         unknown::list_missing_facts(
@@ -169,6 +176,8 @@ impl EstateReportV1 {
         let failures = single_failures::list(&checkup.exam, swept, &parts, data.is_uncertain, recoveries);
         answer.table = recovery_table::draw(&checkup.exam, estate, &failures, &outlook);
         let recoveries = RecoveriesV1::new(&checkup.exam, estate, &parts, &failures, &answer.table);
+        // No further failure matters until the cluster runs.
+        let answer = short.unwrap_or(answer);
         let AnswerV1 { parts: top, unknown, .. } = answer.clone().finish();
 
         let mut row =

@@ -10,7 +10,7 @@ to_do what-if sites.toml lose Main
 callboard what-if sites.toml lose Main --show recovery | sed -n '/^recovery 1/,$p'
 #> Recover  bring A1 and A2 back; AG1 is then online with no data loss (simulated)
 #> Or       as a last resort, follow these steps; AG1 is then online, but committed data can be lost (simulated):
-#>          1 prevent split brain: make sure the lost nodes are down and clients cannot reach them (not simulated)
+#>          1 prevent split brain: make sure A1 and A2 are down and clients cannot reach them (not simulated)
 #>          2 force quorum on DR1; run on DR1:
 #>              Stop-Service ClusSvc; Start-ClusterNode -Name 'DR1' -FixQuorum
 #>          3 force a failover of AG1 to DR1; run on DR1:
@@ -26,7 +26,7 @@ callboard what-if sites.toml lose Main --show recovery | sed -n '/^recovery 1/,$
 #>   To replay it, add: --then node-start A1 A2
 #>
 #> recovery 2 (can lose committed data)
-#>    1. Prevent split brain: make sure the lost nodes are down and clients cannot reach them. Not simulated.
+#>    1. Prevent split brain: make sure A1 and A2 are down and clients cannot reach them. Not simulated.
 #>    2. Force quorum on DR1.
 #>       on DR1: Stop-Service ClusSvc; Start-ClusterNode -Name 'DR1' -FixQuorum
 #>    3. Force a failover of "AG1" to DR1.
@@ -43,25 +43,27 @@ callboard what-if sites.toml lose Main --show recovery | sed -n '/^recovery 1/,$
 #>       on A1: Stop-Service ClusSvc; Start-ClusterNode -Name 'A1' -PreventQuorum
 #>    3. Bring A2 back, to join the running cluster only.
 #>       on A2: Stop-Service ClusSvc; Start-ClusterNode -Name 'A2' -PreventQuorum
-#>    4. Resume data movement of "AG1" to A2.
-#>       on A2: ALTER DATABASE [Shop] SET HADR RESUME
-#>    5. Save the data that exists only on A1, because resuming rolls it back; fill in a name and a path for each data file. Not simulated.
+#>    4. Save the commits on A1 that the new primary lacks, because resuming rolls them back; fill in a name and a path for each data file. Not simulated.
 #>       on A1: CREATE DATABASE [Shop_lost] ON (NAME = [DATA FILE], FILENAME = N'PATH.ss') AS SNAPSHOT OF [Shop]
-#>    6. Resume data movement of "AG1" to A1.
+#>    5. Resume data movement of "AG1" to A1.
 #>       on A1: ALTER DATABASE [Shop] SET HADR RESUME
-#>    7. Make the replica of "AG1" on DR1 synchronous.
+#>    6. Save the commits on A2 that the new primary lacks, because resuming rolls them back; fill in a name and a path for each data file. Not simulated.
+#>       on A2: CREATE DATABASE [Shop_lost] ON (NAME = [DATA FILE], FILENAME = N'PATH.ss') AS SNAPSHOT OF [Shop]
+#>    7. Resume data movement of "AG1" to A2.
+#>       on A2: ALTER DATABASE [Shop] SET HADR RESUME
+#>    8. Make the replica of "AG1" on DR1 synchronous.
 #>       on DR1: ALTER AVAILABILITY GROUP [AG1] MODIFY REPLICA ON N'DR1' WITH (AVAILABILITY_MODE = SYNCHRONOUS_COMMIT)
-#>    8. Wait until each database is SYNCHRONIZED on A1.
+#>    9. Wait until each database is SYNCHRONIZED on A1.
 #>       on DR1: SELECT r.replica_server_name, s.is_local, s.role_desc, s.connected_state_desc, a.database_name, r.availability_mode_desc, c.is_database_joined, c.is_failover_ready, d.synchronization_state_desc, d.is_suspended, s.recovery_health_desc, d.database_state_desc, d.redo_queue_size, d.redo_rate FROM sys.availability_groups g JOIN sys.availability_replicas r ON r.group_id = g.group_id LEFT JOIN sys.availability_databases_cluster a ON a.group_id = g.group_id LEFT JOIN sys.dm_hadr_availability_replica_states s ON s.replica_id = r.replica_id LEFT JOIN sys.dm_hadr_database_replica_cluster_states c ON c.replica_id = r.replica_id AND c.group_database_id = a.group_database_id LEFT JOIN sys.dm_hadr_database_replica_states d ON d.replica_id = r.replica_id AND d.group_database_id = a.group_database_id WHERE g.name = N'AG1'
-#>    9. Fail over "AG1" to A1.
+#>   10. Fail over "AG1" to A1.
 #>       on A1: ALTER AVAILABILITY GROUP [AG1] FAILOVER
-#>   10. Make the replica of "AG1" on DR1 asynchronous again.
+#>   11. Make the replica of "AG1" on DR1 asynchronous again.
 #>       on A1: ALTER AVAILABILITY GROUP [AG1] MODIFY REPLICA ON N'DR1' WITH (AVAILABILITY_MODE = ASYNCHRONOUS_COMMIT)
-#>   11. Give A1 and A2 a vote. Not simulated.
+#>   12. Give A1 and A2 a vote. Not simulated.
 #>       on DR1: (Get-ClusterNode -Name 'A1').NodeWeight = 1; (Get-ClusterNode -Name 'A2').NodeWeight = 1
-#>   12. Remove the vote from DR1. Not simulated.
+#>   13. Remove the vote from DR1. Not simulated.
 #>       on DR1: (Get-ClusterNode -Name 'DR1').NodeWeight = 0
-#>   To replay it, add: --then witness-return --then node-start A1 A2 how=prevent-quorum --then resume AG1 node=A2 --then resume AG1 node=A1 --then set AG1 node=DR1 property=availability-mode value=SYNCHRONOUS_COMMIT --then failover AG1 to=A1 --then set AG1 node=DR1 property=availability-mode value=ASYNCHRONOUS_COMMIT
+#>   To replay it, add: --then witness-return --then node-start A1 A2 how=prevent-quorum --then resume AG1 node=A1 --then resume AG1 node=A2 --then set AG1 node=DR1 property=availability-mode value=SYNCHRONOUS_COMMIT --then failover AG1 to=A1 --then set AG1 node=DR1 property=availability-mode value=ASYNCHRONOUS_COMMIT
 
 ## With the witness elsewhere, one node is enough
 two_sites
@@ -74,7 +76,7 @@ two_sites
 to_do what-if sites.toml lose Main then start A2
 #> Recover  bring A1 back; AG1 is then online with no data loss (simulated)
 #> Or       as a last resort, follow these steps, with the same result (simulated):
-#>          1 prevent split brain: make sure the lost nodes are down and clients cannot reach them (not simulated)
+#>          1 prevent split brain: make sure A1 is down and clients cannot reach it (not simulated)
 #>          2 force quorum on A2; run on A2:
 #>              Stop-Service ClusSvc; Start-ClusterNode -Name 'A2' -FixQuorum
 #>          3 force a failover of AG1 to A2; run on A2:
@@ -93,7 +95,7 @@ sed -i 's/databases =/required-synchronized-secondaries-to-commit = 1, &/' sites
 to_do what-if sites.toml lose Main
 #> Recover  bring A1 and A2 back; AG1 is then online with no data loss (simulated)
 #> Or       as a last resort, follow these steps; AG1 is then online, but committed data can be lost (simulated):
-#>          1 prevent split brain: make sure the lost nodes are down and clients cannot reach them (not simulated)
+#>          1 prevent split brain: make sure A1 and A2 are down and clients cannot reach them (not simulated)
 #>          2 force quorum on DR1; run on DR1:
 #>              Stop-Service ClusSvc; Start-ClusterNode -Name 'DR1' -FixQuorum
 #>          3 force a failover of AG1 to DR1; run on DR1:
@@ -113,13 +115,13 @@ callboard sweep sites.toml --show groups | grep -A 4 '^  If site'
 #>     "AG1" is down until manual recovery: the cluster has no quorum.
 #>     A failover to DR1 can lose data.
 #>     To do: Bring A1 and A2 back; "AG1" is then online with no data loss (simulated).
-#>            Or: as a last resort, follow these steps; "AG1" is then online, but committed data can be lost (simulated). For the failback steps, add --show recovery. (1) Prevent split brain: make sure the lost nodes are down and clients cannot reach them (not simulated). (2) Force quorum on DR1; run on DR1: `Stop-Service ClusSvc; Start-ClusterNode -Name 'DR1' -FixQuorum`. (3) Force a failover of "AG1" to DR1; run on DR1: `ALTER AVAILABILITY GROUP [AG1] FORCE_FAILOVER_ALLOW_DATA_LOSS`. (4) Give DR1 a vote (not simulated); run on DR1: `(Get-ClusterNode -Name 'DR1').NodeWeight = 1`. (5) Remove the vote from A1 and A2 (not simulated); run on DR1: `(Get-ClusterNode -Name 'A1').NodeWeight = 0; (Get-ClusterNode -Name 'A2').NodeWeight = 0`.
+#>            Or: as a last resort, follow these steps; "AG1" is then online, but committed data can be lost (simulated). For the failback steps, add --show recovery. (1) Prevent split brain: make sure A1 and A2 are down and clients cannot reach them (not simulated). (2) Force quorum on DR1; run on DR1: `Stop-Service ClusSvc; Start-ClusterNode -Name 'DR1' -FixQuorum`. (3) Force a failover of "AG1" to DR1; run on DR1: `ALTER AVAILABILITY GROUP [AG1] FORCE_FAILOVER_ALLOW_DATA_LOSS`. (4) Give DR1 a vote (not simulated); run on DR1: `(Get-ClusterNode -Name 'DR1').NodeWeight = 1`. (5) Remove the vote from A1 and A2 (not simulated); run on DR1: `(Get-ClusterNode -Name 'A1').NodeWeight = 0; (Get-ClusterNode -Name 'A2').NodeWeight = 0`.
 
 ## Forced quorum alone brings nothing of Contoso back, and two roles can't run in the branch
 callboard what-if shipped:contoso lose "Head office" | labelled Recover Try Or
 #> Recover  bring SQL1 back; Documents, Finance and Orders are then online with no data loss (simulated)
 #> Or       as a last resort, follow these steps; Orders is then online, but committed data can be lost (simulated); Documents and Finance stay offline:
-#>          1 prevent split brain: make sure the lost nodes are down and clients cannot reach them (not simulated)
+#>          1 prevent split brain: make sure SQL1 and SQL2 are down and clients cannot reach them (not simulated)
 #>          2 force quorum on SQL3; run on SQL3:
 #>              Stop-Service ClusSvc; Start-ClusterNode -Name 'SQL3' -FixQuorum
 #>          3 force a failover of Orders to SQL3; run on SQL3\SHOP:
@@ -190,7 +192,7 @@ clustered_primary
 to_do what-if hr.toml lose N1 N2
 #> Recover  bring N1 back; AG1 and HR are then online with no data loss (simulated)
 #> Or       as a last resort, follow these steps; AG1 is then online, but committed data can be lost (simulated); HR stays offline:
-#>          1 prevent split brain: make sure the lost nodes are down and clients cannot reach them (not simulated)
+#>          1 prevent split brain: make sure N1 and N2 are down and clients cannot reach them (not simulated)
 #>          2 force quorum on DR1; run on DR1:
 #>              Stop-Service ClusSvc; Start-ClusterNode -Name 'DR1' -FixQuorum
 #>          3 force a failover of AG1 to DR1; run on DR1:

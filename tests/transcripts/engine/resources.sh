@@ -131,7 +131,6 @@ callboard what-if estate.toml service-kill S | without_next
 #> Try      correct the service name, or install the service: no node has `Feed`
 #> Warning  another problem: the service Feed of S is not installed on N1 (CLU021)
 #> Note     the cluster also has this problem: the whole cluster can stop if N1 fails
-#> Simulated from estate.toml; your cluster was not touched. More: -v
 
 ## A service that crashes on the side that has lost does not harm its successor
 callboard what-if shipped:k2d node-hang N2 then service-kill MsDtsServer130 node=N2 at=1min --horizon 3min --format lines | tail -3

@@ -40,7 +40,7 @@ callboard what-if shipped:two-data-centers lose Main
 #> Data     a failover to N3 can lose data in Billing and Orders: it is asynchronous, and was about 4 s behind when measured
 #> Recover  bring N1 back; Orders is then online with no data loss (simulated)
 #> Or       as a last resort, follow these steps; Orders is then online, but committed data can be lost (simulated):
-#>          1 prevent split brain: make sure the lost nodes are down and clients cannot reach them (not simulated)
+#>          1 prevent split brain: make sure N1 and N2 are down and clients cannot reach them (not simulated)
 #>          2 force quorum on N3; run on N3:
 #>              Stop-Service ClusSvc; Start-ClusterNode -Name 'N3' -FixQuorum
 #>          3 force a failover of Orders to N3; run on N3:

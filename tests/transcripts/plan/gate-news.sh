@@ -128,5 +128,4 @@ callboard report less.toml --since last.json -o page.html | labelled Verdict Pro
 group_estate 2019 'state = "Offline", persistent-state = 1' | sed 's/AUTOMATIC/MANUAL/; s/{ name = "N1" }/{ name = "N1", state = "Down" }/
     s/owner-node = "N1"/owner-node = "N2"/; s/server-name = "N2"/&, reported-role = "RESOLVING"/' > lost.toml
 callboard report lost.toml -o page.html | grep -A1 'was the primary'
-#> Try          if N1 was the primary and stays down, run this on N2; SQL Server refuses that if data would be lost:
-#>                ALTER AVAILABILITY GROUP [Sales] FAILOVER
+#>

@@ -18,7 +18,7 @@ callboard report pasted.txt --windows-server 2022 | labelled Verdict Problem
 #> UNKNOWN  no problem found in "pasted", but some facts are missing
 sed -i '/100.50/s/Offline/Failed /' pasted.txt
 callboard report pasted.txt --windows-server 2022 | labelled Verdict Problem
-#> BROKEN NOW  "pasted" has 1 active problem
+#> BROKEN NOW  "pasted" has 1 active problem; Sales does not work
 #> Problem  broken now: "Sales_198.51.100.50" of role Sales is offline
 
 ## Without Agent, a group whose log backups are jobs does not stay protected

@@ -5,7 +5,7 @@ callboard what-if shipped:two-data-centers lose Main
 #> Cause: the cluster has no quorum.
 #> A failover to N3 can lose data in Billing and Orders: it is asynchronous, and was about 4 s behind when measured.
 #> To do: Bring N1 back; "Orders" is then online with no data loss (simulated).
-#>        Or: as a last resort, follow these steps; "Orders" is then online, but committed data can be lost (simulated). For the failback steps, add --show recovery. (1) Prevent split brain: make sure the lost nodes are down and clients cannot reach them (not simulated). (2) Force quorum on N3; run on N3: `Stop-Service ClusSvc; Start-ClusterNode -Name 'N3' -FixQuorum`. (3) Force a failover of "Orders" to N3; run on N3: `ALTER AVAILABILITY GROUP [Orders AG] FORCE_FAILOVER_ALLOW_DATA_LOSS`. (4) Remove the vote from N1 and N2 (not simulated); run on N3: `(Get-ClusterNode -Name 'N1').NodeWeight = 0; (Get-ClusterNode -Name 'N2').NodeWeight = 0`.
+#>        Or: as a last resort, follow these steps; "Orders" is then online, but committed data can be lost (simulated). For the failback steps, add --show recovery. (1) Prevent split brain: make sure N1 and N2 are down and clients cannot reach them (not simulated). (2) Force quorum on N3; run on N3: `Stop-Service ClusSvc; Start-ClusterNode -Name 'N3' -FixQuorum`. (3) Force a failover of "Orders" to N3; run on N3: `ALTER AVAILABILITY GROUP [Orders AG] FORCE_FAILOVER_ALLOW_DATA_LOSS`. (4) Remove the vote from N1 and N2 (not simulated); run on N3: `(Get-ClusterNode -Name 'N1').NodeWeight = 0; (Get-ClusterNode -Name 'N2').NodeWeight = 0`.
 #>
 #>    0 s  site "Main" loses power (N1 and N2 together)
 #>   20 s  N3 loses contact with N1

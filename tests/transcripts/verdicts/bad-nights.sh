@@ -33,7 +33,13 @@ data_loss shipped:two-data-centers $split $force
 #>          1 save the commits of N1 first: stop its applications, and back up each database; fill in the folder (not simulated); run on N1:
 #>              BACKUP DATABASE [Billing] TO DISK = N'FOLDER\Billing.bak' WITH COPY_ONLY; BACKUP DATABASE [Orders] TO DISK = N'FOLDER\Orders.bak' WITH COPY_ONLY
 #>          2 repair the network from N1 and N2 to N3
-#>          3 resume data movement of "Orders AG" to N2; run on N2:
+#>          3 save the commits on N1 that the new primary lacks, because resuming rolls them back; fill in a name and a path for each data file (not simulated); run on N1:
+#>              CREATE DATABASE [Billing_lost] ON (NAME = [DATA FILE], FILENAME = N'PATH.ss') AS SNAPSHOT OF [Billing]; CREATE DATABASE [Orders_lost] ON (NAME = [DATA FILE], FILENAME = N'PATH.ss') AS SNAPSHOT OF [Orders]
+#>          4 resume data movement of "Orders AG" to N1; run on N1:
+#>              ALTER DATABASE [Billing] SET HADR RESUME; ALTER DATABASE [Orders] SET HADR RESUME
+#>          5 save the commits on N2 that the new primary lacks, because resuming rolls them back; fill in a name and a path for each data file (not simulated); run on N2:
+#>              CREATE DATABASE [Billing_lost] ON (NAME = [DATA FILE], FILENAME = N'PATH.ss') AS SNAPSHOT OF [Billing]; CREATE DATABASE [Orders_lost] ON (NAME = [DATA FILE], FILENAME = N'PATH.ss') AS SNAPSHOT OF [Orders]
+#>          6 resume data movement of "Orders AG" to N2; run on N2:
 #>              ALTER DATABASE [Billing] SET HADR RESUME; ALTER DATABASE [Orders] SET HADR RESUME
 #>          for the failback steps, add --show recovery
 #> done: true, loss: possible, estimate_ms: null,
@@ -241,7 +247,7 @@ callboard what-if sales.toml lose N3 N1 \
 #>              data movement of Sales to N1 is suspended, so no replica can take over and the primary's log grows
 #>              while N1 gets no data, writes on N2 stop after about 9 h, when the log of Orders is full at its fixed size of 1000 MB (estimate)
 #>              counted from when data movement stopped, not from the last step
-#> To do        before the log is full, resume data movement to N1, enlarge the log of Orders, or remove N1 from Sales
+#> To do        before the log is full, resume data movement to N1, enlarge the log of Orders, or remove N1 from Sales (its databases must then be reseeded)
 #> Not checked  some log sizes, rates or free space on N1 and N2
 
 ## A primary that stops after the approval is a new outage, and no finished step

@@ -49,7 +49,7 @@ callboard explain slow-failover k2.toml | head -n 3
 #> Cause        "SQL Server" and SSIS of role SQLG are offline; "Disk S" has failed
 #> NO CAUSE FOUND  your files do not show why a failover or a recovery takes long
 #>
-#> Warning      broken now: "SQL Server" and SSIS of role SQLG are offline; "Disk S" has failed
+#> Recover      follow these steps; SQLG is then online (simulated); this works only once "Disk S" is repaired:
 
 ## A role with an outage is not said to stay online
 sales_with_log 1000 LOG_BACKUP

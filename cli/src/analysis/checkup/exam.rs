@@ -122,7 +122,9 @@ impl Exam {
                 after.consequences.retain(|harm| harm.kind != HarmKind::ClientRefused);
             }
         }
-        diagnosis.is_worse_than(&other.diagnosis)
+        // Replicas with modes that SQL Server refuses are left out of the model, and take their symptoms along.
+        self.estate.replicas.len() < other.estate.replicas.len()
+            || diagnosis.is_worse_than(&other.diagnosis)
             || self.findings.iter().filter(is_serious).any(is_new)
             || self.symptoms.iter().filter(is_simulated).any(|symptom| !other.accounts_for(symptom))
     }

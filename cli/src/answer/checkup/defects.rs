@@ -22,17 +22,19 @@ use crate::analysis::checkup::causes::{
     excess_redo, failed_beside, failed_providers, is_disconnected_without_reason,
 };
 use crate::answer::phrases::wording::{
-    describe_wrong_configuration, format_node, format_resource, format_resources, format_role,
+    describe_wrong_configuration, format_node, format_nodes, format_resource, format_resources, format_role,
 };
 use crate::answer::phrases::{links, packages, stalls};
 use crate::json::checkup::ProblemV1;
 use crate::text::fixes::{self, name_replica};
-use crate::text::phrases::{display_duration, display_host, join_list, singular_or_plural};
+use crate::text::phrases::{display_duration, display_host, join_list, name_few, singular_or_plural};
+use crate::text::printable;
 use crate::text::side_effects::describe_gaps;
 use crate::text::takeover::{describe_fix, describe_flaw};
-use crate::text::{printable, tsql};
 
 pub(super) const HOP_ADVICE: &str = "choose one of the fixes that `callboard hop` simulates";
+
+const SEE_WAY_BACK: &str = "follow the steps with which `callboard report` begins";
 
 /// Fills in `summary`, `fix` and `command`.
 pub(super) fn describe(estate: &Naming<'_>, defect: &Defect, problem: &mut ProblemV1) {
@@ -61,6 +63,8 @@ pub(super) fn describe(estate: &Naming<'_>, defect: &Defect, problem: &mut Probl
                 .any(|id| estate.replicas[*id].health.reported_role == Some(ReportedRole::Resolving))
             {
                 problem.summary += ", and has no primary (RESOLVING)";
+                problem.fix = vec![SEE_WAY_BACK.to_owned()];
+                return;
             }
         }
         let failed = failed_beside(estate, *role, named).into_iter();
@@ -69,7 +73,6 @@ pub(super) fn describe(estate: &Naming<'_>, defect: &Defect, problem: &mut Probl
             .extend(failed.map(|one| format!("{} has failed", format_resource(estate, one))));
         problem.command = Some("Get-ClusterLog -TimeSpan 60".to_owned());
         add_start_obstacles(estate, named, problem);
-        add_manual_failover(estate, named, problem);
     } else if let Defect::LogFull(primary, log) = defect {
         problem.cause = full_logs::describe_waits(&log.waits(&estate.replicas[*primary].health));
     } else if let Defect::LogNearlyFull(primary, held) = defect {
@@ -83,29 +86,6 @@ pub(super) fn describe(estate: &Naming<'_>, defect: &Defect, problem: &mut Probl
     } else if let Defect::WitnessOffline(witness) = defect {
         problem.fix.splice(..0, fixes::precautions(estate, &[Fix::BringOnline(*witness)]));
     }
-}
-
-/// Offers a failover if a group has no primary while the server of a synchronous replica is down. No export says which
-/// replica was the primary, so this is not simulated. SQL Server refuses the statement if it would lose data.
-fn add_manual_failover(estate: &Estate, offline: &[ResourceId], problem: &mut ProblemV1) {
-    let Some(group) = offline.iter().find_map(|id| estate.availability_group(*id)) else { return };
-    let nodes = |id: ReplicaId| estate.replica_nodes(id).iter().map(|node| &estate.cluster.nodes[node]);
-    let synchronous =
-        || group.replicas.iter().copied().filter(|id| estate.replicas[*id].modes.is_synchronous());
-    let lost = synchronous().find(|id| nodes(*id).all(|node| !node.starts_up));
-    let waiting = synchronous().find(|id| {
-        estate.replicas[*id].health.reported_role == Some(ReportedRole::Resolving)
-            && nodes(*id).any(|node| node.starts_up)
-    });
-    let Some((lost, waiting)) = lost.zip(waiting) else { return };
-
-    let [old, new] = [lost, waiting].map(|id| display_host(&estate.replicas[id].server_name));
-    let resume =
-        if nodes(waiting).all(|node| node.starts_paused) { "resume the paused node, and " } else { "" };
-    problem.fix = vec![format!(
-        "if {old} was the primary and stays down, {resume}run this on {new}; SQL Server refuses that if data would be lost"
-    )];
-    problem.command = Some(tsql::failover_statement(&estate.resources[group.resource].name));
 }
 
 /// Replaces the advice to find out why services are offline, where the estate shows what they wait for or lack.
@@ -204,6 +184,7 @@ fn service_installed_nowhere<'a>(estate: &'a Estate, defect: &Defect) -> Option<
 
 pub(super) fn summarize(estate: &Naming<'_>, defect: &Defect) -> String {
     match defect {
+        Defect::NoQuorum if !estate.nodes_without_quorum().is_empty() => describe_lost_quorum(estate),
         Defect::NoQuorum => "the cluster is down, because its running nodes have no quorum".to_owned(),
         Defect::ForcedQuorum => "the cluster runs with forced quorum".to_owned(),
         Defect::Offline(role, _) if is_commit_blocked(estate, defect) => {
@@ -294,9 +275,38 @@ pub(super) fn summarize(estate: &Naming<'_>, defect: &Defect) -> String {
     }
 }
 
+/// Says only what the nodes without quorum show. The others may well run.
+fn describe_lost_quorum(estate: &Estate) -> String {
+    let seen = estate.nodes_without_quorum();
+    let mut text = format!(
+        "{} {} no quorum",
+        format_nodes(estate, seen),
+        singular_or_plural(seen.len() as usize, "has", "have")
+    );
+
+    let resolving =
+        estate.replicas.iter().filter(|one| one.health.reported_role == Some(ReportedRole::Resolving));
+    let groups = BTreeSet::from_iter(resolving.map(|one| format_resource(estate, one.availability_group)));
+    if !groups.is_empty() {
+        let has = singular_or_plural(groups.len(), "has", "have");
+        text += &format!(
+            ", and {} {has} no primary there (RESOLVING)",
+            name_few(groups.into_iter().collect(), "and")
+        );
+    }
+    let unseen = estate.cluster.all_nodes().difference(seen);
+    if estate.is_known_only_without_quorum() {
+        text += "; the other nodes are not known";
+    } else if !unseen.is_empty() {
+        text += &format!("; {} may still run", format_nodes(estate, unseen));
+    }
+    text
+}
+
 fn advise(estate: &Estate, defect: &Defect) -> String {
     let server = |replica: &ReplicaId| display_host(&estate.replicas[*replica].server_name);
     match defect {
+        Defect::NoQuorum if !estate.nodes_without_quorum().is_empty() => SEE_WAY_BACK.to_owned(),
         Defect::NoQuorum => {
             "start nodes, or repair the witness, until more than half of the votes are back".to_owned()
         }
@@ -373,7 +383,7 @@ fn advise_on_node(estate: &Estate, id: NodeId) -> String {
             "look in the System log of {node} for why its Cluster service stopped, check that it is not \
              disabled, and run Start-ClusterNode"
         ),
-        DownState::Isolated | DownState::OutOfCluster => {
+        DownState::Isolated | DownState::OutOfCluster | DownState::WithoutQuorum | DownState::Unseen => {
             format!("check that the Cluster service runs on {node}, and reaches the other nodes on port 3343")
         }
     }

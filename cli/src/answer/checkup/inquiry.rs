@@ -3,10 +3,11 @@
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::GroupId;
 use callboard_sim::verdict::availability::IneligibleReplica;
+use callboard_sim::verdict::recovery::Recovery;
 
 use super::causes::describe_cause;
 use super::naming::{self, Naming};
-use super::{MAX_LISTED, describe_problem, fold_problems, statements, word_problem};
+use super::{MAX_LISTED, describe_problem, fold_problems, statements, way_back, word_problem};
 use crate::analysis::checkup::inquiry::{Fact, Inquiry, Proof, Standing};
 use crate::analysis::checkup::{Exam, Problem, Remedy};
 use crate::analysis::findings::role_of_finding;
@@ -30,6 +31,8 @@ const DESTRUCTIVE_WORDS: [&str; 8] =
 pub(crate) struct Facts<'a> {
     pub(crate) path: &'a str,
     pub(crate) inquiry: Inquiry<'a>,
+    /// The way back from its outages.
+    pub(crate) way_back: Option<Recovery>,
 }
 
 impl Facts<'_> {
@@ -137,8 +140,15 @@ impl Facts<'_> {
         };
 
         let mut present = self.inquiry.present_problems();
+        let has_outage = present.iter().any(|(_, defect)| defect.is_outage(&exam.estate));
         present
             .retain(|(problem, defect)| (!is_found || defect.is_outage(&exam.estate)) && !is_told(problem));
+        let recovery =
+            self.way_back.as_ref().filter(|one| has_outage && way_back::is_worth_stating(&exam.estate, one));
+        if let Some(recovery) = recovery {
+            let pointer = format!("run `callboard report {} --show recovery`", quote_argument(self.path));
+            way_back::add(answer, &exam.estate, recovery, &pointer);
+        }
         if present.is_empty() {
             return;
         }
@@ -150,7 +160,7 @@ impl Facts<'_> {
         let weight = if is_found { Prominence::Normal } else { Prominence::Alarm };
         let warn = |(clause, _)| vec![Statement::new(LabelV1::Warning, clause).weighing(weight)];
         answer.add_first(MAX_LISTED, clauses.into_iter().map(warn).collect());
-        if !is_found {
+        if !is_found && recovery.is_none() {
             let report = CommandV1::callboard(format!("report {}", quote_argument(self.path)));
             answer.add(Statement::to_do("see the fixes for what is broken now").with_commands([report]));
         }

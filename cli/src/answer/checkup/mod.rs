@@ -21,6 +21,7 @@ mod selection;
 pub(crate) mod ssis;
 mod ssis_steps;
 mod statements;
+pub(crate) mod way_back;
 
 use std::collections::BTreeSet;
 use std::fmt::Debug;

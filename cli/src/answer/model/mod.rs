@@ -21,6 +21,7 @@ mod unknown;
 
 use std::collections::BTreeSet;
 
+use callboard_sim::impact::cause::CauseId;
 use callboard_sim::verdict::SettingInfluence;
 
 use self::fetch::Source;
@@ -159,6 +160,15 @@ impl Answer {
     pub(crate) fn demote(&mut self, subject: &Subject) {
         let own = self.groups.iter_mut().flatten().filter(|statement| statement.subject == *subject);
         own.for_each(|statement| statement.weight = Prominence::Verbose);
+    }
+
+    /// Leaves the untried advice on some causes to `-v`, because simulated steps say more.
+    pub(crate) fn demote_untried(&mut self, causes: &BTreeSet<CauseId>) {
+        for statement in self.groups.iter_mut().flatten().filter(|one| one.label == LabelV1::Try) {
+            if matches!(&statement.mention, Mention::Fix(own) if !own.is_empty() && own.is_subset(causes)) {
+                statement.weight = Prominence::Verbose;
+            }
+        }
     }
 
     /// Adds words to the first line with a label, in the short answer only. Returns false if there is no such line.

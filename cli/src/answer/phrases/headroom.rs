@@ -212,7 +212,7 @@ pub(crate) fn advise(estate: &Estate, end: &World, held: &HeldLog, headroom: &He
         format!("bring {absent} back")
     };
     Statement::to_do(format!(
-        "before the log is full, {cure}, {}, or remove {absent} from {}",
+        "before the log is full, {cure}, {}, or remove {absent} from {} (its databases must then be reseeded)",
         headroom.limit().describe_fix(quoted_name),
         name_few(held.groups.iter().map(|group| quoted_group_name(estate, *group)).collect(), "and")
     ))

@@ -44,8 +44,15 @@ pub(crate) fn state_skipped(estate: &Estate) -> Option<Statement> {
 
 /// Names what an import could not read and no verdict needs, or has left out on purpose.
 pub(crate) fn harmless_gaps(estate: &Estate) -> impl Iterator<Item = String> {
-    let gaps =
-        estate.import_warnings.iter().filter(|warning| !warning.could_decide && !is_about_unasked(warning));
+    // The lost quorum is a problem of its own.
+    let is_told = |warning: &ImportWarning| {
+        warning
+            .state
+            .as_ref()
+            .is_some_and(|state| matches!(state.kind, WarningKind::NoQuorum | WarningKind::Unseen))
+    };
+    let gaps = (estate.import_warnings.iter())
+        .filter(move |warning| !warning.could_decide && !is_about_unasked(warning) && !is_told(warning));
     gaps.map(|gap| printable(gap.text.trim_end_matches('.')).into_owned())
 }
 

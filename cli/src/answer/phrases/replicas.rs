@@ -50,6 +50,7 @@ fn describe_obstacle_alone(estate: &Estate, obstacle: FailoverObstacle, node: No
             format!("{on} runs an older version of SQL Server than the primary")
         }
         FailoverObstacle::NotSynchronized => format!("{on} is not synchronized"),
+        FailoverObstacle::DatabaseLost => format!("a database on {on} has lost its files"),
         FailoverObstacle::DataMovementSuspended => format!("data movement to {on} is suspended"),
         FailoverObstacle::InstanceStopped => format!("SQL Server is not running on {on}"),
         FailoverObstacle::InstanceHangs => format!("SQL Server is not responding on {on}"),
@@ -148,6 +149,7 @@ pub(crate) fn advise_on_obstacle(names: &dyn Names, unfit: &IneligibleReplica, e
             to_do(format!("run a manual failover on {on}")).with_commands([failover_command(estate, group)])
         }
         NotSynchronized => to_do(wait),
+        DatabaseLost => to_do(format!("restore or reseed the lost database on {on}, and then {wait}")),
         DataMovementSuspended if starts_without_data(estate, unfit) => stalls::advise(estate, unfit.replica)
             .unwrap_or_else(|| {
                 to_do(format!(
@@ -294,7 +296,7 @@ pub(crate) fn resume_replicas_advice(
         String::new()
     } else {
         format!(
-            "save the rows that exist only on {}, because resuming rolls them back; then ",
+            "save the rows on {} that the new primary lacks, because resuming rolls them back; then ",
             format_nodes(estate, diverged)
         )
     };

@@ -1,13 +1,11 @@
 //! Words what a yes must not hide.
 
-use std::collections::BTreeSet;
-
 use callboard_sim::model::verb::Action;
 use callboard_sim::verdict::diagnosis::{Defect, Urgency};
 use callboard_sim::verdict::{MissingEvidence, Verdict};
 
 use super::AssessedRun;
-use crate::analysis::outages::{End, roles_concerned_by, select};
+use crate::analysis::outages::{End, select_for_run};
 use crate::analysis::reservations::node_of_failed_agent;
 use crate::answer::checkup::outages;
 use crate::answer::model::Answer;
@@ -63,10 +61,7 @@ impl AssessedRun<'_> {
 
     /// Lists the outages that there are before the run, in the roles that it acts on or interrupts.
     pub(crate) fn present_outages(&self) -> Vec<&Defect> {
-        let estate = &self.scenario.estate;
-        let targets = self.injected_actions.iter().map(|(_, action)| action.target().0);
-        let mut roles = BTreeSet::from_iter(targets.flat_map(|target| roles_concerned_by(estate, target)));
-        roles.extend(self.effects().interrupted_roles.iter().map(|hit| hit.role));
-        select(estate, self.defects, &roles)
+        let actions = self.injected_actions.iter().map(|(_, action)| *action);
+        select_for_run(&self.scenario.estate, self.defects, actions, self.effects())
     }
 }

@@ -83,6 +83,9 @@ pub(crate) struct Args {
     /// List every cluster, show all details, and print the entry that accepts each cause
     #[arg(long, short)]
     verbose: bool,
+    /// Show this section below the answer
+    #[arg(long, value_name = "NAME", value_parser = ["recovery"])]
+    show: Option<String>,
     #[arg(from_global)]
     output: Option<PathBuf>,
 }
@@ -297,6 +300,9 @@ fn write_report(
         detail,
         io,
     )?;
+    if args.show.is_some() {
+        render::recovery::print_recoveries(&answer.advice, io.out)?;
+    }
     if args.verbose && !report.offered_entries.is_empty() {
         writeln!(io.out)?;
         render::entries::print(&report.offered_entries, io.out)?;

@@ -61,7 +61,24 @@ impl Targets {
             }
             targets.has_fleet |= targets.all.len() > before + 1;
         }
+        targets.join_outages();
         targets
+    }
+
+    /// An export of an outage needs the configuration from an earlier one, even if that was named separately.
+    fn join_outages(&mut self) {
+        let [Target::Exports(one), Target::Exports(other)] = &mut self.all[..] else { return };
+        let nodes = |cluster: &ClusterExports| {
+            BTreeSet::from_iter(cluster.parts.iter().flat_map(|part| part.names.nodes.clone()))
+        };
+        let shows_outage = |cluster: &ClusterExports| cluster.parts.iter().any(|part| part.shows_outage);
+        if shows_outage(one) != shows_outage(other) && !nodes(one).is_disjoint(&nodes(other)) {
+            if shows_outage(other) {
+                std::mem::swap(one, other);
+            }
+            one.parts.append(&mut other.parts);
+            self.all.pop();
+        }
     }
 
     /// Returns whether there is more than one cluster would have: an estate, beside its export or its edited copy.

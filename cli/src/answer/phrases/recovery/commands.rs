@@ -8,15 +8,19 @@ use std::collections::BTreeMap;
 
 use callboard_sim::decisions::availability::AvailabilityGroupView;
 use callboard_sim::impact::fix::Fix;
-use callboard_sim::model::availability_group::ReplicaRole;
+use callboard_sim::model::availability_group::{Replica, ReplicaInstance, ReplicaRole};
+use callboard_sim::model::down_state::DownState;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{GroupId, NodeId, NodeSet, ReplicaId, ResourceId};
 use callboard_sim::model::object::Object;
 use callboard_sim::model::resource::ResourceKind;
+use callboard_sim::model::service::{Service, StartType, instance_of_engine_service};
 use callboard_sim::model::stall::Stall;
 use callboard_sim::model::verb::{Action, ServiceTarget, SettingTarget, StartKind, StopKind};
 use callboard_sim::verdict::recovery::{Path, Reunion, Way, WayBack};
+use callboard_sim::working::Condition;
 use callboard_sim::world::{Machine, World};
+use callboard_validator::words::names::same_name;
 
 use super::phrases;
 use crate::answer::phrases::failure_causes::availability_group_of_role;
@@ -25,12 +29,12 @@ use crate::json::advice::AdviceCommandV1;
 use crate::json::parts::{CommandV1, StepV1};
 use crate::plan::fix_call;
 use crate::text::like_groups::MIN_FOLDED_GROUPS;
-use crate::text::phrases::{natural_key, to_sentence};
+use crate::text::phrases::{natural_key, singular_or_plural, to_sentence};
 use crate::text::powershell::string_literal_for_console as literal;
 use crate::text::{fixes, printable, tsql};
 
 /// A server, and the command to run there.
-type Call = (String, String);
+pub(super) type Call = (String, String);
 
 /// One step of a recovery.
 pub(super) struct Instruction {
@@ -45,6 +49,17 @@ impl Instruction {
     pub(super) fn to_json(&self) -> AdviceCommandV1 {
         let (server, command) = self.call.clone().unzip();
         AdviceCommandV1 { text: to_sentence(&self.clause), server, command, simulated: self.is_simulated }
+    }
+
+    /// Says so, if only a person can do it.
+    pub(super) fn marked_if_manual(self) -> Instruction {
+        let lead = if self.call.is_none() { "manual step: " } else { "" };
+        Instruction { clause: format!("{lead}{}", self.clause), ..self }
+    }
+
+    /// Leaves it to the line above the steps to say that none was simulated.
+    pub(super) fn without_mark(self) -> Instruction {
+        Instruction { is_simulated: true, ..self }
     }
 
     fn to_step(&self) -> StepV1 {
@@ -85,18 +100,112 @@ pub(super) fn to_steps(instructions: &[Instruction]) -> Vec<StepV1> {
 
 pub(super) fn of_recovery(estate: &Estate, way: &Way) -> Vec<Instruction> {
     let mut commands = Vec::new();
+    let absent = estate.cluster.all_nodes().difference(way.path.end.working_members());
     if let Some(reunion) = way.reunion {
         commands.extend(backups_before(estate, way, reunion));
-    } else if way.loses_data || way.path.forces_quorum() {
-        let text = "prevent split brain: make sure the lost nodes are down and clients cannot reach them";
-        commands.push(unsimulated(text, None));
+    } else if (way.loses_data || way.path.forces_quorum() || way.path.forces_failover()) && !absent.is_empty()
+    {
+        let are = singular_or_plural(
+            absent.len() as usize,
+            "is down and clients cannot reach it",
+            "are down and clients cannot reach them",
+        );
+        commands.push(unsimulated(
+            &format!("prevent split brain: make sure {} {are}", format_nodes(estate, absent)),
+            None,
+        ));
     }
-    commands.extend(of_path(estate, &way.path, |world, action| cause_before(estate, world, action)));
+
+    // A repair takes long, so only the roles that others need come before the rest.
+    let (first, last): (Vec<_>, Vec<_>) =
+        failed_resources(way).partition(|(role, _)| is_provider(estate, *role));
+    commands.extend(first.iter().map(|(_, failed)| repair(estate, failed)));
+    let mut path = way.path.clone();
+    for step in &mut path.steps {
+        step.actions.retain(|action| last.iter().all(|(role, _)| !starts(estate, action, *role)));
+    }
+    commands.extend(of_path(estate, &path, |world, action| {
+        snapshot_before(estate, world, action).or_else(|| cause_before(estate, world, action))
+    }));
+    for (role, failed) in last {
+        commands.extend(starts_of_stopped_instances(estate, failed));
+        commands.push(repair(estate, failed));
+        let start = Action::OnlineGroup(role);
+        let text = phrases::describe(estate, &way.path.end, std::slice::from_ref(&start));
+        commands.push(simulated(&text, for_action(estate, &way.path.end, &start)));
+    }
     if way.path.forces_quorum() {
         commands.extend(forced_failovers_of_unlisted_groups(estate, way));
         commands.extend(vote_changes(estate, way, false));
     }
     commands
+}
+
+/// Iterates over the roles of a way with resources that had failed for a reason which the estate does not show.
+fn failed_resources(way: &Way) -> impl Iterator<Item = (GroupId, &[ResourceId])> {
+    way.shortcomings.iter().filter_map(|(role, condition)| {
+        if let Condition::Unknown(failed) = condition { Some((*role, &failed[..])) } else { None }
+    })
+}
+
+/// Returns whether a role has a shared volume, or the instance of a replica.
+fn is_provider(estate: &Estate, role: GroupId) -> bool {
+    let has_instance = |replica: &Replica| matches!(replica.instance, ReplicaInstance::Clustered(one) if estate.resources[one].group == role);
+    estate.shared_volume_of_role(role).is_some() || estate.replicas.iter().any(has_instance)
+}
+
+fn starts(estate: &Estate, action: &Action, role: GroupId) -> bool {
+    *action == Action::OnlineGroup(role)
+        || matches!(*action, Action::OnlineResource(one) if estate.resources[one].group == role)
+}
+
+/// Without its replicas, a group may be on any instance that should run, and has not answered.
+fn starts_of_stopped_instances(estate: &Estate, failed: &[ResourceId]) -> Vec<Instruction> {
+    let is_unlisted = |one: &ResourceId| {
+        estate.resources[*one].is_availability_group() && estate.availability_group(*one).is_none()
+    };
+    let is_silent = |service: &Service| {
+        let node = &estate.cluster.nodes[service.node];
+        let Some(instance) = instance_of_engine_service(&service.name).filter(|_| node.starts_up) else {
+            return false;
+        };
+        let server = if same_name(instance, &service.name) {
+            node.name.clone()
+        } else {
+            format!("{}\\{instance}", node.name)
+        };
+        estate
+            .import_warnings
+            .iter()
+            .filter_map(|warning| warning.server.as_ref())
+            .any(|own| same_name(own, &server))
+    };
+    let stopped = estate.services.iter().filter(|service| {
+        is_silent(service) && service.start_type == StartType::Automatic && failed.iter().any(is_unlisted)
+    });
+    let start = |service: &Service| {
+        let call = (
+            estate.cluster.nodes[service.node].name.clone(),
+            format!("Start-Service -Name {}", literal(&service.name)),
+        );
+        unsimulated(
+            &format!(
+                "start SQL Server on {}, unless it runs; that may be enough",
+                format_node(estate, service.node)
+            ),
+            Some(call),
+        )
+    };
+    stopped.map(start).collect()
+}
+
+fn repair(estate: &Estate, failed: &[ResourceId]) -> Instruction {
+    let rest = singular_or_plural(failed.len(), "has failed, and repair it", "have failed, and repair them");
+    let text = format!(
+        "find out why {} {rest}; `callboard explain` reads the cluster log",
+        format_resources(estate, failed)
+    );
+    unsimulated(&text, None)
 }
 
 pub(super) fn of_way_back(estate: &Estate, way: &Way, back: &WayBack) -> Vec<Instruction> {
@@ -116,11 +225,11 @@ pub(super) fn of_way_back(estate: &Estate, way: &Way, back: &WayBack) -> Vec<Ins
     commands
 }
 
-fn unsimulated(clause: &str, call: Option<Call>) -> Instruction {
+pub(super) fn unsimulated(clause: &str, call: Option<Call>) -> Instruction {
     Instruction { clause: clause.to_owned(), call, is_simulated: false, series: None }
 }
 
-fn simulated(text: &str, call: Option<Call>) -> Instruction {
+pub(super) fn simulated(text: &str, call: Option<Call>) -> Instruction {
     Instruction { is_simulated: true, ..unsimulated(text, call) }
 }
 
@@ -175,17 +284,27 @@ fn group_of<'a>(estate: &'a Estate, action: &Action) -> Option<&'a str> {
 /// Returns the command for an action in the state `world`; `None` for work that no command does.
 fn for_action(estate: &Estate, world: &World, action: &Action) -> Option<Call> {
     let name = |node: NodeId| estate.cluster.nodes[node].name.clone();
-    let on_owner = |role, command| Some((name(world.groups[role].owner), command));
+    // A role that is offline can belong to a node that is down.
+    let on_owner = |role, command| {
+        let (owner, members) = (world.groups[role].owner, world.working_members());
+        Some((name(members.iter().min_by_key(|node| *node != owner).unwrap_or(owner)), command))
+    };
     let group_name = |group: ResourceId| &estate.resources[group].name;
     let instance = |replica: ReplicaId| estate.replicas[replica].server_name.clone();
     match *action {
         Action::NodeStart { node, how } => {
             let start = format!("Start-ClusterNode -Name {}", literal(&name(node)));
             let command = match how {
-                StartKind::Normal if world.nodes[node].machine == Machine::Off => return None,
+                StartKind::Normal if world.nodes[node].machine == Machine::Off => {
+                    match DownState::of(estate, node) {
+                        DownState::Quarantined => format!("{start} -ClearQuarantine"),
+                        DownState::ClusterServiceStopped => start,
+                        _ => return None,
+                    }
+                }
                 StartKind::Normal => start,
                 // The service may be waiting for quorum, and takes a switch only when it starts.
-                StartKind::ForceQuorum => format!("Stop-Service ClusSvc; {start} -FixQuorum"),
+                StartKind::ForceQuorum => force_quorum(&name(node)),
                 StartKind::PreventQuorum => format!("Stop-Service ClusSvc; {start} -PreventQuorum"),
                 StartKind::ClearQuarantine => format!("{start} -ClearQuarantine"),
             };
@@ -249,6 +368,10 @@ fn for_action(estate: &Estate, world: &World, action: &Action) -> Option<Call> {
         }
         _ => None,
     }
+}
+
+pub(super) fn force_quorum(node: &str) -> String {
+    format!("Stop-Service ClusSvc; Start-ClusterNode -Name {} -FixQuorum", literal(node))
 }
 
 /// Pipes the Cluster Shared Volume of a role to a cmdlet; `None` for any other role.
@@ -341,12 +464,18 @@ fn backups_before(estate: &Estate, way: &Way, reunion: Reunion) -> Vec<Instructi
     steps
 }
 
-/// Returns the snapshot that keeps what only a former primary has, if `action` would roll that back.
+/// Returns the replica that loses commits by an action.
+pub(super) fn rolled_back_replica(estate: &Estate, world: &World, action: &Action) -> Option<ReplicaId> {
+    let Action::ResumeReplica { availability_group: group, node } = *action else { return None };
+    replica_on(estate, world, group, node).filter(|one| world.replica(*one).has_diverged)
+}
+
+/// Returns the snapshot that keeps what the new primary lacks, if `action` would roll that back.
 fn snapshot_before(estate: &Estate, world: &World, action: &Action) -> Option<Instruction> {
     let Action::ResumeReplica { availability_group: group, node } = *action else { return None };
-    let replica = replica_on(estate, world, group, node).filter(|one| world.replica(*one).has_diverged)?;
+    let replica = rolled_back_replica(estate, world, action)?;
     let text = format!(
-        "save the data that exists only on {}, because resuming rolls it back; fill in a name and a path for each data file",
+        "save the commits on {} that the new primary lacks, because resuming rolls them back; fill in a name and a path for each data file",
         format_node(estate, node)
     );
     let server = estate.replicas[replica].server_name.clone();

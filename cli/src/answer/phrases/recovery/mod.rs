@@ -3,6 +3,7 @@
 mod commands;
 pub(crate) mod fixes;
 mod phrases;
+mod present;
 mod words;
 
 use std::collections::BTreeSet;
@@ -11,9 +12,9 @@ use callboard_sim::decisions::availability::AvailabilityGroupView;
 use callboard_sim::impact::Gap;
 use callboard_sim::impact::fix::Fix;
 use callboard_sim::model::estate::Estate;
-use callboard_sim::model::ids::GroupId;
+use callboard_sim::model::ids::{GroupId, NodeSet};
 use callboard_sim::model::server_object::Cost;
-use callboard_sim::model::verb::{Action, Fault};
+use callboard_sim::model::verb::{Action, Fault, StartKind};
 use callboard_sim::verdict::recovery::{Path, Recovery, Step, Way};
 use callboard_sim::working::{Condition, Defect};
 use callboard_sim::world::Split;
@@ -30,7 +31,7 @@ use crate::text::count_with_noun;
 use crate::text::fixes::describe;
 use crate::text::like_groups::Groups;
 use crate::text::line::{GROUP, Line};
-use crate::text::phrases::{quoted_name, singular_or_plural};
+use crate::text::phrases::{display_host, join_list, quoted_name, singular_or_plural};
 use crate::text::side_effects::describe_gaps_with_harm;
 
 /// The most steps that the sentence of a recovery names. Its commands have all.
@@ -38,26 +39,45 @@ const MAX_NAMED_STEPS: usize = 5;
 
 /// Returns a statement for each way of a recovery, and one about the roles that none brings back.
 pub(crate) fn statements(estate: &Estate, recovery: &Recovery) -> Vec<Statement> {
+    statements_with_pointer(estate, recovery, "add --show recovery")
+}
+
+/// `pointer` tells the reader how to see the steps that come later.
+pub(crate) fn statements_with_pointer(estate: &Estate, recovery: &Recovery, pointer: &str) -> Vec<Statement> {
+    if estate.is_known_only_without_quorum() && recovery.ways.is_empty() {
+        return present::without_configuration(estate)
+            .into_iter()
+            .map(|one| one.claiming_next(Priority::Objection))
+            .collect();
+    }
+
     let ways = (0..recovery.ways.len()).flat_map(|at| {
         let lossless = fixes::before_loss(estate, &recovery.ways[at], label_of_way(at));
-        lossless.into_iter().chain([describe_way(estate, recovery, at)])
+        lossless.into_iter().chain([describe_way(estate, recovery, at, pointer)])
     });
-    let dead_end = dead_end(estate, &recovery.unrestored).map(Statement::to_do);
-    ways.chain(dead_end).map(|statement| statement.claiming_next(Priority::Recover)).collect()
+    let dead_end = dead_end(estate, &recovery.unrestored)
+        .map(|clause| Statement::to_do(clause).claiming_next(Priority::Recover));
+    // The cure for an outage comes before the cure for next time.
+    let claim = if recovery.is_for_stated_outage { Priority::Objection } else { Priority::Recover };
+    ways.map(|statement| statement.claiming_next(claim)).chain(dead_end).collect()
 }
 
 pub(crate) fn advice(estate: &Estate, recovery: &Recovery) -> Vec<AdviceV1> {
     statements(estate, recovery).iter().filter_map(Statement::to_advice).collect()
 }
 
-fn describe_way(estate: &Estate, recovery: &Recovery, at: usize) -> Statement {
+fn describe_way(estate: &Estate, recovery: &Recovery, at: usize, pointer: &str) -> Statement {
     const MAX_SHOWN_STEPS: usize = 6;
     let way = &recovery.ways[at];
-    let instructions = commands::of_recovery(estate, way);
+    let is_present = recovery.is_for_stated_outage;
+    let mut instructions = commands::of_recovery(estate, way);
+    if is_present {
+        instructions = present::frame(estate, way, instructions, at == 0);
+    }
     let mut steps = commands::to_steps(&instructions);
     let has_commands = steps.iter().any(|step| !step.commands.is_empty());
     let mut fixes = fixes_in(estate, &way.path);
-    if steps.len() > MAX_SHOWN_STEPS {
+    if steps.len() > MAX_SHOWN_STEPS && !is_present {
         fixes.clear();
         let more = steps.split_off(MAX_SHOWN_STEPS - 1).len();
         steps.push(StepV1::new(format!("{more} more steps (--show recovery)"), []));
@@ -80,8 +100,15 @@ fn describe_way(estate: &Estate, recovery: &Recovery, at: usize) -> Statement {
     if is_listed {
         statement = statement.with_steps(steps).advising(fixes);
     }
-    let failback = way.way_back.as_ref().map(|_| "for the failback steps, add --show recovery".to_owned());
-    statement.weighing(Prominence::First).with_remarks(failback).with_advice(AdviceV1 {
+    let mut remarks = if is_present { present::describe_data(estate, way) } else { Vec::new() };
+    remarks.extend(describe_damage(estate, way));
+    remarks.extend(way.way_back.as_ref().map(|back| match is_present {
+        true => {
+            format!("afterwards, {}; for these steps, {pointer}", describe_afterwards(estate, &back.path))
+        }
+        false => format!("for the failback steps, {pointer}"),
+    }));
+    statement.weighing(Prominence::First).with_remarks(remarks).with_advice(AdviceV1 {
         text: String::new(),
         kind: AdviceKindV1::Recovery,
         simulated: true,
@@ -94,6 +121,50 @@ fn describe_way(estate: &Estate, recovery: &Recovery, at: usize) -> Statement {
             commands: commands::of_way_back(estate, way, back).iter().map(Instruction::to_json).collect(),
         }),
     })
+}
+
+/// Says what the copies with a lost database need. A restore there can save what a forced failover would lose.
+fn describe_damage(estate: &Estate, way: &Way) -> Option<String> {
+    let servers = BTreeSet::from_iter(
+        present::damaged_copies(estate, way)
+            .into_iter()
+            .map(|one| display_host(&estate.replicas[one].server_name)),
+    );
+    let names = join_list(servers, "and");
+    (!names.is_empty()).then(|| match way.loses_data {
+        true => format!("a database on {names} is damaged: a restore there, with all log backups, can lose less; otherwise reseed it afterwards"),
+        false => format!("a database on {names} is damaged, so restore or reseed it afterwards"),
+    })
+}
+
+/// Sums up the return to the state before the failure.
+fn describe_afterwards(estate: &Estate, path: &Path) -> String {
+    let (mut joining, mut diverged) = (NodeSet::EMPTY, NodeSet::EMPTY);
+    for step in &path.steps {
+        for action in &step.actions {
+            match *action {
+                Action::NodeStart { node, how: StartKind::PreventQuorum } => {
+                    joining = joining.union(NodeSet::of(node))
+                }
+                Action::ResumeReplica { node, .. }
+                    if commands::rolled_back_replica(estate, &step.before, action).is_some() =>
+                {
+                    diverged = diverged.union(NodeSet::of(node));
+                }
+                _ => {}
+            }
+        }
+    }
+    let does = |wanted: fn(&Action) -> bool| path.actions().any(wanted);
+    let parts = [
+        (!joining.is_empty()).then(|| format!("start {} with -PreventQuorum", format_nodes(estate, joining))),
+        (!diverged.is_empty()).then(|| format!("save the commits on {}", format_nodes(estate, diverged))),
+        does(|action| matches!(action, Action::ResumeReplica { .. }))
+            .then(|| "resume data movement".to_owned()),
+        does(|action| matches!(action, Action::Failover { .. })).then(|| "fail back".to_owned()),
+    ];
+    let parts = Vec::from_iter(parts.into_iter().flatten());
+    if parts.is_empty() { describe_steps(estate, path) } else { parts.join(", then ") }
 }
 
 fn introduce_way(estate: &Estate, recovery: &Recovery, at: usize) -> String {
@@ -136,11 +207,13 @@ fn label_of_way(at: usize) -> LabelV1 {
     if at == 0 { LabelV1::Recover } else { LabelV1::Or }
 }
 
-/// Returns true for a way without a repair that follows one with a repair, unless it only makes fixes.
+/// Returns true for a way without a repair that follows one with a repair, unless it only makes fixes, and for one
+/// that loses the data which the first keeps.
 fn is_last_resort(recovery: &Recovery, at: usize) -> bool {
     let path = &recovery.ways[at].path;
     let is_harmless_fix = path.steps.iter().any(|step| step.fix.is_some()) && !path.uses_force();
     recovery.ways[0].path.needs_repair() && !path.needs_repair() && !is_harmless_fix
+        || recovery.ways[at].loses_data && !recovery.ways[0].loses_data
 }
 
 /// Returns what to do as one clause, without results and commands.

@@ -1,6 +1,7 @@
 //! The steps of a recovery as orders, such as "bring N1 and N2 back".
 
 use callboard_sim::model::availability_group::{AvailabilityMode, ModeChange};
+use callboard_sim::model::down_state::DownState;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::object::Object;
 use callboard_sim::model::service::ServiceKind;
@@ -39,7 +40,17 @@ pub(super) fn describe(estate: &Estate, world: &World, actions: &[Action]) -> St
             StartKind::PreventQuorum => format!("bring {targets} back, to join the running cluster only"),
             StartKind::ClearQuarantine => format!("end the quarantine of {targets}"),
             StartKind::Normal if world.nodes[*node].machine == Machine::Off => {
-                format!("bring {targets} back")
+                match DownState::of(estate, *node) {
+                    _ if actions.len() > 1 => format!("bring {targets} back"),
+                    DownState::ServerDown | DownState::WithoutQuorum => format!("bring {targets} back"),
+                    DownState::Quarantined => format!("end the quarantine of {targets}"),
+                    DownState::ClusterServiceStopped => format!("start the Cluster service on {targets}"),
+                    DownState::Isolated | DownState::OutOfCluster | DownState::Unseen => {
+                        format!(
+                            "bring {targets} back, so that its Cluster service runs and reaches the other nodes"
+                        )
+                    }
+                }
             }
             StartKind::Normal => format!("start the Cluster service on {targets}"),
         },

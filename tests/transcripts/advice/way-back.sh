@@ -1,0 +1,172 @@
+# An export from an outage leads to the way back.
+
+## A node without quorum gets the steps that need no other node, and none that takes the others for down
+printf '%s\t' replica_server_name availability_mode_desc failover_mode_desc role_desc database_name synchronization_state_desc > dr.txt
+printf 'name\nN3\tASYNCHRONOUS_COMMIT\tMANUAL\tRESOLVING\tOrders\tNOT SYNCHRONIZING\tSales\n' >> dr.txt
+callboard import dr.txt --windows-server 2019 -o dr > /dev/null
+callboard report dr -o dr.html | grep -v ^Wrote
+
+#> error: cannot read `dr.txt`: it does not name the release of Windows Server; add it, as in --windows-server 2019
+#> [exit 2]
+## A failed disk is repaired by a person before its role is promised
+cat > failed.toml <<'END'
+windows-server = "2019"
+sql-server = "2019"
+cluster = { name = "FINCLU" }
+quorum = { quorum-resource = "Witness" }
+node = [{ name = "FIN1" }, { name = "FIN2" }]
+group = [{ name = "Cluster Group", owner-node = "FIN1" }, { name = "Finance", owner-node = "FIN1" }]
+resource = [
+  { name = "Witness", type = "Cloud Witness", group = "Cluster Group" },
+  { name = "Data disk", type = "Physical Disk", group = "Finance", volumes = ["D:"] },
+  { name = "Log disk", type = "Physical Disk", group = "Finance", volumes = ["L:"], state = "Failed" },
+  { name = "Finance IP", type = "IP Address", group = "Finance", address = "192.0.2.70" },
+  { name = "FINSQL", type = "Network Name", group = "Finance", depends-on = ["Finance IP"] },
+  { name = "SQL Server", type = "SQL Server", group = "Finance", depends-on = ["FINSQL", "Data disk", "Log disk"], system-folders = ['D:\System'], tempdb-folders = ['D:\TempDB'], data-folders = ['D:\Data', 'L:\Logs'], state = "Offline", persistent-state = 1 },
+]
+END
+callboard report failed.toml -o failed.html 2>/dev/null | labelled Recover
+callboard what-if failed.toml lose FIN1 FIN2 | labelled Recover
+
+#> Recover      follow these steps; Finance is then online (simulated); this works only once "Log disk" is repaired:
+#>              1 read the present state; in your files, every node is Up; if that differs, run the collector again; run on FIN1:
+#>                  Get-ClusterNode | Format-Table Name, State; Get-ClusterGroup | Format-Table Name, State, OwnerNode
+#>              2 manual step: find out why "Log disk" has failed, and repair it; `callboard explain` reads the cluster log (not simulated)
+#>              3 bring Finance online; run on FIN1:
+#>                  Start-ClusterGroup -Name 'Finance'
+#>              4 check that Finance is Online; if not, collect again; run on FIN1:
+#>                  Get-ClusterGroup
+#> Recover  follow these steps; Finance is then online (simulated); this works only once "Log disk" is repaired:
+#>          1 read the present state, which may differ from your files; if a node lists the roles, the cluster runs there: stop here, and collect on that node; run on every node that answers:
+#>              Get-ClusterNode | Format-Table Name, State; Get-ClusterGroup | Format-Table Name, State, OwnerNode
+#>          2 manual step: bring FIN1 back
+#>          3 manual step: find out why "Log disk" has failed, and repair it; `callboard explain` reads the cluster log (not simulated)
+#>          4 bring Finance online; run on FIN1:
+#>              Start-ClusterGroup -Name 'Finance'
+#>          5 check that Finance is Online; if not, collect again; run on FIN1:
+#>              Get-ClusterGroup
+## A stopped instance is started before the failover to it
+cat > stopped.toml <<'END'
+windows-server = "2019"
+sql-server = "2019"
+cluster = { name = "ERPCLU" }
+quorum = { quorum-resource = "Witness" }
+network = [
+  { name = "Main", address = "192.0.2.0", address-mask = "255.255.255.0", nodes = ["ERP1", "ERP2"] },
+  { name = "Remote", address = "198.51.100.0", address-mask = "255.255.255.0", nodes = ["ERPDR"] },
+]
+node = [
+  { name = "ERP1", subnet = "192.0.2.0/24", service = [{ name = "MSSQLSERVER", account = 'CORP\svc-erp' }] },
+  { name = "ERP2", subnet = "192.0.2.0/24", service = [{ name = "MSSQLSERVER", account = 'CORP\svc-erp' }] },
+  { name = "ERPDR", subnet = "198.51.100.0/24", node-weight = 0, service = [{ name = "MSSQLSERVER", account = 'CORP\svc-erp', stopped = 1 }] },
+]
+group = [{ name = "Cluster Group", owner-node = "ERP1" }, { name = "ErpAG", owner-node = "ERP1" }]
+resource = [
+  { name = "Witness", type = "File Share Witness", group = "Cluster Group", share-path = '\\FS1\witness' },
+  { name = "ErpAG IP 1", type = "IP Address", group = "ErpAG", network = "Main", address = "192.0.2.50" },
+  { name = "ErpAG IP 2", type = "IP Address", group = "ErpAG", network = "Remote", address = "198.51.100.50" },
+  { name = "ERPLSN", type = "Network Name", group = "ErpAG", depends-on = "[ErpAG IP 1] or [ErpAG IP 2]" },
+  { name = "ErpAG", type = "SQL Server Availability Group", group = "ErpAG", depends-on = ["ERPLSN"], databases = ["Ledger", "Stock"] },
+]
+
+[[replica]]
+availability-group = "ErpAG"
+replica-server-name = 'ERP1'
+availability-mode = "SYNCHRONOUS_COMMIT"
+failover-mode = "AUTOMATIC"
+
+[[replica]]
+availability-group = "ErpAG"
+replica-server-name = 'ERP2'
+availability-mode = "SYNCHRONOUS_COMMIT"
+failover-mode = "AUTOMATIC"
+
+[[replica]]
+availability-group = "ErpAG"
+replica-server-name = 'ERPDR'
+availability-mode = "ASYNCHRONOUS_COMMIT"
+failover-mode = "MANUAL"
+
+[directory]
+domain = "corp.example"
+
+[[directory.account]]
+name = "svc-erp"
+END
+callboard what-if stopped.toml lose ERP1 ERP2 | labelled Or
+
+#> Or       as a last resort, follow these steps; ErpAG is then online, but committed data can be lost (simulated):
+#>          1 prevent split brain: make sure ERP1 and ERP2 are down and clients cannot reach them (not simulated)
+#>          2 start SQL Server on ERPDR; run on ERPDR:
+#>              Start-Service -Name 'MSSQLSERVER'
+#>          3 force quorum on ERPDR; run on ERPDR:
+#>              Stop-Service ClusSvc; Start-ClusterNode -Name 'ERPDR' -FixQuorum
+#>          4 force a failover of ErpAG to ERPDR; run on ERPDR:
+#>              ALTER AVAILABILITY GROUP [ErpAG] FORCE_FAILOVER_ALLOW_DATA_LOSS
+#>          5 give ERPDR a vote (not simulated); run on ERPDR:
+#>              (Get-ClusterNode -Name 'ERPDR').NodeWeight = 1
+#>          6 remove the vote from ERP1 and ERP2 (not simulated); run on ERPDR:
+#>              (Get-ClusterNode -Name 'ERP1').NodeWeight = 0; (Get-ClusterNode -Name 'ERP2').NodeWeight = 0
+#>          for the failback steps, add --show recovery
+## A server whose database is lost is no way back, and needs a restore
+cat > lost.toml <<'END'
+windows-server = "2019"
+sql-server = "2019"
+quorum = { quorum-resource = "Witness" }
+node = [{ name = "N1" }, { name = "N2" }]
+group = [{ name = "Cluster Group", owner-node = "N2" }, { name = "Sales", owner-node = "N1" }]
+resource = [
+    { name = "Witness", type = "File Share Witness", group = "Cluster Group", share-path = '\\FS1\witness' },
+    { name = "Sales AG", type = "SQL Server Availability Group", group = "Sales", databases = ["Orders"] },
+]
+replica = [
+    { availability-group = "Sales AG", replica-server-name = "N1", availability-mode = "ASYNCHRONOUS_COMMIT", failover-mode = "MANUAL" },
+    { availability-group = "Sales AG", replica-server-name = "N2", availability-mode = "ASYNCHRONOUS_COMMIT", failover-mode = "MANUAL" },
+]
+END
+callboard what-if lost.toml database-loss Orders then lose N1 | labelled Recover
+sed -e 's/ASYNCHRONOUS/SYNCHRONOUS/' -e 's/MANUAL/AUTOMATIC/' -e 's/"SYNCHRONIZING"/"SYNCHRONIZED"/' lost.toml > pair.toml
+callboard what-if pair.toml database-loss Orders then lose N1 | grep -i reseed
+
+#> Recover  follow these steps; Sales is then online, but committed data can be lost (simulated):
+#>          1 prevent split brain: make sure N1 is down and clients cannot reach it (not simulated)
+#>          2 force a failover of Sales to N2; run on N2:
+#>              ALTER AVAILABILITY GROUP [Sales AG] FORCE_FAILOVER_ALLOW_DATA_LOSS
+#>          a database on N1 is damaged: a restore there, with all log backups, can lose less; otherwise reseed it afterwards
+#>          for the failback steps, add --show recovery
+#> Next         bring N1 back, and restore or reseed the lost database on N1
+## A synchronous secondary of the old primary is saved before it is resumed
+two_sites
+callboard what-if sites.toml lose Main --show recovery | grep -E '[0-9]\. (Save|Resume)' | cut -c1-60
+#>    4. Save the commits on A1 that the new primary lacks, bec
+#>    5. Resume data movement of "AG1" to A1.
+#>    6. Save the commits on A2 that the new primary lacks, bec
+#>    7. Resume data movement of "AG1" to A2.
+
+## A replica that a forced failover has left behind is not taken for the primary, although it has the role
+cat > stale.toml <<'END'
+windows-server = "2019"
+quorum = { quorum-resource = "Witness" }
+node = [{ name = "N1" }, { name = "N2", state = "Down" }]
+group = [{ name = "Cluster Group", owner-node = "N1" }, { name = "Sales", owner-node = "N2" }]
+resource = [
+    { name = "Witness", type = "File Share Witness", group = "Cluster Group", share-path = '\\FS1\wit' },
+    { name = "Sales", type = "SQL Server Availability Group", group = "Sales", databases = ["Orders"], state = "Offline", persistent-state = 1 },
+]
+[[replica]]
+availability-group = "Sales"
+replica-server-name = "N1"
+availability-mode = "SYNCHRONOUS_COMMIT"
+failover-mode = "AUTOMATIC"
+synchronization-state = "NOT SYNCHRONIZING"
+reported-role = "RESOLVING"
+suspend-reason = "SUSPEND_FROM_PARTNER"
+suspended-databases = ["Orders"]
+[[replica]]
+availability-group = "Sales"
+replica-server-name = "N2"
+availability-mode = "SYNCHRONOUS_COMMIT"
+failover-mode = "AUTOMATIC"
+END
+callboard report stale.toml -o stale.html | labelled Recover Or
+callboard explain "nobody can connect to the databases" stale.toml | sed -n 1,3p
