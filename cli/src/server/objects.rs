@@ -202,6 +202,7 @@ fn cluster_object(cluster: &LiveCluster) -> Json {
         "Domain": cluster.description().get(Kind::Estate, "")[Key::Directory][Key::Domain],
         "ClusterFunctionalLevel": windows_build(estate.cluster.windows)[3],
         "WitnessDynamicWeight": u8::from(world.votes.witness),
+        "FixQuorum": u8::from(world.forced),
         "AvailableStorage": localized_role(cluster, AVAILABLE_STORAGE),
         "BuiltInAccounts": WindowsLanguage::detect(cluster).built_in_accounts(),
         "Runs": !world.working_members().is_empty(),

@@ -3,9 +3,11 @@
 use callboard_sim::live::SETTLE_TIMEOUT;
 use callboard_sim::model::scenario::{Action, ResumeFailback, ServiceTarget, StartKind, StopKind};
 use callboard_sim::model::time::Millis;
+use callboard_validator::asked::RequestedAction;
 use callboard_validator::change::{
-    Kind, LiveCluster, Refusal, Setting, Value, Witness, dependencies_of_expression,
+    ESTATE_FILE, Kind, LiveCluster, Refusal, Setting, Value, Witness, dependencies_of_expression,
 };
+use callboard_validator::check::what_if::{self, WhatIfError};
 use serde_json::Value as Json;
 
 use super::language::WindowsLanguage;
@@ -35,6 +37,10 @@ impl<'a> CmdletRequest<'a> {
 
 pub(super) fn execute_cmdlet(cluster: &mut LiveCluster, request: CmdletRequest<'_>) -> Result<(), Refusal> {
     let name = request.str_field("name");
+    // Windows stops a Cluster service that waits for quorum. In the simulation, a forced start needs no such stop.
+    if request.str_field("do") == "stop-node" && cluster.simulation().world().working_members().is_empty() {
+        return cluster.require_powered_on(name).map(drop);
+    }
     if let Some(action) = request_to_cluster_action(cluster, request)? {
         let stops_node = matches!(request.str_field("do"), "shut-down" | "power-off");
         if stops_node {
@@ -49,6 +55,7 @@ pub(super) fn execute_cmdlet(cluster: &mut LiveCluster, request: CmdletRequest<'
     } else {
         match request.str_field("do") {
             "set" => properties::set_property(cluster, request)?,
+            "step" => start_step(cluster, request.string_list_field("words"))?,
             "upgrade" => releases::upgrade(cluster, request)?,
             "readdress" => readdress(cluster, request)?,
             "add-role" | "add-resource" => add_role_or_resource(cluster, request, name)?,
@@ -61,6 +68,30 @@ pub(super) fn execute_cmdlet(cluster: &mut LiveCluster, request: CmdletRequest<'
             .simulate(|simulation| simulation.settle(request.millis_field("wait").unwrap_or(SETTLE_TIMEOUT)));
     }
     Ok(())
+}
+
+/// Starts a fault or an action that is given in the words of `what-if`.
+fn start_step(cluster: &mut LiveCluster, words: Vec<String>) -> Result<(), Refusal> {
+    let asked = [RequestedAction { words, at: None }];
+    let chain = what_if::read(&cluster.description().files(), ESTATE_FILE, &asked, None).map_err(
+        |error| match error {
+            WhatIfError::Words(said) => {
+                Refusal(Vec::from_iter(said.into_iter().map(|one| one.message)).join("; "))
+            }
+            WhatIfError::Estate(_) => Refusal("the simulated cluster has errors".to_owned()),
+        },
+    )?;
+
+    let script = &chain.scenario.script;
+    if chain.turns.len() > 1
+        || script.iter().any(|step| step.at != script[0].at || matches!(step.action, Action::Set(_)))
+    {
+        return Err(Refusal(
+            "give one fault or action, without `lasts` and `set`; use Start-Sleep and the cmdlets for those"
+                .to_owned(),
+        ));
+    }
+    script.iter().try_for_each(|step| cluster.start_action(&step.action))
 }
 
 fn request_to_cluster_action(

@@ -58,8 +58,10 @@ public abstract class ClusterCmdlet : SimulatedCmdlet
         if (Session.Is("not-elevated")) throw new Refusal("You do not have administrative privileges on the cluster.", null, ErrorCategory.AuthenticationError);
         string name = Machine.HostOf(cluster);
         bool isKnown = Mirror.Cluster.Equals(name) || Mirror.Nodes[name] != null;
-        if (!isKnown || !Mirror.Cluster.Values.Is("Runs"))
-            throw new Refusal($"The Cluster service of '{name}' cannot be reached.", "ClusterRpcConnection", ErrorCategory.ConnectionError);
+        if (isKnown && Mirror.Cluster.Values.Is("Runs")) return;
+        string message = isKnown ? "The cluster service is not running. Make sure that the service is running on all nodes in the cluster."
+            : $"The Cluster service of '{name}' cannot be reached.";
+        throw new Refusal(message, "ClusterRpcConnection", ErrorCategory.ConnectionError);
     }
 
     /// -Name of a Get cmdlet: several names, and wildcards. A plain name that is missing is an error.

@@ -21,7 +21,7 @@
     )
     FunctionsToExport = @(
         'Get-Date', 'Get-FileHash', 'Get-Process', 'Get-WindowsFeature', 'Invoke-Command', 'Restart-Computer', 'Select-Xml', 'Start-Sleep', 'Stop-Computer',
-        'New-PSSession', 'Remove-PSSession', 'Stop-Process', 'Test-Connection', 'icacls.exe', 'netsh.exe', 'setup.exe', 'whoami.exe', 'wusa.exe'
+        'Invoke-CallboardStep', 'New-PSSession', 'Remove-PSSession', 'Stop-Process', 'Test-Connection', 'icacls.exe', 'netsh.exe', 'setup.exe', 'whoami.exe', 'wusa.exe'
     )
     AliasesToExport   = '*'
 }

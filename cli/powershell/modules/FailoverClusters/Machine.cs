@@ -68,6 +68,8 @@ public class Machine : ClusterObject
         Session.Ask("updates", new { updates = install ? others.Append(id) : others });
     }
 
+    public static void Simulate(string[] words) => Session.Ask("step", new { words, wait = SimulatedCmdlet.ToTheEnd });
+
     public static void RunSetup(string how, string instance) => Session.Ask("sql-setup", new { how, name = instance });
 
     public static void Upgrade(string how, string release, string instance) =>

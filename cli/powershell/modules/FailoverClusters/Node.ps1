@@ -64,6 +64,12 @@ function Stop-Computer {
     foreach ($computer in $ComputerName) { if ($PSCmdlet.ShouldProcess($computer)) { $Machine::Stop($computer, $Force) } }
 }
 
+function Invoke-CallboardStep {
+    # A fault or an action, in the words of `callboard what-if`.
+    [CmdletBinding()] param([Parameter(Mandatory, ValueFromRemainingArguments)] [string[]] $Words)
+    $Machine::Simulate($Words)
+}
+
 function Test-Connection {
     [CmdletBinding()] param([Parameter(Position = 0, Mandatory)] [Alias('TargetName')] [string[]] $ComputerName, [int] $Count, [switch] $Quiet)
     $ErrorActionPreference = Get-CallerPreference $PSCmdlet

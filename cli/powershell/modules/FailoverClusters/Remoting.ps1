@@ -1,5 +1,7 @@
 # PowerShell remoting between the nodes. A remote block runs in this process, as if on its node.
 
+$script:IsRemote = $false
+
 function New-PSSession {
     [CmdletBinding()] param([Parameter(Position = 0, Mandatory)] [Alias('Cn')] [string[]] $ComputerName, $Credential, $Authentication)
     $ErrorActionPreference = Get-CallerPreference $PSCmdlet
@@ -33,6 +35,11 @@ function Invoke-Command {
     if (-not $ScriptBlock) { throw 'Invoke-Command needs -ScriptBlock or -FilePath.' }
 
     foreach ($target in $Connection ?? $ComputerName) {
+        # A remote block has no ticket with which it could log on to a third computer.
+        if ($script:IsRemote -and -not $Connection -and -not $Credential -and $Machine::Answering($target) -ne $Session::Node) {
+            Write-TransportError "Connecting to remote server $target failed. A specified logon session does not exist." $target $PSCmdlet
+            continue
+        }
         $remote = if ($Connection) { $target } else { Connect-SimulatedNode $target $PSCmdlet }
         if (-not $remote) { continue }
         if ($remote.State -ne 'Opened') { Write-TransportError "The session to $($remote.ComputerName) is $($remote.State)." $remote.ComputerName $PSCmdlet; continue }
@@ -42,11 +49,13 @@ function Invoke-Command {
         $arguments = @($ArgumentList | ForEach-Object { , (Copy-Serialized $_) })
         $here = $Session::Node
         $exitCode = $ExecutionContext.SessionState.PSVariable.GetValue('global:LASTEXITCODE')
+        $wasRemote = $script:IsRemote
         $results = try {
             $Session::Node = $remote.Node
+            $script:IsRemote = "$Authentication" -ne 'CredSSP'
             . $block @arguments 2>&1 | ForEach-Object { if ($_ -is [Management.Automation.ErrorRecord]) { $_ } else { , (Copy-Serialized $_) } }
         }
-        finally { $Session::Node = $here; $global:LASTEXITCODE = $exitCode }
+        finally { $Session::Node = $here; $script:IsRemote = $wasRemote; $global:LASTEXITCODE = $exitCode }
 
         foreach ($result in $results) {
             if ($result -is [Management.Automation.ErrorRecord]) { $PSCmdlet.WriteError($result) } else { $remote.WriteResult($PSCmdlet, $result) }

@@ -3,6 +3,7 @@
 use callboard_sim::decisions::availability::AvailabilityGroupView;
 use callboard_sim::model::availability_group::ReplicaInstance;
 use callboard_sim::model::estate::Estate;
+use callboard_sim::model::ids::NodeSet;
 use callboard_sim::model::ids::{NodeId, ServiceId};
 use callboard_sim::model::resource::ResourceKind;
 use callboard_sim::model::service::ServiceKind;
@@ -229,7 +230,10 @@ fn find(cluster: &LiveCluster, state: &SqlState, address: &str, from: &str) -> A
         }
         _ => refuse(
             named.not_found(),
-            format!("the estate has no replica or service for the instance {}", named.name),
+            format!(
+                "the server was not found or was not accessible: the estate has no replica or service for the instance {}",
+                named.name
+            ),
         ),
     }
 }
@@ -243,8 +247,20 @@ pub(super) fn connect(
     from: &str,
 ) -> Answer<Instance> {
     let instance = find(cluster, state, address, from)?;
-    if settings.has(&instance.name, Fault::Unreachable) {
-        return refuse(errors::SERVER_NOT_FOUND, format!("the server {} cannot be reached", instance.name));
+    let is_cut = cluster.node(from).ok().zip(instance.node(cluster)).is_some_and(|(from, to)| {
+        cluster
+            .simulation()
+            .world()
+            .links
+            .reachable_nodes(&cluster.estate().cluster, from, NodeSet::of(to))
+            .is_empty()
+    });
+    if settings.has(&instance.name, Fault::Unreachable) || is_cut && instance.require_running(cluster).is_ok()
+    {
+        return refuse(
+            errors::SERVER_NOT_FOUND,
+            format!("the server was not found or was not accessible: {} cannot be reached", instance.name),
+        );
     }
     instance.require_running(cluster)?;
     match settings.has(&instance.name, Fault::NoLogin) {

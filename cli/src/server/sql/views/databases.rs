@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use callboard_sim::model::availability_group::SynchronizationState;
 use callboard_sim::model::flaw::FlawKind;
+use callboard_sim::model::replica_health::SUSPENDED_BY_FORCED_FAILOVER;
 use callboard_sim::model::replica_health::UnusableState;
 use callboard_sim::model::server_object::ServerObjectKind;
 use callboard_sim::model::time::Millis;
@@ -50,6 +51,12 @@ impl Listed<'_> {
 }
 
 fn unusable_state(member: Member<'_>, database: &str) -> Option<UnusableState> {
+    // The simulation does not keep which database was lost.
+    if member.view.world.replica(member.id).has_lost_database && member.databases().first() == Some(&database)
+    {
+        return Some(UnusableState::Suspect);
+    }
+
     let mut all = member.view.estate.replicas[member.id].health.unusable_databases.iter();
     all.find(|(name, _)| same_name(name, database)).map(|(_, state)| *state)
 }
@@ -238,7 +245,12 @@ pub(super) fn seeding(viewer: Viewer<'_>) -> Table {
 }
 
 fn suspend_reason(member: Member<'_>) -> &str {
-    member.stated(Key::SuspendReason).as_str().unwrap_or(SUSPEND_REASONS[0])
+    let has_diverged = member.view.world.replica(member.id).has_diverged;
+    member.stated(Key::SuspendReason).as_str().unwrap_or(if has_diverged {
+        SUSPENDED_BY_FORCED_FAILOVER
+    } else {
+        SUSPEND_REASONS[0]
+    })
 }
 
 /// The stated queue of a replica is shown as that of its first database.
