@@ -22,8 +22,13 @@ pub fn long_seed_range() -> String {
 
 /// Asserts that a script, given by its path in the workspace, finds no miss. Skips it without Python.
 pub fn assert_succeeds(script: &str, arguments: &[&str]) {
+    assert_succeeds_with(script, arguments, &[]);
+}
+
+/// Like [`assert_succeeds`], with more environment variables.
+pub fn assert_succeeds_with(script: &str, arguments: &[&str], environment: &[(&str, &std::ffi::OsStr)]) {
     let Some(mut python) = python_or_skip() else { return };
-    python.arg(workspace().join(script)).arg(program()).args(arguments);
+    python.arg(workspace().join(script)).arg(program()).args(arguments).envs(environment.iter().copied());
 
     let ran = python.output().expect("Python was found");
     assert!(ran.status.success(), "{}", String::from_utf8_lossy(&[ran.stdout, ran.stderr].concat()));

@@ -1,0 +1,207 @@
+#!/usr/bin/env python3
+"""Exports the end of a random bad night through `serve`, and follows the way back that `report` gives for it."""
+
+import json
+import os
+import random
+import shutil
+import subprocess
+import sys
+from collections.abc import Iterator
+from pathlib import Path
+
+HERE = Path(__file__).resolve().parent
+sys.path += [str(HERE.parent), str(HERE.parent / "any-outage")]
+
+from following import follow
+from laws import Miss, reasons, spelled
+from nights import GROUP, Event, Night, draw_cluster
+from runs import ESTATE, Run, Trial, host_of
+from seeds import Json, NoAnswer, Outcome, check_seeds, has
+
+
+class WideNight(Night):
+    """Also has failed disks, stopped instances and lost databases. No fault ends by itself."""
+
+    def faults(self, kind: str) -> Iterator[Event]:
+        yield from super().faults(kind)
+        if kind == "disk":
+            for disk in self.resources("Physical Disk"):
+                yield Event(("disk-corrupt", disk["name"]), (("repair", disk["name"], "fault=disk-corrupt"),))
+            for group in self.resources(GROUP):
+                if self.owner(group["group"]) in self.powered:
+                    yield from (Event(("database-loss", name)) for name in group.get("databases", [])[:1])
+        elif kind == "service":
+            for node in (one for one in self.estate["node"] if one["name"] in self.powered):
+                for one in node.get("service", []):
+                    if has(r"^MSSQL(SERVER|\$)", one["name"]) and node["name"] in self.replica_hosts():
+                        yield Event(("service-kill", one["name"], f"node={node['name']}"))
+
+    def replica_hosts(self) -> list[str]:
+        return [node for group in self.resources(GROUP) for node in self.replica_nodes(group)]
+
+    def add_event(self, chance: random.Random) -> None:
+        event = self.draw_event(chance)
+        self.repairs = [repair for repair in self.repairs if repair != event.step]
+        self.repairs += [repair for repair in event.repairs if repair not in self.repairs]
+        self.steps = [*self.steps, event.step]
+
+
+def broken_roles(run: Run) -> set[str]:
+    return run.offline | {one["role"] for one in reasons(run, "not-working") if one["detail"] == "database-lost"}
+
+
+def survivors(night: Night, run: Run) -> list[str]:
+    """The nodes on which somebody can log on: the members, if there are any."""
+    hung = [step[1] for step in night.repairs if "fault=node-hang" in step]
+    cut = [step[1] for step in night.steps if step[0] == "network-cut" and ("network-heal",) in night.repairs]
+    if not run.up and any(one["name"] in cut for one in night.estate.get("network", [])):
+        return []
+    return run.up or [node for node in night.powered if node not in hung + cut]
+
+
+def draw_outage(chance: random.Random, trial: Trial) -> tuple[Night, Run] | None:
+    for _ in range(8):
+        night = WideNight(trial.estate)
+        for _ in range(chance.choices((1, 2, 3, 4), (2, 3, 4, 5))[0]):
+            night.add_event(chance)
+            night.run = trial.simulate(night.steps)
+        run = trial.simulate(night.steps)
+        if broken_roles(run) and not run.is_split and survivors(night, run):
+            return night, run
+    return None
+
+
+def export(trial: Trial, night: Night, survivor: str) -> list[str]:
+    """Returns the folders with an export of the outage, each alone and beside the export from before."""
+    trial.start("serve", "--module", "modules")
+    trial.start("import", "--collector", "-o", "collect.ps1")
+    trial.start("import", "--query", "-o", "replicas.sql")
+    for name in ("before", "collector", "query"):
+        (trial.folder / name).mkdir()
+
+    servers = {one["replica-server-name"] for one in trial.estate.get("replica", [])}
+    instances = ",".join(sorted(server for server in servers if host_of(server) == survivor))
+    steps = json.dumps([{"words": step} for step in night.steps])
+    done = subprocess.run(
+        [os.environ.get("PWSH", "pwsh"), "-NoProfile", "-File", HERE / "export.ps1", steps, survivor, instances],
+        cwd=trial.folder,
+        env=os.environ | {"CALLBOARD_CLUSTER": ESTATE},
+        capture_output=True,
+        timeout=300,
+        check=False,
+    )
+    (trial.folder / "export.log").write_bytes(done.stdout + done.stderr)
+
+    folders = [name for name in ("collector", "query") if any((trial.folder / name).iterdir())]
+    if "collector" not in folders:
+        raise NoAnswer(f"the collector has written nothing: {done.stderr[-300:]!r}")
+    for name in folders:
+        for source in ("before", name):
+            shutil.copytree(trial.folder / source, trial.folder / f"{name}-and-before", dirs_exist_ok=True)
+    return [one for name in folders for one in (name, f"{name}-and-before")]
+
+
+def ask(trial: Trial, *words: str) -> Json:
+    document = json.loads(trial.start(*words, "--format", "json"))
+    return dict(document.get("answer", document))
+
+
+def ways_of(answer: Json) -> list[Json]:
+    return [one for one in answer["advice"] if one["kind"] == "recovery" and one["commands"]]
+
+
+def first_steps(answer: Json) -> list[Json]:
+    """The look at the present state, and the step after it."""
+    lines = [line for block in answer["parts"]["blocks"] for line in block.get("lines", [])]
+    return list(next((line["steps"][:2] for line in lines if line.get("steps")), []))
+
+
+def visible_roles(night: Night, run: Run, folder: str, survivor: str) -> set[str]:
+    """The query tells only of the groups of its instance."""
+    own = {one["group"] for one in night.resources(GROUP) if survivor in night.replica_nodes(one)}
+    return broken_roles(run) & own if folder.startswith("query") and run.up else broken_roles(run)
+
+
+def roles_of(night: Night, way: Json) -> set[str]:
+    """The query does not have the name of a role, so there it is called like its group."""
+    return {one["group"] for one in night.resources(GROUP) if one["name"] in way["restores"]} | set(way["restores"])
+
+
+def foresees(answer: Json, way: Json, run: Run, after: Run) -> bool:
+    """Whether a way has told the reader to find out or repair the very thing for which it fails."""
+    steps = " ".join(one["text"] for one in way["commands"])
+    first = ways_of(answer)[0]["commands"][0]["text"]
+    return (
+        bool(run.paused) and has("no node is Paused|every node is Up", first + steps)
+        or "41125" in after.text and "41125" in steps
+        or has("does not start on|is not running on", after.text) and has("find out why .* failed", steps)
+        or any(one["detail"] == "database-lost" for one in reasons(after, "not-working")) and "are intact" in way["text"]
+    )
+
+
+def judge(trial: Trial, night: Night, run: Run, folder: str, survivor: str) -> Iterator[Miss]:
+    broken = visible_roles(night, run, folder, survivor)
+    if not broken:
+        return
+    answer = ask(trial, "report", folder)
+    if answer["parts"]["word"] != "BROKEN NOW":
+        yield "a-no-problem", f"{folder}: {answer['sentences'][0]}"
+        return
+
+    ways, restored = ways_of(answer), set()
+    for number, way in enumerate(ways, 1):
+        after = trial.simulate(night.steps + follow(night, way))
+        lost = [one for one in after.listed("data_loss") if one["done"] and one["loss"] == "possible"]
+        before = [one for one in run.listed("data_loss") if one["done"] and one["loss"] == "possible"]
+        if len(lost) > len(before) and not way["loses_data"]:
+            yield "b-loss", f"{folder}: way {number} loses data in {lost[-1]['role']}, and does not say so"
+        # Steps that were not simulated promise a running cluster, of which a second export tells the rest.
+        if not way["simulated"]:
+            restored |= broken if after.up else set()
+        elif (failed := broken & roles_of(night, way) & broken_roles(after)) and not foresees(answer, way, run, after):
+            yield "c-works", f"{folder}: way {number} leaves {sorted(failed)} broken: {spelled(follow(night, way))}"
+        restored |= roles_of(night, way)
+
+    told = " ".join(one["text"] for one in answer["problems"]["broken_now"])
+    if untold := [role for role in broken - restored if role not in told and not has("has no quorum|have no quorum", told)]:
+        yield "c-works", f"{folder}: nothing is said of {untold}"
+
+    # Nothing is cut in an export, so this step changes nothing.
+    for words in (("what-if", folder, "network-heal"), ("explain", "cluster-down", folder)):
+        other = first_steps(ask(trial, *words))
+        # A run can outlast a failure, and then says that it assumes the recovery.
+        if first_steps(answer) != other and (other or words[0] == "explain"):
+            yield "d-agree", f"{folder}: {words[0]} begins with other steps than report"
+
+
+def ends_alike(trial: Trial, run: Run) -> bool:
+    """In the mock more time passes, in which a retry can end an outage, or a lost witness can be noticed."""
+    state = json.loads((trial.folder / "state.json").read_text(encoding="utf-8"))
+    return set(filter(None, state["members"])) == set(run.up) and not run.offline & set(state["online"])
+
+
+def play(program: Path, seed: int, folder: Path) -> Outcome:
+    chance = random.Random(seed)
+    while True:
+        shutil.rmtree(folder)
+        folder.mkdir()
+        trial = Trial(program, folder)
+        cluster = draw_cluster(chance, trial)
+        if not (drawn := draw_outage(chance, trial)):
+            continue
+
+        night, run = drawn
+        survivor = chance.choice(survivors(night, run))
+        try:
+            exports = export(trial, night, survivor)
+            if not ends_alike(trial, run):
+                continue
+            misses = [miss for name in exports for miss in judge(trial, night, run, name, survivor)]
+        except (NoAnswer, NotImplementedError, subprocess.TimeoutExpired) as error:
+            misses = [("e-answer", str(error))]
+        return Outcome(f"{cluster}: {spelled(night.steps)}; read on {survivor}", len(night.steps), misses)
+
+
+if __name__ == "__main__":
+    sys.exit(check_seeds(__doc__, "events", play))

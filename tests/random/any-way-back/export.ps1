@@ -1,0 +1,28 @@
+# Plays a night on the mock, and exports the cluster before and after it, with the collector and with the query.
+param([string] $Night, [string] $Survivor, [string[]] $Instances)
+Import-Module ./modules/FailoverClusters
+
+function Save-Result([string] $Instance, [string] $Folder) {
+    $tables = Invoke-Sqlcmd -InputFile "$PWD/replicas.sql" -ServerInstance $Instance -OutputAs DataTables -ErrorAction SilentlyContinue
+    $lines = foreach ($table in $tables) {
+        $table.Columns.ColumnName -join "`t"
+        foreach ($row in $table.Rows) { @($row.ItemArray | ForEach-Object { $_ -is [DBNull] ? 'NULL' : $_ -is [bool] ? [int] $_ : $_ }) -join "`t" }
+        ''
+    }
+    if ($lines) { $lines | Set-Content "$PWD/$Folder/$($Instance -replace '\\', '-').txt" }
+}
+
+./collect.ps1 -All -Folder "$PWD/before"
+Start-Sleep 3600
+foreach ($step in ConvertFrom-Json $Night -NoEnumerate | ForEach-Object { $_ }) {
+    # The cluster may refuse an administrator's action, as it has in the simulation.
+    try { Invoke-CallboardStep -Words $step.words } catch { "refused: $($step.words): $_" }
+}
+Start-Sleep 1000
+
+$env:COMPUTERNAME = $Survivor
+$members = try { @(Get-ClusterNode -ErrorAction Stop | Where-Object State -in 'Up', 'Paused').Name } catch { @() }
+$online = try { @(Get-ClusterGroup -ErrorAction Stop | Where-Object State -eq 'Online').Name } catch { @() }
+@{ members = @($members); online = @($online) } | ConvertTo-Json | Set-Content "$PWD/state.json"
+./collect.ps1 -All -Folder "$PWD/collector"
+foreach ($instance in $Instances -split ',' -ne '') { Save-Result $instance 'query' }
