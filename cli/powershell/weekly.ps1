@@ -1,6 +1,6 @@
 <#
 .SYNOPSIS
-Reads every instance that has a replica in your clusters, and lets callboard report on them.
+Reads every instance that has a replica in your clusters, and each failover cluster instance that you list, and lets callboard report on them.
 
 .DESCRIPTION
 To check a cluster once:    powershell -ExecutionPolicy RemoteSigned -File .\weekly.ps1 -Server SQL1
@@ -19,6 +19,8 @@ PERMISSIONS       It logs on to each instance as the account that runs it, and o
                   Required: a login with VIEW SERVER STATE and VIEW ANY DEFINITION.
                   Optional: SELECT on sysjobs, sysjobsteps and backupset in msdb, VIEW ANY DATABASE, access to the
                   groups' databases, and ALTER ANY LINKED SERVER. A run names what is missing, with the statements.
+                  For a failover cluster instance: PowerShell remoting and administrator rights on each of its nodes.
+                  The job then writes collect.ps1 beside itself, and runs it. Its header says what that copies.
 WHAT IT COPIES    Availability groups, databases, server settings, logins and their SIDs, server roles, permissions,
                   database users, names of jobs, linked servers, the identities of credentials, and the logins and hosts
                   that are connected. The results are confidential. The connection is encrypted, with any certificate.
@@ -48,8 +50,11 @@ $SessionQuery = @'
 SELECT SUSER_SNAME() AS login_name, (SELECT COUNT(*) FROM sys.server_principals WHERE name = SUSER_SNAME()) AS own_logins,
  HAS_PERMS_BY_NAME(NULL, NULL, 'VIEW ANY DEFINITION') AS sees_definitions,
  HAS_PERMS_BY_NAME(NULL, NULL, 'CONNECT ANY DATABASE') AS opens_databases,
- CONVERT(nvarchar(128), SERVERPROPERTY('ServerName')) AS instance, CONVERT(int, SERVERPROPERTY('IsClustered')) AS is_clustered;
+ CONVERT(nvarchar(128), SERVERPROPERTY('ServerName')) AS instance, CONVERT(int, SERVERPROPERTY('IsClustered')) AS is_clustered,
+ CONVERT(nvarchar(128), SERVERPROPERTY('ComputerNamePhysicalNetBIOS')) AS node;
 '@
+
+$OwnResult = '\.(result\.txt|collected\.json)$'
 
 function Write-Line([string]$Text) { Write-Host ($Text -replace '[\s\p{C}]+', ' ') }
 
@@ -118,8 +123,8 @@ function Test-OwnHistory([string[]]$Listed, [string[]]$InFile) {
     if (-not (Get-DatedItem)) { return -not $InFile }
     $known = @(Read-KnownReplica)
     $runs = @(foreach ($folder in Get-DatedItem | Where-Object { $_.PSIsContainer }) {
-        $files = @(Get-ChildItem -LiteralPath $folder.FullName -Filter '*.result.txt' | Sort-Object -Property LastWriteTime)
-        if ($files) { , @($files | ForEach-Object { $_.Name -replace '\.result\.txt$' }) }
+        $files = @(Get-ChildItem -LiteralPath $folder.FullName | Where-Object { $_.Name -match $OwnResult } | Sort-Object -Property LastWriteTime)
+        if ($files) { , @($files | ForEach-Object { $_.Name -replace $OwnResult }) }
     })
     $remembered = @($known | ForEach-Object { $_.Server } | ConvertTo-FileName)
     $everAsked = @($runs | ForEach-Object { $_ })
@@ -220,22 +225,41 @@ function Add-Coverage($Visit) {
     if ($failed) { $Visit.Gap = "The query failed there. $($failed.fact_name -replace '^.*?: ')" }
     elseif ($replicas) { $Visit.Gap = $Visit.Interruption }
     elseif ($Visit.Session.sees_definitions -eq '0') { $Visit.Failure = @{ Text = 'It answered, but the account lacks VIEW ANY DEFINITION.' } }
-    elseif ($Visit.Session.is_clustered -eq '1') {
-        $Visit.Failure = @{ Text = 'It is a failover cluster instance with no availability group. Check it with the collector: callboard import --collector -o collect.ps1' }
-    }
-    else { $Visit.Failure = @{ Text = 'It answered, but it has no availability group. List an instance that has one.' } }
+    elseif ($Visit.Session.is_clustered -ne '1') { $Visit.Failure = @{ Text = 'It answered, but it has no availability group. List an instance that has one.' } }
     $Visit.HasReplicas = $replicas.Count -gt 0
+}
+
+# Reads the cluster of a failover cluster instance with the collector, which visits each node from here, in one hop.
+function Add-Collection($Visit) {
+    $node = $Visit.Session.node
+    if (-not $Collected.ContainsKey($node)) {
+        $collector = Join-Path -Path $PSScriptRoot -ChildPath collect.ps1
+        if (-not (Test-Path -LiteralPath $collector) -or -not (Select-String -LiteralPath $collector -SimpleMatch -Pattern 'callboard #RELEASE#' -Quiet)) {
+            $null = Invoke-Callboard $callboard ('import', '--collector', '-o', $collector)
+        }
+        $said = try { @(& $collector -Folder (Resolve-Path -LiteralPath $today).ProviderPath -ComputerName $node -Instance $Visit.Address 2>&1) } catch { $_ }
+        $file = Get-ChildItem -LiteralPath $today -Filter "callboard-$node-*.json" | Sort-Object -Property LastWriteTime | Select-Object -Last 1
+        $Collected[$node] = if ($file) { '' } else { "$said" }
+        if ($file) {
+            (Get-Content -LiteralPath $file.FullName -Raw -Encoding UTF8 | ConvertFrom-Json).nodes | ForEach-Object { $Collected["$($_.Name)"] = '' }
+            Rename-Item -LiteralPath $file.FullName -NewName "$($Visit.Address | ConvertTo-FileName).collected.json"
+        }
+    }
+    $Visit.IsCollected = -not $Collected[$node]
+    # The query alone covers the availability groups of an instance.
+    if (-not $Visit.IsCollected -and -not $Visit.HasReplicas) { $Visit.Failure = @{ Text = "It is a failover cluster instance. $($Collected[$node])" } }
 }
 
 function Write-Visit($Visit) {
     $name = $Visit.Address
     if ($Visit.Failure) { Write-Line "Not read: $name. $($Visit.Failure.Text)" }
+    elseif ($Visit.IsCollected) { Write-Line "Read: $name, with its cluster" }
     elseif (-not $Visit.HasReplicas) { Write-Line "Not read: $name. $($Visit.Gap)" }
     elseif ($Visit.Gap) { Write-Line "Partly read: $name. $($Visit.Gap)" }
     elseif ($Visit.Seconds -ge 60) { Write-Line "Read: $name, in $($Visit.Seconds) s" }
     else { Write-Line "Read: $name" }
-    if ($Visit.HasReplicas -and $Visit.Session.is_clustered -eq '1') {
-        Write-Line "Note: $name is a failover cluster instance. To check its nodes and disks too, use the collector: callboard import --collector -o collect.ps1"
+    if ($Visit.HasReplicas -and $Visit.Session.is_clustered -eq '1' -and -not $Visit.IsCollected) {
+        Write-Line "Note: $name is a failover cluster instance. To check its nodes and disks too, list it, and give the account PowerShell remoting and administrator rights on each node."
     }
 }
 
@@ -255,6 +279,7 @@ function Read-AllServer([string[]]$Listed, [string[]]$Excluded, $Known) {
         }
         if (-not $byAddress[$name]) {
             $visit = Read-Server $name
+            if ($next.IsListed -and $visit.Session.is_clustered -eq '1' -and -not ($visit.Failure -or $visit.Gap)) { Add-Collection $visit }
             Write-Visit $visit
             $visits += $visit
             $byAddress[$name] = $visit
@@ -346,10 +371,12 @@ try {
     }
 
     $known = @(Read-KnownReplica)
-    $found = Read-AllServer $listed $file.Excluded $known
     $null = New-Item -ItemType Directory -Path $today -Force
-    Get-ChildItem -LiteralPath $today -Filter '*.result.txt' | Remove-Item
-    foreach ($visit in $found.Visits) { Save-Visit $visit $file.Excluded $today }
+    Get-ChildItem -LiteralPath $today | Where-Object { $_.Name -match $OwnResult } | Remove-Item
+    # For each node that the collector has tried: why it failed, or nothing.
+    $Collected = @{}
+    $found = Read-AllServer $listed $file.Excluded $known
+    foreach ($visit in $found.Visits | Where-Object { -not $_.IsCollected }) { Save-Visit $visit $file.Excluded $today }
     Save-KnownReplica $known $found.Visits
 
     $report = Invoke-Report $callboard $results $today $file.Retired

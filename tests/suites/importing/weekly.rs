@@ -140,6 +140,18 @@ fn slow_the_job_fails_for_what_is_new_or_broken_and_while_a_server_is_missing() 
 
 #[test]
 #[ignore = "slow: in .ci/run"]
+fn slow_the_job_reads_a_clustered_instance_with_its_ssis() {
+    let sound = include_str!("../../powershell/weekly/instances.toml");
+    let disabled =
+        sound.replace("start-type = \"Manual\" }] }, # passive", "start-type = \"Disabled\" }] },");
+    let change = TestFolder::between(sound, &disabled);
+    change.write("ssis.reg", include_str!("../../powershell/weekly/ssis.reg"));
+    change.write("ssis.xml", include_str!("../../powershell/weekly/ssis.xml"));
+    run_jobs(&change, ". $env:TESTS/weekly/instances.ps1");
+}
+
+#[test]
+#[ignore = "slow: in .ci/run"]
 fn slow_no_run_loses_the_results_of_another() {
     let other = sound_pair().replace("'N1'", "'T1'").replace("'N2'", "'T2'").replace("'CLU'", "'OTHER'");
     run_jobs(
