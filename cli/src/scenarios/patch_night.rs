@@ -14,7 +14,7 @@ use crate::plan::planner::{PlanGoal, build_plan};
 /// has something to add: a closed gate, or a worse verdict, which `assessment` then gets.
 pub(crate) fn plan_patch(files: &dyn Files, name: &str, assessment: &mut Assessment) -> Option<PlanV1> {
     let current = ClusterDescription::read(files, name)?;
-    let goal = PlanGoal::PatchNodes { can_be_removed: false, needs_replicas: false };
+    let goal = PlanGoal::PatchNodes { can_be_removed: false, needs_replicas: false, fails_back: false };
     let plan = build_plan(current.clone(), &goal).ok()?;
     if plan.safety_gate.allows_plan_to_run(false) {
         let verdict = plan.verdict(false, true);

@@ -299,6 +299,15 @@ fn holds_in_german(script: &str) {
 
 #[test]
 #[ignore = "slow: in .ci/run"]
+fn slow_a_patch_with_fail_back_ends_with_each_instance_on_its_own_node() {
+    let estate = include_str!("../../random/any-mistake/clusters/two-instances/estate.toml");
+    let script =
+        [include_str!("../../powershell/round-trip.ps1"), include_str!("../../powershell/fail-back.ps1")];
+    run_script_or_skip(&TestFolder::between(estate, ""), &script.concat());
+}
+
+#[test]
+#[ignore = "slow: in .ci/run"]
 fn slow_a_german_server_has_its_own_names_and_inherited_rights() {
     holds_in_german(include_str!("../../powershell/german.ps1"));
 }

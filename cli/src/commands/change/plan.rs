@@ -80,6 +80,9 @@ pub(crate) struct Args {
     /// 2026-03-14T20:00Z [default: the present]
     #[arg(long, value_name = "TIME", value_parser = parse_time,  conflicts_with_all = ["desired", "update"])]
     since: Option<Timestamp>,
+    /// With --change patch: at the end, move each role back to the node on which it began
+    #[arg(long)]
+    fail_back: bool,
     /// With --change dr-test: the node, replica or site to fail over to [default: the DR site, or else another
     /// node]
     #[arg(long, value_name = "TARGET")]
@@ -178,10 +181,10 @@ impl Args {
 
     /// Refuses the options that belong to another kind of change.
     fn check_options(&self) -> Result<(), Error> {
-        let help = if (self.update.is_some() || self.since.is_some())
+        let help = if (self.update.is_some() || self.since.is_some() || self.fail_back)
             && self.change != Some(PredefinedChange::Patch)
         {
-            "--update and --since go with --change patch"
+            "--update, --since and --fail-back go with --change patch"
         } else if self.unchecked
             && (self.desired.is_some() || self.change.is_some_and(|one| one != PredefinedChange::Patch))
         {
@@ -224,6 +227,7 @@ impl Args {
         for (option, value) in options {
             words.extend(value.into_iter().flat_map(|value| [option.to_owned(), value]));
         }
+        words.extend(self.fail_back.then(|| "--fail-back".to_owned()));
         words.extend(self.unchecked.then(|| "--unchecked".to_owned()));
         Vec::from_iter(words.iter().map(|word| quote_argument(word))).join(" ")
     }
@@ -445,6 +449,7 @@ fn read_plan_inputs(args: &Args, io: &mut Io<'_>) -> Result<Option<PlanInputsV1>
         update: args.update.clone(),
         overridden: args.overridden.clone(),
         unchecked: args.unchecked,
+        fail_back: args.fail_back,
         problems: None,
         traits: PlanTraitsV1::default(),
         ssis: None,

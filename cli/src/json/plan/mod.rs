@@ -366,6 +366,9 @@ pub(crate) struct PlanInputsV1 {
     /// Whether `--unchecked` allows a patch although the replicas were not collected.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(crate) unchecked: bool,
+    /// Whether `--fail-back` returns each role to its node after a patch.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) fail_back: bool,
     /// With `--change fix`: what is wrong with the current cluster. The desired estate has each remedy of the
     /// kind `change`.
     #[serde(default, skip_serializing_if = "Option::is_none")]

@@ -84,6 +84,7 @@ impl PlanInputsV1 {
             since: None,
             overridden: None,
             unchecked: false,
+            fail_back: false,
             problems: None,
             dr_test: None,
             scenarios: Vec::new(),
@@ -121,6 +122,7 @@ impl PlanInputsV1 {
             (None, None) => PlanGoal::PatchNodes {
                 can_be_removed: self.update.is_some(),
                 needs_replicas: !self.unchecked,
+                fails_back: self.fail_back,
             },
         };
         planner::build_plan(self.current.to_cluster_description()?, &goal)
