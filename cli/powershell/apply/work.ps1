@@ -222,12 +222,13 @@ function Request-Work($Change, $Work, $Open, [string]$Remark) {
         })
     $task = $Work.Task
     $isList = $all.Count -gt 1 -or $all.Login -or $Work.IsShortened
-    if ($isList -and $next -and ($canCheck -or $next.Count -eq $Open.Count)) {
-        $how = if ($next.Count -eq 1) { 'Run this statement in master.' } else { 'Run each of these statements by itself, in master, in this order.' }
+    if ($isList -and $due) {
+        $n = 0
+        $how = if (@($due).Count -eq 1) { 'Run this statement in master.' } else { 'Run each of these statements by itself, in master, in this order.' }
         $task = "$($Work.Notes) $how".Trim()
         $Run.Details = foreach ($one in $Result.statements) {
             if ($one.awaits) { "  Wait for this: $($one.awaits)." }
-            "  On $($one.server):  $($one.statement);"
+            "  $((++$n)). On $($one.server):  $($one.statement);"
         }
     }
     elseif ($Open.Count -lt $all.Count -and $Open) { $task += " The first item still missing: $($Open[0].What)." }

@@ -114,7 +114,8 @@ pub(crate) fn plan_answer(
     add_rollback(&mut answer, document);
     if document.gate.open {
         answer.state_first(MAX_LISTED, LabelV1::Caution, waits::describe(plan, document));
-        add_stored(&mut answer, LabelV1::ToDo, &document.preparations);
+        // What must be true before a step is never hidden behind a count.
+        answer.add_all(document.preparations.iter().map(|text| Statement::verbatim(LabelV1::ToDo, text)));
         if !document.steps.is_empty() {
             add_approval(&mut answer, plan, document, place, free_folder);
         } else if !document.left_out.settings.is_empty() {

@@ -35,6 +35,7 @@ use crate::json::plan::{PlanInputsV1, PowerShellArgument, PowerShellCall};
 use crate::plan::planner::rehearsal::conditions::roles_owned_by;
 use crate::plan::planner::step::Lifecycle;
 use crate::plan::planner::{Plan, addresses};
+use crate::text::powershell::string_literal_for_console;
 use crate::text::sha256;
 
 /// Returns the call that looks up an object by exact name. The cmdlets' own `-Name` would interpret
@@ -267,6 +268,17 @@ pub(super) fn write_setting_call(
                  {name} over in SQL Server. Then drain {name}: Suspend-ClusterNode with -Drain."
             ))
         }
+        Setting::Node(name)
+            if *from == Value::None && is_first_newer_node(transition.cluster_after, name) =>
+        {
+            let cluster = &transition.cluster_after.estate().cluster;
+            let member = cluster.nodes.iter().find(|node| node.starts_up && !same_name(&node.name, name));
+            manual_task_call(&format!(
+                "On {name}, whose tools know its newer Windows, run: Add-ClusterNode -Cluster {} -Name {} -NoStorage",
+                string_literal_for_console(member.map_or(&cluster.name, |node| &node.name)),
+                string_literal_for_console(name)
+            ))
+        }
         Setting::Node(name) => change_node_call(name, from, to),
         Setting::Role(name) if is_removed => {
             object_lookup_call(Kind::Role, name).pipe_to("Remove-ClusterGroup").with_switch("Force")
@@ -402,6 +414,14 @@ pub(super) fn write_setting_call(
             }
         }
     }
+}
+
+/// Older tools often cannot manage a newer node. Source: Microsoft, "Cluster operating system rolling upgrade".
+fn is_first_newer_node(cluster: &LiveCluster, name: &str) -> bool {
+    let nodes = &cluster.estate().cluster.nodes;
+    cluster
+        .node(name)
+        .is_ok_and(|new| nodes.pairs().all(|(id, node)| id == new || node.windows < nodes[new].windows))
 }
 
 fn change_node_call(name: &str, from: &Value, to: &Value) -> PowerShellCall {

@@ -1,6 +1,5 @@
 //! Words what a plan means for availability groups: its warnings, and the work before and after its steps.
 
-use callboard_sim::decisions::availability::catalog;
 use callboard_sim::model::availability_group::SSISDB;
 use callboard_sim::model::version::SqlVersion;
 use callboard_validator::change::{GroupOperation, Key, LiveCluster, ReplicaOperation, Setting, Value};
@@ -178,7 +177,7 @@ pub(super) fn describe_warning(group: &str, warning: &GroupWarning) -> (&'static
 }
 
 /// Returns the replicas that a change puts into a group, with that group.
-fn added_replicas(change: &SettingChange) -> Vec<(&str, String)> {
+pub(super) fn added_replicas(change: &SettingChange) -> Vec<(&str, String)> {
     match &change.setting {
         Setting::ReplicaTaskDone(task) if matches!(task.operation, ReplicaOperation::Add(_)) => {
             vec![(&task.availability_group, task.replica.clone())]
@@ -390,13 +389,6 @@ fn follow_up(plan: &Plan, change: &SettingChange) -> Option<String> {
     match &change.setting {
         Setting::ReplicaTaskDone(task) if matches!(task.operation, ReplicaOperation::Remove(_)) => {
             copies(&format!("the databases of {}", task.availability_group), vec![task.replica.clone()])
-        }
-        Setting::ReplicaTaskDone(task) if matches!(task.operation, ReplicaOperation::Add(_)) => {
-            catalog::task_before_sql_update(after.availability_group(&task.availability_group)?.group).map(|_| {
-                "Before a failover to a new replica, install Integration Services there, and run Enable Always On \
-                 Support for SSISDB. That needs the password of its master key."
-                    .to_owned()
-            })
         }
         Setting::Node(node) if change.from == Value::None => {
             let site = after.description().text_value(node, Key::NodeSite)?;

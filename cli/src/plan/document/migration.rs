@@ -1,15 +1,20 @@
 //! What the script of a plan with new servers must know: where it runs, and which steps depend on no primary or on only one node.
 
+use std::collections::BTreeSet;
+
+use callboard_sim::decisions::availability::catalog;
+use callboard_sim::model::availability_group::BackupPreference;
 use callboard_validator::change::directory::DirectoryOperation;
 use callboard_validator::change::{
     GroupOperation, Key, Kind, LiveCluster, ReplicaOperation, Setting, SqlOption, Value,
 };
 use callboard_validator::words::names::same_name;
 
+use super::groups::added_replicas;
 use super::setting_changes;
 use crate::json::routine::{Handover, PrimaryWork};
 use crate::plan::planner::Plan;
-use crate::plan::planner::databases::DatabaseUpgrade;
+use crate::plan::planner::databases::{DatabaseUpgrade, is_newer_than_primary};
 use crate::plan::planner::rehearsal::conditions::roles_owned_by;
 use crate::plan::planner::services::{availability_group_name, primary_of};
 use crate::plan::planner::step::{Lifecycle, PlanStep, SettingChange, owning_object};
@@ -61,13 +66,21 @@ pub(super) fn describe_handover(Handover { first, second, step }: Handover) -> S
     )
 }
 
-/// Names what must be ready at the failover to a new server: a last backup, and somebody to move the SPNs.
+/// Names what must be ready at the failover to a new server: what its databases lack, a last backup, and somebody to move the SPNs.
 pub(super) fn preparations(plan: &Plan) -> Vec<String> {
     if !setting_changes(plan).any(adds_replica) {
         return Vec::new();
     }
 
-    let mut all = Vec::new();
+    let mut all = Vec::from_iter(setting_changes(plan).filter_map(keep_backups_on_primary));
+    for group in groups_with_new_replicas(plan) {
+        all.extend(
+            needs_of_new_primary(plan, group)
+                .into_iter()
+                .map(|need| format!("Before a new replica of {group} may take over, {need}")),
+        );
+    }
+    all.dedup();
     for (number, rehearsed) in (1..).zip(&plan.steps) {
         all.extend(ask_for_backups(&rehearsed.step, &format!("Right before step {number}")));
         all.extend(ask_for_helper(&rehearsed.step, number));
@@ -86,9 +99,49 @@ pub(super) fn final_check(plan: &Plan, number: usize) -> Option<String> {
         return None;
     }
 
-    let mut all = ask_for_backups(step, "Right before this failover");
+    let mut all = Vec::from_iter(
+        needs_of_new_primary(plan, group).into_iter().map(|need| format!("Before this failover, {need}")),
+    );
+    all.extend(ask_for_backups(step, "Right before this failover"));
     all.extend(plan.steps.get(number).into_iter().flat_map(|next| ask_for_helper(&next.step, number + 1)));
     (!all.is_empty()).then(|| all.join(" "))
+}
+
+/// Lists the groups that exist at the start, and get a replica.
+fn groups_with_new_replicas(plan: &Plan) -> BTreeSet<&str> {
+    let added = setting_changes(plan).filter(|change| adds_replica(change)).flat_map(added_replicas);
+    added
+        .map(|(group, _)| group)
+        .filter(|group| plan.initial_cluster.availability_group(group).is_some())
+        .collect()
+}
+
+/// Lists what neither a restore nor seeding brings to a new replica, as orders.
+///
+/// Sources: Microsoft, "Prepare a secondary database", "Use automatic seeding to initialize a secondary replica", and
+/// step 3 of Always On in "SSIS Catalog".
+fn needs_of_new_primary(plan: &Plan, group: &str) -> Vec<String> {
+    let has_catalog = (plan.final_cluster.availability_group(group))
+        .is_some_and(|view| catalog::task_before_sql_update(view.group).is_some());
+    let catalog = "install Integration Services there, and run Enable Always On Support for SSISDB. That needs the \
+                   password of its master key.";
+    let settings = "note which databases are TRUSTWORTHY, their owners and the passwords of their master keys, and \
+                    enable CLR there if they use it. A new copy lacks these settings, so set them right after its failover.";
+    [settings].into_iter().chain(has_catalog.then_some(catalog)).map(str::to_owned).collect()
+}
+
+/// A secondary with a newer release stays in recovery, so a backup job that prefers it backs up nothing.
+///
+/// Source: Microsoft, "Upgrade availability group replicas".
+fn keep_backups_on_primary(change: &SettingChange) -> Option<String> {
+    let (group, replica) = added_replicas(change).into_iter().next().filter(|_| adds_replica(change))?;
+    let (view, id) = change.cluster_after.find_replica(group, &replica).ok()?;
+    (is_newer_than_primary(view, id) && view.group.backup_preference != BackupPreference::Primary).then(|| {
+        format!(
+            "Before you start, set AUTOMATED_BACKUP_PREFERENCE = PRIMARY for {group}, and set it back after the failover: \
+             a newer secondary cannot take backups."
+        )
+    })
 }
 
 fn ask_for_backups(step: &PlanStep, time: &str) -> Vec<String> {

@@ -473,7 +473,7 @@ fn describe_displaced_roles(plan: &Plan) -> impl Iterator<Item = String> {
         let [verb, them] = if arrived.len() == 1 { ["ends up", "it"] } else { ["end up", "them"] };
         (!arrived.is_empty()).then(|| {
             format!(
-                "{} {verb} on {node}. Move {them} back yourself if you want to.",
+                "{} {verb} on {node}. To move {them} back, plan with --fail-back.",
                 join_list(arrived.iter().cloned(), "and")
             )
         })
