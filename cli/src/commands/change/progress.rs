@@ -18,11 +18,13 @@ use crate::json::parts::LabelV1;
 use crate::plan::document::RecheckTexts;
 use crate::plan::document::folds::name_setting;
 use crate::plan::planner::position::{self, Position};
+use crate::plan::planner::position::{Unfinished, find_unfinished_seeding};
 use crate::plan::planner::recheck::Recheck;
 use crate::plan::planner::repaired::SettingMismatch;
 use crate::plan::planner::unseen_work::UnseenWork;
 use crate::plan::stops::{StopCause, held_steps};
 use crate::text::line::{LIKEWISE, Line};
+use crate::text::phrases::{display_host, name_few, quoted_name};
 
 impl LoadedPlan {
     /// Judges the export as it is, and needs no state of the run. If it refuses a run that has begun,
@@ -83,6 +85,22 @@ impl LoadedPlan {
             return Ok(self
                 .add_unchecked_moves(&mut progress, texts.unchecked, unread, export, evidence)
                 .map(|()| progress));
+        }
+        if let Some(Unfinished { step, replica, databases }) =
+            find_unfinished_seeding(&self.rehearsed_plan, done, export)
+        {
+            let clause =
+                format!("step {step} is unfinished: {}", self.regenerated_json.steps[step - 1].title);
+            let what = format!(
+                "{} has not joined {}",
+                display_host(replica),
+                name_few(databases.iter().map(|one| quoted_name(one)).collect(), "and")
+            );
+            let next = Statement::next(
+                Priority::Proceed,
+                format!("finish step {step} as checklist.md says, and export again"),
+            );
+            return Ok(Err(Refusal::stale(clause, [Statement::new(LabelV1::Problem, what), next])));
         }
         let clause = match self.regenerated_json.gate.overridden {
             Some(_) => "the export shows a new problem, which the override does not cover",

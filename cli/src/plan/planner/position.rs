@@ -6,7 +6,7 @@
 
 use std::collections::BTreeSet;
 
-use callboard_validator::change::{Key, LiveCluster, Setting, Value};
+use callboard_validator::change::{Key, LiveCluster, ReplicaOperation, Setting, Value};
 use callboard_validator::words::names::same_name;
 
 use super::differences::is_specified_in_estate;
@@ -46,7 +46,7 @@ pub(crate) fn locate<'a>(plan: &'a Plan, export: &LiveCluster) -> Position<'a> {
 /// a group has an outage, which must not pass for a step that has taken it offline. `None` if nothing changes.
 pub(super) fn with_primaries_as_planned(plan: &Plan, export: &LiveCluster) -> Option<LiveCluster> {
     let [is_planned, is_stopped] = [&plan.initial_cluster, export]
-        .map(|cluster| cluster.estate().availability_groups.iter().any(|group| group.is_primary_stopped));
+        .map(|cluster| cluster.estate().availability_groups.iter().any(|group| group.is_primary_stopped()));
     if is_planned || !is_stopped {
         return None;
     }
@@ -73,7 +73,11 @@ fn locate_by_settings<'a>(plan: &'a Plan, export: &LiveCluster) -> Position<'a> 
             .iter()
             .zip(&found)
             .filter_map(|(setting, found)| find_setting_mismatch(point, setting, found.clone()))
-            .filter(|mismatch| !is_hidden_state(point, export, &mismatch.setting));
+            .filter(|mismatch| !is_hidden_state(point, export, &mismatch.setting))
+            .filter(|mismatch| {
+                !matches!(&mismatch.setting, Setting::Node(node)
+                    if point.node(node).is_ok() && is_lost_leaving_node(plan, export, node))
+            });
         let mut differences = Vec::from_iter(all.chain(find_replica_drift(point, export)));
         let repairs = judge.drop_repairs(point, &mut differences);
         ((differences.len(), repairs), done, point, differences)
@@ -114,6 +118,14 @@ fn locate_by_settings<'a>(plan: &'a Plan, export: &LiveCluster) -> Position<'a> 
     best
 }
 
+/// A run that has added a node goes on without one that is down and that it would evict anyway, as the script does.
+pub(super) fn is_lost_leaving_node(plan: &Plan, export: &LiveCluster, node: &str) -> bool {
+    let mut nodes = export.estate().cluster.nodes.iter();
+    export.read(&Setting::Node(node.to_owned())) == Value::DOWN
+        && plan.final_cluster.node(node).is_err()
+        && nodes.any(|other| plan.initial_cluster.node(&other.name).is_err())
+}
+
 /// Reads a setting that the plan changes from the export, in the form in which the plan has it.
 fn read_planned_setting(
     plan: &Plan,
@@ -147,6 +159,34 @@ fn read_planned_setting(
 /// Returns whether the export has the same replicas as a state of the plan, with the same modes.
 pub(super) fn has_modes_of(planned_state: &LiveCluster, export: &LiveCluster) -> bool {
     find_replica_drift(planned_state, export).is_empty()
+}
+
+/// A step that has added a replica, which does not have all its databases yet.
+pub(crate) struct Unfinished<'a> {
+    pub(crate) step: usize,
+    pub(crate) replica: &'a str,
+    pub(crate) databases: &'a [String],
+}
+
+/// An export counts such a step as done once the replica exists.
+pub(crate) fn find_unfinished_seeding<'a>(
+    plan: &Plan,
+    done: usize,
+    export: &'a LiveCluster,
+) -> Option<Unfinished<'a>> {
+    let last = plan.steps[..done].last()?;
+    last.step.changes.iter().find_map(|change| {
+        let Setting::ReplicaTaskDone(task) = &change.setting else { return None };
+        let (view, id) = export.find_replica(&task.availability_group, &task.replica).ok()?;
+        let replica = &view.estate.replicas[id];
+        (matches!(task.operation, ReplicaOperation::Add(_)) && !replica.missing_databases.is_empty()).then(
+            || Unfinished {
+                step: done,
+                replica: &replica.server_name,
+                databases: &replica.missing_databases,
+            },
+        )
+    })
 }
 
 /// Returns a node that is waiting for a restart although a remaining plan step relies on that node. Nodes

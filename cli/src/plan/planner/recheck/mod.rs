@@ -24,7 +24,7 @@ use super::gate::reasons::{
     HardPlanBlocker, OverridableBlocker, PlanUncertainty, PlanWarning, UnreadyTarget,
 };
 use super::health::healthy_replicas;
-use super::position::{Position, with_primaries_as_planned};
+use super::position::{Position, is_lost_leaving_node, with_primaries_as_planned};
 use super::rehearsal::conditions::StepCondition;
 use super::rehearsal::routine::find_newer_automatic_secondary;
 use super::step::PlanStep;
@@ -96,7 +96,8 @@ impl Recheck {
         // What the plan's estate never looked for is no news, and is listed with the faults.
         news.warnings.retain(|one| needs_approval(one) || !is_first_read(one, &faults));
         if news.hard_blockers.is_empty() {
-            news.hard_blockers.extend(find_lost_replicas(remaining, &today.steps));
+            let is_awaited = |node: &str| !is_lost_leaving_node(plan, export, node);
+            news.hard_blockers.extend(find_lost_replicas(remaining, &today.steps, is_awaited));
         }
         let ends = has_scenarios.then(|| describe_ends(plan, remaining, &today.steps)).flatten();
         let mut recheck = Recheck {
@@ -238,7 +239,11 @@ fn find_opened_upgrade(approved: &[SimulatedStep], today: &[PlanStep]) -> Option
 }
 
 /// Finds the replicas for which the script would wait in vain. One that only has to catch up is not among them.
-fn find_lost_replicas(approved: &[SimulatedStep], today: &[PlanStep]) -> Vec<HardPlanBlocker> {
+fn find_lost_replicas(
+    approved: &[SimulatedStep],
+    today: &[PlanStep],
+    is_awaited: impl Fn(&str) -> bool,
+) -> Vec<HardPlanBlocker> {
     let mut lost: Vec<(&String, &String)> = Vec::new();
     for (approved, today) in approved.iter().zip(today) {
         let conditions = &approved.conditions;
@@ -253,7 +258,11 @@ fn find_lost_replicas(approved: &[SimulatedStep], today: &[PlanStep]) -> Vec<Har
                     .iter()
                     .any(|one| same_name(&one.group, &replica.group) && same_name(&one.name, &replica.name));
                 let is_listed = cluster.availability_group(&replica.group).is_some();
-                if is_listed && !works && !lost.contains(&(&replica.group, &replica.name)) {
+                if is_listed
+                    && !works
+                    && is_awaited(&replica.node)
+                    && !lost.contains(&(&replica.group, &replica.name))
+                {
                     lost.push((&replica.group, &replica.name));
                 }
             }
