@@ -242,7 +242,40 @@ def grow(edit: Editor) -> list[str]:
         login = {"name": "web_app", "kind": "login", "availability-group": groups[0]["name"], "missing-on": [server]}
         edit.table.setdefault("server-object", []).append(login)
         past.append(f"no login web_app on {server}")
+    if edit.resources(INSTANCE) and edit.chance(0.4):
+        cluster_ssis(edit)
+        past.append("clustered SSIS")
+    idle = [node for node in edit.nodes if all(role["owner-node"] != node for role in edit.all("group"))]
+    if idle and edit.chance(0.15):
+        edit.get("node", idle[-1])["state"] = "Down"
+        for replica in edit.replicas_on(idle[-1]):
+            replica["synchronization-state"] = "NOT SYNCHRONIZING"
+        past.append(f"{idle[-1]} down")
     return past
+
+
+SSIS_KEY = r"SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS\ServiceConfigFile"
+SSIS_FILES = {
+    "ssis.reg": f'Windows Registry Editor Version 5.00\n\n[HKEY_LOCAL_MACHINE\\{SSIS_KEY}]\n@="E:\\\\SSIS\\\\MsDtsSrvr.ini.xml"\n',
+    "ssis.xml": '<DtsServiceConfiguration xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"><TopLevelFolders>'
+                '<Folder xsi:type="SqlServerFolder"><Name>MSDB</Name><ServerName>SQLFIN\\FIN</ServerName></Folder>'
+                '<Folder xsi:type="FileSystemFolder"><Name>File System</Name><StorePath>E:\\Packages</StorePath></Folder>'
+                "</TopLevelFolders></DtsServiceConfiguration>",
+}
+
+
+def cluster_ssis(edit: Editor) -> None:
+    """In the role of the instance FIN, with its file and packages on E:."""
+    instance = edit.resources(INSTANCE)[0]
+    disk = next(one for one in edit.resources("Physical Disk") if one["volumes"] == ["E:"])
+    disk["file"] = [{"path": r"E:\SSIS\MsDtsSrvr.ini.xml", "from": "ssis.xml"}]
+    disk["folder"] = [{"path": r"E:\SSIS"}, {"path": r"E:\Packages", "packages": ["Load"]}]
+    edit.table["resource"].append({"name": "SSIS", "type": "Generic Service", "group": instance["group"], "restart-action": 1,
+                                   "service-name": "MsDtsServer130", "depends-on": f"([{instance['name']}]) and ([{disk['name']}])"})
+    edit.table.setdefault("checkpoint", []).append({"resource": "SSIS", "key": SSIS_KEY})
+    for node in edit.all("node"):
+        node["registry"] = "ssis.reg"
+        node["service"].append({"name": "MsDtsServer130", "start-type": "Manual"})
 
 
 # The changes. Each returns its description. Whether the result can work is decided from the two estates, in verdicts.py.
@@ -467,16 +500,30 @@ def change_letter(edit: Editor) -> str:
     instance = edit.pick(edit.resources(INSTANCE))
     disk = edit.disk_of(instance)
     [old], letter = disk["volumes"], edit.weighted({"M:": 7, "X:": 1})
+    if "file" in disk:
+        raise NotHere  # Its registry entry and its file would have to be edited too.
     disk["volumes"] = [letter]
     for key in ("data-folders", "system-folders"):
         instance[key] = [folder.replace(old, letter) for folder in instance[key]]
     return f"give {disk['name']} the letter {letter}"
 
 
+def move_subnet(edit: Editor) -> str:
+    """Replaces the prefix of the first node everywhere, as docs/downtime.md says."""
+    old, new = edit.all("node")[0]["subnet"].rpartition(".")[0], "10.20.30"
+    if edit.table.get("platform") == "azure":
+        raise NotHere
+    for table in edit.all("node") + edit.all("network") + edit.resources("IP Address"):
+        for key in {"subnet", "address"} & set(table):
+            table[key] = table[key].replace(f"{old}.", f"{new}.")
+    return f"move the subnet {old} to {new}"
+
+
 WEIGHTS: dict[Callable[[Editor], str], int] = {
     upgrade_sql: 7, upgrade_windows: 4, migrate: 5, replace_node: 8, add_node: 8, add_replica: 12, remove_replica: 10,
     swap_partner: 9, change_modes: 5, new_primary: 13, require_secondaries: 5, copy_login: 20, add_database: 9, remove_database: 6,
     move_database: 5, change_listener: 9, change_account: 10, change_witness: 6, swap_disk: 12, add_disk: 7, change_letter: 7,
+    move_subnet: 9,
 }
 """In the order in which the edits are made, so that a new node also gets a new account. Many fit only some estates."""
 EXCLUSIVE = ({migrate, upgrade_sql}, {migrate, upgrade_windows}, {swap_partner, change_modes}, {add_database, remove_database},

@@ -80,6 +80,7 @@ class Cluster:
     spns: dict[str, str]
     lacks: set[tuple[str, str]]
     """Each server that lacks a needed login or job, with its name."""
+    down: set[str]
     releases: dict[str, str] = field(default_factory=dict)
     accounts: dict[str, str] = field(default_factory=dict)
     groups: dict[str, Group] = field(default_factory=dict)
@@ -120,6 +121,7 @@ def read_cluster(estate: Estate, old: Cluster | None = None) -> Cluster:
         windows=dict.fromkeys(nodes, str(top["windows-server"])),
         subnets={name: subnet(node["subnet"]) for name, node in nodes.items()},
         letters={disk["name"]: disk["volumes"][0] for disk in estate.resources("Physical Disk")},
+        down={name for name, node in nodes.items() if node.get("state") == "Down"},
         witness=witness.get("share-path") or witness["name"],
         spns={spn: one["name"] for one in estate.accounts for spn in one["service-principal-name"] if re.match(SPN, spn)},
         lacks={(server, one["name"]) for one in estate.all("server-object") if one.get("needed", True)

@@ -117,7 +117,13 @@ class Walk:
         for database in databases if re.search("(ADD|FOR) DATABASE", rest) else []:
             self.add_database(name, database)
 
+    def require_up(self, server: str) -> None:
+        if host(server) in self.now.down:
+            self.miss("c-down", f"{host(server)} is down")
+
     def restart(self, servers: set[str]) -> None:
+        for server in servers:
+            self.require_up(server)
         self.stopped |= servers
         self.cut |= {name for name, group in self.now.groups.items() if group.primary in servers}
         self.cut |= {name for name, one in self.now.instances.items() if {one.network_name, one.on(one.owner)} & servers}
@@ -178,6 +184,8 @@ class Walk:
             case "Read-Node":
                 now.windows.setdefault(name, self.new.windows.get(name, ""))
                 self.cut |= {role for role, one in now.groups.items() if host(one.primary) == name and to == "Paused"}
+            case "Read-Adapter":
+                now.subnets[node] = subnet(to)
             case "Read-WindowsRelease":
                 self.restart(self.servers_on(node))
                 now.windows[node] = to
@@ -290,6 +298,8 @@ class Walk:
         for change in step["changes"]:
             task = (change.get("do") or {}).get("parameters", {}).get("Task", "")
             for action in change.get("sql", []):
+                if action.get("statement"):
+                    self.require_up(action["server"])
                 self.run_sql(action["server"], action.get("statement", ""))
             if change["read"]["command"] == "Read-Confirmation":
                 self.run_by_hand(task)

@@ -15,6 +15,7 @@ use crate::survey::paths::{self, canonical};
 use crate::survey::rights::Rights;
 use crate::words::accounts::same_account;
 use crate::words::keywords::{READ_AND_EXECUTE, RIGHTS, canonical_keyword};
+use crate::words::names::{same_name, strip_prefix_ignore_case};
 
 /// The `icacls` abbreviations, each with the names of its rights in an estate file.
 const ICACLS_RIGHTS: [(&str, &[&str]); 6] = [
@@ -265,6 +266,46 @@ impl ClusterDescription {
     /// Returns the drive letters and mount points of a clustered disk.
     pub fn mount_points(&self, disk: &str) -> Vec<String> {
         self.text_values(disk, Key::Volumes).iter().map(|root| paths::normalize_volume_path(root)).collect()
+    }
+
+    /// Whether a disk has another drive letter in `other`, and holds a file or folder with the same packages under both.
+    #[doc(hidden)]
+    pub fn differs_only_in_letter(&self, other: &ClusterDescription, volume: &Volume, path: &str) -> bool {
+        let Volume::Disk(disk) = volume else { return false };
+        let roots = [self, other].map(|one| one.text_values(disk, Key::Volumes));
+        let ([own], [others]) = (&roots[0][..], &roots[1][..]) else { return false };
+        let [own, others] = [own, others].map(|root| root.trim_end_matches('\\'));
+        let Some(rest) = strip_prefix_ignore_case(path, own).or(strip_prefix_ignore_case(path, others))
+        else {
+            return false;
+        };
+
+        let contents = |cluster: &ClusterDescription, root: &str| {
+            let path = format!("{root}{rest}");
+            let is_file =
+                cluster.file_or_folder_value(&Setting::File(volume.clone(), path.clone())).is_some();
+            (is_file || cluster.has_folder(volume, &path)).then(|| cluster.packages(volume, &path))
+        };
+        let packages = contents(self, own);
+        !same_name(own, others) && packages.is_some() && packages == contents(other, others)
+    }
+
+    /// Gives the files and folders of a disk their paths below its new drive letter, if that replaces the `old` one.
+    pub(super) fn move_contents_with_letter(&mut self, disk: &str, old: &[String]) {
+        let new = self.text_values(disk, Key::Volumes);
+        let ([old], [new]) = (old, &new[..]) else { return };
+        let [old, new] = [old, new].map(|root| root.trim_end_matches('\\').to_owned());
+        for key in [Key::DiskFiles, Key::DiskFolders] {
+            let mut tables = self.value(disk, key).clone();
+            for table in tables.as_array_mut().into_iter().flatten() {
+                if let Some(rest) =
+                    table["path"].as_str().and_then(|path| strip_prefix_ignore_case(path, &old))
+                {
+                    table["path"] = format!("{new}{rest}").into();
+                }
+            }
+            self.set_value(disk, key, tables);
+        }
     }
 }
 

@@ -6,6 +6,7 @@ use callboard_sim::model::scenario::{Action, SettingTarget};
 use callboard_sim::world::reason::Reason;
 use serde_json::{Value as Json, json};
 
+use super::ReplicaOperation;
 use super::cluster::{LiveCluster, Refusal};
 use super::description::Kind;
 use super::properties::Property;
@@ -16,6 +17,9 @@ use crate::words::resource_types::ResourceType;
 impl LiveCluster {
     /// Starts changing a setting. Slow changes, such as a move, finish only as the simulation advances.
     pub fn write(&mut self, setting: &Setting, to: &Value) -> Result<(), Refusal> {
+        if let Some(node) = self.node_of_work(setting) {
+            self.require_powered_on(&node)?;
+        }
         match setting {
             Setting::StartType { node, service } => self.configure_service(node, service, Key::StartType, to),
             Setting::ServiceAccount { node, service } => {
@@ -42,10 +46,8 @@ impl LiveCluster {
             Setting::ObjectName { kind, .. } => {
                 self.rename(*kind, &self.read(setting).to_string(), &to.to_string())
             }
-            Setting::InstanceSetupOnNode { node, .. } => {
-                self.require_powered_on(node).map(|_| self.manual_work.set_task_status(setting, to))
-            }
-            Setting::DiskFilesMoved { .. }
+            Setting::InstanceSetupOnNode { .. }
+            | Setting::DiskFilesMoved { .. }
             | Setting::PackagesCopied(_)
             | Setting::SqlFilePathsUpdated(_)
             | Setting::ApplicationTest => {
@@ -93,6 +95,31 @@ impl LiveCluster {
         }
     }
 
+    /// Returns the node on which a change must be made. Any member can change a setting of the cluster, and the primary
+    /// one of a replica.
+    fn node_of_work(&self, setting: &Setting) -> Option<String> {
+        match setting {
+            Setting::StartType { node, .. }
+            | Setting::ServiceAccount { node, .. }
+            | Setting::Service { node, .. }
+            | Setting::RegistryValue { node, .. }
+            | Setting::InstanceSetupOnNode { node, .. } => Some(node.clone()),
+            Setting::ReplicaTaskDone(task) => {
+                let is_on_instance = matches!(
+                    task.operation,
+                    ReplicaOperation::SetEstateKey { key: Key::ReplicaAccount, .. }
+                        | ReplicaOperation::Supply(_)
+                );
+                let (view, replica) = self
+                    .find_replica(&task.availability_group, &task.replica)
+                    .ok()
+                    .filter(|_| is_on_instance)?;
+                Some(view.estate.cluster.nodes[view.replica_node(replica)].name.clone())
+            }
+            _ => setting.serviced_node().map(str::to_owned),
+        }
+    }
+
     /// Starts an action in the simulation: an administrator's command, or a fault.
     pub fn start_action(&mut self, action: &Action) -> Result<(), Refusal> {
         Ok(self.simulate(|simulation| simulation.start_action(action))?)
@@ -108,6 +135,9 @@ impl LiveCluster {
         }
         let mut next = self.snapshot();
         next.set_and_mark_known(name, key, value);
+        if key == Key::Volumes {
+            next.move_contents_with_letter(name, &self.description.mount_points(name));
+        }
         self.commit_description(next)?;
         let (target, resource_type) = match kind {
             Kind::Resource => (SettingTarget::Resource(self.resource(name)?), self.description.type_of(name)),

@@ -105,6 +105,8 @@ impl Sides<'_> {
                     || plan.initial_cluster.description().is_collected()
                         && export.description().is_collected()
             }
+            // Whoever moves or builds a node chooses its address.
+            Setting::Other { .. } if setting.key() == Some(Key::NodeAddresses) => false,
             // Each source has its own labels for subnets. The nodes of each network are compared.
             Setting::Other { .. } if setting.key() == Some(Key::Subnet) => {
                 let [planned, found] =

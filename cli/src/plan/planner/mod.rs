@@ -76,7 +76,7 @@ pub(crate) enum PlanGoal {
         is_fix: bool,
     },
     /// Update and restart each node. The update can be removed again only if `--update` names it.
-    PatchNodes { can_be_removed: bool, needs_replicas: bool },
+    PatchNodes { can_be_removed: bool, needs_replicas: bool, fails_back: bool },
     /// Fail some roles over and back. The options are those of [`DrTest::choose`].
     TestDr { to: Option<String>, roles: Vec<String> },
 }
@@ -196,7 +196,17 @@ pub(crate) fn build_plan(current: ClusterDescription, goal: &PlanGoal) -> Result
         PlanGoal::ReachDesiredEstate { .. } => {
             (PlanKind::Change, tasks::tasks_in_phases(&differences, order::complete_steps, is_fix)?)
         }
-        PlanGoal::PatchNodes { .. } => (PlanKind::Patch, tasks::rolling_patch_tasks(&start, group_order)),
+        PlanGoal::PatchNodes { fails_back, .. } => {
+            let tasks = tasks::rolling_patch_tasks(&start, group_order);
+            (
+                PlanKind::Patch,
+                if *fails_back {
+                    tasks::with_failback(tasks, &differences, order::complete_steps)
+                } else {
+                    tasks
+                },
+            )
+        }
         PlanGoal::TestDr { to, roles } => {
             let test = DrTest::choose(&start, to.as_deref(), roles)?;
             let tasks = tasks::dr_test_tasks(&start, &test, group_order);

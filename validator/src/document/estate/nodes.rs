@@ -88,7 +88,7 @@ pub struct NodeDocument {
     pub unknown: Vec<Located<String>>,
     /// 1 if Windows waits for a restart. Default 0.
     pub restart_pending: Field<Flag>,
-    /// The IP addresses of the node's own adapters. `import` states only those that a resource uses too. Default: not read.
+    /// The IP addresses of the node's own adapters. Default: not read.
     pub addresses: Vec<Located<String>>,
     /// 1 if SSIS has no DCOM permissions of its own here. `import` states it only if another node has `dcom-access`.
     /// Default 0.

@@ -24,7 +24,6 @@ use crate::import::notes::Note;
 use crate::import::record::ObjectKind;
 use crate::import::views::MEMBER_STATE_PROPERTY;
 use crate::survey::keys::CONFIGURATION_VALUE;
-use crate::survey::witness::unc_server_name;
 use crate::words::names::{folded, strip_prefix_ignore_case};
 use crate::words::releases;
 use crate::words::resource_types::ResourceType;
@@ -238,7 +237,6 @@ impl EstateBuilder<'_> {
         self.barred_nodes = self.find_barred_nodes(&instances);
         let mut nodes = inventory.objects_of_kind(ObjectKind::Node);
         let has_dcom_access = nodes.iter().any(|node| node.has_fact("dcom-access"));
-        let used_addresses = self.addresses_of_resources();
         // A node without an id is numbered by its position, which could collide with another node's id.
         nodes.sort_by_key(|node| node.number_fact("node-id").unwrap_or(i64::MAX));
         let are_numbered = nodes.iter().all(|node| node.has_fact("node-id"))
@@ -259,9 +257,7 @@ impl EstateBuilder<'_> {
                 state => section.set_text("state", state.filter(|state| *state != "Joining")),
             }
             let adapters = inventory.children_of(ObjectKind::Interface, &[node.name()]).into_iter();
-            let addresses = adapters
-                .filter_map(|one| one.text_fact("Address"))
-                .filter(|one| used_addresses.contains(*one));
+            let addresses = adapters.filter_map(|one| one.text_fact("Address"));
             section.set_value("addresses", FactValue::List(addresses.map(str::to_owned).collect()));
             if has_dcom_access && node.number_fact("HasDefaultDcom") == Some(1) {
                 section.set_value("default-dcom-access", FactValue::Flag(true));
@@ -301,18 +297,6 @@ impl EstateBuilder<'_> {
             self.add_services(node.name(), &instances);
             self.toml_sections.extend(files);
         }
-    }
-
-    /// Returns the addresses that resources have, and the servers of their shares.
-    fn addresses_of_resources(&self) -> BTreeSet<String> {
-        let resources = self.inventory.objects_of_kind(ObjectKind::Resource).into_iter();
-        resources
-            .filter_map(|one| {
-                one.text_fact("address")
-                    .map(str::to_owned)
-                    .or_else(|| unc_server_name(one.text_fact("share-path")?))
-            })
-            .collect()
     }
 
     fn has_ssis(&self, node: &InventoryObject) -> bool {

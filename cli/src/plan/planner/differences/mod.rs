@@ -474,6 +474,11 @@ impl Differences {
                 && self.desired_value(setting).is_none()
         };
         let note = match setting {
+            Setting::Folder(volume, path) | Setting::File(volume, path)
+                if old.differs_only_in_letter(new, volume, path) =>
+            {
+                return;
+            }
             Setting::Folder(volume, path) | Setting::File(volume, path) if is_left_behind(volume) => {
                 return self.left_behind.push(format!("{path} on {}", volume.name()));
             }

@@ -257,7 +257,7 @@ fn groups_with_stopped_primary(differences: &Differences, node: &str) -> Vec<Str
     let estate = differences.current.estate();
     let stopped = estate.availability_groups.iter().filter(|group| {
         let mut hosts = estate.replica_nodes(group.initial_primary).iter();
-        group.is_primary_stopped && hosts.any(|host| same_name(&estate.cluster.nodes[host].name, node))
+        group.is_primary_stopped() && hosts.any(|host| same_name(&estate.cluster.nodes[host].name, node))
     });
     stopped.map(|group| estate.resources[group.resource].name.clone()).collect()
 }

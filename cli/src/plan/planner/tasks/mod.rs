@@ -32,7 +32,7 @@ use callboard_validator::words::names::same_name;
 
 use self::disks::DiskChanges;
 pub(super) use self::dr_test::dr_test_tasks;
-pub(super) use self::patch::rolling_patch_tasks;
+pub(super) use self::patch::{rolling_patch_tasks, with_failback};
 pub(super) use self::phases::tasks_in_phases;
 use super::differences::Differences;
 use super::step::{Lifecycle, owning_object};
@@ -144,6 +144,13 @@ impl Task {
     /// last added to this plan task.
     fn with_implied_settings(mut self, settings: Vec<(Setting, Value)>) -> Task {
         self.implied.insert(self.writes.len() - 1, settings);
+        self
+    }
+
+    fn followed_by(mut self, next: Task) -> Task {
+        self.implied
+            .extend(next.implied.into_iter().map(|(at, settings)| (at + self.writes.len(), settings)));
+        self.writes.extend(next.writes);
         self
     }
 

@@ -50,6 +50,20 @@ impl Sequence {
         self.tasks.push(task);
     }
 
+    pub(super) fn task_count(&self) -> usize {
+        self.tasks.len()
+    }
+
+    /// Makes one step of the tasks from a position on, if they concern several groups.
+    pub(super) fn join_from(&mut self, first: usize, title: String) {
+        let writes = Vec::from_iter(self.tasks[first..].iter().flat_map(|task| &task.writes));
+        if writes.iter().filter(|(setting, ..)| matches!(setting, Setting::GroupTaskDone(_))).count() < 2 {
+            return;
+        }
+        let joined = self.tasks.drain(first..).reduce(Task::followed_by);
+        self.tasks.extend(joined.map(|task| Task { title, ..task }));
+    }
+
     /// Returns the steps that lead to an estate on the way; none if one of them cannot be done.
     pub(super) fn steps_to(&self, goal: ClusterDescription) -> Vec<PlanStep> {
         LiveCluster::new(goal, ClusterDescription::default())

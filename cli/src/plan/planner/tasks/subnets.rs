@@ -59,7 +59,7 @@ fn remove_addresses(sequence: &mut Sequence, change: &SubnetMove, outdated: &[St
 
 /// Gives their new addresses to the listeners that can follow to a moved node, before any role relies on it.
 fn extend_listeners(sequence: &mut Sequence, desired: &LiveCluster, change: &SubnetMove, node: &str) {
-    let start = sequence.cluster.clone();
+    let (start, first) = (sequence.cluster.clone(), sequence.task_count());
     for address in start.addresses_in(&change.old_network) {
         let role = start.description().role_of(&address);
         let Some(group) = start.availability_group_in_role(role) else { continue };
@@ -71,6 +71,8 @@ fn extend_listeners(sequence: &mut Sequence, desired: &LiveCluster, change: &Sub
             sequence.append(&sequence.steps_to(goal));
         }
     }
+    // Until its listener has the address, no group can fail over to that node.
+    sequence.join_from(first, format!("Give the listeners their addresses in {}", change.new_prefix));
 }
 
 /// Lists the addresses in the old network whose role has one in the new network too.
