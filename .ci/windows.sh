@@ -4,13 +4,14 @@
 has_rust_sources() { [ -d "$(rustc --print sysroot 2>/dev/null)/lib/rustlib/src/rust/library" ]; }
 
 # Rust's usual Windows target needs Server 2016. This one has no ready-made standard library, so that is built too.
-# Without rustup's `rust-src`, that takes Debian's compiler, which is slower. With a folder of its own, the two compilers
+# Without rustup's `rust-src`, that takes Debian's compiler, which is slower and older. With a folder of its own, the two compilers
 # don't rebuild each other's work.
 windows_target=x86_64-win7-windows-gnu
 windows_cargo() {
-    local path=$PATH
-    has_rust_sources || path=/usr/bin:/bin
-    PATH=$path RUSTC_BOOTSTRAP=1 cargo "$1" --locked --target "$windows_target" --target-dir target/windows "${@:2}"
+    local path=$PATH wrapper=
+    has_rust_sources || path=/usr/bin:/bin wrapper=$PWD/.ci/debian-rustc
+    PATH=$path RUSTC_WORKSPACE_WRAPPER=$wrapper RUSTC_BOOTSTRAP=1 \
+        cargo "$1" --locked --ignore-rust-version --target "$windows_target" --target-dir target/windows "${@:2}"
 }
 
 missing() { skip_script "$1 is missing. Install the packages in docs/contributing/release.md"; }

@@ -20,9 +20,12 @@ jobs:
         part: [quick, library, long, trips, laws, collector, wine, nodes, page]
     steps:
       - uses: actions/checkout@v4
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 26
       - run: >-
           apt-get update && apt-get install -y --no-install-recommends
-          rustc-web cargo-web rust-web-src gcc-mingw-w64-x86-64-win32 nodejs npm
+          rustc-web cargo-web rust-web-src gcc-mingw-w64-x86-64-win32
           wine wine64 wine64-preloader chromium firefox-esr fonts-liberation
       - name: Install PowerShell and Pester
         run: |

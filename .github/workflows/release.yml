@@ -10,9 +10,12 @@ jobs:
     container: rust:1-bookworm
     steps:
       - uses: actions/checkout@v4
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 26
       - run: >-
           apt-get update && apt-get install -y --no-install-recommends
-          rustc-web cargo-web rust-web-src gcc-mingw-w64-x86-64-win32 nodejs npm
+          rustc-web cargo-web rust-web-src gcc-mingw-w64-x86-64-win32
       - run: rustup target add wasm32-wasip1
       - run: .ci/release
       - uses: actions/upload-artifact@v4

@@ -14,8 +14,11 @@ jobs:
         with:
           # The scenarios of earlier releases come from their commits.
           fetch-depth: 0
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 26
       # A newer clippy has new lints, and each is an error.
-      - run: rustup toolchain install 1.95.0 --profile default && rustup default 1.95.0
+      - run: rustup toolchain install 1.100.1 --profile default && rustup default 1.100.1
       - run: .ci/run
         if: ${{ !cancelled() }}
   windows:

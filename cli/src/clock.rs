@@ -40,6 +40,7 @@ impl Clock {
 
     /// Returns the `stated` day, or else the date in UTC, like that of an export.
     pub(crate) fn today(self, stated: Option<Date>) -> Today {
-        stated.map_or_else(|| Today::OfClock(self.now().to_zoned(TimeZone::UTC).date()), Today::Stated)
+        stated
+            .map_or_else(|| Today::OfClock(self.now().to_zoned_datetime(TimeZone::UTC).date()), Today::Stated)
     }
 }

@@ -91,7 +91,7 @@ impl ResolvedPath {
     /// not checked out.
     fn find_in_library(path: &Path) -> Option<ResolvedPath> {
         let typed = portable_file_name(path);
-        let absolute = std::path::absolute(path).map(|path| portable_file_name(&path)).unwrap_or_default();
+        let absolute = std::path::absolute(path).map_or_default(|path| portable_file_name(&path));
         let (folder, path) = library::split_at_library_folder(&typed)
             .or_else(|| library::split_at_library_folder(&absolute))?;
         Some(ResolvedPath::from_library_entry(library::find_by_exact_path(path)?, folder))

@@ -114,7 +114,7 @@ impl Files for BuiltInOverlayReader<'_> {
 /// Falls back to the library if a file could not be opened and its name is an alias of a built-in file.
 fn fall_back_to_alias<'a>(name: &str, opened: Result<OpenFile<'a>, String>) -> Result<OpenFile<'a>, String> {
     opened.or_else(|why| {
-        let paths = split_at_library_folder(name).map(|(_, path)| resolve_alias(path)).unwrap_or_default();
+        let paths = split_at_library_folder(name).map_or_default(|(_, path)| resolve_alias(path));
         match paths.as_slice() {
             [path] => BuiltInFileReader.read(&format!("{BUILT_IN_FILE_PREFIX}{path}")).map(OpenFile::from),
             _ => Err(why),

@@ -116,7 +116,7 @@ pub(crate) fn sweep_with_other_assumptions(
         let (fault_scenario, _) = vocabulary::scenario_for_sweep(&estate, classes, settings.faults).ok()?;
         let found = explore(&fault_scenario, settings, stop);
         let knobs = found.knobs.iter().collect();
-        Some(verdicts(&found, knobs)).filter(|_| !found.interrupted)
+        (!found.interrupted).then(|| verdicts(&found, knobs))
     })
 }
 

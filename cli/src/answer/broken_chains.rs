@@ -144,8 +144,7 @@ pub(super) fn add_chains_to_diff(answer: &mut Answer, diff: &DiffV1) {
 fn describe_chain_difference(chain: &CallChainDifferenceV1) -> String {
     let owners =
         chain.placement.iter().flatten().map(|(role, node)| format!("{} on {node}", quoted_name(role)));
-    let place =
-        chain.placement.as_ref().map(|_| format!(", with {}", join_list(owners, "and"))).unwrap_or_default();
+    let place = chain.placement.as_ref().map_or_default(|_| format!(", with {}", join_list(owners, "and")));
     let [a, b] = [chain.a, chain.b].map(|verdict| verdict.unwrap_or("no such chain").replace('-', " "));
     format!("{}: {}{place}: {a} -> {b}", chain.direction, format_chain_path(&chain.path))
 }

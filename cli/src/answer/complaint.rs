@@ -143,7 +143,7 @@ pub(crate) fn list(cluster: Option<&str>) -> (AnswerV1, InquiryV1) {
 }
 
 fn ask(name: &str, cluster: Option<&str>) -> String {
-    let path = cluster.map(|path| format!(" {}", quote_argument(path))).unwrap_or_default();
+    let path = cluster.map_or_default(|path| format!(" {}", quote_argument(path)));
     format!("explain {name}{path}")
 }
 
@@ -203,7 +203,7 @@ fn advise(condition: &str, cause: &UsualCause, is_verbose: bool) -> Option<State
     let commands =
         cause.fix_of.iter().map(|name| CommandV1::callboard(format!("explain {}", quote_argument(name))));
     let pointer = if cause.fix_of.is_some() { " For the details" } else { "" };
-    let place = cause.see.as_ref().map(|see| format!("; see {see}")).unwrap_or_default();
+    let place = cause.see.as_ref().map_or_default(|see| format!("; see {see}"));
     let fix = Statement::verbatim(LabelV1::Try, format!("{condition}: {}{pointer}", cause.advice()?));
     Some(
         fix.with_commands(commands)

@@ -49,10 +49,10 @@ pub(crate) fn diff_answer(
     summary: &ComparisonSummary,
     causes: Option<&CauseChanges>,
 ) -> AnswerV1 {
-    let groups = &causes.map(|causes| Groups::of(causes.after.observation.estate())).unwrap_or_default();
+    let groups = &causes.map_or_default(|causes| Groups::of(causes.after.observation.estate()));
     let mut answer = open_answer(diff, groups);
-    let clauses = causes.map(|causes| FaultClauses::of(diff, causes)).unwrap_or_default();
-    let redo = causes.map(|causes| describe_redo(&diff.b, causes)).unwrap_or_default();
+    let clauses = causes.map_or_default(|causes| FaultClauses::of(diff, causes));
+    let redo = causes.map_or_default(|causes| describe_redo(&diff.b, causes));
     let mut results = list_results(diff, summary, &clauses, redo);
     let count = describe_cases(diff, summary);
     let estate = causes.map(|causes| causes.after.observation.estate());
@@ -481,7 +481,7 @@ fn describe_setting_of(object: &str, setting: &SettingDifferenceV1, max_chars: u
 /// The table that is shown has one row for the groups that fare alike. That in JSON has one for each.
 fn add_tables(answer: &mut Answer, changes: &[ChangeRow], groups: &Groups, estate: Option<&Estate>) {
     const HEADINGS: [&str; 5] = ["", "WHAT", "BEFORE", "AFTER", "WHEN"];
-    let faults = estate.filter(|_| !changes.is_empty()).map(all_faults).unwrap_or_default();
+    let faults = estate.filter(|_| !changes.is_empty()).map_or_default(all_faults);
     let in_words = |row: &ChangeRow| {
         let fault = estate.zip(faults.get(&row.most_significant_case).and_then(Option::as_ref));
         let words = fault.map(|(estate, fault)| describe_action(estate, fault));

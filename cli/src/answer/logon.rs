@@ -49,7 +49,7 @@ pub(crate) fn describe(
     path: &str,
     complaint: Option<&'static Complaint>,
 ) -> (AnswerV1, InquiryV1) {
-    let mut causes = complaint.map(|complaint| opinion.judge(complaint)).unwrap_or_default();
+    let mut causes = complaint.map_or_default(|complaint| opinion.judge(complaint));
     for cause in opinion.error().iter().flat_map(|error| &error.causes) {
         causes.push(JudgedCauseV1::of_hop(
             cause.id,

@@ -39,10 +39,10 @@ pub(crate) fn describe(
         Some((best, others)) => known(query, found, best, others),
     };
     let best = found.matches.first().filter(|_| found.quality != MatchQuality::Topic);
-    let grade = best.map(|best| format!(" ({})", best.grade.name())).unwrap_or_default();
+    let grade = best.map_or_default(|best| format!(" ({})", best.grade.name()));
     answer.basis = format!("Source: the built-in error reference{grade}; {NOTHING_READ}.");
     let best = best.copied().filter(|best| found.advice_applies(best));
-    let causes = facts.map(|facts| apply_facts(&mut answer, query, found, best, facts)).unwrap_or_default();
+    let causes = facts.map_or_default(|facts| apply_facts(&mut answer, query, found, best, facts));
     (answer.finish(), InquiryV1 { causes, ..InquiryV1::default() })
 }
 
@@ -54,7 +54,7 @@ fn apply_facts(
     best: Option<&Entry>,
     facts: &Facts<'_>,
 ) -> Vec<JudgedCauseV1> {
-    let causes = best.map(|best| causes_of_message(best.id, best.rules)).unwrap_or_default();
+    let causes = best.map_or_default(|best| causes_of_message(best.id, best.rules));
     let judged = facts.inquiry.judge_all(&causes, best.and_then(Entry::sql_error));
     let Some(best) = best.filter(|_| !judged.is_empty()) else {
         answer.state(

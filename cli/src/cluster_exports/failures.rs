@@ -222,7 +222,7 @@ fn describe_bug(error: &ScriptError) -> String {
     format!(
         "{PROBABLY_OURS}; please send in these words, which have no names: \"callboard {}, {place}{}\"",
         env!("CARGO_PKG_VERSION"),
-        error.line.map(|line| format!(", line {line}")).unwrap_or_default()
+        error.line.map_or_default(|line| format!(", line {line}"))
     )
 }
 

@@ -44,7 +44,7 @@ pub(crate) fn with_grouped_help(program: Command, detail: Detail) -> Command {
     for (heading, names) in groups.iter().copied().chain(more) {
         let _ = writeln!(template, "\n{heading_style}{heading}:{heading_style:#}");
         for command in names.iter().filter_map(|name| program.find_subcommand(name)) {
-            let about = command.get_about().map(ToString::to_string).unwrap_or_default();
+            let about = command.get_about().map_or_default(ToString::to_string);
             let _ = writeln!(template, "  {name_style}{:width$}{name_style:#}  {about}", command.get_name());
         }
     }

@@ -185,8 +185,7 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         args.format != WhatIfFormat::Lines || !args.fail_on.is_empty() || args.save_scenario.is_some();
     let is_affordable = Checkup::is_affordable(&chain.scenario.estate);
     let accepted = if is_needed && is_affordable { Accepted::read(&name, io) } else { None };
-    let excused =
-        accepted.as_ref().map(|one| one.review.accepted_outages(&chain.scenario.estate)).unwrap_or_default();
+    let excused = accepted.as_ref().map_or_default(|one| one.review.accepted_outages(&chain.scenario.estate));
     let mut assessment =
         is_needed.then(|| assess_outcome(&mut chain, &outcome, args.seed, &report, &excused, false));
     if let Some(assessment) =

@@ -40,8 +40,7 @@ fn fits(text: &str) -> bool {
 
 /// Returns the verdict of an answer, if it has one, and then what `print` prints.
 fn after_verdict(answer: &AnswerV1, print: SentencePrinter<'_>) -> io::Result<String> {
-    let mut text =
-        answer.verdict.map(|verdict| format!("{}: ", verdict.name())).unwrap_or_default().into_bytes();
+    let mut text = answer.verdict.map_or_default(|verdict| format!("{}: ", verdict.name())).into_bytes();
     print(&mut LayoutWriter::without_wrapping(&mut text))?;
     Ok(String::from_utf8_lossy(&text).into_owned())
 }

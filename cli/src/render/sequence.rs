@@ -57,7 +57,7 @@ fn message_recipient(step: &ProtocolExchangeV1) -> &str {
 
 fn format_arrow_label(step: &ProtocolExchangeV1) -> String {
     let target = if message_recipient(step) == step.to { String::new() } else { format!(" for {}", step.to) };
-    let end = step.error.as_ref().map(|error| format!(" - {error}")).unwrap_or_default();
+    let end = step.error.as_ref().map_or_default(|error| format!(" - {error}"));
     format!("{}{target}, {} as {}{end}", step.exchange, step.protocol, step.acting_as)
 }
 

@@ -13,7 +13,7 @@ pub(crate) fn print_case_file_problems(table: &CaseTable, err: &mut dyn Write) -
     let mut print = |severity: &str, complaint: &Complaint| {
         let position = table.sources.position(complaint.place);
         let name = printable(&table.sources.get(complaint.place.source).name);
-        let help = complaint.help.as_ref().map(|help| format!("; {}", printable(help))).unwrap_or_default();
+        let help = complaint.help.as_ref().map_or_default(|help| format!("; {}", printable(help)));
         let (line, column, message) = (position.line, position.column, printable(&complaint.message));
         writeln!(err, "{severity}: {name}:{line}:{column}: {message}{help}")
     };
@@ -60,7 +60,7 @@ fn print_mismatch(table: &CaseTable, mismatch: &Mismatch, out: &mut dyn Write) -
     writeln!(out, "{} as {} ({name}:{line})", printable(&mismatch.case), mismatch.mode.name())?;
     writeln!(out, "  expected: {}", printable(&mismatch.expected))?;
     writeln!(out, "  found:    {}", printable(&mismatch.came))?;
-    let why = mismatch.why.map(|why| format!(": {why}")).unwrap_or_default();
+    let why = mismatch.why.map_or_default(|why| format!(": {why}"));
     writeln!(out, "  decided by {}{why} ({})", mismatch.step.name(), mismatch.rules.join(", "))?;
     for difference in &mismatch.differences {
         let (expected, found) = (printable(&difference.expected), printable(&difference.came));

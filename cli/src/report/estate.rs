@@ -137,7 +137,7 @@ impl EstateReportV1 {
         let Survival { components: parts, is_complete, is_uncertain } = survival::judge(swept, report, stop);
         let checkup = check_up(swept, report, &parts, describe, stop);
         let review = acceptances.map(|acceptances| Review::new(&checkup, acceptances));
-        let excused = review.as_ref().map(|review| review.accepted_outages(estate)).unwrap_or_default();
+        let excused = review.as_ref().map_or_default(|review| review.accepted_outages(estate));
         let mut recoveries = FaultRecoveries::new(estate, &excused);
         let parts = survival::describe_replays(swept, report, &checkup, &excused, parts, &mut recoveries);
         let mut verdict = describe_caveats(swept, is_complete);
@@ -157,7 +157,7 @@ impl EstateReportV1 {
         let heading =
             crate::library::listed_name(&swept.path).map_or_else(|| quoted_name(&name), str::to_owned);
         let own = &checkup.exam.estate;
-        let accepted_roles = review.as_ref().map(|review| review.accepted_outages(own)).unwrap_or_default();
+        let accepted_roles = review.as_ref().map_or_default(|review| review.accepted_outages(own));
         let way_back =
             find_way_back(&checkup.exam, &accepted_roles).filter(|one| way_back::is_worth_stating(own, one));
         let mut answer = diagnosis.to_answer(&heading, &swept.path, &to_do, way_back.as_ref());

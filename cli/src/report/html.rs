@@ -99,8 +99,7 @@ fn template_environment() -> Environment<'static> {
     // The JSON of a page leaves out empty lists and absent values, so a template must take them as empty. The
     // test `templates::` finds the misspelled field that a strict mode would.
     environment.set_undefined_behavior(UndefinedBehavior::Chainable);
-    environment
-        .add_filter("duration", |ms: Option<u64>| ms.map(Millis).map(display_duration).unwrap_or_default());
+    environment.add_filter("duration", |ms: Option<u64>| ms.map(Millis).map_or_default(display_duration));
     environment
         .add_filter("plural", |count: Option<usize>, noun: &str| count_with_noun(count.unwrap_or(0), noun));
     environment.add_filter("listed", |items: Option<Vec<String>>, glue: &str| {

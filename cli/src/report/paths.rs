@@ -111,7 +111,7 @@ impl ConnectionPathV1 {
                 Some(stop) if index == stop => outcome,
                 _ => HopOutcome::Works,
             },
-            label: hop.arrives_as.as_ref().map(|account| format!("as {account}")).unwrap_or_default(),
+            label: hop.arrives_as.as_ref().map_or_default(|account| format!("as {account}")),
             to: HopEndpointV1 { name: hop.to.clone(), note: format!("on {}", hop.to_computer) },
         };
         let fix = |fix: &ChainFixV1| {

@@ -71,10 +71,7 @@ impl RecoveriesV1 {
                 cells: cells.iter().map(|cell| unquote(cell)).collect(),
                 state: state_after(row.recovery),
                 roles: join_list(roles.map(|role| role.name.clone()), "and"),
-                recovery_lines: replayed
-                    .filter(|_| needs_person)
-                    .map(|part| recovery_lines(part))
-                    .unwrap_or_default(),
+                recovery_lines: replayed.filter(|_| needs_person).map_or_default(|part| recovery_lines(part)),
                 replays: own.iter().filter_map(|part| ReplayLinkV1::of(part, &is_loss)).collect(),
             });
         }

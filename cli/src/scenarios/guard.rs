@@ -100,8 +100,7 @@ pub(crate) fn run_all(
             .map_or_else(|| find_baseline(scenario, &today, end.as_ref()), |one| one.baseline.clone());
         let PlanScenarioV1 { path, title, result, baseline, .. } =
             run_one(scenario, baseline, Moment::Today, &today);
-        let after =
-            end.as_ref().map(|end| run_one(scenario, baseline, Moment::AfterChange, end)).unwrap_or_default();
+        let after = end.as_ref().map_or_default(|end| run_one(scenario, baseline, Moment::AfterChange, end));
         let title = [&after.title, &title].into_iter().find(|one| !one.is_empty()).unwrap_or(&path).clone();
         PlanScenarioV1 { path, title, today: result, ..after }
     };
@@ -147,7 +146,7 @@ fn run_one(
     let files = WithEstate::new(&own, label, estate);
     let path = &scenario.path;
     let outcome = Job { is_for_plan: true, ..Job::new(&files, path, Some(&files.estate)) }.run(&written);
-    let failed_steps = outcome.as_ref().map(|one| one.context.failed_steps.clone()).unwrap_or_default();
+    let failed_steps = outcome.as_ref().map_or_default(|one| one.context.failed_steps.clone());
     if baseline.failed_steps.is_none() {
         let broken = outcome.as_ref().ok().filter(|one| one.context.starts_broken);
         baseline.outage = broken.map(|one| first_failure(one).text);

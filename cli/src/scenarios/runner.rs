@@ -143,7 +143,7 @@ impl<'a> Job<'a> {
         let (Report { findings, .. }, stage) = load_scenario_on(&files, self.path, Some(&files.estate));
         let ScenarioLoadResult::Ready(loaded) = stage else {
             let error = findings.into_iter().find(|finding| finding.severity == Severity::Error);
-            return Err(error.map(|error| error.message).unwrap_or_default());
+            return Err(error.map_or_default(|error| error.message));
         };
         // The places of the warnings stay valid, because the scenario is the first file of both reports.
         let mut report = present.clone();

@@ -63,7 +63,7 @@ impl RequestJournal {
     /// it and that were not replayed yet. With `None`, appends nothing and returns all such requests.
     pub(super) fn append_and_catch_up(&mut self, request: Option<&Json>) -> Result<Vec<Json>, Error> {
         // The leading line break ends any partial line that a killed process has left.
-        let line = request.map(|request| format!("\n{request}\n")).unwrap_or_default();
+        let line = request.map_or_default(|request| format!("\n{request}\n"));
         let earlier = self
             .append_line(&line)
             .map_err(|why| Error::Unwritable { name: self.file_name.clone(), why: why.to_string() })?;

@@ -313,7 +313,7 @@ fn side_effect(estate: &Estate, fix: &Fix) -> Option<String> {
 
 /// Names the instance that has some gaps.
 pub(crate) fn name_host(gaps: &[Gap]) -> String {
-    gaps.first().map(|gap| display_host(&gap.replica)).unwrap_or_default()
+    gaps.first().map_or_default(|gap| display_host(&gap.replica))
 }
 
 fn name_other_users(estate: &Estate, gaps: &[Gap]) -> String {

@@ -34,7 +34,7 @@ pub(crate) fn describe_allowance(absent: &str, headroom: &Headroom, server: &str
 }
 
 fn describe_peak(headroom: &Headroom) -> String {
-    headroom.describe_peak().map(|peak| format!(" ({peak} at peak load)")).unwrap_or_default()
+    headroom.describe_peak().map_or_default(|peak| format!(" ({peak} at peak load)"))
 }
 
 /// Returns the time at peak load, if only that is within a week.

@@ -119,7 +119,7 @@ impl Line {
     /// Words it for its own object, or for the groups of some like lines.
     fn fill(&self, alike: &[&Line], groups: Option<&SomeGroups<'_>>) -> String {
         let Some(object) = &self.object else { return self.template.clone() };
-        let mut text = self.template.replace(LIKEWISE, &groups.map(SomeGroups::likewise).unwrap_or_default());
+        let mut text = self.template.replace(LIKEWISE, &groups.map_or_default(SomeGroups::likewise));
         for (at, own) in self.steps.iter().enumerate() {
             let others = Vec::from_iter(alike.iter().filter_map(|line| line.steps.get(at).copied()));
             text = text.replacen(STEPS, &own.describe(&others), 1);

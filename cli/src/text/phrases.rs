@@ -149,7 +149,7 @@ pub(crate) fn to_sentence(text: &str) -> String {
 
 pub(crate) fn capitalize(text: &str) -> String {
     let mut letters = text.chars();
-    letters.next().map(|first| first.to_uppercase().to_string() + letters.as_str()).unwrap_or_default()
+    letters.next().map_or_default(|first| first.to_uppercase().to_string() + letters.as_str())
 }
 
 /// Quotes a command-line argument for PowerShell, if it needs quotes.

@@ -58,5 +58,5 @@ pub(crate) fn module_remark(command: &str) -> String {
     let mut nouns = words.filter_map(|word| word.split_once('-')).filter(|(verb, _)| !verb.is_empty());
     let module =
         nouns.find_map(|(_, noun)| OPTIONAL_MODULES.iter().find(|(_, start)| noun.starts_with(start)));
-    module.map(|(name, _)| format!(", using the {name} module")).unwrap_or_default()
+    module.map_or_default(|(name, _)| format!(", using the {name} module"))
 }

@@ -213,7 +213,7 @@ fn initial_group_state(group: &crate::model::group::Group) -> GroupWorld {
 /// Returns the initial state of a resource. One that is meant to be online but is not waits for the next
 /// start of the Cluster service (`wsfc:W-RES-11`).
 fn initial_resource_state(info: &Resource) -> ResourceWorld {
-    let components = info.sql_health().map(|health| health.components).unwrap_or_default();
+    let components = info.sql_health().map_or_default(|health| health.components);
     ResourceWorld {
         state: ResourceState::Offline,
         wanted: info.persistent_state,

@@ -378,9 +378,7 @@ fn record_template(estate: &Estate, record: &Record) -> RecordTemplate {
             Object::Resource(*resource),
             "{object} is not restarted{more}: {reason}",
         )
-        .with_extra_text(
-            retry_at.map(|at| format!(" (next try at {})", at.human_readable())).unwrap_or_default(),
-        )
+        .with_extra_text(retry_at.map_or_default(|at| format!(" (next try at {})", at.human_readable())))
         .with_new_value(retry_at.map_or("left as it is".to_owned(), |at| format!("next try at {at}"))),
         RecordKind::LoopCutOff { resource } => {
             plain("keeps-failing", Object::Resource(*resource), "{object} keeps failing: {reason}")

@@ -115,8 +115,7 @@ impl<'a> ExpectationChecker<'a> {
                 .collect(),
             promise_checkers: expect
                 .promises
-                .map(|_| promise::ScenarioPromiseChecker::all_for_scenario(scenario))
-                .unwrap_or_default(),
+                .map_or_default(|_| promise::ScenarioPromiseChecker::all_for_scenario(scenario)),
         };
         judge.observe(world, &[]);
         judge
@@ -371,7 +370,7 @@ fn judge_client_request(expected: &ClientExpectation, answers: &[TimedRequestRes
     let held = (is_told_by_kdc || answer.verdict.name() == expected.verdict)
         && expected.connect.as_ref().is_none_or(|connect| connect == answer.connect.name())
         && expected.kdc.as_ref().is_none_or(|wanted| kdc_answer_matches(wanted, kdc));
-    let kdc = expected.kdc.as_ref().map(|_| format!("; KDC: {kdc}")).unwrap_or_default();
+    let kdc = expected.kdc.as_ref().map_or_default(|_| format!("; KDC: {kdc}"));
     let (connect, verdict) = (answer.connect.name(), answer.verdict.name());
     let detail = format!("connect {connect}, {verdict}: {}{kdc}", answer.detail);
     Judgement { text: expected.text.clone(), held, at: Some(*at), detail }

@@ -58,7 +58,7 @@ pub(super) fn judge_data_loss(expected: &DataLossExpectation, failovers: &[Failo
         DataLoss::Possible { estimate } => estimate,
         DataLoss::None | DataLoss::Unknown => None,
     };
-    let about = estimate.map(|time| format!(", about {}", time.human_readable())).unwrap_or_default();
+    let about = estimate.map_or_default(|time| format!(", about {}", time.human_readable()));
     Judgement {
         text: expected.text.clone(),
         held: loss.name() == expected.loss_category

@@ -295,10 +295,7 @@ impl Simulation {
     /// Returns an empty output that knows which availability groups are idle.
     fn resumed_output(&mut self) -> StepOutput {
         let resume = |awake| IdleGroups::resume(awake, &self.scenario.estate, &mut self.world);
-        StepOutput {
-            idle_groups: self.awake_groups.take().map(resume).unwrap_or_default(),
-            ..StepOutput::default()
-        }
+        StepOutput { idle_groups: self.awake_groups.take().map_or_default(resume), ..StepOutput::default() }
     }
 
     fn run_engine_command(&mut self, act: &dyn Fn(&mut StepContext<'_>)) {

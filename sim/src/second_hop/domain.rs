@@ -62,7 +62,7 @@ fn merge_with_defaults(stated: &StatedAccount, default: Option<&DefaultAccount>)
     let default_kind = default.map_or_else(|| guess_account_kind(&stated.name), |default| default.kind);
     let mut account = Account::new(stated.name.clone(), stated.kind.unwrap_or(default_kind));
     account.flags = account.flags.with(stated.flags);
-    let spns = || default.map(|default| default.spns.clone()).unwrap_or_default();
+    let spns = || default.map_or_default(|default| default.spns.clone());
     account.spns = stated.spns.clone().unwrap_or_else(spns);
     account.allowed_to_delegate_to.clone_from(&stated.allowed_to_delegate_to);
     account.allowed_to_act.clone_from(&stated.allowed_to_act);

@@ -120,7 +120,7 @@ fn candidate_changes(denied: DeniedRequest<'_>, hop: &Hop, fronts: &[String]) ->
 /// that a remedy could change, and the owners of the SPNs involved.
 fn directory_subset_for_hop(denied: DeniedRequest<'_>, hop: &Hop, fronts: &[String]) -> Directory {
     let node = denied.followed.answer.node.map(|node| &denied.estate.cluster.nodes[node].name);
-    let of_node = node.map(|node| spn::dcom_spn(node)).unwrap_or_default();
+    let of_node = node.map_or_default(|node| spn::dcom_spn(node));
     let mut accounts =
         vec![hop.client.user.as_str(), &hop.front.account, &hop.front.acts_as, &hop.back.account];
     accounts.extend(fronts.iter().map(String::as_str));

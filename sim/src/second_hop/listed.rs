@@ -204,7 +204,7 @@ fn of_unclustered_services(estate: &Estate, world: &World, node: NodeId) -> Vec<
         )
     };
     let of_others = others.into_iter().flat_map(of_service);
-    let mut folders = main.map(of_service).unwrap_or_default();
+    let mut folders = main.map_or_default(of_service);
     folders
         .extend(of_others.filter(|folder| folder.store.is_some_and(|store| estate.stores[store].matters())));
     for folder in &mut folders {

@@ -48,7 +48,7 @@ pub(crate) fn summarize_kdc_result(path: &CredentialPath) -> String {
 /// Describes in one sentence how a simulated hop ended.
 fn describe_hop_result(trace: &HopTrace) -> String {
     if let Some(step) = trace.failed_step() {
-        let why = step.refusal().map(ToString::to_string).unwrap_or_default();
+        let why = step.refusal().map_or_default(ToString::to_string);
         return format!("refused at {}: {why} ({})", step.kind.name(), step.rules.join(", "));
     }
     let mechanism_name = trace.mechanism.map_or("the user's own credentials", |mechanism| mechanism.name());

@@ -105,7 +105,7 @@ pub(super) fn add_further_failure_risks(
     let Some((before, states)) = states.split_first() else { return search };
     scenario.horizon = SimTime(u64::MAX);
     let mut before = StartingPoint::new(scenario, before);
-    let usual = available_nodes(&before.world).union(states.last().map(available_nodes).unwrap_or_default());
+    let usual = available_nodes(&before.world).union(states.last().map_or_default(available_nodes));
     let picks = outcomes::can_placement_matter(&scenario.estate)
         .then(|| OutcomeEnumerator::new(RoleCoupling::from_scenario(scenario), &scenario.estate));
     // Without roles, as under an Exchange database availability group, quorum is all that there is to lose.

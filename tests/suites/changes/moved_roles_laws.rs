@@ -9,7 +9,7 @@ use serde_json::Value;
 /// Writes tests of a role by hand, with and without an estate of their own, and saves some more.
 fn write_tests(change: &TestFolder, role: &str, genes: &[u8]) {
     std::fs::create_dir(change.path("tests")).unwrap();
-    for (number, gene) in genes.chunks_exact(4).enumerate() {
+    for (number, gene) in genes.as_chunks::<4>().0.iter().enumerate() {
         let node = format!("N{}", gene[0] % 2 + 1);
         let (step, question) = match ["lose", "patch", "reboot"].get(usize::from(gene[1] % 4)) {
             Some(verb) => (format!("do = '{verb}', target = '{node}'"), format!("{verb} {node}")),

@@ -185,7 +185,7 @@ fn questions_about_drawn_clusters_end_as_their_golden() {
 fn as_question(name: &str) -> Option<(String, Overlay, Vec<String>)> {
     let scenario: Table = toml::from_str(&read(name)).unwrap();
     let estate = resolve(name, scenario["estate"].as_str()?);
-    let change = scenario.get("change").map(|change| toml::to_string(change).unwrap()).unwrap_or_default();
+    let change = scenario.get("change").map_or_default(|change| toml::to_string(change).unwrap());
     let text = laid_over(&read(&estate), &change.replace("../../estates/", "").replace("../estates/", ""))?;
     let mut words = Vec::new();
     for line in scenario.get("script").and_then(Value::as_array).into_iter().flatten() {
@@ -229,8 +229,7 @@ fn questions_about_shipped_scenarios_are_answered_as_their_golden() {
             })
             .collect();
         for record in genes[1..3].iter().filter_map(|gene| later.get(gene % later.len().max(1))) {
-            let (object, at) =
-                (describe(&scenario.estate, record).object.to_string(), format!("--at={}ms", record.at.0));
+            let (object, at) = (describe(&scenario.estate, record).object, format!("--at={}ms", record.at.0));
             let topic = if genes[3].is_multiple_of(3) { "placement" } else { "state" };
             answers.call(
                 &group,

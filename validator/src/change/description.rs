@@ -442,7 +442,7 @@ impl ClusterDescription {
     }
 
     pub(super) fn remove_object(&mut self, kind: Kind, name: &str) -> ClusterObject {
-        self.objects.remove(&(kind, folded(name))).map(Arc::unwrap_or_clone).unwrap_or_default()
+        self.objects.remove(&(kind, folded(name))).map_or_default(Arc::unwrap_or_clone)
     }
 
     /// Stores the content of a file under a name that is a hash of the content. Returns that name, for the

@@ -255,7 +255,7 @@ impl EstateWriter<'_> {
         for CheckpointDescription { resource, key, saved_values, is_stated } in &description.checkpoints {
             let owner = description.text_value(description.role_of(resource), Key::OwnerNode);
             let owner_values =
-                owner.map(|node| description.registry(node).map(|all| all.subtree(key)).unwrap_or_default());
+                owner.map(|node| description.registry(node).map_or_default(|all| all.subtree(key)));
             // The checkpoint of a resource that is not online can differ from the owner, so even equal values tell something.
             let state = description.text_value(resource, Key::ResourceState);
             let is_news = *is_stated && state.is_some_and(|state| !state.eq_ignore_ascii_case("Online"));

@@ -481,7 +481,7 @@ fn build_report(
         estate: estate.map(Box::new),
         model_without_cluster: None,
         typos: misread.typos.into_iter().collect(),
-        shared_volumes: survey.map(Survey::shared_volume_names).unwrap_or_default(),
+        shared_volumes: survey.map_or_default(Survey::shared_volume_names),
     }
 }
 

@@ -144,8 +144,7 @@ fn prepare_what_if(
         check::run_estate_rules(&survey, &mut reader);
     }
     let needing_restart = tree_for_set
-        .map(|tree| pending_restarts::resources_needing_restart(&parsed.script, &tree))
-        .unwrap_or_default();
+        .map_or_default(|tree| pending_restarts::resources_needing_restart(&parsed.script, &tree));
     let needing_restart: Vec<_> =
         needing_restart.into_iter().map(|resource| lowered.resource_id(resource)).collect();
     let mut chain =

@@ -67,7 +67,7 @@ impl UnreadColumn {
 
 impl fmt::Display for UnreadColumn {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let rows = self.keyword.map(|keyword| format!(" of {keyword}")).unwrap_or_default();
+        let rows = self.keyword.map_or_default(|keyword| format!(" of {keyword}"));
         let reason = match self.error {
             CellError::Number => "a number in it is damaged",
             CellError::Keyword => "a value in it is not one of its keywords",

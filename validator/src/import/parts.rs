@@ -160,7 +160,7 @@ impl ExportPart {
 
     /// Returns what its servers have withheld from the query.
     pub fn denials(&self) -> Vec<super::Denial> {
-        self.parsed.as_ref().map(super::instances::find_denials).unwrap_or_default()
+        self.parsed.as_ref().map_or_default(super::instances::find_denials)
     }
 
     /// Whether it is empty or no text, so that only its name can tell whether it was meant as a result.

@@ -157,7 +157,7 @@ fn report_unread_lag(group: &InventoryObject, inventory: &Inventory, notes: &mut
             "the lag of {} in `{}` was not read, because a secondary does not report it; run the query on the primary{}",
             join_names(unread.iter().map(|replica| replica.name())),
             group.name(),
-            primary.map(|name| format!(", `{name}`")).unwrap_or_default()
+            primary.map_or_default(|name| format!(", `{name}`"))
         );
         notes.push_finding(&first.at, text);
     }

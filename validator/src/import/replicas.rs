@@ -405,7 +405,7 @@ fn results_by_availability_group<'a>(
                 continue;
             };
             let row = ReplicaRow { record, file_and_line: at, replica };
-            let key = (folded(replica), row.database().map(folded).unwrap_or_default());
+            let key = (folded(replica), row.database().map_or_default(folded));
             let views = all.entry(folded(group)).or_default();
             // A row that comes again begins the result of another instance.
             if in_this_file.insert(folded(group))

@@ -173,7 +173,7 @@ impl Lowering<'_, '_> {
         for index in indexes_in_id_order(&self.ids.networks) {
             let facts = &self.survey.networks[index];
             let stated = self.survey.document.network.get(index);
-            let written = stated.map(|network| network.value.role.clone()).unwrap_or_default();
+            let written = stated.map_or_default(|network| network.value.role.clone());
             let mut failed_adapters = NodeSet::EMPTY;
             for name in stated.iter().flat_map(|network| &network.value.failed_adapters) {
                 match self.survey.node(&name.value).filter(|node| facts.nodes.contains(node)) {

@@ -225,7 +225,7 @@ fn encryption_types(field: &Field<u32>) -> Option<EncTypes> {
 }
 
 fn trimmed_strings_of_field(field: &Field<Vec<Located<String>>>) -> Vec<String> {
-    field.value().map(|stated| trimmed_strings(stated)).unwrap_or_default()
+    field.value().map_or_default(|stated| trimmed_strings(stated))
 }
 
 fn trimmed_strings(stated: &[Located<String>]) -> Vec<String> {

@@ -42,7 +42,7 @@ pub(super) fn lower_replica_expectation(
     moments.extend(at);
     let states = [role.map(ReplicaRole::name), synchronization_state.map(SynchronizationState::name)];
     let states: Vec<&str> = states.into_iter().flatten().collect();
-    let when = at.map(|at| format!(" at {at}")).unwrap_or_default();
+    let when = at.map_or_default(|at| format!(" at {at}"));
     let order = |replica: &ReplicaFacts| (ids.resources[replica.availability_group], replica.document_index);
     Some(ReplicaExpectation {
         replica: ReplicaId::from_index(
@@ -97,7 +97,7 @@ pub(super) fn lower_data_loss_expectation(
         time
     });
     let loss = parse_sql_keyword(reader, &document.data_loss, &named).or(estimate.map(|_| possible.name()))?;
-    let about = estimate.map(|time| format!(", about {}", time.human_readable())).unwrap_or_default();
+    let about = estimate.map_or_default(|time| format!(", about {}", time.human_readable()));
     Some(DataLossExpectation {
         loss_category: loss,
         estimated_loss: estimate,

@@ -157,7 +157,7 @@ fn summarize_result(ok: bool, step: Option<StepKind>, error: Option<&str>, accou
         (true, None) => "a ticket to itself".to_owned(),
         (false, _) => {
             let step = step.map_or("some step", StepKind::name);
-            format!("{step} refused{}", error.map(|error| format!(", {error}")).unwrap_or_default())
+            format!("{step} refused{}", error.map_or_default(|error| format!(", {error}")))
         }
     }
 }

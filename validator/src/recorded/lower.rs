@@ -33,7 +33,7 @@ pub(super) fn convert_test_case(
         Some(hop) => reader.read_hop(hop),
         None => reader.report_missing_key("hop"),
     };
-    let policy = document.kdc.value().map(|kdc| reader.read_kdc_policy(kdc)).unwrap_or_default();
+    let policy = document.kdc.value().map_or_default(|kdc| reader.read_kdc_policy(kdc));
     let mut recorded = reader.read_observations(&document.observed, notes);
     if let Some(windows) = document.windows.located() {
         recorded.extend(

@@ -109,8 +109,7 @@ impl Pseudonyms {
     fn redact_derived_name(&mut self, text: &str) -> Option<String> {
         if let Some(CdcJob { database, job_type }) = CdcJob::named(text) {
             let guid = text.rsplit_once('_')?.1.split_once('.');
-            let guid =
-                guid.map(|(_, guid)| format!(".{}", self.pseudonym_for(guid, "name"))).unwrap_or_default();
+            let guid = guid.map_or_default(|(_, guid)| format!(".{}", self.pseudonym_for(guid, "name")));
             let database = self
                 .existing_pseudonym(database)
                 .unwrap_or_else(|| self.redact_text(database, NameKind::Other));

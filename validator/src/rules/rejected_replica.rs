@@ -116,7 +116,7 @@ fn check_basic_group(survey: &Survey, replicas: &[ReplicaFacts], findings: &mut 
 fn check_replica_limits(survey: &Survey, replicas: &[ReplicaFacts], findings: &mut Findings<'_>) {
     let oldest = replicas.iter().filter_map(|replica| survey.replica_release(replica)).min();
     let limits = ReplicaLimits::for_release(oldest);
-    let release = oldest.map(|release| format!(" {release}")).unwrap_or_default();
+    let release = oldest.map_or_default(|release| format!(" {release}"));
     let beyond = [
         ("replicas", limits.max_replicas, replicas.get(limits.max_replicas)),
         (

@@ -20,7 +20,7 @@ impl Today {
             Today::Stated(day) => day,
             Today::OfClock(day) => {
                 let times = read_at.filter_map(|time| time.parse::<Timestamp>().ok());
-                times.map(|time| time.to_zoned(TimeZone::UTC).date()).fold(day, Date::max)
+                times.map(|time| time.to_zoned_datetime(TimeZone::UTC).date()).fold(day, Date::max)
             }
         }
     }

@@ -19,7 +19,7 @@ impl Survey {
     /// Whether a resource is a telemetry service, which many people turn off.
     pub(crate) fn is_telemetry(&self, resource: usize) -> bool {
         let facts = &self.resources[resource];
-        let service = self.service_name(resource).map(|service| service.value.to_owned()).unwrap_or_default();
+        let service = self.service_name(resource).map_or_default(|service| service.value.to_owned());
         facts.kind == ResourceType::GenericService && is_telemetry(&facts.name.value, &service)
     }
 

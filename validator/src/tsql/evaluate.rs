@@ -280,7 +280,7 @@ impl Evaluator<'_> {
     }
 
     fn case(&self, subject: &Value, branches: &[Expr], scope: &Scope<'_>) -> Evaluated<Value> {
-        for branch in branches.chunks_exact(2) {
+        for branch in branches.as_chunks::<2>().0 {
             if subject.compare(&self.value(&branch[0], scope)?)? == Some(Ordering::Equal) {
                 return self.value(&branch[1], scope);
             }

@@ -193,7 +193,7 @@ impl Player<'_> {
     fn find_obstacle(&mut self, incident: &Incident, replays: &[Result<Replay, Skip>]) -> Obstacle {
         let change = incident.changes.iter().find(|change| incident.has_waited_for(change));
         let stage = change.and_then(|change| Stage::new(self.estate, change).ok());
-        let manual_replicas = stage.as_ref().map(Stage::manual_replicas).unwrap_or_default();
+        let manual_replicas = stage.as_ref().map_or_default(Stage::manual_replicas);
         let problem = replays.iter().flatten().find_map(|replay| replay.problem).or_else(|| {
             // An export from after the recovery has the role on its new node, where the same modes hold it back.
             let stage = stage.filter(|_| !manual_replicas.is_empty())?;

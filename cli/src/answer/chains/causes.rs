@@ -48,7 +48,7 @@ impl CallChainDescriber<'_> {
         if chain.rests_on_default(cause) || matches!(cause.fault, ChainFault::NtlmBarred(_)) {
             return String::new();
         }
-        chain.condition_of(cause).map(|condition| self.describe_condition(&condition)).unwrap_or_default()
+        chain.condition_of(cause).map_or_default(|condition| self.describe_condition(&condition))
     }
 
     /// Words a condition so that it can follow its cause.

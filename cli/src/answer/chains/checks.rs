@@ -200,7 +200,7 @@ impl<'a> Subject<'a> {
     pub(super) fn read_holders(&self) -> Check {
         let owners = self.route.spn_owners(self.name).1;
         let forest = owners.first().and_then(|owner| self.route.trusts.domain_of_account(owner));
-        let scope = forest.map(|domain| format!(" -T {}", literal(domain))).unwrap_or_default();
+        let scope = forest.map_or_default(|domain| format!(" -T {}", literal(domain)));
         Check::anywhere(format!(
             "setspn{scope} -F -Q {}",
             literal(&spn_to_search(self.name, self.to, self.call))

@@ -28,11 +28,7 @@ pub(super) fn account_noun<'a>(route: &CallRoute, account: &'a str) -> (&'static
 
 /// Returns `-Server` with the domain of an account, after a blank; nothing if the estate has only one domain.
 pub(super) fn server_option(route: &CallRoute, account: &str) -> String {
-    route
-        .trusts
-        .domain_of_account(account)
-        .map(|domain| format!(" -Server {}", literal(domain)))
-        .unwrap_or_default()
+    route.trusts.domain_of_account(account).map_or_default(|domain| format!(" -Server {}", literal(domain)))
 }
 
 /// Returns an account as `setspn` and `dsacls` take it. Another domain is given by its DNS name, because its NetBIOS

@@ -185,9 +185,7 @@ impl<'a> CallChainWithFix<'a> {
                     trusts.account_of(proxy, computer).and_then(|name| trusts.domain_of_account(&name));
                 format!(
                     "run the package from the SSIS step of an Agent job, with a proxy{} that has access to {service}; the user only starts the job",
-                    domain
-                        .map(|name| format!(" of the domain {}", truncate_identifier(name)))
-                        .unwrap_or_default()
+                    domain.map_or_default(|name| format!(" of the domain {}", truncate_identifier(name)))
                 )
             }
             (CallAccount::WindowsLogin(_), None) => {

@@ -217,7 +217,7 @@ impl CallChainWithFix<'_> {
             (format_account(self.call_route, name), self.call_route.trusts.domain_of_account(name));
         let admin = format!(
             "a domain administrator{}",
-            domain.map(|name| format!(" of {}", truncate_identifier(name))).unwrap_or_default()
+            domain.map_or_default(|name| format!(" of {}", truncate_identifier(name)))
         );
         match change {
             AllowDelegationTo(_)

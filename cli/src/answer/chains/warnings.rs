@@ -41,14 +41,9 @@ impl<'a> CallChainDescriber<'a> {
     }
 
     fn describe_check(self, check: &LogonCheck) -> String {
-        let on =
-            check.computer.as_ref().map(|name| format!(" on {}", display_server(name))).unwrap_or_default();
-        let of = check
-            .account
-            .as_ref()
-            .map(|name| format!(" of {}", self.display_account(name)))
-            .unwrap_or_default();
-        let detail = check.detail.as_ref().map(|text| format!(": {text}")).unwrap_or_default();
+        let on = check.computer.as_ref().map_or_default(|name| format!(" on {}", display_server(name)));
+        let of = check.account.as_ref().map_or_default(|name| format!(" of {}", self.display_account(name)));
+        let detail = check.detail.as_ref().map_or_default(|text| format!(": {text}"));
         match check.kind {
             CheckKind::SqlcheckWarning => format!("SQLCHECK reports{on}{detail}"),
             CheckKind::SqlcheckCritical => format!("SQLCHECK reports as critical{on}{detail}"),

@@ -162,8 +162,7 @@ impl<'a> CallChainDescriber<'a> {
                 let mut services = self.call_route.legs.iter().map(|leg| &leg.service);
                 services
                     .find(|one| one.name == *service)
-                    .map(super::facts::describe_assumed_account)
-                    .unwrap_or_default()
+                    .map_or_default(super::facts::describe_assumed_account)
             }
             ChainAssumption::AcceptsOnlyNtlm(service) => {
                 format!(

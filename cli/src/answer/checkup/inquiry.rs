@@ -185,7 +185,7 @@ impl Facts<'_> {
 
     /// Nothing is read inside a contained group, and the usual advice does not work there.
     fn add_unchecked(&self, answer: &mut Answer, cause: &UsualCause) {
-        let place = cause.see.as_ref().map(|see| format!("; see {see}")).unwrap_or_default();
+        let place = cause.see.as_ref().map_or_default(|see| format!("; see {see}"));
         answer.state(LabelV1::NotChecked, [format!("whether {}{place}", cause.text)]);
         if cause.concerns == Some(RoleKind::ContainedGroup) && self.inquiry.has_subject() {
             if !self.inquiry.concerns(RoleKind::PlainGroup) {

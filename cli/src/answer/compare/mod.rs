@@ -49,8 +49,7 @@ pub(crate) fn comparison_answer(
             Vec::from_iter(stays.into_iter().chain(won.map(|row| row.advantage)).take(MAX_ADVANTAGES))
                 .join(", and ");
         let strengths = if strengths.is_empty() { "nothing in this table is better" } else { &strengths };
-        let label =
-            label_of(estate, result).map(|label| format!(" ({})", quoted_name(label))).unwrap_or_default();
+        let label = label_of(estate, result).map_or_default(|label| format!(" ({})", quoted_name(label)));
         answer.state(LabelV1::Result, [format!("with SSIS {place}{label}, {strengths}")]);
         answer.table.columns.push(heading.to_owned());
     }

@@ -122,7 +122,7 @@ fn reservations(cluster: &ClusterRowV1) -> impl Iterator<Item = String> {
 /// Names the first cause after what it breaks now, and counts the others.
 pub(super) fn first_of<'a>(causes: impl IntoIterator<Item = &'a ClusterCauseV1>) -> String {
     let mut causes = causes.into_iter();
-    let first = causes.next().map(describe_with_harm).unwrap_or_default();
+    let first = causes.next().map_or_default(describe_with_harm);
     with_count(&first, causes.count())
 }
 

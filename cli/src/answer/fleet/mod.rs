@@ -156,7 +156,7 @@ impl Fleet<'_> {
         if !remaining.is_empty() {
             clause += &format!("; {}", join_list(remaining.into_iter().chain(incomplete), "and"));
         }
-        let since = self.earlier.map(|earlier| format!("since {}: ", earlier.file)).unwrap_or_default();
+        let since = self.earlier.map_or_default(|earlier| format!("since {}: ", earlier.file));
         headline.saying(since + &clause)
     }
 

@@ -116,7 +116,7 @@ fn causes_answer(
         Some(hop) => Headline::new(ToneV1::Bad, format!("FAILS AT HOP {hop}")),
         None => Headline::new(ToneV1::Bad, "FAILS"),
     };
-    let owners = describe_owner_nodes(chain).map(|owners| format!(", with {owners}")).unwrap_or_default();
+    let owners = describe_owner_nodes(chain).map_or_default(|owners| format!(", with {owners}"));
     let mut answer = Answer::new(verdict.saying(summarize(chain, error, symptom) + &owners));
     statements::add_path(&mut answer, chain);
     add_other_faults(&mut answer, chain);
@@ -228,7 +228,7 @@ fn write_collector(file: &str) -> CommandV1 {
 fn last_checks(fix: &FixClauses, follow_up: &FollowUp) -> Option<Statement> {
     let readable = fix.premises.iter().filter(|one| site_of_check(&one.command).is_some());
     let steps = Vec::from_iter(readable.take(MAX_LAST_CHECKS).map(|one| {
-        let output = one.good_output.map(|good| format!(" ({good} is good)")).unwrap_or_default();
+        let output = one.good_output.map_or_default(|good| format!(" ({good} is good)"));
         StepV1::new(
             format!("check{} that {}{output}", place(one.run_on.as_deref()), one.assumed),
             [CommandV1::on_server(&one.command)],

@@ -58,7 +58,7 @@ fn describe_fault(fault: &OpenFault) -> String {
     let rest = (count > MAX_SUBJECTS).then(|| format!("{} more", count - MAX_SUBJECTS));
     let names = join_list(names.chain(rest), "and");
     let databases = format!("{} {names}", singular_or_plural(count, "database", "databases"));
-    let on = fault.latest.node.as_ref().map(|node| format!(" on {}", display_host(node))).unwrap_or_default();
+    let on = fault.latest.node.as_ref().map_or_default(|node| format!(" on {}", display_host(node)));
     let is = if fault.latest.is_translated { "was" } else { "is" };
     match fault.latest.kind {
         LastingKind::WaitsForCluster => {

@@ -148,8 +148,7 @@ pub(super) fn change_clause(changes: &[Change], files: &LogFiles) -> Option<Stri
     let names = join_list(alike.iter().map(|change| quoted_name(&change.role)), "and");
     let (roles, was) = if alike.len() == 1 { ("role", "was") } else { ("roles", "were") };
     let longest = alike.iter().filter_map(|change| change.downtime).max_by_key(|time| time.millis());
-    let away =
-        longest.map(|time| format!(" and {was} down for {}", describe_downtime(time))).unwrap_or_default();
+    let away = longest.map_or_default(|time| format!(" and {was} down for {}", describe_downtime(time)));
     let (from, to) = (describe_host(first.from.as_ref(), files), describe_host(first.to.as_ref(), files));
     Some(match first.outcome {
         Outcome::Moved => format!("{roles} {names} failed over from {from} to {to}{away}"),

@@ -249,8 +249,7 @@ fn cause_clause(incident: &Incident) -> String {
         let is_told = |later: &Cause| *later == Cause::SqlStopped && incident.system_event.is_some();
         consequences.iter().rfind(is_decisive).or(consequences.iter().find(|later| !is_told(later)))
     };
-    let then =
-        then.map(|later| format!(", and then {}", describe_cause(incident, *later))).unwrap_or_default();
+    let then = then.map_or_default(|later| format!(", and then {}", describe_cause(incident, *later)));
     first_cause_clause(incident) + &then
 }
 
@@ -261,7 +260,7 @@ fn first_cause_clause(incident: &Incident) -> String {
     }
     let is_plain = incident.is_cause_certain || incident.cause == Cause::Unknown;
     let qualifier = if is_plain { "" } else { "probable cause: " };
-    let by = outage::requester(incident).map(|who| format!(", by {who}")).unwrap_or_default();
+    let by = outage::requester(incident).map_or_default(|who| format!(", by {who}"));
     format!("{qualifier}{}{by}", describe_cause(incident, incident.cause))
 }
 
@@ -279,7 +278,7 @@ fn fill_placeholders(template: &str, names: &MentionedNames, local: Option<&Stri
         let value = match placeholder {
             "node" => host(names.node.as_ref(), "a node"),
             "local" => host(local, "this node"),
-            "on" => local.map(|node| format!(" on {}", display_host(node))).unwrap_or_default(),
+            "on" => local.map_or_default(|node| format!(" on {}", display_host(node))),
             "peer" => host(names.target_node_or_address.as_ref(), "another node"),
             "role" => named(&names.role, "role"),
             "resource" => named(&names.resource, "resource"),
@@ -348,6 +347,6 @@ fn locate(place: LogPlace, time: Option<Timestamp>, files: &LogFiles) -> LogPosi
         file: Some(files[place.file_index].0.clone()).filter(|name| !name.is_empty()),
         line: place.line,
         is_event: files[place.file_index].1.xel.is_some(),
-        time_of_day: time.map(|time| format!("{:.0}", time.date_time.time())).unwrap_or_default(),
+        time_of_day: time.map_or_default(|time| format!("{:.0}", time.date_time.time())),
     }
 }

@@ -60,7 +60,7 @@ fn has_moved(incident: &Incident) -> bool {
 
 fn describe_order(order: &Observation, incident: &Incident) -> String {
     let target = order.mentioned_names.target_node_or_address.as_ref().or(order.logging_node.as_ref());
-    let to = target.map(|node| format!(" to {}", display_host(node))).unwrap_or_default();
+    let to = target.map_or_default(|node| format!(" to {}", display_host(node)));
     if has_moved(incident) {
         format!("a user failed the role over{to} manually")
     } else {
@@ -121,6 +121,6 @@ pub(super) fn risk(incident: &Incident) -> Option<String> {
 /// Names who shut Windows down.
 pub(super) fn requester(incident: &Incident) -> Option<String> {
     let Some(SystemEvent::ShutdownRequest { user, program }) = &incident.system_event else { return None };
-    let through = program.as_ref().map(|name| format!(" through {}", quoted_name(name))).unwrap_or_default();
+    let through = program.as_ref().map_or_default(|name| format!(" through {}", quoted_name(name)));
     Some(format!("{}{through}", quoted_name(user.as_ref()?)))
 }

@@ -125,8 +125,7 @@ fn describe_time(reason: &Reason) -> String {
 fn describe_length(reason: &Reason) -> String {
     reason
         .end_lead_ms
-        .map(|end| format!("; that lasted {}", display_seconds(reason.lead_ms - end)))
-        .unwrap_or_default()
+        .map_or_default(|end| format!("; that lasted {}", display_seconds(reason.lead_ms - end)))
 }
 
 pub(super) fn describe(reason: &Reason, incident: &Incident, files: &LogFiles) -> ReasonV1 {
@@ -155,7 +154,7 @@ pub(super) fn describe(reason: &Reason, incident: &Incident, files: &LogFiles) -
             display_seconds(gap)
         )
     } else if reason.clue == Clue::Dump {
-        let title = reason.dump_title.as_ref().map(|title| format!(", for \"{title}\"")).unwrap_or_default();
+        let title = reason.dump_title.as_ref().map_or_default(|title| format!(", for \"{title}\""));
         format!("SQL Server on {node} began a memory dump {when}{title}{}", describe_length(reason))
     } else if let Some(component) = figures.component {
         let detail = if reason.clue.is_bare_error() { String::new() } else { format!(": {because}") };

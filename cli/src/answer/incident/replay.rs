@@ -18,7 +18,7 @@ const MAX_DAYS_APART: i64 = 7;
 
 /// Adds the replay of each change to the descriptions of the incidents.
 pub(super) fn add(described: &mut [IncidentV1], incidents: &[Incident], replays: &Replays) {
-    let problems = replays.checkup.as_ref().map(in_order_of_checkup).unwrap_or_default();
+    let problems = replays.checkup.as_ref().map_or_default(in_order_of_checkup);
     let replayed = replays.by_incident.iter().zip(&replays.obstacles);
     for ((described, incident), (own, obstacle)) in described.iter_mut().zip(incidents).zip(replayed) {
         for ((row, change), replay) in described.changes.iter_mut().zip(&incident.changes).zip(own) {

@@ -72,7 +72,7 @@ impl<'a> ResourceError<'a> {
     }
 
     fn describe_with_prefix(&self, start: &str) -> String {
-        let meaning = self.known_explanation.map(|entry| format!(": {}", entry.title)).unwrap_or_default();
+        let meaning = self.known_explanation.map_or_default(|entry| format!(": {}", entry.title));
         format!(
             "{} error {}{meaning}",
             fill_placeholders(start, &self.log_observation.mentioned_names, None),

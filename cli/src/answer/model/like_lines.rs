@@ -197,7 +197,7 @@ fn describe_others<'a>(first: &str, others: impl Iterator<Item = (&'a String, Op
 
     let has_sentences = first.ends_with('.') && first.contains(". ");
     let lead = if has_sentences { ". The same applies to" } else { "; likewise for" };
-    let swap = replaced.first().map(|name| format!(" in place of {name}")).unwrap_or_default();
+    let swap = replaced.first().map_or_default(|name| format!(" in place of {name}"));
     format!("{lead} {}{swap}", join_list(items, "and"))
 }
 

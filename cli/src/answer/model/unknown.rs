@@ -65,7 +65,7 @@ impl Unknown {
 
     /// Returns the fact with its detail.
     pub(crate) fn to_phrase(&self) -> String {
-        let detail = self.detail.as_ref().map(|detail| format!(" ({detail})")).unwrap_or_default();
+        let detail = self.detail.as_ref().map_or_default(|detail| format!(" ({detail})"));
         format!("{}{detail}", self.phrase)
     }
 

@@ -125,7 +125,7 @@ fn phrase_of(estate: &Estate, action: &Action) -> Phrase {
         }
         Action::Failover { availability_group, to, allow_data_loss } => {
             let role = role(&estate.resources[*availability_group].group);
-            let to = to.map(|to| format!(" to {}", node(&to))).unwrap_or_default();
+            let to = to.map_or_default(|to| format!(" to {}", node(&to)));
             match allow_data_loss {
                 true => Order(format!("force a failover of {role}{to}")),
                 false => Order(format!("fail over {role}{to}")),

@@ -81,7 +81,7 @@ impl SafetyCheckProblemV1 {
 
 /// Returns the command that writes the script of the plan in `file`, beside it or into `folder`.
 pub(crate) fn script_command(file: &str, folder: Option<&str>) -> CommandV1 {
-    let output = folder.map(|folder| format!(" -o {}", quote_argument(folder))).unwrap_or_default();
+    let output = folder.map_or_default(|folder| format!(" -o {}", quote_argument(folder)));
     CommandV1::callboard(format!("apply {} --backend script{output}", quote_argument(file)))
 }
 

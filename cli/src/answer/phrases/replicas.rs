@@ -27,7 +27,7 @@ use crate::text::tsql;
 
 /// Describes why a replica cannot become the primary, as a clause.
 fn describe_failover_obstacle(estate: &Estate, obstacle: FailoverObstacle, on: NodeId) -> String {
-    let error = obstacle.sql_error().map(|number| format!(" ({number})")).unwrap_or_default();
+    let error = obstacle.sql_error().map_or_default(|number| format!(" ({number})"));
     describe_obstacle_alone(estate, obstacle, on) + &error
 }
 
@@ -224,7 +224,7 @@ fn describe_workaround(estate: &Estate, workaround: Workaround, group_name: &str
         Detour::MoveInstance { role, to } => Statement::to_do(format!(
             "{first}move role {}{}: {group_name} follows its instance",
             format_role(estate, role),
-            to.map(|to| format!(" to {}", format_node(estate, to))).unwrap_or_default()
+            to.map_or_default(|to| format!(" to {}", format_node(estate, to)))
         )),
         Detour::FailOver { availability_group, to } => {
             Statement::to_do(format!("{first}fail over in SQL Server, on {}", format_node(estate, to)))

@@ -90,7 +90,7 @@ pub(crate) fn plan_answer(
     add_stored(&mut answer, LabelV1::Caution, &document.safety_override_notice());
     let reasons = SafetyCheckProblemV1::fold(&document.gate.reasons, &document.groups);
     let explained = remaining.filter(|_| !document.gate.open && document.origin.problems.is_none());
-    let listed = explained.map(|left| checkup::list_first(&left.blocking)).unwrap_or_default();
+    let listed = explained.map_or_default(|left| checkup::list_first(&left.blocking));
     let state = |reason: &SafetyCheckProblemV1| {
         reason.to_effect_of(&listed).map_or_else(|| reason.to_problem(), |effect| vec![effect])
     };
@@ -164,8 +164,7 @@ fn describe_basis(plan: &Plan, document: &PlanV1) -> String {
     if document.steps.is_empty() {
         return format!("Your cluster was not touched.{met}");
     }
-    let but =
-        document.steps_where(|step| !step.simulated).map(|steps| format!(" but {steps}")).unwrap_or_default();
+    let but = document.steps_where(|step| !step.simulated).map_or_default(|steps| format!(" but {steps}"));
     format!("Simulated: each step{but}, its failures and its rollback; your cluster was not touched.{met}")
 }
 

@@ -64,7 +64,7 @@ pub(crate) fn scenario_answer(outcome: &Outcome, impact: Option<(&ScenarioImpact
         .map(|what_if| unquote(what_if.clause()));
     let clause = match describe_event(outcome, harm).filter(|_| tone == ToneV1::Bad) {
         Some(event) => {
-            let count = count.map(|count| format!("; {count}")).unwrap_or_default();
+            let count = count.map_or_default(|count| format!("; {count}"));
             format!("{}{count} in `{title}`", truncate_chars(&event, 160))
         }
         None => format!("{title}: {}", count.as_deref().unwrap_or("the file expects nothing")),

@@ -105,5 +105,5 @@ pub(super) fn describe_reply(estate: &Estate, reply: &ClientAnswer) -> String {
         RequestVerdict::Unknown => format!("it is unknown whether client {client} can {request}"),
         refusal => format!("client {client} can't {request} ({})", wording::describe_refusal(refusal)),
     };
-    result + &reply.caveat.map(|caveat| format!("; {}", caveat.clause())).unwrap_or_default()
+    result + &reply.caveat.map_or_default(|caveat| format!("; {}", caveat.clause()))
 }

@@ -208,7 +208,7 @@ fn cure(estate: &Estate, when: &str, gap: &Gap) -> Statement {
         return Statement::to_do(format!("{when}, decide whether to {step}; that can break {others} there"))
             .about(Subject::of_gap(gap));
     }
-    let side_effect = describe_copy_side_effect(gap).map(|clause| format!("; {clause}")).unwrap_or_default();
+    let side_effect = describe_copy_side_effect(gap).map_or_default(|clause| format!("; {clause}"));
     let commands = vec![AdviceCommandV1::untried(&step, &gap.replica, command.clone())];
     Statement::to_do(format!("{when}, {step}{side_effect}"))
         .about(Subject::of_gap(gap))

@@ -117,7 +117,7 @@ pub(super) fn add_random_outcomes(answer: &mut Answer, estate: &Estate, assessme
     let or_remove =
         if chance.affected_roles.iter().any(has_replicas) { "" } else { ", or remove those that cannot" };
     let role = chance.affected_roles.first().map(|role| estate.groups[*role].name.clone());
-    let subject = role.map(Subject::Outage).unwrap_or_default();
+    let subject = role.map_or_default(Subject::Outage);
     answer.add(fix(&format!("make sure that every possible owner can run the role{or_remove}"), subject));
     let harm =
         chance.harmful_outcome_effects.as_ref().and_then(|worse| describe_worst_problem(estate, worse));

@@ -56,7 +56,7 @@ fn stated_needs(name: &str, estate: &Estate, io: &Io<'_>) -> Vec<StatedNeedV1> {
 
     let imported = files_as_imported(io.files.as_ref(), name);
     let imported = imported.and_then(|files| check::estate(&files, ESTATE_FILE_NAME).estate);
-    let guesses = imported.as_deref().map(server_objects).unwrap_or_default();
+    let guesses = imported.as_deref().map_or_default(server_objects);
     objects.retain(|key, (group, object)| {
         let is_stated = match guesses.get(key) {
             Some((_, guess)) => guess.is_need_unknown || guess.is_needed != object.is_needed,

@@ -342,7 +342,7 @@ impl LoadedPlan {
             let unshown = other_source::describe_unshown(&export, planned[0]);
             progress.remarks.extend(unshown.map(|phrase| Statement::new(LabelV1::NotChecked, phrase)));
             progress.remarks.extend(decisions);
-            let record = Some(&self.run_files.record).filter(|_| evidence.is_given);
+            let record = evidence.is_given.then_some(&self.run_files.record);
             progress.remarks.extend(
                 record.and_then(|one| one.compare_with_export(&self.regenerated_json, progress.done)),
             );

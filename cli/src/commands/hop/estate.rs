@@ -202,7 +202,7 @@ fn examine(
     mut answers: Answers,
     io: &mut Io<'_>,
 ) -> Result<Examined, Error> {
-    let errors = message.map(logon_errors_in).unwrap_or_default();
+    let errors = message.map_or_default(logon_errors_in);
     let baseline = args.change.apply_to_estate(&mut estate);
     let has_ssis = estate.services.ids().any(|one| estate.is_ssis(one));
     // Without SSIS, an estate with calls has nobody who could open a package store.
@@ -363,7 +363,7 @@ fn follow_up(args: &Args, message: &str, answers: &[String]) -> FollowUp {
     let message = args.error.as_deref().filter(|typed| *typed != STANDARD_INPUT).unwrap_or(message);
     // Windows PowerShell cuts an argument at its double quotes.
     let message = message.lines().collect::<Vec<_>>().join(" ").replace('"', "'");
-    let estate = args.estate.as_deref().map(portable_file_name).unwrap_or_default();
+    let estate = args.estate.as_deref().map_or_default(portable_file_name);
     let mut words = vec!["hop", &estate, "--error", &message];
     words.extend(args.as_stated.then_some("--as-stated"));
     if args.mode.0 != KdcMode::Windows {
@@ -480,7 +480,7 @@ fn write_hop_results(
     };
     match answers {
         (Some(chains), stores) if format == AnswerFormat::Text && args.error.is_none() => {
-            let store_table = stores.as_ref().map(|stores| stores.table.clone()).unwrap_or_default();
+            let store_table = stores.as_ref().map_or_default(|stores| stores.table.clone());
             let offered = args.view.sections_to_suggest(if stores.is_some() {
                 SECTION_NAMES
             } else {

@@ -132,7 +132,7 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         option: RELEASE_OPTION,
         choices: WindowsVersion::ALL.iter().rev().map(|(_, name)| *name).collect(),
     });
-    let errors = report.as_ref().map(list_errors).unwrap_or_default();
+    let errors = report.as_ref().map_or_default(list_errors);
     let model = report.and_then(|report| report.estate.or(report.model_without_cluster));
     let has_calls = model.as_ref().is_some_and(|model| !model.call_graph.calls.is_empty());
 
@@ -208,7 +208,7 @@ fn list_errors(report: &Report) -> Vec<LineError> {
     let errors = report.findings.iter().filter(|finding| finding.severity == Severity::Error);
     let located = errors.filter_map(|finding| {
         let place = finding.place.filter(|place| Some(place.source) == report.sources.first())?;
-        let help = finding.help.as_ref().map(|help| format!("; {help}")).unwrap_or_default();
+        let help = finding.help.as_ref().map_or_default(|help| format!("; {help}"));
         Some(LineError {
             line: report.sources.position(place).line,
             text: format!("{}{help}", finding.message),

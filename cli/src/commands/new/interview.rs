@@ -94,7 +94,7 @@ fn prompt(question: &Question, io: &mut Io<'_>) -> Result<String, Error> {
         0 => format!("such as {}", question.example),
         count => format!("1 to {count}"),
     };
-    let default = question.default.map(|default| format!("; default: {default}")).unwrap_or_default();
+    let default = question.default.map_or_default(|default| format!("; default: {default}"));
     write!(io.err, "({form}{default}) > ")?;
     io.err.flush()?;
     let mut line = String::new();

@@ -86,7 +86,7 @@ impl Question {
         let default = A::default_of(&option);
         Question {
             option,
-            label: argument.get_help().map(ToString::to_string).unwrap_or_default(),
+            label: argument.get_help().map_or_default(ToString::to_string),
             example: argument.get_value_names().unwrap_or_default().iter().map(ToString::to_string).collect(),
             is_needed: default.is_none(),
             default,

@@ -201,8 +201,7 @@ fn examine(target: &Target, options: Options, io: &mut Io<'_>) -> Outcome {
         row.add_instances(instances);
         // The name of a dated folder would make it another cluster each week.
         if row.json.name.is_empty() {
-            row.json.name =
-                row.json.nodes.first().map(|node| format!("cluster of {node}")).unwrap_or_default();
+            row.json.name = row.json.nodes.first().map_or_default(|node| format!("cluster of {node}"));
         }
     }
     if row.json.name.is_empty() {

@@ -221,7 +221,7 @@ fn are_results_of_partners(files: &BTreeSet<PathBuf>, io: &Io<'_>) -> bool {
 }
 
 fn folder_of(file: &str) -> PathBuf {
-    path_from_portable_name(file).parent().map(Path::to_owned).unwrap_or_default()
+    path_from_portable_name(file).parent().map_or_default(Path::to_owned)
 }
 
 /// A folder that `import` made stands for its estate, unless exports beside it say something else.

@@ -42,7 +42,7 @@ pub(in crate::plan) fn instruction(actions: &[SqlActionV1]) -> String {
     let runs = actions.chunk_by(SqlActionV1::is_run_with);
     let sentences = runs.filter_map(|run| {
         let statements: Vec<&str> = run.iter().filter_map(|one| one.statement.as_deref()).collect();
-        let wait = run[0].awaits.as_ref().map(|fact| format!("{} ", wait_sentence(fact))).unwrap_or_default();
+        let wait = run[0].awaits.as_ref().map_or_default(|fact| format!("{} ", wait_sentence(fact)));
         (!statements.is_empty()).then(|| {
             format!("{wait}Connect to {}, and run in master: {};", run[0].server, statements.join("; "))
         })

@@ -19,7 +19,7 @@ pub(in crate::plan) fn describe_target(
     reads_sql: bool,
 ) -> MoveTarget {
     let Target { role, node, replica, needs } = target;
-    let initial_needs = Target::if_possible(initial, role, node).map(|one| one.needs).unwrap_or_default();
+    let initial_needs = Target::if_possible(initial, role, node).map_or_default(|one| one.needs);
     let command = match replica {
         Some(TargetReplica { group, server }) => {
             let text = format!("On {server}:  {}{LIKEWISE}", failover_statement(group));

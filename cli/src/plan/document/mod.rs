@@ -91,7 +91,7 @@ impl PlanV1 {
         }
         let follow_ups = packages::with_jobs(
             plan,
-            [manual_follow_ups(plan), ssis.map(SsisChangeV1::follow_ups).unwrap_or_default()].concat(),
+            [manual_follow_ups(plan), ssis.map_or_default(SsisChangeV1::follow_ups)].concat(),
         );
         let left_out = leftovers::to_json(plan);
 
@@ -262,7 +262,7 @@ impl PlanV1 {
 
 impl PlanWarningV1 {
     pub(crate) fn to_line(&self) -> Line {
-        self.reason.to_line().between(&self.rule.map(|rule| format!("{rule}: ")).unwrap_or_default(), "")
+        self.reason.to_line().between(&self.rule.map_or_default(|rule| format!("{rule}: ")), "")
     }
 }
 
@@ -286,7 +286,7 @@ fn join_in_order(items: &[String]) -> String {
 fn plan_title(plan: &Plan, origin: &PlanInputsV1) -> String {
     match &plan.kind {
         PlanKind::Patch => {
-            let update = origin.update.as_ref().map(|update| format!(" with {update}")).unwrap_or_default();
+            let update = origin.update.as_ref().map_or_default(|update| format!(" with {update}"));
             return format!("Rolling patch{update}, one node at a time");
         }
         PlanKind::DrTest(test) => return dr_test::title(plan, test),

@@ -217,7 +217,7 @@ impl Targets<'_> {
 
         Safeguards {
             restores: routine.is_some_and(RoutineStep::restores),
-            warning_preconditions: routine.map(warning_preconditions).unwrap_or_default(),
+            warning_preconditions: routine.map_or_default(warning_preconditions),
             moves: step.moves(goal).into_iter().map(|one| self.guard_move(one)).collect(),
             hazards: hazards.iter().filter_map(|one| self.guard_placement(step.start(), one)).collect(),
         }

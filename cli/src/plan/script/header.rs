@@ -67,8 +67,7 @@ impl Header {
         header.verbatim("RUN", describe_switches(plan));
         header.prose("NEEDS", &summary.rights);
         header.prose("WRITES", [describe_files(plan)]);
-        let source =
-            plan.read_on.as_ref().map(|day| format!(", from the export of {day}")).unwrap_or_default();
+        let source = plan.read_on.as_ref().map_or_default(|day| format!(", from the export of {day}"));
         header.prose("PLAN", [format!("{}{source}, by callboard {RELEASE}", plan.hash)]);
         let review = "Read to END OF THE PLAN. The rest is callboard's standard code, which has never run on a \
                       real cluster.";
@@ -79,7 +78,7 @@ impl Header {
 
     fn add_step(&mut self, step: &StepSummary<'_>, detail: Detail) {
         let shown = step.shown;
-        let outage = step.interruption().map(|what| format!("; interrupts: {what}")).unwrap_or_default();
+        let outage = step.interruption().map_or_default(|what| format!("; interrupts: {what}"));
         let title = format!("  {}. {} ({}{outage})", shown.number(), shown.title(), shown.execution());
         self.lines.push(escape_block_comment(&title));
         if detail == Detail::Titles {

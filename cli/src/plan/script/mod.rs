@@ -358,8 +358,7 @@ fn sql_to_powershell(sql: &PlanSqlV1) -> Vec<String> {
             text_entries([("Name", Some(&right.name)), ("Query", Some(&right.query))])
                 + &flag(right.for_undo, "ForUndo")
         });
-        let rights =
-            table_list("Rights", rights).map(|list| format!("\n              {list}")).unwrap_or_default();
+        let rights = table_list("Rights", rights).map_or_default(|list| format!("\n              {list}"));
         lines.push(format!("        @{{ Name = {}{flags}{rights} }}", string_literal_for_script(&one.name)));
     }
     lines.push("    )\n    Groups    = @(".to_owned());

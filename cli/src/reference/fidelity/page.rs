@@ -52,7 +52,7 @@ fn format_table_row(claim: &ClusteringRule) -> String {
         RuleCoverage::OutOfScope(reason) => format!("left out: {reason}"),
     };
     let pages = citations::pages_for_source_id(&claim.source_id()).unwrap_or_default();
-    let source = pages.first().map(Citation::to_markdown).map(|page| format!(": {page}")).unwrap_or_default();
+    let source = pages.first().map(Citation::to_markdown).map_or_default(|page| format!(": {page}"));
     format!(
         "| <a id=\"{}\"></a>{} | {}{source} | {coverage} |\n",
         claim.id,

@@ -94,7 +94,7 @@ pub(crate) fn search_messages(query: &str) -> MessageSearchResult {
         return exact;
     }
     let corrected = keywords::correct_spelling(&words);
-    let mut by_correction = corrected.as_deref().map(find_by_text_and_code).unwrap_or_default();
+    let mut by_correction = corrected.as_deref().map_or_default(find_by_text_and_code);
     if by_correction.matches.len() > exact.matches.len() {
         if by_correction.quality == MatchQuality::Full {
             by_correction.quality = MatchQuality::Close;

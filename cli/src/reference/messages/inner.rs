@@ -94,7 +94,7 @@ fn read_at(
 /// Returns the meaning of a code of the cluster; empty for any other.
 fn decode(code: Option<Code>) -> String {
     let known = code.and_then(|code| cluster_codes::all().find(|entry| entry.codes.contains(&code)));
-    known.map(|entry| entry.title.to_owned()).unwrap_or_default()
+    known.map_or_default(|entry| entry.title.to_owned())
 }
 
 /// Decides which list the exit code of a service is from.

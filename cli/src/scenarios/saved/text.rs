@@ -97,7 +97,7 @@ fn expectation_lines(expected: &SavedExpectations) -> Vec<String> {
 
 fn tolerated_entry(entry: &str) -> String {
     let rule = entry.split(':').next().and_then(rules::by_code);
-    format!("{},{}", quote(entry), rule.map(|rule| format!("  # {}", rule.summary)).unwrap_or_default())
+    format!("{},{}", quote(entry), rule.map_or_default(|rule| format!("  # {}", rule.summary)))
 }
 
 fn downtime_entry(DowntimeLimit { object, simulated, at_most }: &DowntimeLimit) -> String {

@@ -53,7 +53,7 @@ impl Viewer<'_> {
             name: self.system_login().to_owned(),
             permissions: granted.map(|(name, _)| (*name).to_owned()).collect(),
         };
-        let stated = Some(stated).filter(|_| self.system_login_fault() != Some(LoginFault::Missing));
+        let stated = (self.system_login_fault() != Some(LoginFault::Missing)).then_some(stated);
         system.into_iter().next().or(stated).into_iter().chain(others).collect()
     }
 

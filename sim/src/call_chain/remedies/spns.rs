@@ -223,7 +223,7 @@ impl FailingHop<'_> {
         let mut call = self.route.legs[self.hop_index].call.clone();
         call.include_port_in_spn = true;
         let registered =
-            self.target().requested_spn(&call).map(|spn| self.register_target_spn(&spn)).unwrap_or_default();
+            self.target().requested_spn(&call).map_or_default(|spn| self.register_target_spn(&spn));
         candidate_remedy(
             FixApproach::CorrectSettings,
             [self.call_change(CallChange::IncludePortInSpn)].into_iter().chain(registered),

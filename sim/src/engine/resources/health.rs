@@ -61,7 +61,7 @@ pub(crate) fn reschedule_health_check(cx: &mut StepContext<'_>, resource: Resour
 pub(crate) fn begin_health_checks(cx: &mut StepContext<'_>, resource: ResourceId) {
     let now = cx.world.now;
     let health = cx.estate.resources[resource].sql_health();
-    let components = health.map(|health| health.components).unwrap_or_default();
+    let components = health.map_or_default(|health| health.components);
     if health.is_some() || cx.world.resources[resource].diagnostics.hung {
         cx.world.resources[resource].diagnostics = Diagnostics::started(now, components);
     }

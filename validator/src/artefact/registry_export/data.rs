@@ -197,8 +197,8 @@ impl RegFileParser<'_> {
                 encoding_rs::WINDOWS_1252.decode_without_bom_handling(bytes).0.into_owned()
             }
             HeaderVersion::Version5 => {
-                let units = bytes.chunks_exact(2);
-                if !units.remainder().is_empty() {
+                let (units, remainder) = bytes.as_chunks();
+                if !remainder.is_empty() {
                     let message = format_args!("{} bytes are not UTF-16 text", bytes.len());
                     self.report_malformed(
                         span,
@@ -207,7 +207,7 @@ impl RegFileParser<'_> {
                     );
                     return None;
                 }
-                char::decode_utf16(units.map(|pair| u16::from_le_bytes([pair[0], pair[1]])))
+                char::decode_utf16(units.iter().copied().map(u16::from_le_bytes))
                     .map(|character| character.unwrap_or(char::REPLACEMENT_CHARACTER))
                     .collect()
             }

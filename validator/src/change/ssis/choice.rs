@@ -117,8 +117,7 @@ impl<'a> Choice<'a> {
         };
         let mut moving_disks = resource
             .filter(changes_role)
-            .map(|ssis| movable_disks(cluster, ssis, &in_use, &nodes))
-            .unwrap_or_default();
+            .map_or_default(|ssis| movable_disks(cluster, ssis, &in_use, &nodes));
         let fitting = fitting_disks(cluster, layout, &roles, &moving_disks);
         let (disk, has_assumed_disk) = choose_disk(cluster, layout, &roles, fitting, &in_use, request)?;
         if moving_disks.iter().all(|id| estate.resources[*id].name != disk.name) {

@@ -54,8 +54,7 @@ impl ClusterDescription {
 
     /// Lists the grants on an old folder, without those that Windows and Setup put there.
     fn grants_to_users(&self, folder: &PackageFolder) -> Vec<Grant> {
-        let mut all =
-            folder.volume.as_ref().map(|volume| self.grants(volume, &folder.path)).unwrap_or_default();
+        let mut all = folder.volume.as_ref().map_or_default(|volume| self.grants(volume, &folder.path));
         all.retain(|grant| {
             let may_write = grant.rights.iter().any(|right| Rights::of(right).write);
             let is_default = is_of_windows_itself(&grant.account)

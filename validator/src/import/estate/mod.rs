@@ -174,7 +174,7 @@ pub(super) fn append_warnings(files: &mut MemoryFiles, notes: &Notes) {
             section.set_text("object", Some(&clean(server)));
         }
         for (_, line) in section.to_toml_lines() {
-            estate.extend(line.bytes().chain([b'\n']));
+            estate.extend(line.bytes().chain(*b"\n"));
         }
     }
 }

@@ -273,7 +273,7 @@ impl EstateBuilder<'_> {
             replica.imported_replica.name().split_once('\\').map_or("", |(_, instance)| instance),
         );
         for (key, name) in [("virtual-server-name", replica.host_name()), ("instance-name", instance)] {
-            section.set_text(key, Some(name).filter(|_| !sql.has_fact(key)));
+            section.set_text(key, (!sql.has_fact(key)).then_some(name));
         }
     }
 

@@ -31,7 +31,7 @@ pub(super) fn add(group: &Group<'_>, with_space: &[&String], inventory: &mut Inv
     let databases = group.databases.iter().map(|name| folded(name)).collect();
     for replica in &group.replicas {
         let listing = replica.instance.and_then(|one| one.all_listings().next());
-        let place = listing.map(|one| one.place()).unwrap_or_default();
+        let place = listing.map_or_default(|one| one.place());
         let mut writer =
             Writer { group, databases: &databases, replica, inventory, place, checked: Vec::new() };
         writer.add_causes();

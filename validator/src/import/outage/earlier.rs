@@ -44,13 +44,13 @@ impl Present {
             match object.kind {
                 ObjectKind::Group if is_role_hit(object.name()) => forget(object, &["owner-node", "State"]),
                 ObjectKind::Group if moved_roles.contains(&folded(object.name())) => {
-                    forget(object, &["owner-node"])
+                    forget(object, &["owner-node"]);
                 }
                 ObjectKind::Resource if object.text_fact("group").is_some_and(is_role_hit) => {
-                    forget_online(object)
+                    forget_online(object);
                 }
                 ObjectKind::ListenerAddress if is_group_hit(object.parent_name()) => {
-                    forget(object, &["State"])
+                    forget(object, &["State"]);
                 }
                 ObjectKind::AvailabilityGroup if is_group_hit(object.name()) => {
                     forget(object, &[PRIMARY_REPLICA_PROPERTY]);

@@ -71,7 +71,7 @@ pub(super) fn parse_clixml(source: SourceId, text: &str) -> Result<Tree, String>
 }
 
 fn attribute_value(tag: &BytesStart<'_>, name: &str) -> String {
-    tag.try_get_attribute(name).ok().flatten().map(|found| decode_escapes(&found.value)).unwrap_or_default()
+    tag.try_get_attribute(name).ok().flatten().map_or_default(|found| decode_escapes(&found.value))
 }
 
 fn children_to_array(children: Table) -> Node {

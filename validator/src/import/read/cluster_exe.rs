@@ -181,8 +181,8 @@ fn parse_property_row(
     subject: Option<&str>,
 ) -> Option<ExportRecord> {
     let (value_type, rest) = row.text.trim_start().split_once(' ')?;
-    let rest = Some(rest.trim_start())
-        .filter(|_| value_type.len() <= 2 && value_type.chars().all(|c| c.is_ascii_uppercase()))?;
+    let rest = (value_type.len() <= 2 && value_type.chars().all(|c| c.is_ascii_uppercase()))
+        .then(|| rest.trim_start())?;
     let (object, rest) = subject
         .and_then(|subject| {
             rest.split_at_checked(subject.len()).filter(|(start, _)| start.eq_ignore_ascii_case(subject))

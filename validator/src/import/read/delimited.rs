@@ -13,7 +13,7 @@ use crate::import::states::is_state_name;
 const MAX_COLUMN_NAME_LENGTH: usize = 128;
 
 fn detect_separator(line: &str) -> Option<u8> {
-    [b',', b';', b'\t', b'|'].into_iter().find(|separator| {
+    (*b",;\t|").into_iter().find(|separator| {
         let cells: Vec<&str> = line.split(char::from(*separator)).collect();
         !line.contains(" : ")
             && cells.iter().all(|cell| cell.len() <= MAX_COLUMN_NAME_LENGTH)

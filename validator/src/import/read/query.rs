@@ -19,7 +19,7 @@ use crate::import::views::View;
 use crate::words::names::same_name;
 
 /// The characters that can separate cells. A blank stands for any number of blanks.
-const SEPARATORS: [u8; 5] = [b'\t', b',', b';', b'|', b' '];
+const SEPARATORS: [u8; 5] = *b"\t,;| ";
 /// The limit on the cells of a line, far above the columns of any view.
 const MAX_CELLS: usize = 128;
 pub(super) const FORMAT_NAME: &str = "the query for replicas";

@@ -185,7 +185,7 @@ impl Group {
     /// Lists a row for each address of each listener.
     fn listener_rows(&self) -> impl Iterator<Item = ExportRecord> {
         self.listeners.iter().flat_map(|listener| {
-            let port = listener.port.map(|port| port.to_string()).unwrap_or_default();
+            let port = listener.port.map_or_default(|port| port.to_string());
             let row = self.row(&[
                 ("group_name", &self.definition.name),
                 ("dns_name", &listener.name),

@@ -133,7 +133,7 @@ impl Fields {
     }
 
     pub(super) fn provider(&self) -> EventProvider {
-        self.get(Field::Provider).map(EventProvider::from_name).unwrap_or_default()
+        self.get(Field::Provider).map_or_default(EventProvider::from_name)
     }
 
     /// Makes the record. It has no kind if the fields are not those of any log.

@@ -90,7 +90,7 @@ impl ExpectationLowering<'_, '_> {
                 .map(|(_, action)| *action),
             verdict: self.parse_request_verdict(verdict)?,
         };
-        let request = request.map(|word| word + ", ").unwrap_or_default();
+        let request = request.map_or_default(|word| word + ", ");
         let text = format!("client: {} ({request}{}) is {}", name.value, store.value, access.verdict);
         Some(ImpactExpectation { check: ImpactCheck::Access(access), text })
     }

@@ -86,8 +86,7 @@ impl<'a> FlawSearch<'a> {
         }
         let sql =
             survey.resources_in(role).find(|one| survey.resources[*one].kind == ResourceType::SqlServer);
-        let engine =
-            sql.and_then(|sql| survey.instance_name(sql)).map(engine_service_name).unwrap_or_default();
+        let engine = sql.and_then(|sql| survey.instance_name(sql)).map_or_default(engine_service_name);
         let is_intended = |node: &usize| match self.find_service(*node, &engine) {
             // An engine that starts by itself is a stand-alone instance of the same name.
             Some((_, service)) => {
@@ -106,7 +105,7 @@ impl<'a> FlawSearch<'a> {
         let survey = self.survey;
         let document = &survey.document.resource[resource].value;
         let instance = survey.instance_name(resource);
-        let name = instance.map(engine_service_name).unwrap_or_default();
+        let name = instance.map_or_default(engine_service_name);
         let usual_account = survey.clustered_sql_account(resource, instance.unwrap_or_default());
         let on_owner = self.service_on_owner(role, &name);
         let are_disks_known = self.check_disks(resource, role);

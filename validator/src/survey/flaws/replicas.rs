@@ -36,7 +36,7 @@ impl<'a> FlawSearch<'a> {
                 }
                 InstanceRef::Clustered(sql) => {
                     let role = survey.resources[sql].group;
-                    role.map(|role| survey.possible_owners_of_role(role).to_vec()).unwrap_or_default()
+                    role.map_or_default(|role| survey.possible_owners_of_role(role).to_vec())
                 }
             };
             for at in nodes.into_iter().map(|node| Placement { resource, node }) {

@@ -139,7 +139,7 @@ impl Survey {
     /// Returns the name of a failover cluster instance, as `NAME` or `NAME\INSTANCE`.
     pub(crate) fn server_name_of(&self, sql: usize) -> String {
         let found = self.sql_servers().iter().find(|(resource, ..)| *resource == sql);
-        found.map(|(_, host, instance)| server_name_of(host, instance)).unwrap_or_default()
+        found.map_or_default(|(_, host, instance)| server_name_of(host, instance))
     }
 
     /// Whether an instance hosts a replica of an availability group.

@@ -190,7 +190,7 @@ impl StepParser<'_, '_> {
             PropertyOwner::Resource(resource) => self.survey.resources[resource].kind,
             _ => ResourceType::Other,
         };
-        let consequence = key.map(|key| key.side_effects_of_change(resource_type)).unwrap_or_default();
+        let consequence = key.map_or_default(|key| key.side_effects_of_change(resource_type));
         Some(Step::Set(PropertyAssignment { of, property, value, text, consequence }))
     }
 

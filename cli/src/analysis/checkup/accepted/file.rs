@@ -90,7 +90,7 @@ impl AcceptedFile {
             by_code(code).is_some_and(|rule| rule.implies.contains(&Implication::UnreadableFile))
         };
         if let Some(error) = complaints.into_iter().find(|complaint| is_fatal(complaint.code)) {
-            let help = error.help.map(|help| format!("; {help}")).unwrap_or_default();
+            let help = error.help.map_or_default(|help| format!("; {help}"));
             let message = format!("the file is not valid TOML, and accepts nothing: {}{help}", error.message);
             return AcceptedFile {
                 name,
@@ -159,7 +159,7 @@ fn parse_entry(table: &Tree, file_text: &str, location: Location) -> Result<Entr
     let kind = fact.parse("kind", "a kind of cause that `callboard report -v` prints", |word| {
         kind_named(word).or_else(|| kind_named(&word.to_uppercase()))
     })?;
-    let name = |key| fact.text(key).map(|text| text.map(|text| text.value).unwrap_or_default());
+    let name = |key| fact.text(key).map(|text| text.map_or_default(|text| text.value));
     let id = CauseId::new(kind.ok_or_else(|| fact.lacks("kind"))?);
 
     Ok(Entry {

@@ -220,7 +220,7 @@ fn split<'a>(estate: &'a Estate, symptom: &'a Symptom) -> Vec<(CauseId, Part<'a>
     if !symptom.gaps().is_empty() {
         return symptom.gaps().iter().map(|gap| (CauseId::from_gap(gap), Part::Gap(gap))).collect();
     }
-    let flaws = symptom.finding().map(|finding| flaws_of_finding(estate, finding)).unwrap_or_default();
+    let flaws = symptom.finding().map_or_default(|finding| flaws_of_finding(estate, finding));
     let of_target = if let Symptom::UnfitTarget(target) = symptom {
         target.objection.as_ref().and_then(|one| one.flaw())
     } else {

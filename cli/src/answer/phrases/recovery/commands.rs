@@ -338,7 +338,7 @@ fn for_action(estate: &Estate, world: &World, action: &Action) -> Option<Call> {
         Action::Move { group: role, to } => match availability_group_of_role(estate, role).zip(to) {
             Some((group, to)) => Some((name(to), tsql::failover_statement(group_name(group)))),
             None => {
-                let to = to.map(|to| format!(" -Node {}", literal(&name(to)))).unwrap_or_default();
+                let to = to.map_or_default(|to| format!(" -Node {}", literal(&name(to))));
                 let usual = format!("Move-ClusterGroup -Name {}", literal(&estate.groups[role].name));
                 on_owner(
                     role,

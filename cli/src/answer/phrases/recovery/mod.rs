@@ -144,7 +144,7 @@ fn describe_afterwards(estate: &Estate, path: &Path) -> String {
         for action in &step.actions {
             match *action {
                 Action::NodeStart { node, how: StartKind::PreventQuorum } => {
-                    joining = joining.union(NodeSet::of(node))
+                    joining = joining.union(NodeSet::of(node));
                 }
                 Action::ResumeReplica { node, .. }
                     if commands::rolled_back_replica(estate, &step.before, action).is_some() =>
@@ -224,7 +224,7 @@ pub(crate) fn summary(estate: &Estate, recovery: &Recovery) -> String {
             _ if is_last_resort(recovery, at) => "as a last resort, ",
             _ => "or ",
         };
-        let price = describe_interruption(estate, way).map(|price| format!(" ({price})")).unwrap_or_default();
+        let price = describe_interruption(estate, way).map_or_default(|price| format!(" ({price})"));
         format!("{lead}{}{price}", describe_steps(estate, &way.path))
     });
     ways.chain(dead_end(estate, &recovery.unrestored)).collect::<Vec<_>>().join("; ")

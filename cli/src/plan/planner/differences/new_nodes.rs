@@ -53,8 +53,7 @@ impl Differences {
         let describe = |service: &Json| {
             let kind = if is_ssis(service) { "SSIS service" } else { "service" };
             let start = service[Key::StartType].as_str().unwrap_or("Automatic");
-            let account =
-                service[Key::ServiceAccount].as_str().map(|name| format!(", as {name}")).unwrap_or_default();
+            let account = service[Key::ServiceAccount].as_str().map_or_default(|name| format!(", as {name}"));
             format!("the {kind} {} ({start}{account})", name_of(service))
         };
         services_of(cluster, node).filter(is_needed).map(describe).collect()

@@ -304,7 +304,7 @@ impl SafetyGate {
             all.filter_map(|id| Some((view.estate.replicas[*id].server_name.clone(), view.unfitness(*id)?)))
                 .collect()
         };
-        let unfit_today = before.map(unfit).unwrap_or_default();
+        let unfit_today = before.map_or_default(unfit);
         for (replica, why) in &unfit(after) {
             if unfit_today.iter().all(|(known, _)| !same_name(known, replica)) {
                 let (group, replica, why) = (group.to_owned(), replica.clone(), why.clone());

@@ -149,7 +149,7 @@ fn plan_file_migration(differences: &Differences, disk: &str) -> Option<FileMigr
         });
     }
     if targets.is_empty() {
-        targets = users.first().map(|user| required_disks(&differences.desired, user)).unwrap_or_default();
+        targets = users.first().map_or_default(|user| required_disks(&differences.desired, user));
     }
     Some(FileMigration { disk: disk.to_owned(), target_disks: targets, dependents: users })
 }

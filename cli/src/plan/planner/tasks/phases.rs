@@ -88,7 +88,7 @@ impl Sequence {
         let goal = moving
             .into_iter()
             .try_fold(estate.clone(), |goal, role| goal.with_value(role, Key::OwnerNode, node.into()));
-        let steps = goal.map(|goal| self.steps_to(goal)).unwrap_or_default();
+        let steps = goal.map_or_default(|goal| self.steps_to(goal));
         let works = steps
             .last()
             .is_some_and(|last| offline_count(last.cluster_after()) <= offline_count(&self.cluster));

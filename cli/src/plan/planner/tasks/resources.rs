@@ -403,11 +403,8 @@ fn subnet_change_task(
             .any(|cluster| cluster.read(&setting) != Value::None);
         is_stated.then(|| (setting, value.unwrap_or(Value::None)))
     });
-    let network = differences
-        .desired
-        .network_of_address(name)
-        .map(|network| format!(" in {network}"))
-        .unwrap_or_default();
+    let network =
+        differences.desired.network_of_address(name).map_or_default(|network| format!(" in {network}"));
     Some(
         Task::new(format!("Give {name} the address {to}{network}"))
             .with_write(address, to)

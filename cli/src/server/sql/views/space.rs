@@ -50,7 +50,7 @@ fn all_files(viewer: Viewer<'_>) -> Vec<File<'_>> {
         let log_files = || local.view.group.logs.read.iter().flat_map(|one| &one.files);
         let mut add = |id, is_log, sizes: LogFile| {
             let volume = disks.iter().find(|disk| disk.file_set == sizes.file_set);
-            let folder = volume.map(|disk| disk.mount_point.clone()).unwrap_or_default();
+            let folder = volume.map_or_default(|disk| disk.mount_point.clone());
             all.push(File { database_id, id, is_log, sizes, folder, volume });
         };
         (2..).zip(&log.files).for_each(|(id, file)| add(id, true, *file));

@@ -27,7 +27,7 @@ pub(super) fn parse(text: &str) -> Result<Facts, String> {
     let mut facts = Facts {
         computer: Computer { name: name.to_owned(), domain: domain.clone(), ..Computer::default() },
         services: table_after(&lines, "Services of Interest:").map(|table| services(&table)),
-        sql_aliases: table_after(&lines, "SQL Aliases:").map(|table| aliases(&table)).unwrap_or_default(),
+        sql_aliases: table_after(&lines, "SQL Aliases:").map_or_default(|table| aliases(&table)),
         ..Facts::default()
     };
     let forest = value(&lines, "Forest Domain:").unwrap_or(&domain).to_lowercase();

@@ -168,7 +168,7 @@ impl Reading {
     pub(super) fn of(instance: &Instance, ages: &Ages) -> Reading {
         let [space, rates] = [Part::Space, Part::LogRates].map(|part| latest(instance, part, ages));
         let mut reading = Reading {
-            place: space.map(Listing::place).unwrap_or_default(),
+            place: space.map_or_default(Listing::place),
             has_backup_history: rates.is_some(),
             ..Reading::default()
         };

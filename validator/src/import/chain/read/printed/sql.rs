@@ -33,8 +33,7 @@ pub(super) fn ports(run: &Run<'_>) -> Readings {
         let folder = key[0].1.split('\\').find(|part| part.starts_with("MSSQL"))?;
         let instance = folder.split_once('.')?.1.to_owned();
         let value = |wanted| key.iter().find(|(name, value)| *name == wanted && !value.is_empty());
-        let ports =
-            value("TcpPort").or(value("TcpDynamicPorts")).map(|(_, ports)| ports.clone()).unwrap_or_default();
+        let ports = value("TcpPort").or(value("TcpDynamicPorts")).map_or_default(|(_, ports)| ports.clone());
         facts
             .services
             .get_or_insert_default()
