@@ -165,9 +165,10 @@ pub fn program() -> &'static str {
 
 /// Builds the target of the workspace that `selection` names, and returns its path.
 fn build_executable(selection: &[&str]) -> String {
-    // The tests run from `PROFILE/deps`. With their profile, their build is used again.
+    // The tests run from below `PROFILE/build`. With their profile, their build is used again.
     let test = std::env::current_exe().expect("the test is a file");
-    let folder = test.iter().nth_back(2).and_then(|name| name.to_str()).expect("it lies in `deps`");
+    let folder = test.iter().rev().skip_while(|name| *name != "build").nth(1);
+    let folder = folder.and_then(|name| name.to_str()).expect("it lies below `build`");
     let profile = if folder == "debug" { "test" } else { folder };
 
     let built = Command::new(env!("CARGO"))
