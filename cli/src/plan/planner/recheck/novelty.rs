@@ -32,6 +32,7 @@ pub(super) fn keep_news(gate: &mut SafetyGate, done: usize) {
     gate.uncertainties.retain_mut(|doubt| of_doubt(doubt).renumber_if_news(done));
     gate.warnings.retain_mut(|warning| of_warning(warning).renumber_if_news(done));
     gate.non_blocking_findings.clear();
+    gate.lost_readers.splice(..0, std::iter::repeat_with(Vec::new).take(done));
 }
 
 impl Novelty<'_> {
