@@ -124,9 +124,11 @@ function Add-Copy {
 
 function Start-WorkStep([hashtable]$s) {
     # Called once the step has passed all of its checks.
-    if ($s.FinalCheck -and -not $Undo -and -not $Preview -and -not $Progress.Marks["check ready $($s.Id)"]) {
-        Request-Confirmation "ready $($s.Id)" $s.FinalCheck
-        $Progress.Marks["check ready $($s.Id)"] = Get-Stamp
+    $id, $other, $task = if ($Undo) { "back $($s.Id)", 'ready', $s.UndoCheck } else { "ready $($s.Id)", 'back', $s.FinalCheck }
+    if ($task -and -not $Preview -and -not $Progress.Marks["check $id"]) {
+        Request-Confirmation $id $task
+        @($Progress.Marks.Keys) -like "check $other *" | ForEach-Object { $Progress.Marks.Remove($_) }
+        $Progress.Marks["check $id"] = Get-Stamp
     }
     if (-not $s.IsPause -and -not (Test-Restoring $s)) { Set-ModeAgain $s }
     if ($s.IsMove) { Start-Timer $s }

@@ -111,6 +111,8 @@ pub(crate) struct StepSafeguards {
     pub(crate) primary_work: Option<PrimaryWork>,
     /// What the operator confirms right before the step.
     pub(crate) final_check: Option<String>,
+    /// The same for its rollback.
+    pub(crate) undo_check: Option<String>,
     /// The names that refuse Windows logons until the step is done.
     pub(crate) hosts_awaiting_spns: Vec<String>,
     /// The new or evicted node that is all that the step changes.

@@ -6,6 +6,7 @@ use callboard_validator::words::names::same_name;
 
 use crate::plan::planner::Plan;
 use crate::plan::planner::differences::folders::{FOLDER_KEYS, keeps_system_folders, moves_folders};
+use crate::plan::planner::step::PlanStep;
 
 const MINIMAL_START: &str =
     "start its service outside the cluster with only master (net start SERVICE /f /T3608)";
@@ -22,14 +23,34 @@ fn offline_instances(plan: &Plan) -> impl Iterator<Item = &String> {
 
 pub(in crate::plan) fn preparations(plan: &Plan) -> Vec<String> {
     let describe = |sql: &String| {
-        let estates = [&plan.initial_cluster, &plan.final_cluster].map(LiveCluster::description);
-        let agent = if keeps_system_folders(estates, sql) { "" } else { " and the log path of Agent" };
+        let agent = if may_move_system_folders(sql, plan) { " and the log path of Agent" } else { "" };
         format!(
             "Back up the databases of {sql}. If master or the error log is on the old drive letter, change the startup \
              parameters{agent} just before {sql} goes offline, and again before a rollback. The cluster reverts later changes."
         )
     };
     offline_instances(plan).map(describe).chain(describe_unchosen_places(plan)).collect()
+}
+
+/// Asks for the startup parameters before a step takes an instance offline, because the cluster reverts later changes.
+pub(in crate::plan) fn last_check(plan: &Plan, step: &PlanStep, is_undo: bool) -> Option<String> {
+    let (state, letter) = if is_undo { (Value::ONLINE, "old") } else { (Value::OFFLINE, "new") };
+    let sql = step.changes.iter().find_map(|change| match &change.setting {
+        Setting::State(name) if change.to == state => {
+            offline_instances(plan).find(|sql| same_name(sql, name))
+        }
+        _ => None,
+    })?;
+    may_move_system_folders(sql, plan).then(|| {
+        format!(
+            "Before {sql} goes offline, give master and the error log their {letter} drive letter in its startup \
+             parameters (-d, -l and -e), if they are on that disk. The cluster reverts later changes."
+        )
+    })
+}
+
+fn may_move_system_folders(sql: &str, plan: &Plan) -> bool {
+    !keeps_system_folders([&plan.initial_cluster, &plan.final_cluster].map(LiveCluster::description), sql)
 }
 
 /// Says where the plan puts the database folders that the desired estate leaves on a drive that goes away.
@@ -80,7 +101,7 @@ pub(super) fn instruction(sql: &str, plan: &Plan, is_undo: bool) -> String {
 /// Names the paths in the registry of an instance, unless its system folders are known to stay. The cluster keeps a
 /// change there only while the instance is online.
 fn describe_other_paths(sql: &str, plan: &Plan, is_offline: bool, is_undo: bool) -> String {
-    if keeps_system_folders([&plan.initial_cluster, &plan.final_cluster].map(LiveCluster::description), sql) {
+    if !may_move_system_folders(sql, plan) {
         return String::new();
     }
 

@@ -10,6 +10,7 @@ use crate::json::plan::{
     GuardedMove, LazySafeguards, PlacementHazard, PlanSafeguards, PlanV1, Safeguards, StepSafeguards,
 };
 use crate::json::routine::{Routine, Voters, WarningConditions};
+use crate::plan::commands::file_paths::last_check;
 use crate::plan::commands::targets::describe_target;
 use crate::plan::planner::health::{HealthyReplica, HealthyState, healthy_replicas};
 use crate::plan::planner::rehearsal::ailments::Ailment;
@@ -60,7 +61,9 @@ fn find(plan: &Plan, reads_sql: bool) -> PlanSafeguards {
                     .changes_settings()
                     .then(|| migration::primary_work(&rehearsed.step))
                     .flatten(),
-                final_check: migration::final_check(plan, number),
+                final_check: migration::final_check(plan, number)
+                    .or_else(|| last_check(plan, &rehearsed.step, false)),
+                undo_check: last_check(plan, &rehearsed.step, true),
                 hosts_awaiting_spns: migration::hosts_awaiting_spns(&rehearsed.step),
                 passing_node: migration::passing_node(&rehearsed.step, plan),
                 partners: installations::repaired_partners(&rehearsed.step),

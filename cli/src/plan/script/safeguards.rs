@@ -131,11 +131,13 @@ pub(super) fn step_entries(safeguards: &StepSafeguards) -> impl Iterator<Item = 
         primary_work,
         passing_node,
         final_check,
+        undo_check,
         hosts_awaiting_spns,
         ..
     } = safeguards;
     let lists = [
         final_check.as_ref().map(|task| text_entries([("FinalCheck", Some(task))])),
+        undo_check.as_ref().map(|task| text_entries([("UndoCheck", Some(task))])),
         (!hosts_awaiting_spns.is_empty())
             .then(|| format!("SpnHosts = {}", list_literal(hosts_awaiting_spns))),
         passing_node.as_ref().map(|node| text_entries([("OnNode", Some(node))])),
