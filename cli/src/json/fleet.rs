@@ -249,7 +249,10 @@ impl ClusterRowV1 {
     }
 
     pub(crate) fn is_called(&self, name: &str) -> bool {
+        // Namesakes are listed as `CLUSTER (NODE)`.
+        let is_listed = |node: &String| same_name(&format!("{} ({node})", self.name), name);
         self.nodes.iter().chain([&self.name]).any(|own| same_name(own, name))
+            || self.nodes.iter().any(is_listed)
     }
 
     /// Lists the causes that need attention or have been fixed. An accepted cause is none of them, and one under an

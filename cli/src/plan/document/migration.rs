@@ -62,7 +62,8 @@ pub(super) fn find_handover(plan: &Plan) -> Option<Handover> {
 pub(super) fn describe_handover(Handover { first, second, step }: Handover) -> String {
     format!(
         "Start the script on {first}. That node leaves the cluster, so the script stops before step {step}: copy its \
-         whole folder to {second}, and continue there. You may switch as soon as {second} has joined."
+         whole folder to {second}, and continue there. You may switch as soon as {second} has joined. At the end, a weekly \
+         job needs `retire {first}` in servers.txt, because it knows a cluster by its nodes."
     )
 }
 

@@ -495,6 +495,7 @@ impl Differences {
                     "Before you start, give {node} Windows, its networks and its storage as the desired \
                      estate has them, and run Test-Cluster with it. Leave out the storage tests, which take disks offline."
                 ));
+                self.manual_preparations.extend(self.describe_taken_address(node));
                 return self.manual_preparations.extend(self.needs_of_new_node(node));
             }
             Setting::Node(node) if !new.has(Kind::Node, node) => return self.note_departing_node(node),

@@ -44,6 +44,17 @@ impl Differences {
         lists.map(|needs| format!("Before you start, give {node} {}.", needs.join("; "))).collect()
     }
 
+    /// A copied table of a node keeps the addresses of the original, which still needs them when the new node joins.
+    pub(super) fn describe_taken_address(&self, node: &str) -> Option<String> {
+        let (old, wanted) =
+            (self.current.description(), self.desired.description().text_values(node, Key::NodeAddresses));
+        old.names(Kind::Node).into_iter().find_map(|owner| {
+            let address =
+                old.text_values(&owner, Key::NodeAddresses).into_iter().find(|one| wanted.contains(one))?;
+            Some(format!("Before you start, give {node} another address than {address}, which {owner} has."))
+        })
+    }
+
     fn describe_services(&self, cluster: &LiveCluster, node: &str) -> Vec<String> {
         // Setup installs the telemetry service together with its instance.
         let is_needed = |service: &&Json| {
