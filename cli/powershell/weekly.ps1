@@ -230,8 +230,7 @@ function Add-Coverage($Visit) {
 }
 
 # Reads the cluster of a failover cluster instance with the collector, which visits each node from here, in one hop.
-function Add-Collection($Visit) {
-    $node = $Visit.Session.node
+function Add-Collection($Visit, [string]$node) {
     if (-not $Collected.ContainsKey($node)) {
         $collector = Join-Path -Path $PSScriptRoot -ChildPath collect.ps1
         if (-not (Test-Path -LiteralPath $collector) -or -not (Select-String -LiteralPath $collector -SimpleMatch -Pattern 'callboard #RELEASE#' -Quiet)) {
@@ -247,7 +246,15 @@ function Add-Collection($Visit) {
     }
     $Visit.IsCollected = -not $Collected[$node]
     # The query alone covers the availability groups of an instance.
-    if (-not $Visit.IsCollected -and -not $Visit.HasReplicas) { $Visit.Failure = @{ Text = "It is a failover cluster instance. $($Collected[$node])" } }
+    if (-not $Visit.IsCollected -and -not $Visit.HasReplicas -and -not $Visit.Failure) { $Visit.Failure = @{ Text = "It is a failover cluster instance. $($Collected[$node])" } }
+}
+
+# An instance that is offline names no node, so the nodes come from its last collection.
+function Get-EarlierNode([string]$Address) {
+    $files = Get-DatedItem | ForEach-Object { Join-Path -Path $_.FullName -ChildPath "$($Address | ConvertTo-FileName).collected.json" }
+    $file = $files | Where-Object { Test-Path -LiteralPath $_ } | Select-Object -Last 1
+    try { if ($file) { (Get-Content -LiteralPath $file -Raw -Encoding UTF8 | ConvertFrom-Json).nodes.Name } }
+    catch { Write-Line "Warning: $file was not read. $_" }
 }
 
 function Write-Visit($Visit) {
@@ -279,7 +286,10 @@ function Read-AllServer([string[]]$Listed, [string[]]$Excluded, $Known) {
         }
         if (-not $byAddress[$name]) {
             $visit = Read-Server $name
-            if ($next.IsListed -and $visit.Session.is_clustered -eq '1' -and -not ($visit.Failure -or $visit.Gap)) { Add-Collection $visit }
+            if ($next.IsListed -and $visit.Session.is_clustered -eq '1' -and -not ($visit.Failure -or $visit.Gap)) { Add-Collection $visit $visit.Session.node }
+            elseif ($next.IsListed -and -not $visit.Session) {
+                foreach ($node in Get-EarlierNode $name) { if (-not $visit.IsCollected) { Add-Collection $visit $node } }
+            }
             Write-Visit $visit
             $visits += $visit
             $byAddress[$name] = $visit

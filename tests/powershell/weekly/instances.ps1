@@ -10,6 +10,11 @@ Assert-Said (Invoke-Job .) '^0 .*SAME' 'WORSE'
 Open-Week 3
 Assert-Said (Invoke-Job .) '^0 .*BETTER' 'WORSE'
 
+# An instance that is offline names no node, but its cluster is still read.
+$null = Stop-ClusterGroup (Get-ClusterResource | Where-Object ResourceType -eq 'SQL Server').OwnerGroup
+Start-Sleep 86400
+Assert-Said (Invoke-Job .) '^1 .*Not read: SQLA.*is offline'
+
 # The mock refuses a second hop, so the job has taken none.
 Assert-Refused { Invoke-Command N2 { Invoke-Command N1 { 1 } -ErrorAction Stop } -ErrorAction Stop } 'logon session'
 
