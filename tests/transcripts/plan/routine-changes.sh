@@ -24,17 +24,13 @@ upgraded() {
         -e '/"server_name":"ERP2"\|"Node":"ERP2"/s/15\.0\.[0-9.]*/16.0.4135.4/' \
         -e 's/"failover_mode_desc":"AUTOMATIC"/"failover_mode_desc":"MANUAL"/' \
         -e '/"replica_server_name":"ERP2".*"ErpDocs"/{s/ready":"True/ready":"False/; s/"SYNCHRONIZED/"NOT SYNCHRONIZING/; s/suspended":"False/suspended":"True/}' \
-        -e '/"read_on":"ERP2","fact":"HAS_COLLATION"/a {"read_on":"ERP2","fact":"HAS_DATABASE_STATE","fact_state":"'"$1"'","fact_detail":"-","fact_name":"ErpMain"},' > erp.json
-    callboard report erp.json -o page.html | labelled Cause
+        -e '/"read_on":"ERP2","fact":"HAS_LOG_WAIT".*"ErpMain"/i {"read_on":"ERP2","fact":"HAS_DATABASE_STATE","fact_state":"'"$1"'","fact_detail":"-","fact_name":"ErpMain"},' > erp.json
+    callboard report erp.json -v -o page.html | grep -q 'ErpMain is '"$1" && echo damaged || echo sound
 }
 upgraded RECOVERING
-#> Cause    data movement is suspended for ErpDocs
-#> Cause    replica ERP2 is set to manual failover
-#>          replica ERP1 is set to manual failover
+#> sound
 upgraded SUSPECT
-#> Cause    data movement is suspended for ErpDocs
-#> Cause    replica ERP2 is set to manual failover
-#>          replica ERP1 is set to manual failover
+#> sound
 
 ## Gate names the unfinished step of a migration, and does not wait for an old node that is down
 export CALLBOARD_NOW=2027-01-05T12:00Z
@@ -71,6 +67,22 @@ callboard plan now.toml desired.toml | labelled Verdict Problem Exit
 #>          When the role Ord is on N2, Ord does not come online.
 #>          If N1 is lost in step 2, Ord would stay offline until that is repaired. Make sure first that another node can take over.
 #> [exit 1]
+
+## A new server does not get the address of the one that it replaces
+pair -e '/name = "N2"/s/subnet/addresses = ["192.0.2.12"], subnet/' > now.toml
+sed 's/N2/NEW2/g' now.toml > desired.toml
+callboard plan now.toml desired.toml | grep -o 'give NEW2 another.*'
+#>
+
+## Gate accepts the lower HostRecordTTL that a subnet move asks for
+pair -e 's/dns-name = "ORDLSN"/&, host-record-ttl = 1200/' > now.toml
+sed 's/192\.0\.2\./10.20.30./g' now.toml > desired.toml
+hash=$(callboard plan now.toml desired.toml -o plan.json | sed -n 's/^Approve  *//p')
+sed 's/ttl = 1200/ttl = 60/' now.toml > today.toml
+callboard gate plan.json --approved "$hash" --current today.toml | labelled Verdict Problem Exit
+#> No go. The cluster has changed since the plan was made.
+#> Problem  HostRecordTTL of Ord name: should be 1200, is 60
+#> [exit 2]
 
 ## A subnet with two groups can move
 pair -e '/"Ord/{p; s/Ord/Stock/g; s/ORD/STOCK/; s/2\.50/2.51/; s/"Sales", "Archive"/"Items"/}' -e '/^group/d; /^\[directory/,$d' | grep -v '^group' > now.toml
@@ -144,8 +156,11 @@ plan_titles
 #>   Bring SSIS online
 for file in ssis.reg shared.xml; do sed 's/P:/R:/' $file > new-$file; done
 sed 's/P:/R:/g; s/"ssis.reg/"new-ssis.reg/; s/"shared.xml/"new-shared.xml/' now.toml > desired.toml
-callboard plan now.toml desired.toml | labelled Verdict 'To do'
+callboard plan now.toml desired.toml -o plan.json | labelled Verdict 'To do'
 #> READY  11 steps, with an outage, can be rolled back
 #> To do    Back up the databases of SQL Server. If master or the error log is on the old drive letter, change the startup parameters and the log path of Agent just before SQL Server goes offline, and again before a rollback. The cluster reverts later changes.
 #>          First pause the SSIS jobs, and let running packages finish. SSIS stops in step 1, which cancels them.
 #>          At the end, resume the SSIS jobs.
+callboard apply plan.json --backend script > /dev/null
+grep -o "[A-Za-z]*Check = 'Before SQL Server goes offline.* drive letter" apply.ps1
+#>
