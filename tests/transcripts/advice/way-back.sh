@@ -6,8 +6,30 @@ printf 'name\nN3\tASYNCHRONOUS_COMMIT\tMANUAL\tRESOLVING\tOrders\tNOT SYNCHRONIZ
 callboard import dr.txt --windows-server 2019 -o dr > /dev/null
 callboard report dr -o dr.html | grep -v ^Wrote
 
-#> error: cannot read `dr.txt`: it does not name the release of Windows Server; add it, as in --windows-server 2019
-#> [exit 2]
+#> BROKEN NOW  "estate" has 1 active problem; there is no quorum on N3
+#>
+#> Try      follow these steps, which lose no data (not simulated):
+#>          1 read the present state, which may differ from your files; if a node lists the roles, the cluster runs there: stop here, and collect on that node; run on every other node that answers:
+#>              Get-ClusterNode | Format-Table Name, State; Get-ClusterGroup | Format-Table Name, State, OwnerNode
+#>          2 manual step: bring the other nodes and the witness back, and repair their network to N3
+#>          3 start the Cluster service on N3, unless it runs; run on N3:
+#>              Start-ClusterNode -Name 'N3'
+#>          4 check that the roles are Online; if not, collect again; run on N3:
+#>              Get-ClusterGroup
+#>          for simulated steps, put an export from before the outage into the same folder
+#> Or       as a last resort, follow these steps; committed data can be lost (not simulated):
+#>          1 manual step: prevent split brain: make sure every other node is down and clients cannot reach it; if one runs, collect there too, since it may have more data
+#>          2 force quorum on N3; run on N3:
+#>              Stop-Service ClusSvc; Start-ClusterNode -Name 'N3' -FixQuorum
+#>          3 force a failover of Sales; run on N3:
+#>              ALTER AVAILABILITY GROUP [Sales] FORCE_FAILOVER_ALLOW_DATA_LOSS
+#>          4 check that the roles are Online; if not, collect again; run on N3:
+#>              Get-ClusterGroup
+#>          at risk: the commits in Orders that had not reached N3; only the old primary can tell how many
+#>          afterwards, start the other nodes with -PreventQuorum, and save the commits on each replica before you resume it
+#> Problem  broken now: N3 has no quorum, and Sales has no primary there (RESOLVING); the other nodes are not known
+#>
+#> Simulated from dr/estate.toml; your cluster was not touched. More: -v
 ## A failed disk is repaired by a person before its role is promised
 cat > failed.toml <<'END'
 windows-server = "2019"
@@ -170,3 +192,6 @@ failover-mode = "AUTOMATIC"
 END
 callboard report stale.toml -o stale.html | labelled Recover Or
 callboard explain "nobody can connect to the databases" stale.toml | sed -n 1,3p
+#> CHOOSE  your words can mean several symptoms
+#>
+#> Steps    run the command of the one that you see:

@@ -3,7 +3,7 @@ pair > now.toml
 pair -e 's/N1/N3/g; s/N2/N4/g; s/svc-old/svc-new/; /^sql-server/s/2019/2022/' > desired.toml
 plan_titles 'Start the script'
 #> READY  14 steps, with an outage, no full rollback
-#> To do    Start the script on N2. That node leaves the cluster, so the script stops before step 13: copy its whole folder to N3, and continue there. You may switch as soon as N3 has joined.
+#> To do    Start the script on N2. That node leaves the cluster, so the script stops before step 13: copy its whole folder to N3, and continue there. You may switch as soon as N3 has joined. At the end, a weekly job needs `retire N2` in servers.txt, because it knows a cluster by its nodes.
 #>   Create the account svc-new in Active Directory
 #>   Add the node N3
 #>   Add the node N4
@@ -352,7 +352,7 @@ pair > now.toml
 pair -e 's/N1/N3/g; s/N2/N4/g; /^windows-server/s/2019/2022/' > desired.toml
 plan_titles 'Start the script' | head -n 5
 #> READY  13 steps, with an outage, no full rollback
-#> To do    Start the script on N2. That node leaves the cluster, so the script stops before step 3: copy its whole folder to N3, and continue there. You may switch as soon as N3 has joined.
+#> To do    Start the script on N2. That node leaves the cluster, so the script stops before step 3: copy its whole folder to N3, and continue there. You may switch as soon as N3 has joined. At the end, a weekly job needs `retire N2` in servers.txt, because it knows a cluster by its nodes.
 #>   Add SPNs to the account svc-old
 #>   Add the node N3
 #>   Add the node N4
@@ -388,7 +388,7 @@ plan_titles | head -n 4
 pair -e 's/"Archive"/"SSISDB"/' > now.toml
 sed 's/N1/N3/g; s/N2/N4/g; /^sql-server/s/2019/2022/' now.toml > desired.toml
 callboard plan now.toml desired.toml -v | grep SSISDB | sed 's/^[A-Za-z ]\{9\}//' | sort -u
-#> Before a failover to a new replica, install Integration Services there, and run Enable Always On Support for SSISDB. That needs the password of its master key.
+#> Before a new replica of Ord may take over, install Integration Services there, and run Enable Always On Support for SSISDB. That needs the password of its master key.
 #> Step 7 does not upgrade the SSIS catalog in Ord, so its packages may not run afterwards. Then take SSISDB out of the group, drop its copies, run the SSISDB Upgrade Wizard on the primary, and add it again.
 
 ## In Azure, the new primary is reached once a step has given it the address

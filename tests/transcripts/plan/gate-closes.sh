@@ -338,7 +338,7 @@ callboard plan shipped:m2 --change patch --update KB1 --show gate | sed -n '/^ga
 #>   If N1 is lost in step 4, App would stay offline until that is repaired. Make sure first that another node can take over.
 #>   Warning: While N2 is paused or down, the whole cluster could stop if N1 fails.
 #>   Warning: While N1 is paused or down, the whole cluster could stop if N2 fails.
-#>   G ends up on N2. Move it back yourself if you want to.
+#>   G ends up on N2. To move it back, plan with --fail-back.
 #> [exit 1]
 
 ## A new role is not blamed for the wrong configuration of SSIS in another

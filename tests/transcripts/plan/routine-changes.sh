@@ -72,7 +72,7 @@ callboard plan now.toml desired.toml | labelled Verdict Problem Exit
 pair -e '/name = "N2"/s/subnet/addresses = ["192.0.2.12"], subnet/' > now.toml
 sed 's/N2/NEW2/g' now.toml > desired.toml
 callboard plan now.toml desired.toml | grep -o 'give NEW2 another.*'
-#>
+#> give NEW2 another address than 192.0.2.12, which N2 has.
 
 ## Gate accepts the lower HostRecordTTL that a subnet move asks for
 pair -e 's/dns-name = "ORDLSN"/&, host-record-ttl = 1200/' > now.toml
@@ -163,4 +163,5 @@ callboard plan now.toml desired.toml -o plan.json | labelled Verdict 'To do'
 #>          At the end, resume the SSIS jobs.
 callboard apply plan.json --backend script > /dev/null
 grep -o "[A-Za-z]*Check = 'Before SQL Server goes offline.* drive letter" apply.ps1
-#>
+#> FinalCheck = 'Before SQL Server goes offline, give master and the error log their new drive letter
+#> UndoCheck = 'Before SQL Server goes offline, give master and the error log their old drive letter

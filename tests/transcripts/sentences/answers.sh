@@ -57,9 +57,9 @@ callboard plan m2w.toml --change patch --update KB1 -o plan.json | tee answer
 #> Risk: While N2 is paused or down, the whole cluster could stop if N1 or the witness fails.
 #> Risk: While N1 is paused or down, the whole cluster could stop if N2 or the witness fails.
 #> Time: allow for 2 installations and restarts (not estimated).
-#> Hash to approve: 6bd2fa146cf310a06f4ed51e771931352b5f2ef1bd71908f1bbf3a99261e11c7
+#> Hash to approve: dd6694d093eee01f8cd50f95d9c8109a451de0177f9637d41e8fbcef63db2fda
 #> To do: Write the script and the checklist: callboard apply plan.json --backend script
-#>        G ends up on N2. Move it back yourself if you want to.
+#>        G ends up on N2. To move it back, plan with --fail-back.
 #>
 #> STEP                             WHO     INTERRUPTS  UNDO
 #> 1 Drain N2                       script  -           resume it
