@@ -170,7 +170,7 @@ cat > stale.toml <<'END'
 windows-server = "2019"
 quorum = { quorum-resource = "Witness" }
 node = [{ name = "N1" }, { name = "N2", state = "Down" }]
-group = [{ name = "Cluster Group", owner-node = "N1" }, { name = "Sales", owner-node = "N2" }]
+group = [{ name = "Cluster Group", owner-node = "N1" }, { name = "Sales", owner-node = "N2", persistent-state = 1 }]
 resource = [
     { name = "Witness", type = "File Share Witness", group = "Cluster Group", share-path = '\\FS1\wit' },
     { name = "Sales", type = "SQL Server Availability Group", group = "Sales", databases = ["Orders"], state = "Offline", persistent-state = 1 },
@@ -195,3 +195,6 @@ callboard explain "nobody can connect to the databases" stale.toml | sed -n 1,3p
 #> CHOOSE  your words can mean several symptoms
 #>
 #> Steps    run the command of the one that you see:
+sed 's/owner-node = "N2", persistent-state = 1/owner-node = "N1", persistent-state = 0/' stale.toml > stopped.toml
+callboard report stopped.toml -o stale.html | labelled Try Fix | head -n 2
+#>

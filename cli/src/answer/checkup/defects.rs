@@ -63,7 +63,10 @@ pub(super) fn describe(estate: &Naming<'_>, defect: &Defect, problem: &mut Probl
                 .any(|id| estate.replicas[*id].health.reported_role == Some(ReportedRole::Resolving))
             {
                 problem.summary += ", and has no primary (RESOLVING)";
-                problem.fix = vec![SEE_WAY_BACK.to_owned()];
+                // A role that somebody has taken offline only needs a start.
+                if estate.groups[*role].persistent_state || estate.resources[group.resource].starts_failed {
+                    problem.fix = vec![SEE_WAY_BACK.to_owned()];
+                }
                 return;
             }
         }
