@@ -1,5 +1,7 @@
 //! The advice that a search has already simulated to its end.
 
+use std::borrow::Borrow;
+
 use callboard_sim::verdict::recovery::Way;
 
 use super::Proved;
@@ -33,7 +35,7 @@ impl Proved {
     }
 
     /// Returns the proof of the fix plan, if that cures any of some problems.
-    pub(crate) fn of_fix_plan(problems: &ProblemsV1) -> Option<Proved> {
-        problems.planned().find_map(Proved::of_problem)
+    pub(crate) fn of_fix_plan(problems: &ProblemsV1<impl Borrow<ProblemV1>>) -> Option<Proved> {
+        problems.planned().find_map(|problem| Proved::of_problem(problem.borrow()))
     }
 }

@@ -10,6 +10,7 @@ use super::phrases::actions::describe_action;
 use super::{Answer, Priority, Prominence, Statement};
 use crate::analysis::checkup::causes::calls::FailingCall;
 use crate::json::diff::{CallChainDifferenceV1, DiffV1};
+use crate::json::keyword::Keyword;
 use crate::json::parts::{CommandV1, LabelV1};
 use crate::text::count_with_noun;
 use crate::text::phrases::{display_host, join_list, quote_argument, quoted_name, singular_or_plural};
@@ -120,7 +121,7 @@ pub(super) fn add_chains_to_diff(answer: &mut Answer, diff: &DiffV1) {
     if diff.chains.is_empty() {
         return;
     }
-    let worse = diff.chains.iter().filter(|chain| chain.is_worse).count();
+    let worse = diff.chains.iter().filter(|chain| chain.is_worse()).count();
     let count = diff.chains.len();
     let lead = format!(
         "authentication paths differ between {} and {} in {}, and {worse} {} worse",
@@ -146,5 +147,5 @@ fn describe_chain_difference(chain: &CallChainDifferenceV1) -> String {
         chain.placement.iter().flatten().map(|(role, node)| format!("{} on {node}", quoted_name(role)));
     let place = chain.placement.as_ref().map_or_default(|_| format!(", with {}", join_list(owners, "and")));
     let [a, b] = [chain.a, chain.b].map(|verdict| verdict.unwrap_or("no such chain").replace('-', " "));
-    format!("{}: {}{place}: {a} -> {b}", chain.direction, format_chain_path(&chain.path))
+    format!("{}: {}{place}: {a} -> {b}", chain.direction.keyword(), format_chain_path(&chain.path))
 }

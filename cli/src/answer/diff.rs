@@ -5,6 +5,7 @@ mod faults;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::time::Millis;
 use callboard_validator::finding::Finding;
+use callboard_validator::settings::ChangedSetting;
 use callboard_validator::words::names::same_name;
 
 use self::faults::FaultClauses;
@@ -24,7 +25,7 @@ use crate::analysis::difference::summary::{ChangeDirection, ChangeRow, ComparedV
 use crate::analysis::difference::verdict::DiffVerdict;
 use crate::answer::{Priority, Prominence};
 use crate::json::answer::{AnswerV1, TableV1};
-use crate::json::diff::{DiffV1, SettingDifferenceV1};
+use crate::json::diff::DiffV1;
 use crate::json::parts::{LabelV1, ToneV1};
 use crate::text::like_groups::{Groups, MIN_FOLDED_GROUPS};
 use crate::text::line::{GROUP, Line};
@@ -45,12 +46,13 @@ const REDO_TOLERANCE: Millis = Millis::seconds(10);
 /// Builds the answer for two clusters, or without `causes` for two sets of runs.
 pub(crate) fn diff_answer(
     diff: &DiffV1,
+    settings: &[ChangedSetting],
     verdict: DiffVerdict,
     summary: &ComparisonSummary,
     causes: Option<&CauseChanges>,
 ) -> AnswerV1 {
     let groups = &causes.map_or_default(|causes| Groups::of(causes.after.observation.estate()));
-    let mut answer = open_answer(diff, groups);
+    let mut answer = open_answer(diff, settings, groups);
     let clauses = causes.map_or_default(|causes| FaultClauses::of(diff, causes));
     let redo = causes.map_or_default(|causes| describe_redo(&diff.b, causes));
     let mut results = list_results(diff, summary, &clauses, redo);
@@ -381,10 +383,11 @@ fn add_limits(answer: &mut Answer, diff: &DiffV1, summary: &ComparisonSummary) {
 /// Builds the answer for two estates of which at least one has no cluster.
 pub(crate) fn unclustered_diff_answer(
     diff: &DiffV1,
+    settings: &[ChangedSetting],
     verdict: DiffVerdict,
     [old, new]: [&[Finding]; 2],
 ) -> AnswerV1 {
-    let mut answer = open_answer(diff, &Groups::default());
+    let mut answer = open_answer(diff, settings, &Groups::default());
     let result = describe_same_results(diff, &count_with_noun(diff.compared, "chain"));
     answer.head(headline(diff, verdict, result));
     answer.state_first(MAX_LISTED, LabelV1::Warning, faults::describe_new_warnings(&diff.b, new, old));
@@ -411,16 +414,15 @@ fn headline(diff: &DiffV1, verdict: DiffVerdict, result: String) -> Headline {
 }
 
 /// Begins an answer with the chains of calls and the settings that differ.
-fn open_answer(diff: &DiffV1, groups: &Groups) -> Answer {
+fn open_answer(diff: &DiffV1, settings: &[ChangedSetting], groups: &Groups) -> Answer {
     let mut answer = Answer::default();
     broken_chains::add_chains_to_diff(&mut answer, diff);
-    let keys = diff
-        .settings
+    let keys = settings
         .iter()
         .map(|one| one.holder.as_ref().map(|(name, rest)| (name.as_str(), (rest, &one.key, &one.a, &one.b))));
     let classes = groups.classify(MIN_FOLDED_GROUPS, keys);
     for class in classes.iter().take(MAX_LISTED_CHANGED_SETTINGS) {
-        let setting = &diff.settings[class.members[0]];
+        let setting = &settings[class.members[0]];
         let text = match class.groups.as_ref().zip(setting.holder.as_ref()) {
             Some((groups, (_, rest))) => {
                 describe_setting_of(&format!("{rest} of {}", groups.each()), setting, 60)
@@ -450,12 +452,12 @@ fn open_answer(diff: &DiffV1, groups: &Groups) -> Answer {
 }
 
 /// Formats a changed setting on one line, with names and values truncated to `max_chars` characters.
-pub(crate) fn describe_changed_setting(setting: &SettingDifferenceV1, max_chars: usize) -> String {
+pub(crate) fn describe_changed_setting(setting: &ChangedSetting, max_chars: usize) -> String {
     describe_setting_of(&shorten_path(&setting.object, max_chars), setting, max_chars)
 }
 
-fn describe_setting_of(object: &str, setting: &SettingDifferenceV1, max_chars: usize) -> String {
-    let SettingDifferenceV1 { key, a, b, .. } = setting;
+fn describe_setting_of(object: &str, setting: &ChangedSetting, max_chars: usize) -> String {
+    let ChangedSetting { key, a, b, .. } = setting;
     // An import leaves out what it read as the default, and marks what it did not read as unknown.
     let absent = match (setting.object.split(' ').next(), key.as_deref()) {
         (Some("node"), Some("state")) => "Up",

@@ -168,10 +168,12 @@ fn describe_uncertainty(estate: &Estate, assessment: &Assessment, role: Option<G
     })
 }
 
+/// `histories` has a sentence for each recent event of each state.
 pub(crate) fn explain_state_answer(
     path: &str,
     (estate, subjects): (&Estate, &[Subject]),
     result: &StatesV1,
+    histories: &[Vec<String>],
     assessment: &Assessment,
 ) -> AnswerV1 {
     let mut answer = Answer::default();
@@ -217,7 +219,12 @@ pub(crate) fn explain_state_answer(
         clauses.extend(state.due.first().map(|due| format!("next, at {}: {}", time(due.at_ms), due.text)));
         answer.add_group(clauses.into_iter().map(|clause| Statement::new(LabelV1::Result, clause)).collect());
     }
-    let facts = result.states.iter().take(1).flat_map(|state| state.facts.iter().zip(&state.told));
+    let facts = result
+        .states
+        .iter()
+        .zip(histories)
+        .take(1)
+        .flat_map(|(state, history)| state.facts.iter().zip(history));
     answer.table = TableV1::of(
         &[],
         facts.map(|(fact, text)| vec![time(fact.t_ms), text.clone()]).collect(),

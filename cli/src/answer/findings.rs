@@ -16,6 +16,7 @@ use super::checkup::ExaminedFile;
 use super::model::fetch::Source;
 use super::{Answer, Citation, Headline, Mention, Priority, Prominence, Statement, Unknown, checkup};
 use crate::advice::{Proved, Refutation, Suggestions};
+use crate::answer::checkup::DescribedProblems;
 use crate::answer::phrases::fixes::describe_refutation;
 use crate::cluster_exports::export_behind;
 use crate::json::accepted::AcceptancesV1;
@@ -133,7 +134,7 @@ pub(crate) fn validation_answer(
     acceptances: &[&AcceptancesV1],
 ) -> AnswerV1 {
     let by_file = problems_by_file(names, examined);
-    let problems = by_file.iter().map(|(_, own)| own.clone()).reduce(ProblemsV1::merged);
+    let problems = by_file.iter().map(|(_, own)| own.to_json()).reduce(ProblemsV1::merged);
     let findings = sorted_findings(reports);
     let files = match names {
         [one] => one.clone(),
@@ -226,14 +227,14 @@ fn add_skipped_rules(answer: &mut Answer, reports: &[Report]) {
 fn problems_by_file<'a>(
     names: &'a [String],
     examined: &'a [Option<ExaminedFile>],
-) -> Vec<(&'a String, ProblemsV1)> {
+) -> Vec<(&'a String, DescribedProblems)> {
     let all = names.iter().zip(examined).filter_map(|(name, file)| {
         let file = file.as_ref()?;
         let name = file.estate.as_ref().unwrap_or(name);
         let mut problems = file.problems.clone();
         for problem in problems.lists_mut().flatten().filter(|_| names.len() > 1) {
-            problem.summary += &format!(" (in {name})");
-            problem.text += &format!(" (in {name})");
+            problem.json.summary += &format!(" (in {name})");
+            problem.json.text += &format!(" (in {name})");
         }
         Some((name, problems))
     });

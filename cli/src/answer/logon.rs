@@ -2,10 +2,11 @@
 
 use callboard_sim::call_chain::{ChainFault, NoKerberosReason};
 
+use super::chains::described::{DescribedChain, FaultClause};
 use super::chains::error::rank_by_error;
 use super::{Answer, Statement};
 use crate::json::answer::AnswerV1;
-use crate::json::chains::{ChainErrorV1, ChainV1, FaultClause};
+use crate::json::chains::ChainErrorV1;
 use crate::json::parts::{CommandV1, LabelV1, ToneV1};
 use crate::json::symptom::{InquiryV1, JudgedCauseV1, NamedSymptomV1};
 use crate::reference::complaints::Complaint;
@@ -14,14 +15,14 @@ use crate::text::phrases::quote_argument;
 /// What `hop` says about an estate, with or without a message.
 pub(crate) struct HopOpinion {
     pub(crate) answer: Answer,
-    pub(crate) chains: Vec<ChainV1>,
+    pub(crate) chains: Vec<DescribedChain>,
     pub(crate) has_ssis_double_hop: bool,
 }
 
 impl HopOpinion {
-    /// Returns the causes of the message on the chain that it fits best.
-    pub(crate) fn error(&self) -> Option<&ChainErrorV1> {
-        rank_by_error(&self.chains).first().map(|(_, error)| *error)
+    /// Returns the chain that the message fits best, and the bearing of the message on it.
+    pub(crate) fn error(&self) -> Option<(&DescribedChain, &ChainErrorV1)> {
+        rank_by_error(&self.chains).first().copied()
     }
 
     /// Judges the usual causes of a symptom. A fact that is none of them is added.
@@ -50,7 +51,7 @@ pub(crate) fn describe(
     complaint: Option<&'static Complaint>,
 ) -> (AnswerV1, InquiryV1) {
     let mut causes = complaint.map_or_default(|complaint| opinion.judge(complaint));
-    for cause in opinion.error().iter().flat_map(|error| &error.causes) {
+    for cause in opinion.error().iter().flat_map(|(_, error)| &error.causes) {
         causes.push(JudgedCauseV1::of_hop(
             cause.id,
             &cause.text,
@@ -73,7 +74,7 @@ pub(crate) fn describe(
     if let Some(mut headline) = answer.headline().cloned() {
         let (tone, word) = if causes.iter().any(JudgedCauseV1::holds) {
             (ToneV1::Bad, "FOUND")
-        } else if opinion.chains.iter().any(|chain| !chain.causes.is_empty()) {
+        } else if opinion.chains.iter().any(|chain| !chain.json.causes.is_empty()) {
             (ToneV1::Caution, "NOT CONFIRMED")
         } else {
             (ToneV1::Unknown, "NO CAUSE FOUND")

@@ -73,7 +73,7 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         &answer,
         || &table,
         (render::comparison::SECTION_NAMES, &|name, out| {
-            render::comparison::print_section(&table, name, out)
+            render::comparison::print_section(&table, &columns, name, out)
         }),
         io,
     )?;

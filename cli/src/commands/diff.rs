@@ -20,6 +20,7 @@ use callboard_sim::impact::cause::CauseId;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::sweep::vocabulary::{MAX_FAULTS, TooManyFaults};
 use callboard_validator::files::FileNameOrigin;
+use callboard_validator::settings::ChangedSetting;
 use callboard_validator::source::input::FileFormat;
 use callboard_validator::words::names::folded;
 use callboard_validator::{check, settings};
@@ -172,14 +173,14 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     };
     summary.failovers = failovers;
     let result = DiffV1 {
-        settings: changed.into_iter().map(Into::into).collect(),
+        settings: changed.iter().map(Into::into).collect(),
         chains: chain_differences.into_iter().map(CallChainDifferenceV1::from_difference).collect(),
         ..DiffV1::of(a, b, comparison)
     };
     let verdict =
-        DiffVerdict::of(&summary, causes.as_ref(), result.chains.iter().any(|chain| chain.is_worse));
-    let answer = answer::diff::diff_answer(&result, verdict, &summary, causes.as_ref());
-    write_diff(args, &answer, &result, verdict, io)
+        DiffVerdict::of(&summary, causes.as_ref(), result.chains.iter().any(CallChainDifferenceV1::is_worse));
+    let answer = answer::diff::diff_answer(&result, &changed, verdict, &summary, causes.as_ref());
+    write_diff(args, &answer, &result, &changed, verdict, io)
 }
 
 /// Compares the settings and the chains of calls of two estates. No faults are simulated, because at least
@@ -191,13 +192,14 @@ fn compare_unclustered_estates(
     io: &mut Io<'_>,
 ) -> Result<Exit, Error> {
     let (differences, compared) = chains::compare_chains(a.1, b.1);
+    let changed = settings::differences(io.files.as_ref(), &a.0, &b.0);
     let in_both = differences.iter().filter(|one| one.verdicts.iter().all(Option::is_some));
     let result = DiffV1 {
         schema: "diff/1",
         kind: "estates",
         compared,
         same: compared - in_both.map(|one| &one.call_path).collect::<BTreeSet<_>>().len(),
-        settings: settings::differences(io.files.as_ref(), &a.0, &b.0).into_iter().map(Into::into).collect(),
+        settings: changed.iter().map(Into::into).collect(),
         chains: differences.into_iter().map(CallChainDifferenceV1::from_difference).collect(),
         a: a.0,
         b: b.0,
@@ -206,13 +208,14 @@ fn compare_unclustered_estates(
     let verdict = DiffVerdict::of(
         &ComparisonSummary::default(),
         None,
-        result.chains.iter().any(|chain| chain.is_worse),
+        result.chains.iter().any(CallChainDifferenceV1::is_worse),
     );
     let [old, new] = [&result.a, &result.b].map(|name| check::estate(io.files.as_ref(), name).findings);
     write_diff(
         args,
-        &answer::diff::unclustered_diff_answer(&result, verdict, [&old, &new]),
+        &answer::diff::unclustered_diff_answer(&result, &changed, verdict, [&old, &new]),
         &result,
+        &changed,
         verdict,
         io,
     )
@@ -222,6 +225,7 @@ fn write_diff(
     args: &Args,
     answer: &AnswerV1,
     result: &DiffV1,
+    changed: &[ChangedSetting],
     verdict: DiffVerdict,
     io: &mut Io<'_>,
 ) -> Result<Exit, Error> {
@@ -231,7 +235,7 @@ fn write_diff(
         || result,
         (if result.settings.is_empty() { &["differences"] } else { OUTPUT_SECTIONS }, &|section, out| {
             match section {
-                "settings" => render::diff::print_changed_settings(result, out),
+                "settings" => render::diff::print_changed_settings(changed, out),
                 _ => render::diff::render(result, out),
             }
         }),

@@ -4,8 +4,8 @@ use callboard_validator::finding::{Finding, Grade, Severity, Subject};
 use callboard_validator::rule::{HarmDemonstration, Rule, RuleEffect};
 use callboard_validator::rules::RULES;
 
+use crate::answer::checkup::DescribedProblems;
 use crate::answer::model::unquote;
-use crate::json::checkup::ProblemsV1;
 
 /// The rule that tools show for a problem. It checks nothing itself, so it is not in the table of rules.
 pub(super) static PROBLEM: Rule = Rule {
@@ -34,15 +34,17 @@ pub(super) fn all_rules() -> impl Iterator<Item = &'static Rule> {
 }
 
 /// Returns a finding for each problem that the text lists. If problems fail the command, all of them are errors.
-pub(crate) fn to_findings(file: &str, problems: &ProblemsV1, fails: bool) -> Vec<Finding> {
+pub(crate) fn to_findings(file: &str, problems: &DescribedProblems, fails: bool) -> Vec<Finding> {
     let mut findings = Vec::new();
     for (is_broken_now, list) in [true, false].into_iter().zip(problems.shown()) {
         for problem in list.iter().filter(|one| fails || is_broken_now || one.says_more_than_findings()) {
             let lead = if is_broken_now { "broken now: " } else { "" };
-            let object = problem.role.clone().unwrap_or_else(|| file.to_owned());
+            let object = problem.json.role.clone().unwrap_or_else(|| file.to_owned());
             let mut finding =
-                Finding::new(&PROBLEM, object, None, format!("{lead}{}", unquote(&problem.text)));
-            finding.severity(if fails { Severity::Error } else { Severity::Warning }).help(&problem.advice);
+                Finding::new(&PROBLEM, object, None, format!("{lead}{}", unquote(&problem.json.text)));
+            finding
+                .severity(if fails { Severity::Error } else { Severity::Warning })
+                .help(&problem.json.advice);
             findings.push(finding);
         }
     }

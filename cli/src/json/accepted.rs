@@ -67,8 +67,6 @@ pub(crate) struct AcceptedCauseV1 {
 pub(crate) struct RejectedEntryV1 {
     /// The line number, from 1.
     pub(crate) line: usize,
-    #[serde(skip)]
-    pub(crate) bytes: std::ops::Range<usize>,
     /// The reason, as a clause.
     pub(crate) text: String,
     /// Whether the entry is merely not needed.

@@ -1,21 +1,19 @@
 //! The problems of a cluster, as `answer/1`, `report/1` and `plan/1` hold them.
 
-use std::collections::BTreeSet;
+use std::borrow::Borrow;
 
-use callboard_sim::impact::cause::CauseId;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::advice::proof::SsisPlan;
-
 /// The things to fix in a cluster.
 #[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
-pub(crate) struct ProblemsV1 {
+#[schemars(rename = "ProblemsV1")]
+pub(crate) struct ProblemsV1<P = ProblemV1> {
     /// The things that are wrong before any further failure, the worst first.
-    pub broken_now: Vec<ProblemV1>,
+    pub broken_now: Vec<P>,
     /// The failures that the cluster is built to survive and does not, nodes and replicas that could not take
     /// over, broken promises, errors, and warnings that a failover will fail.
-    pub mistakes: Vec<ProblemV1>,
+    pub mistakes: Vec<P>,
     /// Sentences on what can't be judged, and why.
     pub undecided: Vec<String>,
     /// The number of warnings of `validate` that belong to no problem.
@@ -30,16 +28,17 @@ pub(crate) struct ProblemsV1 {
     /// `broken_now` and `mistakes` as answers show them: what several availability groups have is one entry, without a
     /// `role`, and repetitions are left out. Missing if that changes nothing.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub folded: Option<FoldedProblemsV1>,
+    pub folded: Option<FoldedProblemsV1<P>>,
 }
 
 /// The problems of a cluster, with one entry for all availability groups that have the same.
 #[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
-pub(crate) struct FoldedProblemsV1 {
+#[schemars(rename = "FoldedProblemsV1")]
+pub(crate) struct FoldedProblemsV1<P = ProblemV1> {
     /// What is broken now.
-    pub broken_now: Vec<ProblemV1>,
+    pub broken_now: Vec<P>,
     /// The mistakes of the configuration.
-    pub mistakes: Vec<ProblemV1>,
+    pub mistakes: Vec<P>,
 }
 
 /// The worst kind of news about a cluster. A limit of the design is no bad news.
@@ -54,7 +53,24 @@ pub(crate) enum StatusV1 {
     NothingToFix,
 }
 
-impl ProblemsV1 {
+impl<P: Borrow<ProblemV1>> ProblemsV1<P> {
+    /// Converts each problem. Answers keep further facts with theirs.
+    pub(crate) fn map<Q>(&self, convert: impl Fn(&P) -> Q) -> ProblemsV1<Q> {
+        let list = |problems: &[P]| problems.iter().map(&convert).collect();
+        ProblemsV1 {
+            broken_now: list(&self.broken_now),
+            mistakes: list(&self.mistakes),
+            undecided: self.undecided.clone(),
+            other_warnings: self.other_warnings,
+            other_side: self.other_side.clone(),
+            not_compared: self.not_compared.clone(),
+            folded: self.folded.as_ref().map(|folded| FoldedProblemsV1 {
+                broken_now: list(&folded.broken_now),
+                mistakes: list(&folded.mistakes),
+            }),
+        }
+    }
+
     pub(crate) fn has_only_warnings(&self) -> bool {
         self.other_warnings > 0
             && self.mistakes.is_empty()
@@ -63,13 +79,13 @@ impl ProblemsV1 {
     }
 
     /// Iterates over all lists of problems, including the folded ones.
-    pub(crate) fn lists_mut(&mut self) -> impl Iterator<Item = &mut Vec<ProblemV1>> {
+    pub(crate) fn lists_mut(&mut self) -> impl Iterator<Item = &mut Vec<P>> {
         let folded = self.folded.iter_mut().flat_map(|folded| [&mut folded.broken_now, &mut folded.mistakes]);
         [&mut self.broken_now, &mut self.mistakes].into_iter().chain(folded)
     }
 
     /// Adds the problems of another cluster.
-    pub(crate) fn merged(mut self, other: ProblemsV1) -> ProblemsV1 {
+    pub(crate) fn merged(mut self, other: Self) -> Self {
         self.folded = None;
         self.broken_now.extend(other.broken_now);
         self.mistakes.extend(other.mistakes);
@@ -81,7 +97,7 @@ impl ProblemsV1 {
     }
 
     /// Returns what is broken now, and the mistakes, as answers show them.
-    pub(crate) fn shown(&self) -> [&Vec<ProblemV1>; 2] {
+    pub(crate) fn shown(&self) -> [&Vec<P>; 2] {
         self.folded
             .as_ref()
             .map_or([&self.broken_now, &self.mistakes], |folded| [&folded.broken_now, &folded.mistakes])
@@ -89,7 +105,8 @@ impl ProblemsV1 {
 
     /// Counts what is broken now, and the mistakes, without repetitions.
     pub(crate) fn counts(&self) -> [usize; 2] {
-        [&self.broken_now, &self.mistakes].map(|list| list.iter().filter(|one| !one.is_repetition).count())
+        [&self.broken_now, &self.mistakes]
+            .map(|list| list.iter().map(P::borrow).filter(|one| !one.is_repetition).count())
     }
 
     pub(crate) fn status(&self) -> StatusV1 {
@@ -114,21 +131,12 @@ impl ProblemsV1 {
         self.planned().next().is_some()
     }
 
-    pub(crate) fn planned(&self) -> impl Iterator<Item = &ProblemV1> {
-        self.shown().into_iter().flatten().filter(|one| one.is_planned())
+    pub(crate) fn planned(&self) -> impl Iterator<Item = &P> {
+        self.shown().into_iter().flatten().filter(|one| P::borrow(one).is_planned())
     }
 }
 
 impl ProblemV1 {
-    pub(crate) fn has_own_finding(&self) -> bool {
-        !self.origin.reported.is_empty()
-    }
-
-    /// Returns false for a problem that is just a finding, without a fault or another cause behind it.
-    pub(crate) fn says_more_than_findings(&self) -> bool {
-        !self.has_own_finding() || !self.faults.is_empty() || self.cause.is_some()
-    }
-
     /// Returns whether `plan --change fix` cures it.
     pub(crate) fn is_planned(&self) -> bool {
         self.remedy == RemedyV1::Change
@@ -193,44 +201,6 @@ pub(crate) struct ProblemV1 {
     /// Whether the fix plan removes only its cause, because the failover also needs a fix that is left to a person.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub outlasts_plan: bool,
-    /// The causes and findings that its words are made from.
-    #[serde(skip)]
-    pub origin: ProblemOrigin,
-    /// The replica that lacks the server objects which `cause` names.
-    #[serde(skip)]
-    pub incomplete_replica: Option<String>,
-    /// Whether `fix` has the ordered steps that correct all mistakes of SSIS.
-    #[serde(skip)]
-    pub is_ssis_remedy: bool,
-    /// The plan of `--change ssis`, if that would end it.
-    #[serde(skip)]
-    pub ssis_plan: Option<SsisPlan>,
-}
-
-/// The causes and findings behind the words of a problem.
-#[derive(Debug, Clone, Default)]
-pub(crate) struct ProblemOrigin {
-    /// The wrong facts that its fix is for.
-    pub(crate) causes: BTreeSet<CauseId>,
-    /// The facts that its findings report; empty if it has none.
-    pub(crate) reported: BTreeSet<CauseId>,
-    pub(crate) has_error: bool,
-    /// Whether the rule of a finding knows more about its cause and fix than the checkup does.
-    pub(crate) needs_findings: bool,
-    /// Whether its summary is the message of a finding.
-    pub(crate) is_finding: bool,
-    /// Whether the setting behind it may be a choice, such as manual failover.
-    pub(crate) may_be_intended: bool,
-}
-
-impl ProblemOrigin {
-    /// Adds the origin of a problem that shares the words of this one.
-    pub(crate) fn extend(&mut self, other: ProblemOrigin) {
-        self.causes.extend(other.causes);
-        self.reported.extend(other.reported);
-        self.has_error |= other.has_error;
-        self.needs_findings |= other.needs_findings;
-    }
 }
 
 /// The kind of a remedy.

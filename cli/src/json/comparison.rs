@@ -64,9 +64,6 @@ pub(crate) struct RowV1 {
 /// The measurement of one criterion for one estate.
 #[derive(Debug, Clone, Serialize, JsonSchema)]
 pub(crate) struct CellV1 {
-    /// The result in words, which the text shows if the figures rest on an assumed load or package size.
-    #[serde(skip)]
-    pub in_words: Option<CellInWords>,
     /// The main value in this cell of the comparison table, measured while all nodes are up.
     pub value: ValueV1,
     /// The unit of `value`: `verdict`, `% beyond capacity`, `bytes` or `ms` (of simulated time).
@@ -138,11 +135,4 @@ impl<T> ValuePerEstateV1<T> {
             standalone: self.standalone.as_ref().map(make),
         }
     }
-}
-
-/// The texts of a cell without its assumed figures.
-#[derive(Debug, Clone, PartialEq)]
-pub(crate) struct CellInWords {
-    pub detail: String,
-    pub conditions: Vec<String>,
 }

@@ -9,6 +9,7 @@ use callboard_validator::settings::ChangedSetting;
 use schemars::JsonSchema;
 use serde::Serialize;
 
+use super::keyword::Keyword;
 use crate::analysis::difference::NO_COPY_LEFT;
 use crate::analysis::difference::chains::CallChainDifference;
 use crate::analysis::difference::compare::{Change, Difference, Outage};
@@ -65,19 +66,38 @@ pub(crate) struct CallChainDifferenceV1 {
     pub b: Option<&'static str>,
     /// How the result of the chain of service calls in the second estate compares with that in the first:
     /// `worse`, `better` or `differs`.
-    pub direction: &'static str,
-    /// Whether `direction` is `worse`.
-    #[serde(skip)]
-    pub is_worse: bool,
+    #[serde(serialize_with = "super::keyword::serialize")]
+    #[schemars(with = "String")]
+    pub direction: Direction,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Direction {
+    Worse,
+    Better,
+    Differs,
+}
+
+impl Keyword for Direction {
+    fn keyword(self) -> &'static str {
+        match self {
+            Direction::Worse => "worse",
+            Direction::Better => "better",
+            Direction::Differs => "differs",
+        }
+    }
 }
 
 impl CallChainDifferenceV1 {
+    pub(crate) fn is_worse(&self) -> bool {
+        self.direction == Direction::Worse
+    }
+
     pub(crate) fn from_difference(difference: CallChainDifference) -> Self {
-        let change = difference.severity_change();
-        let direction = match change {
-            Ordering::Greater => "worse",
-            Ordering::Less => "better",
-            Ordering::Equal => "differs",
+        let direction = match difference.severity_change() {
+            Ordering::Greater => Direction::Worse,
+            Ordering::Less => Direction::Better,
+            Ordering::Equal => Direction::Differs,
         };
         let [a, b] = difference.verdicts.map(|verdict| verdict.map(ChainVerdict::name));
         CallChainDifferenceV1 {
@@ -86,7 +106,6 @@ impl CallChainDifferenceV1 {
             a,
             b,
             direction,
-            is_worse: change.is_gt(),
         }
     }
 }
@@ -103,13 +122,12 @@ pub(crate) struct SettingDifferenceV1 {
     pub a: Option<String>,
     /// The value in the second estate; null if it is not stated.
     pub b: Option<String>,
-    #[serde(skip)]
-    pub holder: Option<(String, String)>,
 }
 
-impl From<ChangedSetting> for SettingDifferenceV1 {
-    fn from(ChangedSetting { object, key, a, b, holder }: ChangedSetting) -> Self {
-        SettingDifferenceV1 { object, key, a, b, holder }
+impl From<&ChangedSetting> for SettingDifferenceV1 {
+    fn from(setting: &ChangedSetting) -> Self {
+        let ChangedSetting { object, key, a, b, .. } = setting.clone();
+        SettingDifferenceV1 { object, key, a, b }
     }
 }
 

@@ -2,7 +2,6 @@
 
 use std::collections::BTreeMap;
 
-use callboard_sim::impact::Gap;
 use callboard_sim::impact::cause::CauseId;
 use callboard_validator::words::names::same_name;
 use schemars::JsonSchema;
@@ -52,12 +51,6 @@ pub(crate) struct ClusterRowV1 {
     /// The needed jobs that differ between the replicas of each availability group, in lower case.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub(crate) needed_jobs: NeededJobs,
-    /// The jobs of the open causes with `runs_nowhere`.
-    #[serde(skip)]
-    pub(crate) lost_jobs: Vec<Gap>,
-    /// The needed jobs that are disabled on a primary.
-    #[serde(skip)]
-    pub(crate) disabled_jobs: Vec<Gap>,
     /// The reasons why the result is incomplete. Their keys begin with `missing`, `stale`, `unreadable` or
     /// `undecided`, and end with the server if they are about one. Any status can have them.
     pub(crate) unknown: Vec<ClusterCauseV1>,
@@ -69,9 +62,6 @@ pub(crate) struct ClusterRowV1 {
     pub(crate) warnings: usize,
     /// Whether logins, jobs or other server objects were not compared on all replicas.
     pub(crate) lacks_comparison: bool,
-    /// The kinds of server object that were not compared, as plural nouns.
-    #[serde(skip)]
-    pub(crate) not_compared: Vec<String>,
     /// The shortest estimated time until writes stop while a replica gets no data; absent if that was not checked.
     /// It is not compared.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -126,9 +116,6 @@ pub(crate) struct ClusterCauseV1 {
     /// The decision in `callboard-accepted.toml`. An accepted cause counts neither for the status nor for `--fail-on`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) accepted: Option<AcceptanceV1>,
-    /// Whether the cause belongs to the row's `acknowledged`, while both lists are compared as one.
-    #[serde(skip)]
-    pub(crate) is_acknowledged: bool,
 }
 
 /// One wrong fact, or an effect that none explains. Names are in lower case, and empty where they do not apply.
@@ -190,9 +177,6 @@ pub(crate) struct ClusterReadingV1 {
 /// An estimate of how long a primary can keep its log for a replica.
 #[derive(Clone, Serialize, Deserialize, JsonSchema)]
 pub(crate) struct LogFullV1 {
-    /// Whether the time is below the assumption `tolerable-absence`.
-    #[serde(skip)]
-    pub(crate) is_short: bool,
     /// The time at the average rate; null if no rate is known.
     pub(crate) minutes: Option<u64>,
     /// The time at the rate of the busiest hour; null if that is not known.
@@ -238,7 +222,6 @@ impl ClusterCauseV1 {
             state: CauseStateV1::New,
             first_seen: None,
             accepted: None,
-            is_acknowledged: false,
         }
     }
 }
@@ -255,10 +238,19 @@ impl ClusterRowV1 {
             || self.nodes.iter().any(is_listed)
     }
 
+    pub(crate) fn acknowledged_problems(&self) -> &[ClusterCauseV1] {
+        self.acknowledged.as_ref().map_or(&[], |all| &all.problems)
+    }
+
+    /// Lists the causes of all problems, including those under an acknowledged rule.
+    pub(crate) fn all_causes(&self) -> impl Iterator<Item = &ClusterCauseV1> {
+        self.causes.iter().chain(self.acknowledged_problems())
+    }
+
     /// Lists the causes that need attention or have been fixed. An accepted cause is none of them, and one under an
     /// acknowledged rule only while it is new.
     pub(crate) fn open_causes(&self) -> impl Iterator<Item = &ClusterCauseV1> {
-        let acknowledged = self.acknowledged.iter().flat_map(|all| &all.problems);
+        let acknowledged = self.acknowledged_problems().iter();
         let own = self.causes.iter().filter(|cause| cause.accepted.is_none());
         own.chain(acknowledged.filter(|cause| cause.state == CauseStateV1::New))
     }
@@ -273,7 +265,7 @@ impl ClusterRowV1 {
     }
 
     pub(crate) fn has_problem(&self) -> bool {
-        self.open_causes().any(|cause| cause.state <= CauseStateV1::Same && !cause.is_acknowledged)
+        self.causes.iter().any(|cause| cause.accepted.is_none() && cause.state <= CauseStateV1::Same)
     }
 
     pub(crate) fn is_newly_unknown(&self) -> bool {

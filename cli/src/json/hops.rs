@@ -86,12 +86,9 @@ pub(crate) struct PackageStoreRequestV1 {
     /// The protocol exchanges of the request, in order.
     pub steps: Vec<ProtocolExchangeV1>,
     /// The result according to Microsoft's documented rules, such as `allowed` or `denied-double-hop`.
-    pub verdict: &'static str,
-    /// The typed form of `verdict`.
-    #[serde(skip)]
-    pub outcome: RequestVerdict,
-    #[serde(skip)]
-    pub caveat: Option<callboard_sim::clients::Caveat>,
+    #[serde(serialize_with = "super::keyword::serialize")]
+    #[schemars(with = "String")]
+    pub verdict: RequestVerdict,
     /// The reason for the verdict, in words.
     pub detail: &'static str,
     /// The ids of the rules that determined the verdict.
@@ -167,10 +164,9 @@ pub(crate) struct DcomV1 {
     /// The Windows account of the client's user.
     pub user: String,
     /// The user's DCOM access: `granted`, `denied` or `not-stated`.
-    pub access: &'static str,
-    /// The typed form of `access`.
-    #[serde(skip)]
-    pub stated: Access,
+    #[serde(serialize_with = "super::keyword::serialize")]
+    #[schemars(with = "String")]
+    pub access: Access,
 }
 
 impl HopsV1 {
@@ -233,17 +229,11 @@ fn dcom_access_to_json(estate: &Estate, rows: &[Row]) -> Vec<DcomV1> {
     let mut entries = Vec::new();
     for (id, node) in estate.cluster.nodes.pairs() {
         for client in clients.iter().filter(|client| estate.clients[**client].node != Some(id)) {
-            let stated = node.dcom[callboard_sim::model::ids::Id::index(*client)];
             entries.push(DcomV1 {
                 node: node.name.clone(),
                 client: estate.clients[*client].name.clone(),
                 user: estate.clients[*client].user.clone(),
-                stated,
-                access: match stated {
-                    Access::Granted => "granted",
-                    Access::Denied => "denied",
-                    Access::NotStated => "not-stated",
-                },
+                access: node.dcom[callboard_sim::model::ids::Id::index(*client)],
             });
         }
     }
@@ -263,9 +253,7 @@ fn request_to_json(estate: &Estate, row: &Row) -> PackageStoreRequestV1 {
         target: row.target.name(estate),
         placement: row.placement.name(estate),
         steps: request_protocol_exchanges(estate, row),
-        verdict: answer.verdict.name(),
-        outcome: answer.verdict,
-        caveat: answer.caveat,
+        verdict: answer.verdict,
         detail: answer.detail,
         rules: answer.rules.to_vec(),
         vendor: (is_double_hop || is_denied).then_some(NOT_SUPPORTED),

@@ -1,15 +1,10 @@
 //! The part of `explain/1` that describes the incidents in logs.
 
-use std::sync::Arc;
-
-use callboard_validator::logs::reasons::Load;
-use callboard_validator::logs::{Host, Intent, Recovery};
+use callboard_validator::logs::{Intent, Recovery};
 use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::checkup::ProblemV1;
-use super::parts::StepV1;
-use crate::reference::messages::find::LoggedMessage;
 
 /// The incidents and warnings that `explain` found in one or more logs.
 #[derive(Debug, Serialize, JsonSchema)]
@@ -38,15 +33,6 @@ pub(crate) struct LogAnalysisV1 {
     pub(crate) understood: bool,
     /// The questions about whole logs that stay open, such as their time zone. `notes` has them too.
     pub(crate) unsettled: Vec<String>,
-    /// The clauses of `unsettled`.
-    #[serde(skip)]
-    pub(crate) open_questions: Vec<String>,
-    /// The clauses of the other notes.
-    #[serde(skip)]
-    pub(crate) remarks: Vec<String>,
-    /// The position of the incident that the answer begins with.
-    #[serde(skip)]
-    pub(crate) lead: usize,
 }
 
 /// A known error in the logs.
@@ -113,14 +99,6 @@ pub(crate) struct IncidentV1 {
     pub(crate) changes: Vec<ChangeV1>,
     /// The time for which its roles were down; null if the logs show none.
     pub(crate) outage: Option<OutageV1>,
-    /// A warning about data loss.
-    #[serde(skip)]
-    pub(crate) risk: Option<String>,
-    /// Why the given estate has no automatic failover, if that is no `problem`.
-    #[serde(skip)]
-    pub(crate) limit: Option<String>,
-    #[serde(skip)]
-    pub(crate) sort_time_ms: i64,
     /// What probably led to the cause, the one that explains most first. Empty if the logs do not tell.
     pub(crate) reasons: Vec<ReasonV1>,
     /// The reasons that the node's samples speak against.
@@ -128,17 +106,6 @@ pub(crate) struct IncidentV1 {
     /// The problem of the given estate that keeps the role from failing over.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) problem: Option<Box<ProblemV1>>,
-    /// `ruled_out` in one clause.
-    #[serde(skip)]
-    pub(crate) calm: Option<String>,
-    #[serde(skip)]
-    pub(crate) assumption: Option<String>,
-    /// Why the role had to move, if the summary begins with its failed takeover.
-    #[serde(skip)]
-    pub(crate) occasion: Option<String>,
-    /// The samples before the failure, each with the milliseconds until then.
-    #[serde(skip)]
-    pub(crate) trend: Vec<(i64, Load)>,
     /// The incident in a sentence or two.
     pub(crate) summary: String,
     /// The incident's log records, oldest first, without repetitions.
@@ -149,38 +116,9 @@ pub(crate) struct IncidentV1 {
     pub(crate) to_do: String,
     /// A command that simulates the same fault on the given estate, or else on a built-in example.
     pub(crate) rehearse: Option<String>,
-    /// Where that simulation differs from the incident, for text output.
-    #[serde(skip)]
-    pub(crate) rehearsal_caveat: Option<&'static str>,
-    /// The incident's date and time zone, for text output.
-    #[serde(skip)]
-    pub(crate) date: String,
     /// `planned`, `probably-planned`, `fault` or `unknown`.
     #[schemars(with = "String")]
     pub(crate) intent: Intent,
-    /// The cause in a few words.
-    #[serde(skip)]
-    pub(crate) title: String,
-    /// The clause and the commands of `to_do`.
-    #[serde(skip)]
-    pub(crate) next: StepV1,
-    #[serde(skip)]
-    pub(crate) has_failed_start: bool,
-    /// The known error with which a start or a resource failed.
-    #[serde(skip)]
-    pub(crate) error: Option<LoggedMessage>,
-    /// The first clause of the summary.
-    #[serde(skip)]
-    pub(crate) cause_text: String,
-    /// Its other clauses.
-    #[serde(skip)]
-    pub(crate) effects: Vec<String>,
-    /// Whether only error logs show the incident. They would also show if it had touched a primary.
-    #[serde(skip)]
-    pub(crate) is_in_error_logs_only: bool,
-    /// A clause that says how late the old primary wrote its part, if it was frozen.
-    #[serde(skip)]
-    pub(crate) late_report: Option<String>,
 }
 
 /// An outage, from its first sign to its end.
@@ -199,9 +137,6 @@ pub(crate) struct OutageV1 {
     pub(crate) recovery: Recovery,
     /// Whether a role stayed down until somebody acted.
     pub(crate) waited: bool,
-    /// Its start and its end in one clause, unless it was planned.
-    #[serde(skip)]
-    pub(crate) text: Option<String>,
 }
 
 /// A reason behind the cause of an incident, with its figures.
@@ -267,8 +202,6 @@ pub(crate) struct SimulatedChangeV1 {
     pub(crate) text: String,
     /// The command that repeats the simulation.
     pub(crate) command: Option<String>,
-    #[serde(skip)]
-    pub(crate) cell: String,
 }
 
 /// A change of the primary of an availability group, or of the owner of another role.
@@ -299,15 +232,6 @@ pub(crate) struct ChangeV1 {
     pub(crate) cause: &'static str,
     /// Whether that cause is certain.
     pub(crate) certain: bool,
-    /// The old holder, the new one, the time away and the reason, for a table.
-    #[serde(skip)]
-    pub(crate) cells: [String; 4],
-    /// The old holder and the new one, also where they have no name.
-    #[serde(skip)]
-    pub(crate) hosts: [Option<Host>; 2],
-    /// The position of its incident.
-    #[serde(skip)]
-    pub(crate) incident: usize,
 }
 
 /// One log record, with its location and meaning.
@@ -319,18 +243,6 @@ pub(crate) struct LogRecordV1 {
     pub(crate) place: LogPositionV1,
     /// The meaning of the log record, in words.
     pub(crate) text: String,
-    /// Whether the log record is evidence of a failure or of its cause, rather than background information.
-    #[serde(skip)]
-    pub(crate) is_sign: bool,
-    /// Whether a reason rests on it.
-    #[serde(skip)]
-    pub(crate) is_decisive: bool,
-    /// The beginning of the message as the log has it, for the page.
-    #[serde(skip)]
-    pub(crate) quote: Arc<str>,
-    /// What it has in common with the same record of other roles.
-    #[serde(skip)]
-    pub(crate) event: Option<String>,
 }
 
 /// The file, line and time of a log record.
@@ -346,62 +258,4 @@ pub(crate) struct LogPositionV1 {
     pub(crate) file: Option<String>,
     /// The line number in the log, from 1. In an `.xel` file, the number of the event.
     pub(crate) line: usize,
-    #[serde(skip)]
-    pub(crate) is_event: bool,
-    /// The record's time of day, which is available even if the log gives no date.
-    #[serde(skip)]
-    pub(crate) time_of_day: String,
-}
-
-impl ChangeV1 {
-    pub(crate) fn is_failover(&self) -> bool {
-        self.outcome == "moved" || self.has_failed()
-    }
-
-    pub(crate) fn has_failed(&self) -> bool {
-        self.outcome == "failed"
-    }
-}
-
-impl IncidentV1 {
-    pub(crate) fn has_waited(&self) -> bool {
-        self.outage.as_ref().is_some_and(|outage| outage.waited)
-    }
-
-    pub(crate) fn downtime_ms(&self) -> Option<u64> {
-        self.outage.as_ref()?.away_ms
-    }
-
-    pub(crate) fn outage_text(&self) -> Option<&String> {
-        self.outage.as_ref()?.text.as_ref()
-    }
-
-    /// Returns the replay that says most: one that differs, or else the first that was simulated.
-    pub(crate) fn simulated(&self) -> Option<&SimulatedChangeV1> {
-        let all = self.changes.iter().filter_map(|change| change.simulated.as_deref());
-        all.min_by_key(|one| (!one.differs, one.command.is_none()))
-    }
-
-    pub(crate) fn is_rehearsed_on_own_cluster(&self) -> bool {
-        self.simulated().is_some_and(|one| one.command.is_some())
-    }
-
-    /// Returns the time by which tables know the incident. A server that stood still logs its cause later.
-    /// An outage that waited for a person is known by its start.
-    pub(crate) fn position(&self) -> &LogPositionV1 {
-        match &self.outage {
-            Some(outage) if outage.waited => &outage.first_sign,
-            _ => self.changes.first().map_or(&self.first, |change| &change.place),
-        }
-    }
-}
-
-impl LogPositionV1 {
-    pub(crate) fn date(&self) -> Option<&str> {
-        Some(self.time.as_deref()?.split_once('T')?.0)
-    }
-
-    pub(crate) fn date_and_time(&self) -> String {
-        self.date().map_or_else(|| self.time_of_day.clone(), |date| format!("{date} {}", self.time_of_day))
-    }
 }

@@ -21,6 +21,7 @@ pub(crate) mod hops;
 pub(crate) mod import;
 pub(crate) mod incident;
 pub(crate) mod installations;
+pub(crate) mod keyword;
 pub(crate) mod lesson;
 pub(crate) mod overlaps;
 pub(crate) mod parts;

@@ -40,9 +40,6 @@ pub(crate) struct StateV1 {
     pub due: Vec<PendingEventV1>,
     /// The most recent events that concern the object, oldest first.
     pub facts: Vec<RecordV1>,
-    /// One sentence for each of the object's recent events, for text output.
-    #[serde(skip)]
-    pub told: Vec<String>,
 }
 
 /// One reason why a node, role or resource stays in its state.
@@ -73,12 +70,9 @@ fn explain_state(estate: &Estate, run: &Run, subject: Subject) -> StateV1 {
         Subject::Resource(resource) => ("resource", Object::Resource(resource)),
     };
     let related = related_objects(estate, subject);
-    let concerns = |object: &Object| related.contains(object);
-    let facts: Vec<&Record> =
-        run.trace.iter().filter(|fact| concerns(&record_text::describe(estate, fact).about)).collect();
-    let facts = &facts[facts.len().saturating_sub(MAX_EVENTS_SHOWN)..];
+    let facts = recent_records(estate, run, subject);
     let because = why::reasons_for_state(estate, &run.last, subject).into_iter();
-    let due = due::all(estate, &run.last).into_iter().filter(|due| concerns(&due.object));
+    let due = due::all(estate, &run.last).into_iter().filter(|due| related.contains(&due.object));
     StateV1 {
         kind,
         name: record_text::object_name(estate, object),
@@ -86,8 +80,15 @@ fn explain_state(estate: &Estate, run: &Run, subject: Subject) -> StateV1 {
         because: because.map(|one| StateReasonV1 { text: one.text, rules: grade_rules(one.rules) }).collect(),
         due: due.map(|due| PendingEventV1::of(estate, &due)).collect(),
         facts: facts.iter().map(|fact| trace_record_to_json(estate, fact)).collect(),
-        told: facts.iter().map(|fact| record_text::sentence(estate, fact)).collect(),
     }
+}
+
+/// Returns the latest records of a run that concern a node, role or resource, oldest first.
+pub(crate) fn recent_records<'a>(estate: &Estate, run: &'a Run, subject: Subject) -> Vec<&'a Record> {
+    let related = related_objects(estate, subject);
+    let is_related = |record: &&Record| related.contains(&record_text::describe(estate, record).about);
+    let mut records = Vec::from_iter(run.trace.iter().filter(is_related));
+    records.split_off(records.len().saturating_sub(MAX_EVENTS_SHOWN))
 }
 
 /// Returns the objects whose events matter to a node, role or resource: itself, a resource's role and

@@ -10,18 +10,18 @@ use super::parts::print_lines;
 use super::said::Said;
 use crate::advice::Proved;
 use crate::answer::Statement;
+use crate::answer::chains::described::DescribedChain;
 use crate::answer::chains::wording::format_chain_path;
 use crate::answer::chains::{chain_summary, describe_owner_nodes};
 use crate::answer::hop::statements::{fix_with_warnings, handover, message_and_assumptions};
 use crate::answer::hop::tables::hop_table;
-use crate::json::chains::ChainV1;
 use crate::json::parts::LabelV1;
 use crate::text::printable;
 
 /// Prints the `--show` section `chains`, `fixes` or `exchanges` for each call chain. Other names print
 /// nothing.
 pub(crate) fn print_section(
-    chains: &[ChainV1],
+    chains: &[DescribedChain],
     said: &Said,
     name: &str,
     out: &mut dyn Write,
@@ -30,7 +30,7 @@ pub(crate) fn print_section(
     for chain in chains {
         match name {
             "chains" => print_chain_details(chain, said, layout)?,
-            "fixes" if !chain.fixes.is_empty() => print_fixes(chain, said, layout)?,
+            "fixes" if !chain.json.fixes.is_empty() => print_fixes(chain, said, layout)?,
             "exchanges" => print_auth_exchanges(chain, layout.out)?,
             _ => continue,
         }
@@ -39,15 +39,15 @@ pub(crate) fn print_section(
     Ok(())
 }
 
-fn format_chain_title(chain: &ChainV1) -> String {
+fn format_chain_title(chain: &DescribedChain) -> String {
     let placement = describe_owner_nodes(chain).map(|placement| format!(", with {placement}"));
-    format_chain_path(&chain.path) + &placement.unwrap_or_default()
+    format_chain_path(&chain.json.path) + &placement.unwrap_or_default()
 }
 
-fn print_chain_details(chain: &ChainV1, said: &Said, layout: &mut LayoutWriter<'_>) -> io::Result<()> {
+fn print_chain_details(chain: &DescribedChain, said: &Said, layout: &mut LayoutWriter<'_>) -> io::Result<()> {
     let summary = chain_summary(chain);
     let title = if said.has(&summary) { format_chain_title(chain) } else { summary };
-    for sentence in [&title].into_iter().chain(chain.causes.iter().filter(|cause| !said.has(cause))) {
+    for sentence in [&title].into_iter().chain(chain.json.causes.iter().filter(|cause| !said.has(cause))) {
         layout.print_paragraph("", Style::new(), sentence)?;
     }
     layout.print_table(&hop_table(chain))?;
@@ -60,7 +60,7 @@ fn is_said(statement: &Statement, said: &Said) -> bool {
     statement.to_lines().iter().all(|line| said.has_line(line))
 }
 
-fn print_fixes(chain: &ChainV1, said: &Said, layout: &mut LayoutWriter<'_>) -> io::Result<()> {
+fn print_fixes(chain: &DescribedChain, said: &Said, layout: &mut LayoutWriter<'_>) -> io::Result<()> {
     layout.print_paragraph(
         "",
         Style::new(),
@@ -81,9 +81,9 @@ fn print_fixes(chain: &ChainV1, said: &Said, layout: &mut LayoutWriter<'_>) -> i
     Ok(())
 }
 
-fn print_auth_exchanges(chain: &ChainV1, out: &mut dyn Write) -> io::Result<()> {
+fn print_auth_exchanges(chain: &DescribedChain, out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "Exchanges of {}", format_chain_title(chain))?;
-    for (number, hop) in (1..).zip(&chain.hops) {
+    for (number, hop) in (1..).zip(&chain.json.hops) {
         let line = format!("hop {number}: {} to {}{}", hop.from, hop.to, format_rule_ids(&hop.rules));
         writeln!(out, "  {}", printable(&line))?;
         for step in &hop.steps {

@@ -4,7 +4,10 @@ use std::io::{self, Write};
 
 use callboard_sim::model::time::Millis;
 
-use crate::json::comparison::{CellV1, ComparisonV1, MeasurementDetailV1, MeasurementInputV1, ValueV1};
+use crate::answer::compare::table::{CellInWords, Column};
+use crate::json::comparison::{
+    CellV1, ComparisonV1, MeasurementDetailV1, MeasurementInputV1, ValuePerEstateV1, ValueV1,
+};
 use crate::text::phrases::display_duration;
 use crate::text::printable;
 
@@ -15,7 +18,12 @@ const MAX_PRINTED_MEASUREMENTS: usize = 16;
 /// The section names that `--show` accepts.
 pub(crate) const SECTION_NAMES: &[&str] = &["measurements", "limits"];
 
-pub(crate) fn print_section(table: &ComparisonV1, name: &str, out: &mut dyn Write) -> io::Result<()> {
+pub(crate) fn print_section(
+    table: &ComparisonV1,
+    columns: &ValuePerEstateV1<Column>,
+    name: &str,
+    out: &mut dyn Write,
+) -> io::Result<()> {
     if name == "limits" {
         return super::print_not_simulated(&table.not_modelled, out);
     }
@@ -34,22 +42,22 @@ pub(crate) fn print_section(table: &ComparisonV1, name: &str, out: &mut dyn Writ
 
     for row in &table.rows {
         writeln!(out, "\n{} {}", row.row, row.title)?;
-        for (column, cell) in row.cells.named() {
-            print_cell(column, cell, out)?;
+        for ((name, cell), (_, column)) in row.cells.named().zip(columns.named()) {
+            match column.in_words(row) {
+                Some(words) => print_words(name, &words, out)?,
+                None => print_cell(name, cell, out)?,
+            }
         }
     }
     Ok(())
 }
 
-fn print_cell(column: &str, cell: &CellV1, out: &mut dyn Write) -> io::Result<()> {
-    if let Some(words) = &cell.in_words {
-        writeln!(out, "  {column:<10}  {}", printable(&words.detail))?;
-        return words
-            .conditions
-            .iter()
-            .try_for_each(|condition| writeln!(out, "    - {}", printable(condition)));
-    }
+fn print_words(column: &str, words: &CellInWords, out: &mut dyn Write) -> io::Result<()> {
+    writeln!(out, "  {column:<10}  {}", printable(&words.detail))?;
+    words.conditions.iter().try_for_each(|condition| writeln!(out, "    - {}", printable(condition)))
+}
 
+fn print_cell(column: &str, cell: &CellV1, out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "  {column:<10}  {}: {}", format_cell_value(cell), printable(&cell.detail))?;
     let mut printed = vec![cell.detail.as_str()];
     for parts in cell.parts.chunk_by(|one, next| one.when == next.when) {

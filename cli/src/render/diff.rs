@@ -3,6 +3,7 @@
 use std::io::{self, Write};
 
 use callboard_sim::model::time::Millis;
+use callboard_validator::settings::ChangedSetting;
 
 use crate::answer::diff::describe_changed_setting;
 use crate::answer::phrases::wording::spell_out_states;
@@ -25,8 +26,8 @@ pub(crate) fn render(answer: &DiffV1, out: &mut dyn Write) -> io::Result<()> {
 }
 
 /// Prints every setting in which two estates differ.
-pub(crate) fn print_changed_settings(answer: &DiffV1, out: &mut dyn Write) -> io::Result<()> {
-    answer.settings.iter().try_for_each(|changed| {
+pub(crate) fn print_changed_settings(settings: &[ChangedSetting], out: &mut dyn Write) -> io::Result<()> {
+    settings.iter().try_for_each(|changed| {
         writeln!(out, "{}", printable(&describe_changed_setting(changed, usize::MAX)))
     })
 }

@@ -6,11 +6,13 @@ use std::io::{self, Write};
 use super::answer::{print_advice, print_answer_sentences, print_footer, print_table};
 use super::layout::LayoutWriter;
 use super::said::Said;
+use crate::answer::chains::described::DescribedChain;
 use crate::answer::phrases::wording::format_access_verdict;
 use crate::json::answer::{AnswerV1, TableV1};
 use crate::json::hops::{
     DoubleHopConditionsV1, DoubleHopVerdictV1, HopsV1, PackageStoreRequestV1, ProtocolExchangeV1, RemedyV1,
 };
+use crate::json::keyword::Keyword;
 use crate::text::printable;
 
 /// The section names that `hop --show` accepts.
@@ -40,8 +42,14 @@ pub(crate) fn print_with_stores(
     print_footer(answer, sections, layout)
 }
 
-pub(crate) fn print_section(hops: &HopsV1, said: &Said, name: &str, out: &mut dyn Write) -> io::Result<()> {
-    super::chains::print_section(&hops.chains, said, name, out)?;
+pub(crate) fn print_section(
+    hops: &HopsV1,
+    chains: &[DescribedChain],
+    said: &Said,
+    name: &str,
+    out: &mut dyn Write,
+) -> io::Result<()> {
+    super::chains::print_section(chains, said, name, out)?;
     match name {
         "chains" | "fixes" => Ok(()),
         "limits" if hops.hops.is_empty() => writeln!(out, "{NOT_SIMULATED_NOTE}"),
@@ -62,7 +70,7 @@ fn print_dcom_access(hops: &HopsV1, out: &mut dyn Write) -> io::Result<()> {
     }
     for entry in &hops.dcom {
         let (node, client, user) = (printable(&entry.node), printable(&entry.client), printable(&entry.user));
-        writeln!(out, "  {node}: {client} ({user}) {}", entry.access)?;
+        writeln!(out, "  {node}: {client} ({user}) {}", entry.access.keyword())?;
     }
     Ok(())
 }
@@ -160,7 +168,12 @@ fn merge_equal_hops(hops: &[PackageStoreRequestV1]) -> Vec<(PackageStoreRequestV
 
 fn print_hop(hop: &PackageStoreRequestV1, mode: &str, out: &mut dyn Write) -> io::Result<()> {
     let rules = if hop.rules.is_empty() { String::new() } else { format!(" ({})", hop.rules.join(", ")) };
-    writeln!(out, "    Microsoft's rule: {}; {}{rules}", format_access_verdict(hop.verdict), hop.detail)?;
+    writeln!(
+        out,
+        "    Microsoft's rule: {}; {}{rules}",
+        format_access_verdict(hop.verdict.name()),
+        hop.detail
+    )?;
     if let Some(kdc) = &hop.kdc {
         writeln!(out, "    credentials (KDC: {mode}): {}", printable(kdc))?;
     }

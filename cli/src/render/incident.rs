@@ -6,9 +6,11 @@ use std::io;
 use clap::builder::styling::Style;
 
 use super::layout::LayoutWriter;
+use crate::analysis::log_errors::OpenFault;
+use crate::answer::incident::described::{DescribedIncident, DescribedLogs};
+use crate::answer::incident::errors::describe_fault;
 use crate::answer::incident::tables::{LogTables, MAX_LISTED_ROWS};
 use crate::json::answer::{AnswerV1, TableV1};
-use crate::json::incident::{IncidentV1, LogAnalysisV1};
 use crate::text::count_with_noun;
 use crate::text::phrases::to_sentence;
 
@@ -19,24 +21,29 @@ const MAX_HISTORY_ROWS: usize = 50;
 
 /// Prints the incidents found in logs, with the options that control the level of detail.
 #[derive(Clone, Copy)]
-pub(crate) struct IncidentPrinter {
+pub(crate) struct IncidentPrinter<'a> {
     pub(crate) is_verbose: bool,
-    pub(crate) tables: LogTables,
+    pub(crate) tables: LogTables<'a>,
 }
 
-impl IncidentPrinter {
+impl IncidentPrinter<'_> {
     /// Prints the incidents found in the logs, or a sentence that there are none.
     pub(crate) fn print_log_analysis(
         self,
-        logs: &LogAnalysisV1,
+        logs: &DescribedLogs,
+        open_faults: &[OpenFault],
         answer: &AnswerV1,
         layout: &mut LayoutWriter<'_>,
     ) -> io::Result<()> {
         if logs.incidents.is_empty() {
             return super::answer::print_answer(answer, &[], layout);
         }
-        for fault in &logs.unresolved {
-            layout.print_paragraph("Unresolved: ", Style::new().bold(), &to_sentence(&fault.text))?;
+        for fault in open_faults {
+            layout.print_paragraph(
+                "Unresolved: ",
+                Style::new().bold(),
+                &to_sentence(&describe_fault(fault)),
+            )?;
         }
         let is_list = logs.incidents.len() > MAX_DETAILED_INCIDENTS && !self.is_verbose;
         let mut shown = Vec::from_iter(&logs.incidents);
@@ -48,7 +55,7 @@ impl IncidentPrinter {
             }
             self.print_incident(incident, layout)?;
             // One change needs no table, if its incident is shown.
-            if position == 0 && logs.history.len() > usize::from(!is_list) {
+            if position == 0 && logs.history().len() > usize::from(!is_list) {
                 self.print_history(logs, layout)?;
             }
         }
@@ -59,7 +66,7 @@ impl IncidentPrinter {
             self.print_warnings(logs, layout)?;
         }
         let highlights = Vec::from_iter(logs.highlights().iter().map(|clause| to_sentence(clause)));
-        for note in highlights.iter().chain(&logs.notes) {
+        for note in highlights.iter().chain(&logs.notes()) {
             layout.print_paragraph("Note: ", Style::new(), note)?;
         }
         layout.print_paragraph("", Style::new().dimmed(), &answer.basis)
@@ -68,7 +75,7 @@ impl IncidentPrinter {
     /// Prints what the answer leaves out. `shown` is the position of the incident that it has in full.
     pub(crate) fn print_details(
         self,
-        logs: &LogAnalysisV1,
+        logs: &DescribedLogs,
         shown: Option<usize>,
         layout: &mut LayoutWriter<'_>,
     ) -> io::Result<()> {
@@ -79,7 +86,11 @@ impl IncidentPrinter {
         for (position, incident) in logs.incidents.iter().enumerate() {
             writeln!(layout.out)?;
             if Some(position) == shown {
-                writeln!(layout.out, "{}: the incident that is described above", incident.cause)?;
+                writeln!(
+                    layout.out,
+                    "{}: the incident that is described above",
+                    incident.found.cause.name()
+                )?;
             } else {
                 self.print_incident(incident, layout)?;
             }
@@ -87,7 +98,7 @@ impl IncidentPrinter {
         self.print_warnings(logs, layout)
     }
 
-    fn print_warnings(self, logs: &LogAnalysisV1, layout: &mut LayoutWriter<'_>) -> io::Result<()> {
+    fn print_warnings(self, logs: &DescribedLogs, layout: &mut LayoutWriter<'_>) -> io::Result<()> {
         if logs.warnings.is_empty() {
             return Ok(());
         }
@@ -96,27 +107,28 @@ impl IncidentPrinter {
         layout.print_counted_table(&self.tables.warnings(&logs.warnings, usize::MAX))
     }
 
-    fn print_incident(self, incident: &IncidentV1, layout: &mut LayoutWriter<'_>) -> io::Result<()> {
+    fn print_incident(self, incident: &DescribedIncident, layout: &mut LayoutWriter<'_>) -> io::Result<()> {
         layout.print_paragraph(
             "",
             Style::new().bold(),
-            &format!("{}: {}", incident.cause, incident.summary),
+            &format!("{}: {}", incident.found.cause.name(), incident.summary()),
         )?;
         layout.print_paragraph("", Style::new(), &incident.date)?;
         let timeline = self.tables.incident_timeline(incident, self.row_limit(MAX_LISTED_ROWS));
         layout.print_counted_table(&timeline)?;
+        let calm = incident.calm();
         let findings = incident
             .reasons
             .iter()
             .map(|reason| &reason.text)
-            .chain(&incident.calm)
+            .chain(&calm)
             .chain(&incident.limit)
             .chain(&incident.late_report);
         let simulated = incident.changes.iter().flat_map(|change| &change.simulated).map(|one| &one.text);
         for clause in findings.chain(simulated).chain(incident.problem.iter().map(|problem| &problem.text)) {
             layout.print_paragraph("", Style::new(), &to_sentence(clause))?;
         }
-        let subject = if self.tables.has_several_log_files { "These logs" } else { "This log" };
+        let subject = if self.tables.files.len() > 1 { "These logs" } else { "This log" };
         for question in &incident.cannot_tell {
             layout.print_paragraph("", Style::new(), &format!("{subject} can't tell {question}."))?;
         }
@@ -135,24 +147,24 @@ impl IncidentPrinter {
         if self.is_verbose { usize::MAX } else { short }
     }
 
-    fn print_history(self, logs: &LogAnalysisV1, layout: &mut LayoutWriter<'_>) -> io::Result<()> {
+    fn print_history(self, logs: &DescribedLogs, layout: &mut LayoutWriter<'_>) -> io::Result<()> {
         let table = self.tables.history(logs, self.row_limit(MAX_HISTORY_ROWS));
         let which = if table.more > 0 { "the latest (-v shows all)" } else { "oldest first" };
-        let count = count_with_noun(logs.history.len(), "change");
+        let count = count_with_noun(logs.history().len(), "change");
         writeln!(layout.out, "\n{count} of a primary or an owner, {which}:")?;
         layout.print_table(&table)
     }
 
     /// Lists the incidents that the history does not have.
-    fn print_incident_list(self, logs: &LogAnalysisV1, layout: &mut LayoutWriter<'_>) -> io::Result<()> {
-        let incidents: Vec<&IncidentV1> =
+    fn print_incident_list(self, logs: &DescribedLogs, layout: &mut LayoutWriter<'_>) -> io::Result<()> {
+        let incidents: Vec<&DescribedIncident> =
             logs.incidents.iter().filter(|one| one.changes.is_empty()).collect();
         if incidents.is_empty() {
             return writeln!(layout.out, "-v shows each in full.");
         }
         let table = TableV1 { columns: Vec::new(), ..self.tables.incident_list(&incidents, MAX_LISTED_ROWS) };
         let which = if table.more > 0 { "the latest" } else { "oldest first" };
-        let other = if logs.history.is_empty() { "" } else { " without such a change" };
+        let other = if logs.history().is_empty() { "" } else { " without such a change" };
         let count = count_with_noun(incidents.len(), "incident");
         writeln!(layout.out, "\n{count}{other}, {which} (-v shows each in full):")?;
         layout.print_table(&table)

@@ -10,7 +10,7 @@ use crate::text::is_unprintable;
 pub(crate) fn render(hop: &PackageStoreRequestV1, out: &mut dyn Write) -> io::Result<()> {
     let vendor = hop.vendor.map(|vendor| format!("delegation is {vendor}"));
     let notes: Vec<String> =
-        [format!("documented rule - {}", hop.verdict)].into_iter().chain(vendor).collect();
+        [format!("documented rule - {}", hop.verdict.name())].into_iter().chain(vendor).collect();
     write_diagram(&hop.steps, &notes, out)
 }
 

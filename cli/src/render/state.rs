@@ -11,7 +11,12 @@ use crate::json::state::{StateV1, StatesV1};
 use crate::text::printable;
 
 /// Prints the state of each object with the requested name, with its reasons, pending events and history.
-pub(crate) fn render(explanation: &StatesV1, out: &mut dyn Write) -> io::Result<()> {
+/// `histories` has a sentence for each recent event of each state.
+pub(crate) fn render(
+    explanation: &StatesV1,
+    histories: &[Vec<String>],
+    out: &mut dyn Write,
+) -> io::Result<()> {
     for (index, state) in explanation.states.iter().enumerate() {
         let gap = if index == 0 { "" } else { "\n" };
         let (name, state_name) = (printable(&state.name), spell_out_states(&printable(&state.state)));
@@ -21,12 +26,12 @@ pub(crate) fn render(explanation: &StatesV1, out: &mut dyn Write) -> io::Result<
             state.kind.replace("group", "role"),
             SimTime(explanation.at_ms).human_readable()
         )?;
-        print_state_details(state, out)?;
+        print_state_details(state, &histories[index], out)?;
     }
     Ok(())
 }
 
-fn print_state_details(state: &StateV1, out: &mut dyn Write) -> io::Result<()> {
+fn print_state_details(state: &StateV1, history: &[String], out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "\nbecause")?;
     if state.because.is_empty() {
         writeln!(out, "  no problem found")?;
@@ -44,7 +49,7 @@ fn print_state_details(state: &StateV1, out: &mut dyn Write) -> io::Result<()> {
     if !state.facts.is_empty() {
         writeln!(out, "\nhistory")?;
     }
-    for (fact, told) in state.facts.iter().zip(&state.told) {
+    for (fact, told) in state.facts.iter().zip(history) {
         let rules = format_rule_ids(&fact.rules);
         let node = printable(fact.node.as_deref().unwrap_or_default());
         writeln!(out, "  {:>8}  {node:4} {}{rules}", SimTime(fact.t_ms).human_readable(), printable(told))?;

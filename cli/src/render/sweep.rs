@@ -205,7 +205,7 @@ pub(crate) fn lines(sweep: &SweepResult, out: &mut dyn Write) -> io::Result<()> 
     }
     for broken in &answer.broken_chains {
         let (chain, faults) = (quote_value(&broken.chain.path.join(" > ")), broken.faults.len());
-        writeln!(out, "chain={chain} verdict={} faults={faults}", broken.chain.verdict)?;
+        writeln!(out, "chain={chain} verdict={} faults={faults}", broken.chain.verdict.name())?;
     }
     let (states, sequences, complete) = (answer.states, answer.sequences, answer.complete);
     writeln!(out, "states={states} sequences={sequences} memory={} complete={complete}", answer.memory_bytes)

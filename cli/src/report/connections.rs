@@ -13,11 +13,12 @@ use serde::Serialize;
 use super::paths::ConnectionPathV1;
 use crate::analysis::store_access;
 use crate::answer::chains;
+use crate::answer::chains::described::DescribedChain;
 use crate::answer::hop::package_stores::package_store_access_answer;
+use crate::answer::hop::store_request::StoreRequest;
 use crate::answer::phrases::packages::describe_assumed_users;
 use crate::json::answer::TableV1;
-use crate::json::chains::ChainV1;
-use crate::json::hops::{HopsV1, PackageStoreRequestV1};
+use crate::json::hops::HopsV1;
 
 const MAX_LISTED_CONNECTION_PATHS: usize = 12;
 const MAX_LISTED_ASSUMPTIONS: usize = 40;
@@ -42,7 +43,7 @@ pub(super) struct ConnectionsV1 {
     /// The assumed default values that decide whether a connection works.
     assumed: Vec<String>,
     #[serde(skip)]
-    pub(super) worst_chain: Option<ChainV1>,
+    pub(super) worst_chain: Option<DescribedChain>,
 }
 
 impl ConnectionsV1 {
@@ -78,12 +79,12 @@ impl ConnectionsV1 {
             self.unknown.push(format!("whether every chain of calls works; {TOO_MANY_COMBINATIONS_HINT}"));
             ask(true)
         });
-        let all: Vec<ChainV1> =
+        let all: Vec<DescribedChain> =
             answers.iter().flatten().map(|answer| chains::result::from_answer(estate, answer)).collect();
         let ranked = chains::rank_worst_first(&all);
         self.worst_chain = ranked.first().copied().cloned();
         self.paths.extend(ranked.into_iter().map(ConnectionPathV1::from_call_chain));
-        let assumed: BTreeSet<&String> = all.iter().flat_map(|chain| &chain.assumed).collect();
+        let assumed: BTreeSet<&String> = all.iter().flat_map(|chain| &chain.json.assumed).collect();
         self.assumed.extend(assumed.into_iter().cloned());
     }
 
@@ -113,9 +114,10 @@ impl ConnectionsV1 {
         self.unknown.extend(answer.unknown);
         self.assumed.extend(answer.assumed);
         self.assumed.extend(describe_assumed_users(&estate));
-        let pairs = result.hops.chunk_by(|a, b| (&a.client, &a.target) == (&b.client, &b.target));
-        let is_stated = |pair: &&[PackageStoreRequestV1]| {
-            original.clients.iter().any(|client| client.name == pair[0].client)
+        let requests = StoreRequest::list(&rows, &result);
+        let pairs = requests.chunk_by(StoreRequest::has_same_ends);
+        let is_stated = |pair: &&[StoreRequest<'_>]| {
+            original.clients.iter().any(|client| client.name == pair[0].json.client)
         };
         self.paths.extend(pairs.filter(is_stated).map(ConnectionPathV1::from_package_store_access));
     }

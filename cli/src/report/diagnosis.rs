@@ -13,6 +13,7 @@ use super::design_limits::{self, DesignLimitV1};
 use super::survival::Component;
 use crate::advice::Proved;
 use crate::analysis::checkup::{Checkup, Exam};
+use crate::answer::checkup::DescribedProblems;
 use crate::answer::checkup::{self, name_loss};
 use crate::answer::phrases::actions::describe_action;
 use crate::answer::phrases::{origin, unknown};
@@ -56,16 +57,16 @@ struct Losses {
 }
 
 impl DiagnosisV1 {
-    /// `estate` is the model of `parts`, whose ids need not be those of the checkup. `to_do` is the checkup without
-    /// its accepted causes.
+    /// `estate` is the model of `parts`, whose ids need not be those of the checkup. `to_do` has the problems
+    /// whose causes are not accepted.
     pub(super) fn new(
         path: &str,
         checkup: &Checkup,
-        to_do: &Checkup,
+        to_do: &DescribedProblems,
         estate: &Estate,
         parts: &[Component<'_>],
     ) -> DiagnosisV1 {
-        let problems = checkup::describe_problems(to_do);
+        let problems = to_do.to_json();
         let exam = &checkup.exam;
         let replay_of = |fault: &String| {
             let mut cases = parts.iter().flat_map(|part| &part.cases);
@@ -94,11 +95,12 @@ impl DiagnosisV1 {
         name: &str,
         path: &str,
         checkup: &Checkup,
+        problems: &DescribedProblems,
         way_back: Option<&Recovery>,
     ) -> Answer {
         let estate = &checkup.exam.estate;
         let mut answer = Answer::new(self.headline_of(name, estate));
-        checkup::add_problems(&mut answer, path, &self.problems, checkup::Form::Full);
+        checkup::add_problems(&mut answer, path, problems, checkup::Form::Full);
         if let Some(recovery) = way_back {
             answer.extend_headline(&checkup::way_back::for_headline(estate, recovery));
             checkup::way_back::add(&mut answer, estate, recovery, "add --show recovery");

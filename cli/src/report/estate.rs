@@ -151,7 +151,8 @@ impl EstateReportV1 {
             review.mark(&mut marked.to_mut().findings);
         }
 
-        let diagnosis = DiagnosisV1::new(&swept.path, &checkup, &to_do, estate, &parts);
+        let problems = checkup::describe_problems(&to_do);
+        let diagnosis = DiagnosisV1::new(&swept.path, &checkup, &problems, estate, &parts);
         let findings = FindingGroupsV1::from_validation(estate, &marked, &parts);
         let name = super::estate_display_name(estate, &swept.path);
         let heading =
@@ -160,7 +161,7 @@ impl EstateReportV1 {
         let accepted_roles = review.as_ref().map_or_default(|review| review.accepted_outages(own));
         let way_back =
             find_way_back(&checkup.exam, &accepted_roles).filter(|one| way_back::is_worth_stating(own, one));
-        let mut answer = diagnosis.to_answer(&heading, &swept.path, &to_do, way_back.as_ref());
+        let mut answer = diagnosis.to_answer(&heading, &swept.path, &to_do, &problems, way_back.as_ref());
         answer.extend_headline(&checkup::accepted::count_for_headline(&accepted));
         checkup::accepted::add_all(&mut answer, accepted.as_ref());
         let short = (!estate.nodes_without_quorum().is_empty()).then(|| answer.clone());

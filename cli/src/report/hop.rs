@@ -9,12 +9,12 @@ use serde::Serialize;
 use super::html::PageTemplate;
 use super::paths::ConnectionPathV1;
 use crate::analysis::lessons::narration::{AuthExchange, SSIS_SERVICE_LABEL, narrate_chain, narrate_ssis};
+use crate::answer::chains::described::DescribedChain;
 use crate::answer::chains::error::rank_by_error;
 use crate::answer::chains::rank_worst_first;
 use crate::answer::chains::wording::format_chain_path;
-use crate::answer::hop::package_stores::is_access_allowed;
-use crate::json::chains::{ChainV1, ErrorCauseV1};
-use crate::json::hops::HopsV1;
+use crate::answer::hop::store_request::StoreRequest;
+use crate::json::chains::ErrorCauseV1;
 use crate::json::parts::PartsV1;
 use crate::text::phrases::to_sentence;
 
@@ -44,28 +44,36 @@ struct Drawing<'a> {
     causes: &'a [ErrorCauseV1],
 }
 
-/// The results behind the chains and the requests of a [`HopsV1`], in their order.
+/// The chains and the requests that `hop` has simulated.
 #[derive(Clone, Copy)]
 pub(crate) struct Simulated<'a> {
     pub(crate) estate: &'a Estate,
     pub(crate) chains: &'a [ChainAnswer],
-    pub(crate) requests: &'a [Row],
+    /// The words for each of `chains`.
+    pub(crate) described: &'a [DescribedChain],
+    pub(crate) requests: &'a [StoreRequest<'a>],
 }
 
-pub(crate) fn render_page(parts: &PartsV1, hops: &HopsV1, simulated: Simulated<'_>) -> String {
-    let mut ranked: Vec<&ChainV1> = rank_by_error(&hops.chains).into_iter().map(|(chain, _)| chain).collect();
-    ranked.extend(rank_worst_first(&hops.chains).into_iter().filter(|chain| chain.error.is_none()));
+pub(crate) fn render_page(parts: &PartsV1, simulated: Simulated<'_>) -> String {
+    let mut ranked: Vec<&DescribedChain> =
+        rank_by_error(simulated.described).into_iter().map(|(chain, _)| chain).collect();
+    ranked
+        .extend(rank_worst_first(simulated.described).into_iter().filter(|chain| chain.json.error.is_none()));
     let drawings = ranked.iter().take(MAX_CHAINS).filter_map(|chain| {
         let (_, answer) =
-            hops.chains.iter().zip(simulated.chains).find(|(one, _)| std::ptr::eq(*one, *chain))?;
+            simulated.described.iter().zip(simulated.chains).find(|(one, _)| std::ptr::eq(*one, *chain))?;
         Some(Drawing {
-            name: format_chain_path(&chain.path),
+            name: format_chain_path(&chain.json.path),
             path: ConnectionPathV1::from_call_chain(chain),
-            exchanges: if chain.hops.len() <= MAX_CALLS { list_exchanges(answer, chain) } else { Vec::new() },
-            causes: chain.error.as_ref().map_or(&[], |error| &error.causes),
+            exchanges: if chain.json.hops.len() <= MAX_CALLS {
+                list_exchanges(answer, chain)
+            } else {
+                Vec::new()
+            },
+            causes: chain.json.error.as_ref().map_or(&[], |error| &error.causes),
         })
     });
-    let requests = draw_requests(hops, simulated);
+    let requests = draw_requests(simulated);
     let more = (ranked.len() + requests.len()).saturating_sub(MAX_CHAINS);
     let mut chains = Vec::from_iter(drawings.chain(requests));
     chains.sort_by_key(|drawing| (drawing.causes.is_empty(), drawing.path.sort_key()));
@@ -75,17 +83,16 @@ pub(crate) fn render_page(parts: &PartsV1, hops: &HopsV1, simulated: Simulated<'
 
 /// Draws each client's way to each store, with the first owners under which it fails. The users on the nodes are
 /// drawn only if there are no others.
-fn draw_requests(hops: &HopsV1, Simulated { estate, requests, .. }: Simulated<'_>) -> Vec<Drawing<'static>> {
+fn draw_requests(Simulated { estate, requests, .. }: Simulated<'_>) -> Vec<Drawing<'static>> {
     if !estate.services.ids().any(|service| estate.is_ssis(service)) {
         return Vec::new();
     }
     let is_node = |client: &str| estate.cluster.nodes.iter().any(|node| node.name == client);
-    let has_only_nodes = hops.hops.iter().all(|hop| is_node(&hop.client));
+    let has_only_nodes = requests.iter().all(|request| is_node(&request.json.client));
     let mut drawings = Vec::new();
-    let mut start = 0;
-    for placements in hops.hops.chunk_by(|a, b| (&a.client, &a.target) == (&b.client, &b.target)) {
-        let shown = placements.iter().position(|hop| !is_access_allowed(hop)).unwrap_or(0);
-        let hop = &placements[shown];
+    for placements in requests.chunk_by(StoreRequest::has_same_ends) {
+        let shown = placements.iter().position(|hop| !hop.is_allowed()).unwrap_or(0);
+        let StoreRequest { row, json: hop } = placements[shown];
         if has_only_nodes || !is_node(&hop.client) {
             drawings.push(Drawing {
                 name: format!(
@@ -93,13 +100,11 @@ fn draw_requests(hops: &HopsV1, Simulated { estate, requests, .. }: Simulated<'_
                     format_chain_path([hop.client.as_str(), SSIS_SERVICE_LABEL]),
                     hop.target
                 ),
-                path: ConnectionPathV1::from_package_store_access(placements)
-                    .with_short_names(estate, &requests[start + shown]),
-                exchanges: list_ssis_exchanges(estate, &requests[start + shown]),
+                path: ConnectionPathV1::from_package_store_access(placements).with_short_names(estate, row),
+                exchanges: list_ssis_exchanges(estate, row),
                 causes: &[],
             });
         }
-        start += placements.len();
     }
     drawings
 }
@@ -125,13 +130,14 @@ fn list_ssis_exchanges(estate: &Estate, row: &Row) -> Vec<AuthExchange> {
     exchanges
 }
 
-fn list_exchanges(answer: &ChainAnswer, chain: &ChainV1) -> Vec<AuthExchange> {
+fn list_exchanges(answer: &ChainAnswer, chain: &DescribedChain) -> Vec<AuthExchange> {
     let Some(trace) = answer.error_trace.as_ref().filter(|trace| trace.simulated_at.is_none()) else {
         let mut exchanges = narrate_chain(&answer.route, &answer.outcome);
-        let silent = chain.failing_hop.filter(|hop| exchanges.iter().all(|exchange| exchange.hop < *hop));
+        let silent =
+            chain.json.failing_hop.filter(|hop| exchanges.iter().all(|exchange| exchange.hop < *hop));
         exchanges.extend(
             silent
-                .zip(chain.causes.first())
+                .zip(chain.json.causes.first())
                 .map(|(hop, cause)| AuthExchange::refusal(hop, "refused", cause.clone())),
         );
         return exchanges;

@@ -8,9 +8,10 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use crate::answer::chains;
-use crate::answer::hop::package_stores::{describe_denial, is_access_allowed};
-use crate::json::chains::{ChainFixV1, ChainHopV1, ChainV1};
-use crate::json::hops::PackageStoreRequestV1;
+use crate::answer::chains::described::DescribedChain;
+use crate::answer::hop::package_stores::describe_denial;
+use crate::answer::hop::store_request::StoreRequest;
+use crate::json::chains::{ChainFixV1, ChainHopV1};
 use crate::reference::citations;
 use crate::text::phrases::{display_host, to_sentence};
 
@@ -95,16 +96,17 @@ impl ConnectionPathV1 {
         self
     }
 
-    pub(super) fn from_call_chain(chain: &ChainV1) -> ConnectionPathV1 {
-        let outcome = match chain.arrival {
+    pub(super) fn from_call_chain(chain: &DescribedChain) -> ConnectionPathV1 {
+        let outcome = match chain.json.verdict {
             arrival if arrival.is_success() => HopOutcome::Works,
             arrival if arrival.is_broken() => HopOutcome::Refused,
             _ => HopOutcome::Unknown,
         };
         let stop = chain
+            .json
             .failing_hop
             .map(|number| number - 1)
-            .or_else(|| chain.hops.iter().position(|hop| hop.arrives_as.is_none()));
+            .or_else(|| chain.json.hops.iter().position(|hop| hop.arrives_as.is_none()));
         let arrow = |(index, hop): (usize, &ChainHopV1)| HopArrowV1 {
             outcome: match stop {
                 Some(stop) if index > stop => HopOutcome::NotReached,
@@ -124,26 +126,27 @@ impl ConnectionPathV1 {
         };
         ConnectionPathV1 {
             outcome,
-            after_failover: chain.after_failover,
+            after_failover: chain.json.after_failover,
             title: chains::chain_summary(chain),
             start: HopEndpointV1 {
-                name: chain.path[0].clone(),
-                note: format!("on {}", chain.hops[0].from_computer),
+                name: chain.json.path[0].clone(),
+                note: format!("on {}", chain.json.hops[0].from_computer),
             },
-            hops: chain.hops.iter().enumerate().map(arrow).collect(),
-            reason: (!chain.causes.is_empty()).then(|| chain.causes.join(" ")),
-            message: chain.message.clone().filter(|_| outcome == HopOutcome::Refused),
-            fixes: chain.fixes.iter().take(MAX_FIXES_PER_CONNECTION).map(fix).collect(),
+            hops: chain.json.hops.iter().enumerate().map(arrow).collect(),
+            reason: (!chain.json.causes.is_empty()).then(|| chain.json.causes.join(" ")),
+            message: chain.json.message.clone().filter(|_| outcome == HopOutcome::Refused),
+            fixes: chain.json.fixes.iter().take(MAX_FIXES_PER_CONNECTION).map(fix).collect(),
         }
     }
 
     /// Builds the diagram of a client's connection to an SSIS package store. It shows the first assignment of
     /// roles to owner nodes in which the connection fails, or else the one that the estate states.
-    pub(super) fn from_package_store_access(placements: &[PackageStoreRequestV1]) -> ConnectionPathV1 {
-        let hop = placements.iter().find(|hop| !is_access_allowed(hop)).unwrap_or(&placements[0]);
+    pub(super) fn from_package_store_access(placements: &[StoreRequest<'_>]) -> ConnectionPathV1 {
+        let shown = placements.iter().find(|hop| !hop.is_allowed()).unwrap_or(&placements[0]);
+        let hop = shown.json;
         let client = format!("client {}", display_host(&hop.client));
-        let outcome = match hop.outcome {
-            _ if is_access_allowed(hop) => HopOutcome::Works,
+        let outcome = match hop.verdict {
+            _ if shown.is_allowed() => HopOutcome::Works,
             RequestVerdict::Unknown => HopOutcome::Unknown,
             _ => HopOutcome::Refused,
         };
@@ -151,7 +154,7 @@ impl ConnectionPathV1 {
         let title = if outcome == HopOutcome::Works {
             format!("{client} can manage packages in {store}")
         } else {
-            describe_denial(&client, hop, is_access_allowed(&placements[0]))
+            describe_denial(&client, hop, placements[0].is_allowed())
         };
         let service = hop.steps.first().filter(|step| step.step == "dcom-permission");
         let reaches_service = service.is_some_and(|step| step.allowed);
@@ -181,11 +184,11 @@ impl ConnectionPathV1 {
         let fails = outcome != HopOutcome::Works;
         ConnectionPathV1 {
             outcome,
-            after_failover: outcome != HopOutcome::Works && is_access_allowed(&placements[0]),
+            after_failover: outcome != HopOutcome::Works && placements[0].is_allowed(),
             title: to_sentence(&title),
             start: HopEndpointV1 { name: hop.client.clone(), note: format!("on {}", hop.computer) },
             hops: vec![first, second],
-            reason: (fails && hop.outcome != RequestVerdict::Allowed).then(|| to_sentence(hop.detail)),
+            reason: (fails && hop.verdict != RequestVerdict::Allowed).then(|| to_sentence(hop.detail)),
             message: hop.seen.first().filter(|_| fails).map(|seen| seen.text.clone()),
             fixes: fixes.collect(),
         }

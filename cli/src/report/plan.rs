@@ -10,6 +10,7 @@ use super::estate::EstateReportV1;
 use super::source::SourceV1;
 use super::statements::VerdictStatementV1;
 use crate::answer;
+use crate::answer::checkup::DescribedProblems;
 use crate::answer::plan::Remaining;
 use crate::json::answer::{AnswerV1, TableV1};
 use crate::json::availability::DataLossV1;
@@ -164,6 +165,7 @@ impl PlanReportV1 {
         path: &str,
         plan: &Plan,
         document: &PlanV1,
+        cures: Option<&DescribedProblems>,
         remaining: Option<&Remaining>,
         estates: [Option<EstateReportV1>; 2],
     ) -> PlanReportV1 {
@@ -176,6 +178,7 @@ impl PlanReportV1 {
         let answer = answer::plan::plan_answer(
             plan,
             document,
+            cures,
             remaining,
             answer::plan::PlanPlace::File(path),
             answer::plan::Hints::default(),

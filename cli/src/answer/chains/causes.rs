@@ -14,11 +14,11 @@ use callboard_sim::model::fact::{ChainFact, FactOwner};
 use callboard_validator::document::keys::Key;
 
 use super::cmdlets::spn_to_search;
+use super::described::FaultClause;
 use super::error::describe_row;
 use super::wording::{CallChainDescriber, display_caller, domain_of, truncate_identifier};
 use crate::analysis::chains::conditions::Condition;
 use crate::analysis::chains::is_computer_account;
-use crate::json::chains::FaultClause;
 use crate::json::parts::CommandV1;
 use crate::reference::symptoms::describe_state;
 use crate::text::phrases::{join_list, quoted_name};

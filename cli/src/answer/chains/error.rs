@@ -1,6 +1,6 @@
 //! Words the causes of a message on one chain: those that the simulation gives, and the rows of the table.
 
-use callboard_sim::call_chain::{ChainAnswer, Odds, ReportedError, Symptom};
+use callboard_sim::call_chain::{ChainAnswer, ReportedError, Symptom};
 use callboard_sim::delegation::trust::logon_name;
 use callboard_sim::model::call::short_host_name;
 use callboard_sim::model::fact::{ChainFact, FactOwner};
@@ -10,23 +10,41 @@ use callboard_validator::document::keys::Key;
 use super::causes::READ_TRUSTS;
 use super::checks::{Check, confirming_output, output_of_default};
 use super::cmdlets::{account_cmdlet, spn_to_search, sql_address};
+use super::described::{CauseKind, DescribedCause, DescribedChain};
 use super::fixes::describe_fix;
 use super::wording::{CallChainDescriber, format_account, truncate_identifier};
 use crate::analysis::chains::causes::{Evidence, RankedCause, common_rows};
-use crate::json::chains::{CauseKind, ChainErrorV1, ChainV1, ErrorCauseV1};
+use crate::json::chains::{ChainErrorV1, ErrorCauseV1};
 use crate::reference::messages::Entry;
 use crate::reference::symptoms::commands::READ_CLOCK;
 use crate::reference::symptoms::{Finding, LogonCause, Place, Restart, Situation};
 use crate::text::phrases::to_sentence;
 use crate::text::powershell::string_literal_for_console as literal;
 
-/// Words a cause with its condition. Once the fault itself was read, the check is that of the condition.
-pub(super) fn describe_ranked_cause(answer: &ChainAnswer, ranked: &RankedCause<'_>) -> ErrorCauseV1 {
-    let mut cause = ErrorCauseV1 {
-        is_stated: ranked.is_proved(),
-        is_read: ranked.is_read(),
-        ..describe_evidence(answer, ranked)
+pub(super) fn describe_ranked_cause(answer: &ChainAnswer, ranked: &RankedCause<'_>) -> DescribedCause {
+    let (mut json, caution_clauses) = describe_evidence(answer, ranked);
+    json.cautions = caution_clauses.iter().map(|caution| to_sentence(caution)).collect();
+    json.is_stated = ranked.is_proved();
+    let kind = match &ranked.evidence {
+        Evidence::Simulated { .. } => CauseKind::Simulated,
+        Evidence::OtherValue { .. } | Evidence::OtherAccount { .. } | Evidence::OtherAddress { .. } => {
+            CauseKind::Key
+        }
+        Evidence::Row { row, .. } => CauseKind::Check(row.kind()),
+        Evidence::Message { .. } => CauseKind::Message,
     };
+
+    DescribedCause {
+        json: with_condition(json, answer, ranked),
+        kind,
+        odds: ranked.odds,
+        is_read: ranked.is_read(),
+        caution_clauses,
+    }
+}
+
+/// Adds the condition of a cause. Once the fault itself was read, the check is that of the condition.
+fn with_condition(mut cause: ErrorCauseV1, answer: &ChainAnswer, ranked: &RankedCause<'_>) -> ErrorCauseV1 {
     let Some(condition) = ranked.condition() else { return cause };
     let chain = CallChainDescriber::of(answer);
 
@@ -50,9 +68,11 @@ pub(super) fn describe_ranked_cause(answer: &ChainAnswer, ranked: &RankedCause<'
     ErrorCauseV1 { command: check.command, run_on: check.run_on, confirmed_by, ..cause }
 }
 
-fn describe_evidence(answer: &ChainAnswer, ranked: &RankedCause<'_>) -> ErrorCauseV1 {
+/// Words a cause, and returns the risks of its cure beside it.
+fn describe_evidence(answer: &ChainAnswer, ranked: &RankedCause<'_>) -> (ErrorCauseV1, Vec<String>) {
     let chain = CallChainDescriber::of(answer);
-    match &ranked.evidence {
+    let mut cautions = Vec::new();
+    let described = match &ranked.evidence {
         Evidence::Simulated { chain, cause, owner, fact, .. } => {
             let chain = CallChainDescriber::of_chain(*chain);
             let mut described = chain.cause_from_fact(owner, *fact, ranked, chain.describe_fault(cause));
@@ -61,7 +81,7 @@ fn describe_evidence(answer: &ChainAnswer, ranked: &RankedCause<'_>) -> ErrorCau
                 described.run_on = None;
                 described.confirmed_by = "IntraForest : False, or no such trust";
             }
-            ErrorCauseV1 { kind: CauseKind::Simulated, ..described }
+            described
         }
         Evidence::OtherValue { variant, earlier_ntlm_hop, fix, uncovers } => {
             let tried = CallChainDescriber { call_route: &variant.route, outcome: &variant.outcome, ..chain };
@@ -78,8 +98,7 @@ fn describe_evidence(answer: &ChainAnswer, ranked: &RankedCause<'_>) -> ErrorCau
             cause.message.clone_from(&variant.outcome.error_message);
             if let Some((_, fix)) = fix.map(|fix| describe_fix(answer, fix, &[], &[])) {
                 cause.cure = Some(fix.change);
-                cause.cautions = fix.cautions.iter().map(|caution| to_sentence(caution)).collect();
-                cause.caution_clauses = fix.cautions;
+                cautions = fix.cautions;
             }
             cause
         }
@@ -94,9 +113,10 @@ fn describe_evidence(answer: &ChainAnswer, ranked: &RankedCause<'_>) -> ErrorCau
             );
             chain.cause_from_fact(owner, *fact, ranked, text)
         }
-        Evidence::Row { row, call, .. } => ErrorCauseV1 { odds: ranked.odds, ..describe_row(row, call) },
+        Evidence::Row { row, call, .. } => describe_row(row, call),
         Evidence::Message { entry, .. } => describe_reason(entry, ranked),
-    }
+    };
+    (described, cautions)
 }
 
 impl CallChainDescriber<'_> {
@@ -121,12 +141,8 @@ impl CallChainDescriber<'_> {
             message: self.outcome.error_message.clone(),
             cure: None,
             confirmed_by: confirming_output(fact),
-            kind: CauseKind::Key,
             cautions: Vec::new(),
-            caution_clauses: Vec::new(),
             is_stated: false,
-            is_read: false,
-            odds: ranked.odds,
         }
     }
 }
@@ -145,12 +161,8 @@ fn describe_reason(entry: &Entry, ranked: &RankedCause<'_>) -> ErrorCauseV1 {
         message: None,
         cure: Some(entry.fix.trim_end_matches('.').to_owned()),
         confirmed_by: "",
-        kind: CauseKind::Message,
         cautions: Vec::new(),
-        caution_clauses: Vec::new(),
         is_stated: false,
-        is_read: false,
-        odds: ranked.odds,
     }
 }
 
@@ -187,12 +199,8 @@ pub(super) fn describe_row(row: &LogonCause, call: &Situation<'_>) -> ErrorCause
         message: None,
         cure: Some(describe_cure(row, call) + &fill(restart, &in_text)),
         confirmed_by: row.sign,
-        kind: CauseKind::Check(row.kind()),
         cautions: Vec::new(),
-        caution_clauses: Vec::new(),
         is_stated: false,
-        is_read: false,
-        odds: Odds::Expected,
     }
 }
 
@@ -286,11 +294,12 @@ fn command_of(placeholder: &str, call: &Situation<'_>) -> Option<String> {
 }
 
 /// Lists the chains that the message can be about, beginning with the one that explains it best.
-pub(crate) fn rank_by_error(chains: &[ChainV1]) -> Vec<(&ChainV1, &ChainErrorV1)> {
-    let mut meant: Vec<_> = chains.iter().filter_map(|chain| Some((chain, chain.error.as_ref()?))).collect();
+pub(crate) fn rank_by_error(chains: &[DescribedChain]) -> Vec<(&DescribedChain, &ChainErrorV1)> {
+    let mut meant: Vec<_> =
+        chains.iter().filter_map(|chain| Some((chain, chain.json.error.as_ref()?))).collect();
     meant.sort_by_key(|(chain, error)| {
-        let is_in_file = error.causes.first().is_some_and(|first| first.kind == CauseKind::Simulated);
-        (!error.simulated, !is_in_file, error.causes.is_empty(), chain.after_failover)
+        let is_in_file = chain.error_causes.first().is_some_and(|first| first.kind == CauseKind::Simulated);
+        (!error.simulated, !is_in_file, error.causes.is_empty(), chain.json.after_failover)
     });
     meant
 }

@@ -11,6 +11,7 @@ use callboard_sim::model::logon_check::LogonCheck;
 use callboard_sim::model::service_type::ServiceType;
 use callboard_sim::second_hop::placement::RolePlacement;
 
+use super::described::FixClauses;
 use super::error::{describe_cure, describe_row};
 use super::program_steps::LocalCommand;
 use super::refresh::{describe_refresh, with_inline_commands};
@@ -21,7 +22,7 @@ use crate::analysis::chains::cures::{Cure, cures_beside};
 use crate::analysis::chains::guesses::{Guess, find_guesses};
 use crate::analysis::chains::refresh::refreshes_after;
 use crate::analysis::chains::{is_computer_account, without_repeats};
-use crate::json::chains::{ChainFixV1, FixClauses, FixStepV1, edits};
+use crate::json::chains::{ChainFixV1, FixStepV1, edits};
 use crate::json::parts::{CommandV1, StepV1};
 use crate::reference::symptoms::Proof;
 use crate::text::phrases::{capitalize, display_host, join_list, quoted_name, to_sentence};

@@ -4,6 +4,7 @@ mod arguments;
 mod causes;
 pub(crate) mod checks;
 mod cmdlets;
+pub(crate) mod described;
 pub(crate) mod error;
 mod facts;
 mod fixes;
@@ -18,45 +19,47 @@ mod suspects;
 mod warnings;
 pub(crate) mod wording;
 
+use self::described::{DescribedChain, FaultClause};
 use super::Statement;
-use crate::json::chains::{ChainV1, FaultClause};
 use crate::json::parts::LabelV1;
 use crate::text::phrases::{display_host, join_list, quoted_name, to_sentence};
 
 /// Returns the chains of service calls, sorted with the worst result first. If a change to the domain is
 /// simulated, only the chains that it alters are returned.
-pub(crate) fn rank_worst_first(chains: &[ChainV1]) -> Vec<&ChainV1> {
-    let mut ranked: Vec<&ChainV1> =
-        chains.iter().filter(|chain| chain.before.as_ref().is_none_or(|before| before.changes)).collect();
+pub(crate) fn rank_worst_first(chains: &[DescribedChain]) -> Vec<&DescribedChain> {
+    let mut ranked: Vec<&DescribedChain> = chains
+        .iter()
+        .filter(|chain| chain.json.before.as_ref().is_none_or(|before| before.changes))
+        .collect();
     ranked.sort_by_key(|chain| {
-        let was_broken = chain.before.as_ref().is_some_and(|before| before.arrival.is_broken());
+        let was_broken = chain.json.before.as_ref().is_some_and(|before| before.verdict.is_broken());
         (
             was_broken,
-            !chain.arrival.is_broken(),
-            chain.arrival.is_success(),
-            chain.causes.is_empty(),
+            !chain.json.verdict.is_broken(),
+            chain.json.verdict.is_success(),
+            chain.json.causes.is_empty(),
             !chain.is_at_risk,
-            chain.after_failover,
+            chain.json.after_failover,
         )
     });
     ranked
 }
 
 /// Describes a chain's result, after the owner nodes if it occurs only after a failover.
-pub(crate) fn describe_result(chain: &ChainV1) -> String {
-    match describe_owner_nodes(chain).filter(|_| chain.after_failover) {
+pub(crate) fn describe_result(chain: &DescribedChain) -> String {
+    match describe_owner_nodes(chain).filter(|_| chain.json.after_failover) {
         Some(placement) => format!("with {placement}, {}", chain.clauses.summary),
         None => chain.clauses.summary.clone(),
     }
 }
 
 /// Returns [`describe_result`] as a sentence. A name at its start keeps its letter case.
-pub(crate) fn chain_summary(chain: &ChainV1) -> String {
-    if chain.after_failover { to_sentence(&describe_result(chain)) } else { chain.summary.clone() }
+pub(crate) fn chain_summary(chain: &DescribedChain) -> String {
+    if chain.json.after_failover { to_sentence(&describe_result(chain)) } else { chain.json.summary.clone() }
 }
 
 /// Returns the causes of a chain's result, in the order in which to fix them.
-pub(crate) fn cause_statements(chain: &ChainV1) -> impl Iterator<Item = Statement> {
+pub(crate) fn cause_statements(chain: &DescribedChain) -> impl Iterator<Item = Statement> {
     let state = |cause: &FaultClause| {
         Statement::new(LabelV1::Cause, &cause.text).with_commands(cause.command.clone())
     };
@@ -65,8 +68,8 @@ pub(crate) fn cause_statements(chain: &ChainV1) -> impl Iterator<Item = Statemen
 
 /// Describes the owner nodes of the roles in a chain of service calls, such as `"Sales" on N2`; `None` if the
 /// chain's result names no owner nodes.
-pub(crate) fn describe_owner_nodes(chain: &ChainV1) -> Option<String> {
-    let owners = chain.placement.as_ref()?.iter();
+pub(crate) fn describe_owner_nodes(chain: &DescribedChain) -> Option<String> {
+    let owners = chain.json.placement.as_ref()?.iter();
     Some(join_list(
         owners.map(|(role, node)| format!("{} on {}", quoted_name(role), display_host(node))),
         "and",

@@ -5,9 +5,10 @@ use callboard_sim::model::fact::ChainFact;
 use callboard_validator::document::keys::Key;
 
 use super::checks::Subject;
+use super::described::PremiseClauses;
 use super::facts::Row;
 use super::wording::CallChainDescriber;
-use crate::json::chains::{ChainQuestionV1, PremiseClauses};
+use crate::json::chains::ChainQuestionV1;
 
 impl CallChainDescriber<'_> {
     pub(super) fn describe_premise(self, premise: &FixPremise) -> (ChainQuestionV1, PremiseClauses) {

@@ -78,7 +78,7 @@ if ("$own" -or @($r)[0].sa -eq 1) { "uses-self: $($own -eq $true)"; "remote-logi
 
 impl CallChainDescriber<'_> {
     pub(super) fn describe_question(self, open: &OpenQuestion) -> NextQuestionV1 {
-        let OpenQuestion { question, is_for_fix, needs_collector } = *open;
+        let OpenQuestion { question, needs_collector, .. } = *open;
         let route = self.call_route;
         let block = |lines: Vec<String>| {
             format!(
@@ -121,7 +121,7 @@ impl CallChainDescriber<'_> {
                 Some(server.clone()),
             ),
         };
-        NextQuestionV1 { id: question.name(), text, command, run_on, needs_collector, is_for_fix }
+        NextQuestionV1 { id: question.name(), text, command, run_on, needs_collector }
     }
 
     fn target_of(&self, hop: usize) -> ServiceEndpoint<'_> {

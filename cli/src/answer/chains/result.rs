@@ -1,4 +1,4 @@
-//! Fills the JSON types of a chain of calls with its result and the sentences about it.
+//! Describes the result of a chain of calls, with its causes and its fixes.
 
 use callboard_sim::call_chain::{
     ChainAnswer, ChainAssumption, ChainFault, ChainRegression, FailureCause, HopOutcome, ReportedError,
@@ -11,6 +11,7 @@ use callboard_sim::verdict::CallChainBreak;
 use callboard_validator::document::keys::Key;
 use callboard_validator::written;
 
+use super::described::{ChainClauses, DescribedChain, FaultClause};
 use super::error::{describe_ranked_cause, describe_row};
 use super::fixes::describe_fix;
 use super::wording::CallChainDescriber;
@@ -19,8 +20,7 @@ use crate::analysis::chains::conditions::Condition;
 use crate::analysis::chains::questions::{Reply, leads_to_fix, next_question};
 use crate::analysis::chains::{later_faults, needs_collector, without_repeats};
 use crate::json::chains::{
-    BrokenChainV1, ChainBaselineV1, ChainClauses, ChainErrorV1, ChainHopV1, ChainQuestionV1, ChainV1,
-    FaultClause,
+    BrokenChainV1, ChainBaselineV1, ChainErrorV1, ChainHopV1, ChainQuestionV1, ChainV1,
 };
 use crate::json::hops::protocol_exchange_to_json;
 use crate::text::phrases::{capitalize, quoted_name, to_sentence};
@@ -28,11 +28,11 @@ use crate::text::phrases::{capitalize, quoted_name, to_sentence};
 pub(crate) fn from_break(estate: &Estate, broken: &CallChainBreak) -> BrokenChainV1 {
     BrokenChainV1 {
         faults: broken.causing_faults.iter().map(|fault| written::describe_fault(estate, fault)).collect(),
-        chain: ChainV1 { after_failover: true, ..from_regression(estate, &broken.regression) },
+        chain: ChainV1 { after_failover: true, ..from_regression(estate, &broken.regression).json },
     }
 }
 
-pub(crate) fn from_regression(estate: &Estate, change: &ChainRegression) -> ChainV1 {
+pub(crate) fn from_regression(estate: &Estate, change: &ChainRegression) -> DescribedChain {
     let wording = CallChainDescriber {
         call_route: &change.route,
         role_placement: &change.owners_after_failover,
@@ -42,13 +42,13 @@ pub(crate) fn from_regression(estate: &Estate, change: &ChainRegression) -> Chai
     from_outcome(estate, wording)
 }
 
-/// Converts the result of a chain of calls to JSON, with a message taken as a fact.
+/// Describes the result of a chain of calls, with a message taken as a fact.
 pub(crate) fn with_error(
     estate: &Estate,
     answer: &ChainAnswer,
     reported: &ReportedError,
     replies: &[Reply],
-) -> ChainV1 {
+) -> DescribedChain {
     let mut chain = from_answer(estate, answer);
     let Some(trace) = &answer.error_trace else { return chain };
     let wording = CallChainDescriber::of(answer);
@@ -61,14 +61,14 @@ pub(crate) fn with_error(
     let error = ChainErrorV1 {
         hops: trace.hops.iter().map(|hop| hop + 1).collect(),
         simulated: trace.simulated_at.is_some(),
-        causes,
+        causes: causes.iter().map(|cause| cause.json.clone()).collect(),
         other_faults: others.iter().map(cause_to_sentence).collect(),
     };
     if trace.outcome != answer.outcome {
         let as_stated = chain;
         chain = from_outcome(estate, CallChainDescriber { outcome: &trace.outcome, ..wording });
-        chain.causes = error.causes.iter().map(|cause| cause.text.clone()).collect();
-        chain.after_failover = as_stated.after_failover;
+        chain.json.causes = error.causes.iter().map(|cause| cause.text.clone()).collect();
+        chain.json.after_failover = as_stated.json.after_failover;
     }
     // A fix for faults that are only assumed says nothing to a message with another cause.
     let has_proved_fault = answer.outcome.faults().any(|cause| !wording.simulated().rests_on_default(cause));
@@ -76,12 +76,14 @@ pub(crate) fn with_error(
     if is_simulated || has_proved_fault && leads_to_fix(&ranked) {
         add_fixes(&mut chain, estate, answer, &ranked);
     }
-    chain.question = chain.question.or_else(|| ask_for_account(wording, &ranked));
+    chain.json.question = chain.json.question.or_else(|| ask_for_account(wording, &ranked));
     chain.clauses.needs_collector = needs_collector(answer) && !replies.contains(&Reply::Collected);
     chain.clauses.other_faults = others;
-    chain.error = Some(error);
-    chain.next_question = next_question(answer, reported, &ranked, replies)
-        .map(|question| wording.describe_question(&question));
+    chain.json.error = Some(error);
+    chain.error_causes = causes;
+    let question = next_question(answer, reported, &ranked, replies);
+    chain.is_cause_open = question.as_ref().is_some_and(|question| !question.is_for_fix);
+    chain.json.next_question = question.map(|question| wording.describe_question(&question));
     wording.with_warnings(chain, &ranked)
 }
 
@@ -103,11 +105,12 @@ fn ask_for_account(wording: CallChainDescriber<'_>, causes: &[RankedCause<'_>]) 
     })
 }
 
-fn add_fixes(chain: &mut ChainV1, estate: &Estate, answer: &ChainAnswer, listed: &[RankedCause<'_>]) {
+fn add_fixes(chain: &mut DescribedChain, estate: &Estate, answer: &ChainAnswer, listed: &[RankedCause<'_>]) {
     let describe = |fix| describe_fix(answer, fix, listed, &estate.call_graph.checks);
-    (chain.fixes, chain.clauses.fixes) = answer.fixes.iter().flatten().map(describe).unzip();
-    (chain.kerberos_fix, chain.clauses.kerberos_fix) = answer.kerberos_fix.as_ref().map(describe).unzip();
-    chain.question = ask_for_fact(answer);
+    (chain.json.fixes, chain.clauses.fixes) = answer.fixes.iter().flatten().map(describe).unzip();
+    (chain.json.kerberos_fix, chain.clauses.kerberos_fix) =
+        answer.kerberos_fix.as_ref().map(describe).unzip();
+    chain.json.question = ask_for_fact(answer);
     chain.clauses.awaits_port = hop_that_awaits_port(answer).is_some();
 }
 
@@ -182,14 +185,13 @@ fn ask_for_fact(answer: &ChainAnswer) -> Option<ChainQuestionV1> {
     Some(question(&FactOwner::Service(answer.route.legs[hop].service.name.clone()), ChainFact::Port, text))
 }
 
-/// Converts the result of a chain of calls to JSON, with its sentences and fixes.
-pub(crate) fn from_answer(estate: &Estate, answer: &ChainAnswer) -> ChainV1 {
+/// Describes the result of a chain of calls, with its sentences and fixes.
+pub(crate) fn from_answer(estate: &Estate, answer: &ChainAnswer) -> DescribedChain {
     let outcome = &answer.outcome;
     let before = answer.baseline_outcome.as_ref().map(|before| ChainBaselineV1 {
-        verdict: before.verdict.name(),
+        verdict: before.verdict,
         protocols: before.hops.iter().map(|hop| hop.protocol.name()).collect(),
         changes: !before.same_verdict_and_protocols(outcome),
-        arrival: before.verdict,
     });
     let wording = CallChainDescriber::of(answer);
     let defaults: Option<Vec<_>> = answer
@@ -203,23 +205,23 @@ pub(crate) fn from_answer(estate: &Estate, answer: &ChainAnswer) -> ChainV1 {
     for (repaired, cause) in later_faults(answer).filter(|_| !outcome.verdict.is_success()) {
         let clause = CallChainDescriber::of_chain(repaired).describe_cause(cause);
         let clause = FaultClause { text: format!("once that is fixed: {}", clause.text), ..clause };
-        chain.causes.push(cause_to_sentence(&clause));
+        chain.json.causes.push(cause_to_sentence(&clause));
         chain.clauses.causes.push(clause);
     }
     chain.clauses.needs_collector = needs_collector(answer);
     add_fixes(&mut chain, estate, answer, &[]);
     let doubtful = answer.deciding_defaults.iter().flatten().filter(|one| one.is_doubtful);
-    ChainV1 {
+    chain.doubtful_defaults = doubtful.map(|one| wording.describe_default_without_key(one)).collect();
+    chain.json = ChainV1 {
         assumed,
         defaults,
-        doubtful_defaults: doubtful.map(|one| wording.describe_default_without_key(one)).collect(),
         suspects: wording.simulated().suspects().iter().map(|one| wording.describe_suspect(one)).collect(),
         after_failover: !answer.is_placement_from_estate,
         fixes_omitted: answer.fixes.is_none(),
         before,
-
-        ..chain
-    }
+        ..chain.json
+    };
+    chain
 }
 
 /// Whether an assumption of the recommended fix is already listed among the deciding defaults.
@@ -271,8 +273,8 @@ fn other_assumptions(answer: &ChainAnswer) -> impl Iterator<Item = &ChainAssumpt
         .chain(of_fix.filter(|one| matches!(one, AccountHasServiceSpns { .. })))
 }
 
-/// Converts the simulated outcome of a chain of calls to JSON, without fixes.
-fn from_outcome(estate: &Estate, wording: CallChainDescriber<'_>) -> ChainV1 {
+/// Describes the simulated outcome of a chain of calls, without fixes.
+fn from_outcome(estate: &Estate, wording: CallChainDescriber<'_>) -> DescribedChain {
     let CallChainDescriber { call_route: route, role_placement: placement, outcome, .. } = wording;
     let mut doubts: Vec<String> =
         outcome.assumptions.iter().filter_map(|one| wording.describe_doubt(one)).collect();
@@ -288,8 +290,7 @@ fn from_outcome(estate: &Estate, wording: CallChainDescriber<'_>) -> ChainV1 {
         from_computer: hop.from_computer.clone(),
         to_computer: hop.to_computer.clone(),
         spn: hop.spn.clone(),
-        protocol: hop.protocol.name(),
-        over: hop.protocol,
+        protocol: hop.protocol,
         ntlm_reason: wording.describe_ntlm_reason(index),
         local: hop.is_local,
         delegation: hop.delegation_mechanism.map(Mechanism::name),
@@ -309,17 +310,16 @@ fn from_outcome(estate: &Estate, wording: CallChainDescriber<'_>) -> ChainV1 {
         has_doubt: outcome.failure_causes.iter().any(FailureCause::is_doubt),
         ..ChainClauses::default()
     };
-    let chain = ChainV1 {
+    let json = ChainV1 {
         path: route.client_and_service_names().map(str::to_owned).collect(),
         placement: (!placement.0.is_empty()).then(|| owners.collect()),
         after_failover: false,
-        verdict: outcome.verdict.name(),
+        verdict: outcome.verdict,
         failing_hop: outcome.failing_hop().map(|index| index + 1),
         cause_hop: outcome.first_hop_to_repair().map(|index| index + 1),
         // It begins with a name, which keeps its letter case.
         summary: format!("{}.", clauses.summary),
         causes: clauses.causes.iter().map(cause_to_sentence).collect(),
-        clauses,
         hops: outcome.hops.iter().enumerate().map(hop).collect(),
         message: outcome.error_message.clone(),
         fixes: Vec::new(),
@@ -332,11 +332,16 @@ fn from_outcome(estate: &Estate, wording: CallChainDescriber<'_>) -> ChainV1 {
         error: None,
         next_question: None,
         warnings: Vec::new(),
-        is_at_risk: false,
+        before: None,
+    };
+    let chain = DescribedChain {
+        json,
+        clauses,
+        error_causes: Vec::new(),
         doubts,
         doubtful_defaults: Vec::new(),
-        before: None,
-        arrival: outcome.verdict,
+        is_at_risk: false,
+        is_cause_open: false,
         opens_no_session: wording.rejects_anonymous_session(),
     };
     wording.with_warnings(chain, &[])

@@ -2,22 +2,24 @@
 
 use callboard_sim::model::logon_check::{CheckKind, Concern, LogonCheck};
 
+use super::described::DescribedChain;
 use super::error::describe_row;
 use super::wording::{CallChainDescriber, display_server};
 use crate::analysis::chains::causes::RankedCause;
 use crate::analysis::chains::warnings::Warning;
 use crate::analysis::chains::without_repeats;
-use crate::json::chains::ChainV1;
 use crate::reference::symptoms::describe_state;
 
 impl<'a> CallChainDescriber<'a> {
-    pub(super) fn with_warnings(self, chain: ChainV1, listed: &[RankedCause<'a>]) -> ChainV1 {
+    pub(super) fn with_warnings(
+        self,
+        mut chain: DescribedChain,
+        listed: &[RankedCause<'a>],
+    ) -> DescribedChain {
         let warnings = self.simulated().warnings(listed);
-        ChainV1 {
-            is_at_risk: warnings.iter().any(|warning| warning.concern() == Concern::MayStop),
-            warnings: without_repeats(warnings.iter().map(|warning| self.describe_warning(warning))),
-            ..chain
-        }
+        chain.is_at_risk = warnings.iter().any(|warning| warning.concern() == Concern::MayStop);
+        chain.json.warnings = without_repeats(warnings.iter().map(|warning| self.describe_warning(warning)));
+        chain
     }
 
     fn describe_warning(self, warning: &Warning<'_>) -> String {

@@ -1,6 +1,8 @@
 //! Words what the owner has accepted or acknowledged, and why an entry accepts nothing.
 
+use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Range;
 
 use callboard_sim::impact::cause::CauseId;
 
@@ -53,26 +55,35 @@ pub(crate) fn describe(checkup: &Checkup, review: &Review) -> Option<Acceptances
         })
     });
 
-    let at = |Location { line, bytes }, text, is_unused| RejectedEntryV1 { line, bytes, text, is_unused };
-    let mut rejected =
-        Vec::from_iter(file.mistakes.iter().cloned().map(|(place, text)| at(place, text, false)));
-    for (entry, rejection) in &review.rejected {
-        let is_unused = matches!(rejection, Rejection::Unused | Rejection::Superseded);
-        let mut text = describe_rejection(*rejection, &cluster);
-        if let (Rejection::Expired(_), Some(cause)) = (rejection, texts.get(&entry.fact)) {
-            text += &format!(": {cause}");
-        }
-        rejected.push(at(entry.location.clone(), text, is_unused));
-    }
-    rejected.sort_by_key(|entry| entry.line);
-
     Some(AcceptancesV1 {
         file: file.name.clone(),
         checked_on: review.acceptances.today.map(|date| date.to_string()),
         causes: causes.collect(),
         cluster,
-        rejected,
+        rejected: describe_rejected(checkup, review).into_iter().map(|(_, entry)| entry).collect(),
     })
+}
+
+/// Words the mistakes in the file and the entries that accept nothing, each with its bytes in the file.
+pub(crate) fn describe_rejected(checkup: &Checkup, review: &Review) -> Vec<(Range<usize>, RejectedEntryV1)> {
+    let cluster = review.acceptances.cluster.for_entry();
+    let texts = LazyCell::new(|| describe_all_causes(checkup, review));
+    let at = |Location { line, bytes }, text, is_unused| (bytes, RejectedEntryV1 { line, text, is_unused });
+
+    let mistakes = review.acceptances.file.iter().flat_map(|file| &file.mistakes);
+    let mut rejected = Vec::from_iter(mistakes.cloned().map(|(place, text)| at(place, text, false)));
+    for (entry, rejection) in &review.rejected {
+        let is_unused = matches!(rejection, Rejection::Unused | Rejection::Superseded);
+        let mut text = describe_rejection(*rejection, &cluster);
+        if let Rejection::Expired(_) = rejection
+            && let Some(cause) = texts.get(&entry.fact)
+        {
+            text += &format!(": {cause}");
+        }
+        rejected.push(at(entry.location.clone(), text, is_unused));
+    }
+    rejected.sort_by_key(|(_, entry)| entry.line);
+    rejected
 }
 
 fn describe_rejection(rejection: Rejection, cluster: &str) -> String {

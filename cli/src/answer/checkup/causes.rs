@@ -21,7 +21,7 @@ use crate::text::takeover::describe_flaw;
 pub(crate) fn describe_causes(checkup: &Checkup, causes: &[Cause<'_>]) -> Vec<ClusterCauseV1> {
     let mut all = Vec::new();
     for of_problem in causes.chunk_by(|one, next| one.problem == next.problem) {
-        let whole = describe_problem(&checkup.exam, &checkup.problems[of_problem[0].problem]);
+        let whole = describe_problem(&checkup.exam, &checkup.problems[of_problem[0].problem]).json;
         for cause in of_problem {
             let text = describe_cause(&checkup.exam, &Naming::own(&checkup.exam.estate), cause);
             // The summary of a finding is about the first fact of its kind, which can be another.
@@ -129,7 +129,7 @@ fn describe_database(estate: &Naming<'_>, id: ReplicaId, name: &str) -> String {
 }
 
 fn describe_alone(exam: &Exam, estate: &Naming<'_>, symptom: Symptom) -> ProblemV1 {
-    word_problem(exam, estate, &Problem::new(&exam.estate, vec![symptom], Remedy::NotSought))
+    word_problem(exam, estate, &Problem::new(&exam.estate, vec![symptom], Remedy::NotSought)).json
 }
 
 pub(crate) fn describe_removal(object: &ClusterObject) -> String {

@@ -3,19 +3,19 @@
 use callboard_validator::finding::{ACCEPT_IT, Finding, Severity};
 use callboard_validator::rule::{Implication, RuleEffect};
 
+use super::described::{DescribedProblem, DescribedProblems};
 use super::statements::{side_effects, steps};
 use super::{describe_problem, describe_problems};
 use crate::advice::Proved;
 use crate::analysis::checkup::{Checkup, Fix, Problem, Remedy, Symptom, WrongSetting};
 use crate::answer::Statement;
-use crate::json::checkup::{ProblemV1, ProblemsV1};
 
 /// What the checkup of an estate adds to its findings.
 pub(crate) struct ExaminedFile {
     /// The estate that has the problems, if the file is a scenario.
     pub(crate) estate: Option<String>,
-    pub(crate) problems: ProblemsV1,
-    causes: Vec<(Finding, ProblemV1)>,
+    pub(crate) problems: DescribedProblems,
+    causes: Vec<(Finding, DescribedProblem)>,
     /// The findings whose own automatic fix is the proved cure of their problem.
     cured: Vec<(Finding, Proved)>,
 }
@@ -28,7 +28,7 @@ impl ExaminedFile {
             let words = describe_problem(&checkup.exam, problem);
             for finding in problem.own_findings(&checkup.exam) {
                 let mut words = words.clone();
-                if let Some(last) = words.fix.last_mut().filter(|_| may_be_intended(problem, finding)) {
+                if let Some(last) = words.json.fix.last_mut().filter(|_| may_be_intended(problem, finding)) {
                     *last += &format!(" (or {ACCEPT_IT}, if this is intended)");
                 }
                 causes.push((finding.clone(), words));
@@ -46,11 +46,9 @@ impl ExaminedFile {
             cured: cured.collect(),
         };
         for finding in findings {
-            let mut fixes = Vec::from_iter(
-                examined
-                    .problems_behind(finding)
-                    .map(|one| if one.fix.is_empty() { vec![one.advice.clone()] } else { one.fix.clone() }),
-            );
+            let mut fixes = Vec::from_iter(examined.problems_behind(finding).map(|one| {
+                if one.json.fix.is_empty() { vec![one.json.advice.clone()] } else { one.json.fix.clone() }
+            }));
             fixes.dedup();
             let mut steps = fixes.concat();
             steps.dedup();
@@ -63,7 +61,8 @@ impl ExaminedFile {
 
     /// Returns nothing if the help of the rule is the fix.
     pub(crate) fn fixes_of(&self, finding: &Finding) -> Vec<Statement> {
-        let state = |one: &ProblemV1| steps("", one).with_remarks(side_effects(one)).without_advice();
+        let state =
+            |one: &DescribedProblem| steps("", one).with_remarks(side_effects(&one.json)).without_advice();
         self.problems_behind(finding).map(state).collect()
     }
 
@@ -76,7 +75,7 @@ impl ExaminedFile {
         self.problems_behind(finding).any(|one| one.is_ssis_remedy)
     }
 
-    fn problems_behind<'a>(&'a self, finding: &'a Finding) -> impl Iterator<Item = &'a ProblemV1> {
+    fn problems_behind<'a>(&'a self, finding: &'a Finding) -> impl Iterator<Item = &'a DescribedProblem> {
         let own = self
             .causes
             .iter()

@@ -2,6 +2,7 @@
 
 use callboard_sim::verdict::diagnosis::Defect;
 
+use super::described::DescribedProblem;
 use super::{fold_problems, join_problem, ssis, statements};
 use crate::analysis::checkup::{Checkup, Problem, Symptom};
 use crate::answer::model::ALSO;
@@ -13,11 +14,11 @@ struct Entry {
     shared_fix: Option<usize>,
     /// Whether only the problem that shares its fix knows the wrong setting.
     lacks_cause: bool,
-    words: ProblemV1,
+    words: DescribedProblem,
 }
 
 /// Returns `None` if that would change nothing.
-pub(super) fn fold(checkup: &Checkup) -> Option<FoldedProblemsV1> {
+pub(super) fn fold(checkup: &Checkup) -> Option<FoldedProblemsV1<DescribedProblem>> {
     let Checkup { exam, problems, .. } = checkup;
     let may_be_joined = |one: &Problem| one.is_repetition || one.shared_fix.is_some();
     if exam.estate.availability_groups.len() <= 1 && !problems.iter().any(may_be_joined) {
@@ -60,28 +61,29 @@ pub(super) fn fold(checkup: &Checkup) -> Option<FoldedProblemsV1> {
 }
 
 /// Gives a wrong configuration the cause and the fix of the mistake behind it.
-fn explain(broken: &mut ProblemV1, mistake: ProblemV1) {
-    let cause = mistake.cause.clone().or_else(|| Some(mistake.summary.clone()));
+fn explain(broken: &mut DescribedProblem, mistake: DescribedProblem) {
+    let cause = mistake.json.cause.clone().or_else(|| Some(mistake.json.summary.clone()));
     let mut origin = std::mem::take(&mut broken.origin);
     origin.extend(mistake.origin.clone());
-    *broken = ProblemV1 { summary: std::mem::take(&mut broken.summary), cause, origin, ..mistake };
-    broken.text = join_problem(broken);
-    broken.advice = statements::fix(broken).to_sentence();
+    let json = ProblemV1 { summary: std::mem::take(&mut broken.json.summary), cause, ..mistake.json };
+    *broken = DescribedProblem { json, origin, ..mistake };
+    broken.json.text = join_problem(&broken.json);
+    broken.json.advice = statements::fix(broken).to_sentence();
 }
 
-fn absorb(first: &mut ProblemV1, other: ProblemV1) {
-    let further = (other.summary != first.summary).then(|| format!("{ALSO}{}", other.summary));
+fn absorb(first: &mut DescribedProblem, other: DescribedProblem) {
+    let further = (other.json.summary != first.json.summary).then(|| format!("{ALSO}{}", other.json.summary));
     for (list, more) in [
-        (&mut first.further_causes, Vec::from_iter(further)),
-        (&mut first.price, other.price),
-        (&mut first.findings, other.findings),
+        (&mut first.json.further_causes, Vec::from_iter(further)),
+        (&mut first.json.price, other.json.price),
+        (&mut first.json.findings, other.json.findings),
     ] {
         let new = Vec::from_iter(more.into_iter().filter(|one| !list.contains(one)));
         list.extend(new);
     }
-    first.breaks_promise |= other.breaks_promise;
+    first.json.breaks_promise |= other.json.breaks_promise;
     first.origin.extend(other.origin);
-    first.outlasts_plan |= other.outlasts_plan;
-    first.role = first.role.take().filter(|role| other.role.as_ref() == Some(role));
-    first.text = join_problem(first);
+    first.json.outlasts_plan |= other.json.outlasts_plan;
+    first.json.role = first.json.role.take().filter(|role| other.json.role.as_ref() == Some(role));
+    first.json.text = join_problem(&first.json);
 }

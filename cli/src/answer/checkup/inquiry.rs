@@ -133,7 +133,7 @@ impl Facts<'_> {
             judged.iter().flat_map(|(_, standing)| standing.proofs()).filter_map(|proof| proof.problem),
         );
         let is_told = |problem: &Problem| {
-            let summary = describe_problem(exam, problem).summary;
+            let summary = describe_problem(exam, problem).json.summary;
             let mut clauses = answer.clauses(LabelV1::Problem).chain(answer.clauses(LabelV1::Result));
             proven.iter().any(|one| std::ptr::eq(*one, problem))
                 || clauses.any(|clause| clause.contains(&summary))
@@ -154,8 +154,9 @@ impl Facts<'_> {
         }
 
         let problems = Vec::from_iter(present.into_iter().map(|(problem, _)| problem));
-        let clauses =
-            fold_problems(exam, &problems, |_, words| format!("{}{}", statements::BROKEN_NOW, words.text));
+        let clauses = fold_problems(exam, &problems, |_, words| {
+            format!("{}{}", statements::BROKEN_NOW, words.json.text)
+        });
         // Under the label Problem, the general cause and fix below would read as theirs.
         let weight = if is_found { Prominence::Normal } else { Prominence::Alarm };
         let warn = |(clause, _)| vec![Statement::new(LabelV1::Warning, clause).weighing(weight)];
@@ -176,7 +177,7 @@ impl Facts<'_> {
                 .filter_map(|proof| proof.problem)
                 .map(|one| word_problem(exam, &Naming::own(&exam.estate), one));
             let groups = problems
-                .map(|one| vec![Statement::new(LabelV1::Problem, &one.summary), statements::fix(&one)]);
+                .map(|one| vec![Statement::new(LabelV1::Problem, &one.json.summary), statements::fix(&one)]);
             return answer.add_first(MAX_LISTED, groups.collect());
         }
 
@@ -262,7 +263,7 @@ fn describe_fact(exam: &Exam, estate: &Naming<'_>, cause: &UsualCause, fact: &Fa
     match fact {
         Fact::Fault(fault) => describe_cause(exam, estate, fault),
         Fact::ImportWarning(text) => printable(text).replace('`', "\""),
-        Fact::Problem(problem) => word_problem(exam, estate, problem).text,
+        Fact::Problem(problem) => word_problem(exam, estate, problem).json.text,
         Fact::Finding(finding) => estate.finding(finding),
         Fact::Gap(gap) => format!(
             "{} \"{}\" {} on {}",

@@ -3,6 +3,7 @@
 pub(crate) mod accepted;
 mod causes;
 mod defects;
+mod described;
 mod doubts;
 pub(crate) mod entries;
 pub(crate) mod existing_problems;
@@ -34,6 +35,8 @@ use callboard_sim::verdict::diagnosis::Defect;
 use callboard_validator::finding::{Finding, Severity};
 
 pub(crate) use self::causes::{describe_causes, describe_removal, fold_causes};
+use self::described::ProblemOrigin;
+pub(crate) use self::described::{DescribedProblem, DescribedProblems};
 pub(crate) use self::doubts::{WordedDoubt, deciding_facts, list_doubts};
 pub(crate) use self::findings::ExaminedFile;
 pub(crate) use self::inquiry::Facts;
@@ -51,7 +54,7 @@ use crate::advice::Proved;
 use crate::analysis::checkup::{Checkup, Exam, Problem, Remedy, Symptom, unready_nodes};
 use crate::analysis::findings::role_of_finding;
 use crate::answer::phrases::{links, origin, takeover};
-use crate::json::checkup::{ProblemOrigin, ProblemV1, ProblemsV1, StatusV1};
+use crate::json::checkup::{ProblemV1, ProblemsV1, StatusV1};
 use crate::json::parts::{CommandV1, LabelV1, ToneV1};
 use crate::text::count_with_noun;
 use crate::text::phrases::quote_argument;
@@ -59,13 +62,15 @@ use crate::text::phrases::quote_argument;
 /// The most problems of one kind in a short answer.
 const MAX_LISTED: usize = 3;
 
-pub(crate) fn describe_problems(checkup: &Checkup) -> ProblemsV1 {
+pub(crate) fn describe_problems(checkup: &Checkup) -> DescribedProblems {
     let exam = &checkup.exam;
     let list = |is_broken_now: bool| {
         let own = checkup.problems.iter().enumerate().filter(|(_, one)| one.is_broken_now() == is_broken_now);
-        Vec::from_iter(own.map(|(at, one)| ProblemV1 {
-            is_repetition: one.is_repetition || one.shared_fix.is_some_and(|first| first != at),
-            ..describe_problem(exam, one)
+        Vec::from_iter(own.map(|(at, one)| {
+            let mut described = describe_problem(exam, one);
+            described.json.is_repetition =
+                one.is_repetition || one.shared_fix.is_some_and(|first| first != at);
+            described
         }))
     };
     let others = checkup.other_warnings();
@@ -143,7 +148,7 @@ pub(crate) fn headline(status: StatusV1) -> Headline {
 fn fold_problems<W: Debug>(
     exam: &Exam,
     problems: &[&Problem],
-    state: impl Fn(&Problem, ProblemV1) -> W,
+    state: impl Fn(&Problem, DescribedProblem) -> W,
 ) -> Vec<(W, ProblemOrigin)> {
     let folded = naming::fold_with_members(
         &exam.estate,
@@ -158,8 +163,8 @@ fn fold_problems<W: Debug>(
     }))
 }
 
-fn describe_problem(exam: &Exam, problem: &Problem) -> ProblemV1 {
-    ProblemV1 {
+fn describe_problem(exam: &Exam, problem: &Problem) -> DescribedProblem {
+    DescribedProblem {
         origin: find_origin(exam, problem),
         ..word_problem(exam, &Naming::own(&exam.estate), problem)
     }
@@ -179,39 +184,43 @@ fn find_origin(exam: &Exam, problem: &Problem) -> ProblemOrigin {
     }
 }
 
-fn word_problem(exam: &Exam, estate: &Naming<'_>, problem: &Problem) -> ProblemV1 {
-    let mut described = ProblemV1 { outlasts_plan: problem.outlasts_plan, ..ProblemV1::default() };
+fn word_problem(exam: &Exam, estate: &Naming<'_>, problem: &Problem) -> DescribedProblem {
+    let mut described = DescribedProblem {
+        json: ProblemV1 { outlasts_plan: problem.outlasts_plan, ..ProblemV1::default() },
+        incomplete_replica: problem.lead().gaps().first().map(|gap| gap.replica.clone()),
+        ssis_plan: problem.ssis_plan.clone(),
+        ..DescribedProblem::default()
+    };
     match problem.lead() {
         Symptom::Defect(defect) => {
-            defects::describe(estate, defect, &mut described);
+            defects::describe(estate, defect, &mut described.json);
             if matches!(problem.remedy, Remedy::Change(_) | Remedy::Refuted(..)) {
-                described.fix.clear();
-                described.command = None;
+                described.json.fix.clear();
+                described.json.command = None;
                 remedies::describe(&estate.anew(), problem, &mut described);
             }
         }
         _ => {
-            mistakes::describe(estate, problem, &mut described);
+            mistakes::describe(estate, problem, &mut described.json);
             remedies::describe(&estate.anew(), problem, &mut described);
         }
     }
-    ssis::postpone_start(exam, problem, &mut described);
-    remedies::add_ssis_plan(problem, &mut described);
-    add_premise(exam, problem, &mut described);
+    ssis::postpone_start(exam, problem, &mut described.json);
+    remedies::add_ssis_plan(problem, &mut described.json);
+    add_premise(exam, problem, &mut described.json);
     let codes: BTreeSet<&str> = problem.findings(exam).map(|finding| finding.code).collect();
-    described.findings = codes.into_iter().map(str::to_owned).collect();
+    described.json.findings = codes.into_iter().map(str::to_owned).collect();
     for symptom in &problem.symptoms {
         if let Symptom::Harm(fault, _) = symptom {
-            described.faults.push(describe_action(estate, fault));
+            described.json.faults.push(describe_action(estate, fault));
         }
     }
-    described.incomplete_replica = problem.lead().gaps().first().map(|gap| gap.replica.clone());
-    described.faults.dedup();
-    described.fault = described.faults.first().cloned();
+    described.json.faults.dedup();
+    described.json.fault = described.json.faults.first().cloned();
     let role = problem.lead().role(estate).filter(|_| estate.is_own());
-    described.role = role.map(|role| estate.groups[role].name.clone());
-    described.text = join_problem(&described);
-    described.advice = statements::fix(&described).to_sentence();
+    described.json.role = role.map(|role| estate.groups[role].name.clone());
+    described.json.text = join_problem(&described.json);
+    described.json.advice = statements::fix(&described).to_sentence();
     described
 }
 

@@ -15,6 +15,7 @@ use callboard_validator::rule::Implication;
 use callboard_validator::rules::RULES;
 
 use super::defects::HOP_ADVICE;
+use super::described::DescribedProblem;
 use super::naming::Naming;
 use super::ssis_steps;
 use crate::analysis::checkup::rerun::Rerun;
@@ -34,7 +35,8 @@ use crate::text::phrases::{rough_duration, to_sentence};
 const MAX_FURTHER_STEPS: usize = 4;
 
 /// Fills in `remedy`, `fix`, `result` and `price`.
-pub(super) fn describe(estate: &Naming<'_>, problem: &Problem, described: &mut ProblemV1) {
+pub(super) fn describe(estate: &Naming<'_>, problem: &Problem, words: &mut DescribedProblem) {
+    let described = &mut words.json;
     described.remedy = match problem.proof {
         Some(_) if matches!(problem.remedy, Remedy::Change(_)) => RemedyV1::Change,
         Some(_) => RemedyV1::Decision,
@@ -58,6 +60,7 @@ pub(super) fn describe(estate: &Naming<'_>, problem: &Problem, described: &mut P
             });
             if let Some(remedy) = &problem.ssis_remedy {
                 use_steps_of_plan(estate, remedy, described);
+                words.is_ssis_remedy = true;
             }
         }
         Remedy::Witness => {
@@ -95,7 +98,6 @@ pub(super) fn describe(estate: &Naming<'_>, problem: &Problem, described: &mut P
 
 /// The fixes of SSIS work only in a certain order, and with a restart.
 fn use_steps_of_plan(estate: &Estate, remedy: &SsisRemedy, described: &mut ProblemV1) {
-    described.is_ssis_remedy = true;
     // The command for a startup type does not start the service.
     let needs_start =
         remedy.fixes.iter().any(|fix| matches!(fix, Fix::StartType(_, _, StartType::Automatic)));
@@ -114,7 +116,6 @@ pub(super) fn add_ssis_plan(problem: &Problem, described: &mut ProblemV1) {
     if let Some((last, plan)) = described.fix.last_mut().zip(problem.ssis_plan.as_ref()) {
         *last += &format!("; `plan` with `{}` has the steps", ssis_plan_options(plan));
     }
-    described.ssis_plan.clone_from(&problem.ssis_plan);
 }
 
 pub(super) fn describe_fixes(estate: &Naming<'_>, all: &[Fix], described: &mut ProblemV1) {

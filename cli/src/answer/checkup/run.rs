@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 
 use callboard_sim::verdict::diagnosis::Defect;
 
+use super::described::DescribedProblem;
 use super::statements::{self, BROKEN_NOW};
 use super::{MAX_LISTED, describe_problem, describe_problems, find_origin, fold_problems};
 use crate::analysis::checkup::attribution::{HarmKey, Involvement, RunHarms};
@@ -34,7 +35,7 @@ enum Presentation {
 
 impl WordedProblems {
     pub(crate) fn of(checkup: &Checkup) -> WordedProblems {
-        WordedProblems { all: describe_problems(checkup), selections: RefCell::default() }
+        WordedProblems { all: describe_problems(checkup).to_json(), selections: RefCell::default() }
     }
 
     fn state(&self, checkup: &Checkup, how: Presentation, positions: Vec<usize>) -> Vec<Vec<Statement>> {
@@ -48,13 +49,13 @@ impl WordedProblems {
 }
 
 impl Presentation {
-    fn state(self, problem: &Problem, words: &ProblemV1) -> Vec<Statement> {
-        let warning = |lead: &str| Statement::new(LabelV1::Warning, format!("{lead}{}", words.text));
+    fn state(self, problem: &Problem, words: &DescribedProblem) -> Vec<Statement> {
+        let warning = |lead: &str| Statement::new(LabelV1::Warning, format!("{lead}{}", words.json.text));
         match self {
             Presentation::Cause => statements::as_cause(words),
             // The fix of SSIS follows with all its mistakes.
             Presentation::StillBroken if problem.ssis_remedy.is_some() => {
-                vec![Statement::new(LabelV1::Problem, format!("{BROKEN_NOW}{}", words.summary))]
+                vec![Statement::new(LabelV1::Problem, format!("{BROKEN_NOW}{}", words.json.summary))]
             }
             Presentation::StillBroken => statements::in_full(BROKEN_NOW, words),
             Presentation::AlreadyBroken => vec![warning(BROKEN_NOW)],
@@ -80,7 +81,8 @@ pub(crate) fn add_to_run(
     if let Some(rerun) = rerun {
         add_to_run(answer, path, rerun, None, None, harms);
         // The list of all problems is the same in every answer.
-        answer.problems = Some(worded.map_or_else(|| describe_problems(checkup), |kept| kept.all.clone()));
+        answer.problems =
+            Some(worded.map_or_else(|| describe_problems(checkup).to_json(), |kept| kept.all.clone()));
         return;
     }
     if checkup.problems.is_empty() {
@@ -156,7 +158,8 @@ pub(crate) fn add_to_run(
         } else {
             "this problem".to_owned()
         };
-        let ProblemV1 { summary, origin, .. } = describe_problem(&checkup.exam, first);
+        let DescribedProblem { json: ProblemV1 { summary, .. }, origin, .. } =
+            describe_problem(&checkup.exam, first);
         let subject = if origin.has_error { Subject::UnrelatedError } else { Subject::Question };
         answer.add(
             Statement::new(LabelV1::Note, format!("the cluster also has {which}: {summary}")).about(subject),
@@ -192,7 +195,7 @@ fn label_of_ssis_mistakes(checkup: &Checkup, harms: &RunHarms) -> Option<LabelV1
 }
 
 /// Takes back what the run alone says about these harms, where the problem has a deeper cause or a tried fix.
-fn withdraw_shallower(answer: &mut Answer, problem: &Problem, words: &ProblemV1, caused: &[HarmKey]) {
+fn withdraw_shallower(answer: &mut Answer, problem: &Problem, words: &DescribedProblem, caused: &[HarmKey]) {
     for harm in caused {
         let subject = match harm {
             HarmKey::QuorumLoss(_) => Subject::Quorum,
@@ -200,18 +203,20 @@ fn withdraw_shallower(answer: &mut Answer, problem: &Problem, words: &ProblemV1,
             HarmKey::WrongConfiguration(service) => Subject::Configuration(service.clone()),
             HarmKey::NotWorking { .. } | HarmKey::BrokenChain(_) | HarmKey::RefusedClient => continue,
         };
-        if words.cause.is_some() {
+        if words.json.cause.is_some() {
             answer.withdraw(LabelV1::Cause, &subject);
         }
         // For a wrong configuration, the run knows only where to look.
-        if words.result.is_some() || words.has_own_finding() && matches!(subject, Subject::Configuration(_)) {
+        if words.json.result.is_some()
+            || words.has_own_finding() && matches!(subject, Subject::Configuration(_))
+        {
             answer.withdraw(LabelV1::Fix, &subject);
         }
     }
-    if words.result.is_some() {
-        answer.withdraw(LabelV1::Fix, &Subject::Outage(words.role.clone().unwrap_or_default()));
+    if words.json.result.is_some() {
+        answer.withdraw(LabelV1::Fix, &Subject::Outage(words.json.role.clone().unwrap_or_default()));
     }
-    if words.command.is_some() || words.remedy == RemedyV1::Decision {
+    if words.json.command.is_some() || words.json.remedy == RemedyV1::Decision {
         problem.lead().gaps().iter().for_each(|gap| answer.withdraw(LabelV1::ToDo, &Subject::of_gap(gap)));
     }
 }

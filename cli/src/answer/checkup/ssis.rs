@@ -4,6 +4,7 @@ use callboard_sim::verdict::diagnosis::Defect;
 use callboard_validator::finding::{Finding, Severity};
 use callboard_validator::rule::{Implication, RuleEffect};
 
+use super::described::DescribedProblem;
 use super::naming::Naming;
 use super::{describe_problem, join_problem, mistakes, statements};
 use crate::analysis::checkup::{Checkup, Exam, Problem, Remedy, Symptom};
@@ -17,27 +18,27 @@ fn members(checkup: &Checkup) -> impl Iterator<Item = &Problem> {
 }
 
 /// Words the worst problem that the remedy for SSIS ends, with the mistakes of all. `None` without such a remedy.
-pub(super) fn describe_entry(checkup: &Checkup) -> Option<ProblemV1> {
+pub(super) fn describe_entry(checkup: &Checkup) -> Option<DescribedProblem> {
     let first = members(checkup).next()?;
     let mut entry = describe_problem(&checkup.exam, first);
     let mut mistakes = list_mistakes(&checkup.exam, members(checkup).skip(1));
     if let Symptom::Defect(defect) = first.lead() {
         let cause = mistakes.iter().find(|(fact, _)| fact.finding().is_some_and(|one| explains(one, defect)));
-        entry.cause = cause.map(|(_, clause)| clause.clone()).or(entry.cause);
+        entry.json.cause = cause.map(|(_, clause)| clause.clone()).or(entry.json.cause);
     }
 
-    mistakes.retain(|(_, clause)| entry.cause.as_ref() != Some(clause));
-    entry.further_causes.extend(mistakes.into_iter().map(|(_, clause)| format!("{ALSO}{clause}")));
+    mistakes.retain(|(_, clause)| entry.json.cause.as_ref() != Some(clause));
+    entry.json.further_causes.extend(mistakes.into_iter().map(|(_, clause)| format!("{ALSO}{clause}")));
     for other in members(checkup).skip(1).map(|one| describe_problem(&checkup.exam, one)) {
-        entry.breaks_promise |= other.breaks_promise;
+        entry.json.breaks_promise |= other.json.breaks_promise;
         entry.origin.extend(other.origin);
-        entry.outlasts_plan |= other.outlasts_plan;
-        entry.findings.extend(other.findings);
+        entry.json.outlasts_plan |= other.json.outlasts_plan;
+        entry.json.findings.extend(other.json.findings);
     }
 
-    entry.findings.sort();
-    entry.findings.dedup();
-    entry.text = join_problem(&entry);
+    entry.json.findings.sort();
+    entry.json.findings.dedup();
+    entry.json.text = join_problem(&entry.json);
     Some(entry)
 }
 

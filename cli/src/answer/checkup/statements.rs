@@ -2,6 +2,7 @@
 
 use callboard_validator::finding::ACCEPT_IT;
 
+use super::described::{DescribedProblem, DescribedProblems, ProblemOrigin};
 use super::{MAX_LISTED, fix_command};
 use crate::advice::Proved;
 use crate::advice::proof::SsisPlan;
@@ -9,7 +10,7 @@ use crate::answer::model::SIDE_EFFECT;
 use crate::answer::phrases::packages::ssis_plan_options;
 use crate::answer::{Answer, Mention, Priority, Prominence, Statement, Subject};
 use crate::json::advice::AdviceV1;
-use crate::json::checkup::{ProblemOrigin, ProblemV1, ProblemsV1, RemedyV1};
+use crate::json::checkup::{ProblemV1, RemedyV1};
 use crate::json::parts::{CommandV1, LabelV1};
 use crate::text::phrases::quote_argument;
 
@@ -31,17 +32,17 @@ pub(crate) enum Form {
 }
 
 /// Adds the problems of the estate at `path`, with their fixes and the next step.
-pub(crate) fn add_problems(answer: &mut Answer, path: &str, problems: &ProblemsV1, form: Form) {
+pub(crate) fn add_problems(answer: &mut Answer, path: &str, problems: &DescribedProblems, form: Form) {
     for (is_state, list) in [true, false].into_iter().zip(problems.shown()) {
         let lead = match form {
             _ if is_state => BROKEN_NOW,
             Form::BesideReadyPlan => "(does not block this plan) ",
             Form::Full | Form::BesideFindings | Form::AsCause => "",
         };
-        let statements = |one: &ProblemV1| match form {
+        let statements = |one: &DescribedProblem| match form {
             Form::AsCause => made_from(&one.origin, as_cause(one)),
             Form::BesideFindings if one.origin.has_error || one.origin.needs_findings => {
-                Vec::from_iter((!one.origin.is_finding).then(|| summary(LabelV1::Problem, lead, one)))
+                Vec::from_iter((!one.origin.is_finding).then(|| summary(LabelV1::Problem, lead, &one.json)))
             }
             Form::BesideFindings => with_way_to_accept(in_full(lead, one), one),
             Form::Full | Form::BesideReadyPlan => in_full(lead, one),
@@ -49,24 +50,24 @@ pub(crate) fn add_problems(answer: &mut Answer, path: &str, problems: &ProblemsV
         answer.add_first(MAX_LISTED, list.iter().map(statements).collect());
     }
     match Proved::of_fix_plan(problems) {
-        Some(proof) if problems.broken_now.iter().all(ProblemV1::is_planned) => {
+        Some(proof) if problems.broken_now.iter().all(|one| one.json.is_planned()) => {
             suggest_fix_plan(answer, proof, path);
         }
         Some(proof) => answer
             .add(Statement::to_do("plan what a script can fix").with_commands([fix_command(proof, path)])),
         None => suggest_ssis_plan(answer, path, problems, ""),
     }
-    answer.problems = Some(problems.clone());
+    answer.problems = Some(problems.to_json());
 }
 
 /// Returns the problems that get lines of their own.
-pub(crate) fn list_first(problems: &ProblemsV1) -> Vec<&ProblemV1> {
-    problems.shown().into_iter().flat_map(|list| list.iter().take(MAX_LISTED)).collect()
+pub(crate) fn list_first(problems: &DescribedProblems) -> Vec<&ProblemV1> {
+    problems.shown().into_iter().flat_map(|list| list.iter().take(MAX_LISTED)).map(|one| &one.json).collect()
 }
 
 /// Gives the command for the plan of `--change ssis`, if that would end one of the problems. `output` is the user's
 /// own `-o` with a leading space, or empty.
-pub(crate) fn suggest_ssis_plan(answer: &mut Answer, path: &str, problems: &ProblemsV1, output: &str) {
+pub(crate) fn suggest_ssis_plan(answer: &mut Answer, path: &str, problems: &DescribedProblems, output: &str) {
     if let Some(plan) = problems.shown().into_iter().flatten().find_map(|one| one.ssis_plan.as_ref()) {
         offer_ssis_plan(answer, path, plan, output);
     }
@@ -83,31 +84,32 @@ pub(super) fn suggest_fix_plan(answer: &mut Answer, proof: Proved, path: &str) {
 }
 
 /// Adds the problems that a cluster has after a plan.
-pub(crate) fn add_remaining(answer: &mut Answer, problems: &ProblemsV1) {
+pub(crate) fn add_remaining(answer: &mut Answer, problems: &DescribedProblems) {
     for (lead, list) in ["broken afterwards", "a problem afterwards"].into_iter().zip(problems.shown()) {
         answer.state_first(
             MAX_LISTED,
             LabelV1::Warning,
-            list.iter().map(|one| format!("{lead}: {}", one.text)),
+            list.iter().map(|one| format!("{lead}: {}", one.json.text)),
         );
     }
-    answer.problems = Some(problems.clone());
+    answer.problems = Some(problems.to_json());
 }
 
 /// Adds to the answer of a plan what it fixes, and what it leaves to the reader.
-pub(crate) fn add_to_plan(answer: &mut Answer, problems: &ProblemsV1) {
-    let [broken, open] = problems.shown().map(|list| list.iter().filter(|one| !one.is_planned()));
+pub(crate) fn add_to_plan(answer: &mut Answer, problems: &DescribedProblems) {
+    let [broken, open] = problems.shown().map(|list| list.iter().filter(|one| !one.json.is_planned()));
     // The table of steps shows the fix itself.
-    let cure = |one: &ProblemV1| {
-        let solved = match one.solved_part() {
+    let cure = |one: &DescribedProblem| {
+        let solved = match one.json.solved_part() {
             Some(part) => Statement::new(LabelV1::Cures, part)
-                .briefly(one.cause.clone())
+                .briefly(one.json.cause.clone())
                 .with_remarks(["this alone does not make a failover work".to_owned()]),
-            None => summary(LabelV1::Cures, "", one),
+            None => summary(LabelV1::Cures, "", &one.json),
         };
-        let alone = ProblemV1 { price: Vec::new(), ..one.clone() };
+        let mut alone = one.clone();
+        alone.json.price.clear();
         vec![
-            solved.with_remarks(side_effects(one)),
+            solved.with_remarks(side_effects(&one.json)),
             fix(&alone).without_advice().weighing(Prominence::Verbose),
         ]
     };
@@ -124,12 +126,12 @@ pub(crate) fn add_to_plan(answer: &mut Answer, problems: &ProblemsV1) {
     if !problems.undecided.is_empty() {
         answer.add(Statement::to_do("collect the missing facts; `callboard report` lists the commands"));
     }
-    answer.problems = Some(problems.clone());
+    answer.problems = Some(problems.to_json());
 }
 
-pub(super) fn in_full(lead: &str, one: &ProblemV1) -> Vec<Statement> {
-    let summary = summary(LabelV1::Problem, lead, one);
-    let group = match &one.cause {
+pub(super) fn in_full(lead: &str, one: &DescribedProblem) -> Vec<Statement> {
+    let summary = summary(LabelV1::Problem, lead, &one.json);
+    let group = match &one.json.cause {
         Some(cause) => {
             vec![summary, with_further_causes(Statement::new(LabelV1::Cause, cause), one), fix(one)]
         }
@@ -151,16 +153,17 @@ pub(super) fn made_from(origin: &ProblemOrigin, group: Vec<Statement>) -> Vec<St
     group.into_iter().enumerate().map(mark).collect()
 }
 
-fn with_way_to_accept(mut group: Vec<Statement>, one: &ProblemV1) -> Vec<Statement> {
+fn with_way_to_accept(mut group: Vec<Statement>, one: &DescribedProblem) -> Vec<Statement> {
     let remark = one.origin.may_be_intended.then(|| format!("if this is intended, {ACCEPT_IT}"));
     let fix = group.pop().map(|fix| fix.with_remarks(remark));
     group.extend(fix);
     group
 }
 
-fn with_further_causes(first: Statement, one: &ProblemV1) -> Statement {
-    let further =
-        Vec::from_iter(one.further_causes.iter().filter(|cause| Some(*cause) != one.cause.as_ref()).cloned());
+fn with_further_causes(first: Statement, one: &DescribedProblem) -> Statement {
+    let further = Vec::from_iter(
+        one.json.further_causes.iter().filter(|cause| Some(*cause) != one.json.cause.as_ref()).cloned(),
+    );
     // The mistakes of SSIS share their fix, but are not alike.
     let limit = if one.is_ssis_remedy { MAX_SSIS_MISTAKES } else { MAX_LISTED - 1 };
     let (listed, rest) = further.split_at(further.len().min(limit));
@@ -169,14 +172,14 @@ fn with_further_causes(first: Statement, one: &ProblemV1) -> Statement {
 }
 
 /// Returns the statements of a problem whose harm the answer has already named.
-pub(super) fn as_cause(one: &ProblemV1) -> Vec<Statement> {
+pub(super) fn as_cause(one: &DescribedProblem) -> Vec<Statement> {
     let subject = one.incomplete_replica.clone().map(Subject::Gaps);
-    let cause = match one.cause.as_ref().filter(|_| !one.faults.is_empty()) {
+    let cause = match one.json.cause.as_ref().filter(|_| !one.json.faults.is_empty()) {
         Some(cause) => with_further_causes(Statement::new(LabelV1::Cause, cause).explaining(subject), one),
-        None if one.cause.is_none() && !one.further_causes.is_empty() => {
-            with_further_causes(summary(LabelV1::Cause, "", one), one)
+        None if one.json.cause.is_none() && !one.json.further_causes.is_empty() => {
+            with_further_causes(summary(LabelV1::Cause, "", &one.json), one)
         }
-        None => Statement::new(LabelV1::Cause, &one.text),
+        None => Statement::new(LabelV1::Cause, &one.json.text),
     };
     vec![cause, fix(one)]
 }
@@ -190,15 +193,15 @@ pub(super) fn missed_objective(one: &ProblemV1) -> &'static str {
 }
 
 /// Returns the fix of a problem, with its simulated result and its side effects.
-pub(super) fn fix(one: &ProblemV1) -> Statement {
-    if one.fix.is_empty() {
-        return stored_advice(one);
+pub(super) fn fix(one: &DescribedProblem) -> Statement {
+    if one.json.fix.is_empty() {
+        return stored_advice(&one.json);
     }
-    let lead = if one.remedy == RemedyV1::Decision { "manual step: " } else { "" };
+    let lead = if one.json.remedy == RemedyV1::Decision { "manual step: " } else { "" };
     let fix = steps(lead, one)
-        .with_remarks(one.result.iter().map(|result| format!("{result} (simulated)")))
-        .with_remarks(side_effects(one));
-    match one.remedy {
+        .with_remarks(one.json.result.iter().map(|result| format!("{result} (simulated)")))
+        .with_remarks(side_effects(&one.json));
+    match one.json.remedy {
         // The next step for such a fix is its plan.
         RemedyV1::Change => fix,
         RemedyV1::Decision => fix.claiming_next(Priority::Advice),
@@ -216,20 +219,20 @@ pub(crate) fn stored_advice(one: &ProblemV1) -> Statement {
 }
 
 /// Returns the steps of a fix, with their command.
-pub(super) fn steps(lead: &str, one: &ProblemV1) -> Statement {
-    if one.fix.is_empty() {
-        return stored_advice(one);
+pub(super) fn steps(lead: &str, one: &DescribedProblem) -> Statement {
+    if one.json.fix.is_empty() {
+        return stored_advice(&one.json);
     }
-    let statement = if one.is_ssis_remedy && one.fix.len() > MAX_STEPS_IN_ONE_LINE {
-        let numbered = (1..).zip(&one.fix).map(|(number, step)| format!("{number}. {step}"));
+    let statement = if one.is_ssis_remedy && one.json.fix.len() > MAX_STEPS_IN_ONE_LINE {
+        let numbered = (1..).zip(&one.json.fix).map(|(number, step)| format!("{number}. {step}"));
         Statement::new(LabelV1::Try, format!("{lead}correct SSIS in this order")).with_remarks(numbered)
     } else {
-        Statement::new(LabelV1::Try, format!("{lead}{}", one.fix.join("; then ")))
+        Statement::new(LabelV1::Try, format!("{lead}{}", one.json.fix.join("; then ")))
     };
     statement
-        .with_proof(Proved::of_problem(one))
-        .advising(one.fix.clone())
-        .with_commands(one.command.iter().map(CommandV1::on_server))
+        .with_proof(Proved::of_problem(&one.json))
+        .advising(one.json.fix.clone())
+        .with_commands(one.json.command.iter().map(CommandV1::on_server))
 }
 
 pub(super) fn side_effects(one: &ProblemV1) -> impl Iterator<Item = String> {

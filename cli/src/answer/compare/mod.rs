@@ -69,15 +69,14 @@ pub(crate) fn comparison_answer(
     }
     let choice = "choose a layout; Microsoft recommends SSIS on each node, outside the cluster";
     answer.add(Statement::to_do(choice).weighing(weight));
-    let inputs = result
-        .rows
-        .iter()
-        .flat_map(|row| row.cells.named())
-        .filter(|(_, cell)| cell.in_words.is_none())
-        .flat_map(|(_, cell)| &cell.inputs);
-    answer.assumed.extend(
-        inputs.filter(|input| input.assumed).map(|input| format!("{} = {}", input.name, input.value)),
-    );
+    for row in &result.rows {
+        for ((_, cell), (_, column)) in row.cells.named().zip(columns.named()) {
+            if column.in_words(row).is_none() {
+                let inputs = cell.inputs.iter().filter(|input| input.assumed);
+                answer.assumed.extend(inputs.map(|input| format!("{} = {}", input.name, input.value)));
+            }
+        }
+    }
     if columns
         .named()
         .any(|(_, column)| column.measured.estate().clients.iter().any(|client| client.is_assumed))

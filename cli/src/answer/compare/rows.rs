@@ -3,6 +3,7 @@
 use callboard_sim::clients::RequestVerdict;
 use callboard_sim::model::time::Millis;
 use callboard_sim::trade_off::TradeOffMeasurements;
+use callboard_sim::trade_off::contention::uses_default_loads;
 use callboard_sim::trade_off::subject::Ssis;
 
 use super::table::Column;
@@ -58,7 +59,6 @@ pub(super) fn all(columns: &ValuePerEstateV1<Column>, result: &ComparisonV1) -> 
     let with_figures = |row: &RowV1, cell: fn(&TradeOffMeasurements, &CellV1) -> Cell| {
         Vec::from_iter(measurements().zip(row.cells.named()).map(|(measured, (_, one))| cell(measured, one)))
     };
-    let has_figures = |row: &RowV1| row.cells.named().any(|(_, cell)| cell.in_words.is_none());
 
     let [heading, advantage] = if super::describe_other_stores(columns).is_some() {
         ["Clients can use the measured msdb", "clients can manage packages in the measured msdb"]
@@ -83,7 +83,7 @@ pub(super) fn all(columns: &ValuePerEstateV1<Column>, result: &ComparisonV1) -> 
             advantage: "SSIS fails over faster",
             cells: with_figures(moves, move_time),
         },
-        if has_figures(load) {
+        if measurements().any(|measured| !uses_default_loads(measured.estate())) {
             Row {
                 heading: "Node overload in normal operation",
                 advantage: "nodes are less overloaded",
@@ -156,8 +156,8 @@ fn move_time(measured: &TradeOffMeasurements, cell: &CellV1) -> Cell {
 }
 
 /// Shows the overload. A figure for which a load or a capacity is missing is not ranked.
-fn overload(_: &TradeOffMeasurements, cell: &CellV1) -> Cell {
-    if cell.in_words.is_some() {
+fn overload(measured: &TradeOffMeasurements, cell: &CellV1) -> Cell {
+    if uses_default_loads(measured.estate()) {
         Cell::unranked("no load stated")
     } else if cell.assumed {
         Cell::unranked(figure(cell).text + " (assumed)")
@@ -176,7 +176,8 @@ fn competition(measured: &TradeOffMeasurements) -> Cell {
 
 fn network_traffic(measured: &TradeOffMeasurements, cell: &CellV1) -> Cell {
     let has_local_transfer = measured.traffic[0].iter().any(|one| one.sql == Some(one.ssis));
-    let lacks_size = cell.in_words.is_some() && matches!(cell.value, ValueV1::Number(_));
+    let lacks_size =
+        measured.estate().transfer.package_size.assumed && matches!(cell.value, ValueV1::Number(_));
 
     if measured.moves.is_none() && has_local_transfer {
         Cell::ranked("none on the active node", 0)

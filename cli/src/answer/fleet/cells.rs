@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use callboard_sim::impact::cause::CauseKind;
 use callboard_validator::words::names::folded;
 
-use super::reasons;
+use super::{ClusterNotes, reasons};
 use crate::answer::checkup::describe_removal;
 use crate::answer::model::unquote;
 use crate::json::checkup::StatusV1;
@@ -71,8 +71,8 @@ pub(crate) fn since(cluster: &ClusterRowV1) -> String {
     }
 }
 
-pub(crate) fn why(cluster: &ClusterRowV1) -> String {
-    let verdict = explain_verdict(cluster);
+pub(crate) fn why(cluster: &ClusterRowV1, notes: &ClusterNotes) -> String {
+    let verdict = explain_verdict(cluster, notes);
     if cluster.status == StatusV1::Unknown || cluster.unknown.is_empty() {
         return verdict;
     }
@@ -85,7 +85,7 @@ pub(crate) fn why(cluster: &ClusterRowV1) -> String {
     format!("{verdict}; not fully read: {}", join_list(names, "and"))
 }
 
-fn explain_verdict(cluster: &ClusterRowV1) -> String {
+fn explain_verdict(cluster: &ClusterRowV1, notes: &ClusterNotes) -> String {
     let causes = shown(cluster);
     // A new cause must not pass for the reason why a cluster is broken now.
     if causes.first().is_some_and(|first| !first.broken_now) && cluster.status == StatusV1::BrokenNow {
@@ -99,14 +99,14 @@ fn explain_verdict(cluster: &ClusterRowV1) -> String {
         Some(CauseStateV1::Fixed) => format!("was: {}", first_of(causes)),
         Some(CauseStateV1::NotChecked) => format!("not confirmed as fixed: {}", first_of(causes)),
         Some(CauseStateV1::New | CauseStateV1::Same) => first_of(causes),
-        Some(CauseStateV1::Removed) | None => Vec::from_iter(reservations(cluster)).join("; "),
+        Some(CauseStateV1::Removed) | None => Vec::from_iter(reservations(cluster, notes)).join("; "),
     }
 }
 
 /// Lists what a reader should know about a cluster that has nothing to fix.
-fn reservations(cluster: &ClusterRowV1) -> impl Iterator<Item = String> {
+fn reservations(cluster: &ClusterRowV1, notes: &ClusterNotes) -> impl Iterator<Item = String> {
     let accepted = cluster.acceptances.as_ref().map_or(0, |all| all.causes.len());
-    let kinds = join_list(cluster.not_compared.clone(), "and");
+    let kinds = join_list(notes.not_compared.clone(), "and");
     let clauses = [
         cluster
             .gone

@@ -5,6 +5,8 @@ pub(crate) mod reasons;
 
 use std::collections::BTreeMap;
 
+use callboard_sim::impact::Gap;
+
 use super::checkup::accepted;
 use super::{Answer, Headline, Priority, Statement, checkup};
 use crate::json::answer::TableV1;
@@ -23,6 +25,8 @@ const MAX_REMOVALS: usize = 5;
 pub(crate) struct Fleet<'a> {
     /// Never empty, and the worst first.
     pub(crate) clusters: &'a [ClusterRowV1],
+    /// One for each of `clusters`.
+    pub(crate) notes: &'a [ClusterNotes],
     pub(crate) earlier: Option<Earlier<'a>>,
     /// The files and folders on the command line.
     pub(crate) sources: String,
@@ -30,6 +34,19 @@ pub(crate) struct Fleet<'a> {
     pub(crate) is_dated_by_files: bool,
     /// The files that were not used.
     pub(crate) skipped: &'a [String],
+}
+
+/// The facts that the answer states about a cluster, and that no later report needs.
+#[derive(Clone, Default)]
+pub(crate) struct ClusterNotes {
+    /// The jobs of the open causes with `runs_nowhere`.
+    pub(crate) lost_jobs: Vec<Gap>,
+    /// The needed jobs that are disabled on a primary.
+    pub(crate) disabled_jobs: Vec<Gap>,
+    /// The kinds of server object that were not compared, as plural nouns.
+    pub(crate) not_compared: Vec<String>,
+    /// Whether a log can fill in less time than the assumption `tolerable-absence`.
+    pub(crate) is_log_short: bool,
 }
 
 /// The report that the clusters were compared with.
@@ -57,7 +74,7 @@ impl Fleet<'_> {
             }
             answer.add_first(MAX_LISTED, labelled().map(|(one, name)| describe_new(one, name)).collect());
         }
-        let lost = self.clusters.iter().flat_map(|cluster| &cluster.lost_jobs);
+        let lost = self.notes.iter().flat_map(|notes| &notes.lost_jobs);
         answer.add_first(MAX_LISTED, lost.map(|job| vec![checkup::lost_jobs::advise(job)]).collect());
         let mut unknown: Vec<_> = labelled().filter(|(one, _)| !one.unknown.is_empty()).collect();
         unknown.sort_by_key(|(one, _)| !one.is_newly_unknown());
@@ -164,8 +181,8 @@ impl Fleet<'_> {
     fn add_causes_beside_table(&self, answer: &mut Answer, labels: &[String]) {
         let mut warnings = Vec::new();
         let mut fixed = Vec::new();
-        for (cluster, name) in self.clusters.iter().zip(labels) {
-            let jobs = cluster.disabled_jobs.iter().map(checkup::lost_jobs::describe_stopped);
+        for ((cluster, notes), name) in self.clusters.iter().zip(self.notes).zip(labels) {
+            let jobs = notes.disabled_jobs.iter().map(checkup::lost_jobs::describe_stopped);
             warnings.extend(jobs.map(|job| format!("in {name}, {job}")));
             // The line about an unknown cluster has its last known problem.
             if cluster.status != StatusV1::Unknown {
@@ -246,8 +263,9 @@ impl Fleet<'_> {
 
     fn add_short_logs(&self, answer: &mut Answer, labels: &[String]) {
         let all =
-            self.clusters.iter().zip(labels).filter_map(|(one, label)| Some((one.log_full.as_ref()?, label)));
-        let mut short = Vec::from_iter(all.filter(|(log, _)| log.is_short));
+            self.clusters.iter().zip(self.notes).zip(labels).filter(|((_, notes), _)| notes.is_log_short);
+        let mut short =
+            Vec::from_iter(all.filter_map(|((cluster, _), label)| Some((cluster.log_full.as_ref()?, label))));
         short.sort_by_key(|(log, _)| log.minutes);
         answer.state_first(
             MAX_LISTED,
@@ -278,8 +296,8 @@ impl Fleet<'_> {
         let is_long = self.clusters.len() > max_rows;
         let mut rows = Vec::new();
         let mut rest: BTreeMap<StatusV1, Vec<&ClusterRowV1>> = BTreeMap::new();
-        for (cluster, label) in self.clusters.iter().zip(labels) {
-            let why = cells::why(cluster);
+        for ((cluster, notes), label) in self.clusters.iter().zip(self.notes).zip(labels) {
+            let why = cells::why(cluster, notes);
             if rows.len() == max_rows || is_long && why.is_empty() {
                 rest.entry(cluster.status).or_default().push(cluster);
             } else {
@@ -308,11 +326,13 @@ impl Fleet<'_> {
     }
 
     fn next_step(&self) -> Statement {
-        let find = |fits: fn(&ClusterRowV1) -> bool| self.clusters.iter().find(|cluster| fits(cluster));
-        let step = |clause: &str, cluster: &ClusterRowV1| {
+        let find = |fits: fn(&ClusterRowV1) -> bool| {
+            self.clusters.iter().zip(self.notes).find(|(cluster, _)| fits(cluster))
+        };
+        let step = |clause: &str, (cluster, notes): (&ClusterRowV1, &ClusterNotes)| {
             // The report of that cluster alone would take such a job for retired.
             if cluster.open_causes().next().is_some_and(|cause| cause.runs_nowhere)
-                && !cluster.lost_jobs.is_empty()
+                && !notes.lost_jobs.is_empty()
             {
                 return Statement::next(
                     Priority::Fix,
@@ -331,18 +351,20 @@ impl Fleet<'_> {
             return step("see the worst remaining problem and its fix", cluster);
         }
         match find(ClusterRowV1::is_newly_unknown).or_else(|| find(|one| !one.unknown.is_empty())) {
-            Some(cluster) if reasons::is_undecided(&cluster.unknown[0]) => {
-                step("see which facts are missing", cluster)
+            Some((cluster, notes)) if reasons::is_undecided(&cluster.unknown[0]) => {
+                step("see which facts are missing", (cluster, notes))
             }
-            Some(cluster) if cluster.unknown[0].key == reasons::missing_cluster().key => Statement::next(
-                Priority::Fetch,
-                format!(
-                    "collect {0} again, then repeat this report; if it is gone, add --retire {1}, or `retire {0}` in servers.txt",
-                    cluster.name,
-                    quote_argument(&cluster.name)
-                ),
-            ),
-            Some(cluster) if cluster.unknown.iter().all(is_missing_export) => Statement::next(
+            Some((cluster, _)) if cluster.unknown[0].key == reasons::missing_cluster().key => {
+                Statement::next(
+                    Priority::Fetch,
+                    format!(
+                        "collect {0} again, then repeat this report; if it is gone, add --retire {1}, or `retire {0}` in servers.txt",
+                        cluster.name,
+                        quote_argument(&cluster.name)
+                    ),
+                )
+            }
+            Some((cluster, _)) if cluster.unknown.iter().all(is_missing_export) => Statement::next(
                 Priority::Fetch,
                 format!(
                     "run the collector on {} again, then repeat this report; to go on without its file, add --retire {} once",
@@ -350,7 +372,7 @@ impl Fleet<'_> {
                     quote_argument(&cluster.name)
                 ),
             ),
-            Some(cluster) => Statement::next(
+            Some((cluster, _)) => Statement::next(
                 Priority::Fetch,
                 format!("collect {} again, then repeat this report", cluster.name),
             ),
@@ -390,11 +412,12 @@ fn describe_new(cluster: &ClusterRowV1, name: &str) -> Vec<Statement> {
         }
         count => Some(format!("the earlier report did not check {count} of these, which may be older")),
     };
-    let acknowledged = new().any(|cause| cause.is_acknowledged).then(|| {
-        "an acknowledged rule covers this, so later reports will not fail for it; \
+    let acknowledged =
+        cluster.acknowledged_problems().iter().any(|cause| cause.state == CauseStateV1::New).then(|| {
+            "an acknowledged rule covers this, so later reports will not fail for it; \
          to see its fix, remove that [[acknowledge]]"
-            .to_owned()
-    });
+                .to_owned()
+        });
     let complete = |statement: Statement| {
         statement
             .with_remarks(caveat.or(unchecked))

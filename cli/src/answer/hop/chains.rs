@@ -6,17 +6,17 @@ use callboard_sim::call_chain::{ChainVerdict, MAX_FIX_SEARCHES};
 
 use super::statements;
 use super::tables::{chain_table, hop_table};
+use crate::answer::chains::described::DescribedChain;
 use crate::answer::chains::wording::service_on_server;
 use crate::answer::chains::{cause_statements, describe_result, rank_worst_first};
 use crate::answer::{Answer, Headline, Statement};
-use crate::json::chains::ChainV1;
 use crate::json::parts::{CommandV1, LabelV1, ToneV1};
 use crate::text::phrases::{join_list, quote_argument, singular_or_plural};
 
 const MAX_LISTED_CAUSES: usize = 3;
 
 /// Builds the answer. `change` names the simulated change to the domain, such as "with NTLM blocked".
-pub(crate) fn chains_answer(file: &str, chains: &[ChainV1], change: Option<&str>) -> Answer {
+pub(crate) fn chains_answer(file: &str, chains: &[DescribedChain], change: Option<&str>) -> Answer {
     let ranked = rank_worst_first(chains);
     let mut answer = open_answer(chains, &ranked, change);
     answer.basis = format!("Simulated from {file}; nothing was changed.");
@@ -36,10 +36,10 @@ pub(crate) fn chains_answer(file: &str, chains: &[ChainV1], change: Option<&str>
     answer.add_all(statements::repairs(worst));
     match statements::recommended_fix(worst) {
         Some(best) => statements::add_fix(&mut answer, worst, best, ""),
-        None if worst.question.is_some() || !worst.clauses.failed_checks.is_empty() => {}
+        None if worst.json.question.is_some() || !worst.clauses.failed_checks.is_empty() => {}
         None => answer.add_all(advice_without_fix(worst)),
     }
-    if change.is_none() && worst.arrival.is_success() {
+    if change.is_none() && worst.json.verdict.is_success() {
         explain_ntlm(&mut answer, &ranked);
         answer.add_all(suspect_advice(file, worst));
     }
@@ -52,32 +52,36 @@ pub(crate) fn chains_answer(file: &str, chains: &[ChainV1], change: Option<&str>
         answer.table = chain_table(&ranked);
     }
     let mut seen = BTreeSet::new();
-    answer.assumed =
-        ranked.iter().flat_map(|chain| &chain.assumed).filter(|one| seen.insert(*one)).cloned().collect();
+    answer.assumed = ranked
+        .iter()
+        .flat_map(|chain| &chain.json.assumed)
+        .filter(|one| seen.insert(*one))
+        .cloned()
+        .collect();
     answer
 }
 
-fn is_shown_in_full(ranked: &[&ChainV1]) -> bool {
-    ranked.len() == 1 || !ranked[0].causes.is_empty()
+fn is_shown_in_full(ranked: &[&DescribedChain]) -> bool {
+    ranked.len() == 1 || !ranked[0].json.causes.is_empty()
 }
 
 /// Begins the answer with the effect of a change to the domain, or else with the worst result.
-fn open_answer(chains: &[ChainV1], ranked: &[&ChainV1], change: Option<&str>) -> Answer {
+fn open_answer(chains: &[DescribedChain], ranked: &[&DescribedChain], change: Option<&str>) -> Answer {
     let effect = change.map(|change| describe_domain_change(change, chains));
     let Some(worst) = ranked.first() else {
-        let all_work = chains.iter().all(|chain| chain.arrival.is_success());
+        let all_work = chains.iter().all(|chain| chain.json.verdict.is_success());
         let tone = if all_work { ToneV1::Good } else { ToneV1::Caution };
         return Answer::new(Headline::new(tone, "NO CHANGE").saying(effect.unwrap_or_default()));
     };
     let verdict = statements::verdict(worst);
     if let Some(effect) = effect {
         let mut answer = Answer::new(verdict.saying(effect));
-        let label = if worst.arrival.is_broken() { LabelV1::Problem } else { LabelV1::Result };
+        let label = if worst.json.verdict.is_broken() { LabelV1::Problem } else { LabelV1::Result };
         answer.state(label, is_shown_in_full(ranked).then(|| describe_result(worst)));
         return answer;
     }
     match describe_all(chains) {
-        Some(overview) if worst.causes.is_empty() => Answer::new(verdict.saying(overview)),
+        Some(overview) if worst.json.causes.is_empty() => Answer::new(verdict.saying(overview)),
         overview => {
             let mut answer = Answer::new(verdict.saying(describe_result(worst)));
             answer.state(LabelV1::Result, overview);
@@ -87,17 +91,20 @@ fn open_answer(chains: &[ChainV1], ranked: &[&ChainV1], change: Option<&str>) ->
 }
 
 /// Counts the distinct chains for which `predicate` is true in at least one placement of their roles.
-fn count_chains(chains: &[ChainV1], predicate: impl Fn(&ChainV1) -> bool) -> usize {
-    chains.chunk_by(|_, next| next.after_failover).filter(|results| results.iter().any(&predicate)).count()
+fn count_chains(chains: &[DescribedChain], predicate: impl Fn(&DescribedChain) -> bool) -> usize {
+    chains
+        .chunk_by(|_, next| next.json.after_failover)
+        .filter(|results| results.iter().any(&predicate))
+        .count()
 }
 
-fn describe_all(chains: &[ChainV1]) -> Option<String> {
+fn describe_all(chains: &[DescribedChain]) -> Option<String> {
     let total = count_chains(chains, |_| true);
-    let now = count_chains(chains, |chain| chain.arrival.is_broken() && !chain.after_failover);
-    let later = count_chains(chains, |chain| chain.arrival.is_broken()) - now;
-    let unknown = count_chains(chains, |chain| chain.arrival == ChainVerdict::Unknown);
+    let now = count_chains(chains, |chain| chain.json.verdict.is_broken() && !chain.json.after_failover);
+    let later = count_chains(chains, |chain| chain.json.verdict.is_broken()) - now;
+    let unknown = count_chains(chains, |chain| chain.json.verdict == ChainVerdict::Unknown);
     if total == 1 {
-        let worsens = chains[0].arrival.is_success() && later + unknown > 0;
+        let worsens = chains[0].json.verdict.is_success() && later + unknown > 0;
         let lead = &chains[0].clauses.summary;
         return match (worsens, chains.len() > 1 && now + later + unknown == 0) {
             (true, _) => Some(format!("with the current owner nodes, {lead}")),
@@ -122,10 +129,11 @@ fn describe_all(chains: &[ChainV1]) -> Option<String> {
     Some(join_list([format!("{first} of {total} chains {state}")].into_iter().chain(parts), "and"))
 }
 
-fn describe_domain_change(change: &str, chains: &[ChainV1]) -> String {
-    let worked = |chain: &ChainV1| chain.before.as_ref().is_some_and(|before| !before.arrival.is_broken());
-    let stops = count_chains(chains, |chain| worked(chain) && chain.arrival.is_broken());
-    let already = count_chains(chains, |chain| !worked(chain) && chain.arrival.is_broken());
+fn describe_domain_change(change: &str, chains: &[DescribedChain]) -> String {
+    let worked =
+        |chain: &DescribedChain| chain.json.before.as_ref().is_some_and(|before| !before.verdict.is_broken());
+    let stops = count_chains(chains, |chain| worked(chain) && chain.json.verdict.is_broken());
+    let already = count_chains(chains, |chain| !worked(chain) && chain.json.verdict.is_broken());
     let effect = match (stops, count_chains(chains, |_| true)) {
         (0, _) => format!("{change}, no chain stops working"),
         (_, 1) => format!("{change}, the chain stops working"),
@@ -144,8 +152,8 @@ fn describe_domain_change(change: &str, chains: &[ChainV1]) -> String {
 
 /// Says why a call of a chain that works uses NTLM, which would otherwise go unnoticed (`chains:C-04`), and how to
 /// change that.
-fn explain_ntlm(answer: &mut Answer, ranked: &[&ChainV1]) {
-    let mut calls = ranked.iter().flat_map(|chain| chain.hops.iter().map(move |hop| (chain, hop)));
+fn explain_ntlm(answer: &mut Answer, ranked: &[&DescribedChain]) {
+    let mut calls = ranked.iter().flat_map(|chain| chain.json.hops.iter().map(move |hop| (chain, hop)));
     let Some((chain, hop, reason)) =
         calls.find_map(|(chain, hop)| Some((chain, hop, hop.ntlm_reason.as_ref()?)))
     else {
@@ -157,28 +165,30 @@ fn explain_ntlm(answer: &mut Answer, ranked: &[&ChainV1]) {
         [format!("the connection to {service} uses NTLM, not Kerberos, because {reason}")],
     );
     if let Some(fix) = &chain.clauses.kerberos_fix
-        && ranked[0].fixes.is_empty()
+        && ranked[0].json.fixes.is_empty()
     {
         statements::add_fix(answer, chain, fix, "");
     }
 }
 
 /// Says where to look if a chain works as stated, because people ask when it does not.
-fn suspect_advice(file: &str, chain: &ChainV1) -> Option<Statement> {
-    if chain.suspects.is_empty() {
+fn suspect_advice(file: &str, chain: &DescribedChain) -> Option<Statement> {
+    if chain.json.suspects.is_empty() {
         return None;
     }
-    let has_defaults = chain.defaults.as_ref().is_some_and(|defaults| !defaults.is_empty());
+    let has_defaults = chain.json.defaults.as_ref().is_some_and(|defaults| !defaults.is_empty());
     let first = if has_defaults { "check the assumptions in order, then " } else { "" };
     let command = CommandV1::callboard(format!("hop {} --error \"MESSAGE\"", quote_argument(file)));
     let advice = Statement::to_do("if the logon still fails, give callboard the error message");
     Some(
-        advice.with_detail(format!("{first}look for {}", chain.suspects.join("; "))).with_commands([command]),
+        advice
+            .with_detail(format!("{first}look for {}", chain.json.suspects.join("; ")))
+            .with_commands([command]),
     )
 }
 
-fn advice_without_fix(chain: &ChainV1) -> Option<Statement> {
-    if chain.fixes_omitted {
+fn advice_without_fix(chain: &DescribedChain) -> Option<Statement> {
+    if chain.json.fixes_omitted {
         return Some(Statement::to_do(format!(
             "select a chain with --client and --target: callboard looks for fixes for at most {MAX_FIX_SEARCHES} chains"
         )));
@@ -190,5 +200,5 @@ fn advice_without_fix(chain: &ChainV1) -> Option<Statement> {
         "try another layout in the file, such as both servers in one domain: callboard found no \
          change to accounts, names or trusts that fixes this chain"
     };
-    chain.arrival.is_broken().then(|| Statement::to_do(advice))
+    chain.json.verdict.is_broken().then(|| Statement::to_do(advice))
 }

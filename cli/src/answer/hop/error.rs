@@ -7,14 +7,13 @@ use super::statements;
 use crate::advice::Proved;
 use crate::answer::chains::checks::place;
 use crate::answer::chains::describe_owner_nodes;
+use crate::answer::chains::described::{CauseKind, DescribedCause, DescribedChain, FaultClause, FixClauses};
 use crate::answer::chains::error::{describe_other_meaning, rank_by_error};
 use crate::answer::chains::questions::RUN_COLLECTOR;
 use crate::answer::chains::wording::{display_server, service_on_server};
 use crate::answer::{Answer, Headline, Priority, Prominence, Statement};
 use crate::json::advice::AdviceV1;
-use crate::json::chains::{
-    CauseKind, ChainErrorV1, ChainV1, ErrorCauseV1, FaultClause, FixClauses, NextQuestionV1,
-};
+use crate::json::chains::{ChainErrorV1, NextQuestionV1};
 use crate::json::parts::{CommandV1, LabelV1, StepV1, ToneV1};
 use crate::reference::messages::Entry;
 use crate::reference::messages::logon::explanation;
@@ -34,7 +33,7 @@ pub(crate) struct FollowUp {
 
 pub(crate) fn error_answer(
     file: &str,
-    chains: &[ChainV1],
+    chains: &[DescribedChain],
     message: &str,
     reported: &ReportedError,
     follow_up: &FollowUp,
@@ -47,11 +46,13 @@ pub(crate) fn error_answer(
         Some((chain, error)) => {
             let mut answer = causes_answer(file, chain, error, reported.symptom, follow_up);
             answer.add_all(step_for_product(chain, message));
-            if !error.causes.first().is_some_and(|first| first.is_stated) {
+            if !chain.error_causes.first().is_some_and(|first| first.json.is_stated) {
                 answer.state(LabelV1::Note, describe_other_meaning(reported));
             }
-            let others =
-                meant.iter().filter(|(other, _)| other.path != chain.path && !other.after_failover).count();
+            let others = meant
+                .iter()
+                .filter(|(other, _)| other.json.path != chain.json.path && !other.json.after_failover)
+                .count();
             if others > 0 {
                 let others = count_with_noun(others, "other chain");
                 let note = format!("the message also fits {others}; select one with --client and --target");
@@ -66,7 +67,7 @@ pub(crate) fn error_answer(
 
 /// Returns the step that Power BI Report Server needs beyond a simulated fix. A chain has one kind for both report
 /// servers, so only the message tells them apart (`chains:C-63`).
-fn step_for_product(chain: &ChainV1, message: &str) -> Option<Statement> {
+fn step_for_product(chain: &DescribedChain, message: &str) -> Option<Statement> {
     const OF_POWER_BI: &str = "report server: Analysis Services";
     let is_included = statements::recommended_fix(chain).is_some_and(|fix| fix.allows_protocol_transition);
     let step = "this message is from Power BI Report Server, whose reports also need protocol transition: on the \
@@ -87,14 +88,14 @@ pub(super) fn unknown_message() -> Answer {
 }
 
 /// Lists what the file shows, for a known message that fits none of its calls.
-fn unexplained_message(chains: &[ChainV1], entry: Option<&Entry>) -> Answer {
+fn unexplained_message(chains: &[DescribedChain], entry: Option<&Entry>) -> Answer {
     let headline = Headline::new(ToneV1::Unknown, "UNKNOWN");
     let mut answer =
         Answer::new(headline.saying("the message is unexplained: no call in the file is known to give it"));
     answer.state(LabelV1::Note, entry.map(|entry| format!("in general, it means that {}", entry.title)));
-    if let Some(chain) = chains.iter().min_by_key(|chain| chain.causes.is_empty()) {
+    if let Some(chain) = chains.iter().min_by_key(|chain| chain.json.causes.is_empty()) {
         statements::add_path(&mut answer, chain);
-        let faults = chain.causes.iter().map(|cause| {
+        let faults = chain.json.causes.iter().map(|cause| {
             vec![Statement::verbatim(LabelV1::Warning, format!("The file shows another problem. {cause}"))]
         });
         answer.add_first(MAX_CAUSES, faults.collect());
@@ -106,12 +107,12 @@ fn unexplained_message(chains: &[ChainV1], entry: Option<&Entry>) -> Answer {
 
 fn causes_answer(
     file: &str,
-    chain: &ChainV1,
+    chain: &DescribedChain,
     error: &ChainErrorV1,
     symptom: Symptom,
     follow_up: &FollowUp,
 ) -> Answer {
-    let verdict = match chain.failing_hop {
+    let verdict = match chain.json.failing_hop {
         _ if symptom == Symptom::UsesNtlm => Headline::new(ToneV1::Caution, "USES NTLM"),
         Some(hop) => Headline::new(ToneV1::Bad, format!("FAILS AT HOP {hop}")),
         None => Headline::new(ToneV1::Bad, "FAILS"),
@@ -121,7 +122,7 @@ fn causes_answer(
     statements::add_path(&mut answer, chain);
     add_other_faults(&mut answer, chain);
     statements::add_warnings(&mut answer, &[chain]);
-    let Some(first) = error.causes.first() else {
+    let Some(first) = chain.error_causes.first() else {
         answer.add(Statement::new(
             LabelV1::Cause,
             "the file rules out every cause that callboard knows, so it may be out of date",
@@ -132,19 +133,19 @@ fn causes_answer(
     let fix = statements::recommended_fix(chain)
         .or(chain.clauses.kerberos_fix.as_ref())
         .filter(|_| first.kind == CauseKind::Simulated || first.is_read);
-    let question = chain.next_question.as_ref();
-    let is_cause_open = question.is_some_and(|question| !question.is_for_fix);
-    add_causes(&mut answer, &error.causes, question.is_none(), is_cause_open);
-    let shows_fix = question.is_none() || first.is_stated && !is_cause_open;
+    let question = chain.json.next_question.as_ref();
+    let is_cause_open = chain.is_cause_open;
+    add_causes(&mut answer, &chain.error_causes, question.is_none(), is_cause_open);
+    let shows_fix = question.is_none() || first.json.is_stated && !is_cause_open;
     // The unread facts stand beside the steps, which an assumed cause has only with `-v`.
-    let prominence = if first.is_stated { Prominence::Normal } else { Prominence::Verbose };
+    let prominence = if first.json.is_stated { Prominence::Normal } else { Prominence::Verbose };
     let premises = fix.filter(|_| shows_fix).and_then(|fix| statements::premises(fix, Odds::Rare));
     answer.add_all(premises.map(|one| one.weighing(prominence)));
 
-    let condition = if first.is_stated { "" } else { "for cause 1: " };
+    let condition = if first.json.is_stated { "" } else { "for cause 1: " };
     match fix {
         // No change is proposed on a guess while a question can settle it.
-        Some(fix) if is_cause_open || !first.is_stated => {
+        Some(fix) if is_cause_open || !first.json.is_stated => {
             let group = statements::fix_with_warnings(chain, fix, condition);
             answer.add_group(group.into_iter().map(|one| one.weighing(Prominence::Verbose)).collect());
             let brief = Statement::proved(
@@ -161,7 +162,7 @@ fn causes_answer(
             ));
             statements::add_fix(&mut answer, chain, fix, "unless the answer shows another fault, ");
         }
-        Some(fix) if error.causes.iter().any(is_unconfirmed_fault) => {
+        Some(fix) if chain.error_causes.iter().any(is_unconfirmed_fault) => {
             answer.add(Statement::new(
                 LabelV1::Caution,
                 "check each possible cause above first, because the fix may change",
@@ -171,8 +172,8 @@ fn causes_answer(
         Some(fix) => statements::add_fix(&mut answer, chain, fix, condition),
         None => {}
     }
-    for (number, cause) in (1..).zip(&error.causes) {
-        let weight = if (number == 1 || cause.is_stated) && fix.is_none() && !is_cause_open {
+    for (number, cause) in (1..).zip(&chain.error_causes) {
+        let weight = if (number == 1 || cause.json.is_stated) && fix.is_none() && !is_cause_open {
             Prominence::Normal
         } else {
             Prominence::Verbose
@@ -186,13 +187,13 @@ fn causes_answer(
         answer.add(if question.is_none() { request.claiming_next(Priority::Fetch) } else { request });
     }
     if let Some(question) = question {
-        let port = chain.question.iter().filter(|_| chain.clauses.awaits_port && !is_cause_open);
+        let port = chain.json.question.iter().filter(|_| chain.clauses.awaits_port && !is_cause_open);
         answer.state(LabelV1::Unknown, port.map(|port| port.text.clone()));
         ask(&mut answer, file, question, follow_up);
         return answer;
     }
     statements::add_question(&mut answer, chain);
-    if !first.is_stated || fix.is_none() {
+    if !first.json.is_stated || fix.is_none() {
         add_next_step(&mut answer, first, follow_up);
     } else {
         answer.add_all(fix.and_then(|fix| last_checks(fix, follow_up)));
@@ -201,10 +202,10 @@ fn causes_answer(
 }
 
 /// Warns of every stated fault that is no cause of the message, and of one that is only assumed.
-fn add_other_faults(answer: &mut Answer, chain: &ChainV1) {
+fn add_other_faults(answer: &mut Answer, chain: &DescribedChain) {
     let warn = |fault: &FaultClause| {
         let lead = if fault.is_fact { "the file shows" } else { "there may be" };
-        let command = fault.command.clone().filter(|_| chain.next_question.is_none());
+        let command = fault.command.clone().filter(|_| chain.json.next_question.is_none());
         vec![
             Statement::new(LabelV1::Warning, format!("{lead} another problem: {}", fault.text))
                 .with_commands(command),
@@ -216,8 +217,8 @@ fn add_other_faults(answer: &mut Answer, chain: &ChainV1) {
 }
 
 /// Whether the simulated chain has a cause, and its fix covers it, although it is no fact.
-fn is_unconfirmed_fault(cause: &ErrorCauseV1) -> bool {
-    !cause.is_stated && (cause.kind == CauseKind::Simulated || cause.is_read)
+fn is_unconfirmed_fault(cause: &DescribedCause) -> bool {
+    !cause.json.is_stated && (cause.kind == CauseKind::Simulated || cause.is_read)
 }
 
 fn write_collector(file: &str) -> CommandV1 {
@@ -244,7 +245,7 @@ fn last_checks(fix: &FixClauses, follow_up: &FollowUp) -> Option<Statement> {
     Some(Statement::to_do(clause).with_steps(steps))
 }
 
-fn add_next_step(answer: &mut Answer, first: &ErrorCauseV1, follow_up: &FollowUp) {
+fn add_next_step(answer: &mut Answer, first: &DescribedCause, follow_up: &FollowUp) {
     let clause = match first.kind {
         CauseKind::Message => {
             return answer.suggest(
@@ -253,9 +254,9 @@ fn add_next_step(answer: &mut Answer, first: &ErrorCauseV1, follow_up: &FollowUp
                 "explain \"MESSAGE\"",
             );
         }
-        CauseKind::Check(_) if first.is_stated => "apply the fix, and try the logon again".to_owned(),
-        _ if first.is_stated => "confirm the cause first, with its command above".to_owned(),
-        _ if site_of_check(&first.command).is_some() => {
+        CauseKind::Check(_) if first.json.is_stated => "apply the fix, and try the logon again".to_owned(),
+        _ if first.json.is_stated => "confirm the cause first, with its command above".to_owned(),
+        _ if site_of_check(&first.json.command).is_some() => {
             let clause =
                 format!("run check 1, save its command line and output as {}, then run", follow_up.file);
             return answer.suggest(Priority::Fetch, &clause, &follow_up.arguments);
@@ -266,7 +267,7 @@ fn add_next_step(answer: &mut Answer, first: &ErrorCauseV1, follow_up: &FollowUp
             kind.name()
         ),
         CauseKind::Check(None) | CauseKind::Simulated | CauseKind::Key => {
-            format!("run check 1, and add what it shows to the file as `{}`", first.id)
+            format!("run check 1, and add what it shows to the file as `{}`", first.json.id)
         }
     };
     answer.add(Statement::next(Priority::Fetch, clause));
@@ -281,12 +282,12 @@ fn ask(answer: &mut Answer, file: &str, question: &NextQuestionV1, follow_up: &F
     answer.suggest(Priority::Fetch, &clause, &follow_up.arguments);
 }
 
-fn summarize(chain: &ChainV1, error: &ChainErrorV1, symptom: Symptom) -> String {
-    let hop = match (chain.failing_hop, &error.hops[..]) {
-        (Some(hop), _) | (None, &[hop]) => &chain.hops[hop - 1],
+fn summarize(chain: &DescribedChain, error: &ChainErrorV1, symptom: Symptom) -> String {
+    let hop = match (chain.json.failing_hop, &error.hops[..]) {
+        (Some(hop), _) | (None, &[hop]) => &chain.json.hops[hop - 1],
         (None, hops) => {
             let describe = |number: &usize| {
-                let hop = &chain.hops[number - 1];
+                let hop = &chain.json.hops[number - 1];
                 format!(
                     "hop {number} ({} to {})",
                     display_server(&hop.from_computer),
@@ -305,7 +306,7 @@ fn summarize(chain: &ChainV1, error: &ChainErrorV1, symptom: Symptom) -> String 
         }
         Symptom::NoLoginMapping => format!("{from} has no credentials to use for {to}"),
         Symptom::LoginFailed | Symptom::Forbidden
-            if error.causes.first().is_none_or(|first| first.kind != CauseKind::Message) =>
+            if chain.error_causes.first().is_none_or(|first| first.kind != CauseKind::Message) =>
         {
             format!("{to} authenticates the caller from {from}, but denies that account access")
         }
@@ -314,24 +315,25 @@ fn summarize(chain: &ChainV1, error: &ChainErrorV1, symptom: Symptom) -> String 
 }
 
 /// Lists the likeliest causes. While a question is open, their checks are left to `-v`.
-fn add_causes(answer: &mut Answer, causes: &[ErrorCauseV1], shows_checks: bool, is_open: bool) {
-    let instruction =
-        |cause: &ErrorCauseV1| format!("check{} for {}", place(cause.run_on.as_deref()), cause.confirmed_by);
-    let check = |cause: &ErrorCauseV1| {
-        // What a check or the message has shown is not asked for again.
-        if cause.kind == CauseKind::Message || cause.is_stated && cause.kind != CauseKind::Simulated {
-            return StepV1::new(&cause.text, []);
-        }
-        let clause = if cause.is_stated {
-            format!("{}; to confirm{}", cause.text, place(cause.run_on.as_deref()))
-        } else {
-            format!("{}; {}", cause.text, instruction(cause))
-        };
-        StepV1::new(clause, [CommandV1::on_server(&cause.command)])
+fn add_causes(answer: &mut Answer, causes: &[DescribedCause], shows_checks: bool, is_open: bool) {
+    let instruction = |cause: &DescribedCause| {
+        format!("check{} for {}", place(cause.json.run_on.as_deref()), cause.json.confirmed_by)
     };
-    let is_settled = !is_open && (causes[0].is_stated || causes[0].kind == CauseKind::Message);
-    let is_shown = |cause: &&ErrorCauseV1| {
-        cause.odds > Odds::Remote && (cause.is_stated || cause.kind == CauseKind::Message || !is_settled)
+    let check = |cause: &DescribedCause| {
+        // What a check or the message has shown is not asked for again.
+        if cause.kind == CauseKind::Message || cause.json.is_stated && cause.kind != CauseKind::Simulated {
+            return StepV1::new(&cause.json.text, []);
+        }
+        let clause = if cause.json.is_stated {
+            format!("{}; to confirm{}", cause.json.text, place(cause.json.run_on.as_deref()))
+        } else {
+            format!("{}; {}", cause.json.text, instruction(cause))
+        };
+        StepV1::new(clause, [CommandV1::on_server(&cause.json.command)])
+    };
+    let is_settled = !is_open && (causes[0].json.is_stated || causes[0].kind == CauseKind::Message);
+    let is_shown = |cause: &&DescribedCause| {
+        cause.odds > Odds::Remote && (cause.json.is_stated || cause.kind == CauseKind::Message || !is_settled)
     };
     let read = causes.iter().rposition(|cause| cause.is_read).map_or(0, |last| last + 1);
     let shown = causes.iter().take(MAX_CAUSES.max(read)).take_while(is_shown).count().max(1);
@@ -350,24 +352,26 @@ fn add_causes(answer: &mut Answer, causes: &[ErrorCauseV1], shows_checks: bool, 
     };
     let steps = causes[..shown]
         .iter()
-        .map(|cause| if shows_checks { check(cause) } else { StepV1::new(&cause.text, []) });
+        .map(|cause| if shows_checks { check(cause) } else { StepV1::new(&cause.json.text, []) });
     let mut group = vec![Statement::new(LabelV1::Cause, format!("{lead}{rest}")).with_steps(steps)];
     for (number, cause) in
-        (1..).zip(&causes[..shown]).filter(|(_, cause)| !shows_checks && !cause.command.is_empty())
+        (1..).zip(&causes[..shown]).filter(|(_, cause)| !shows_checks && !cause.json.command.is_empty())
     {
         let statement = Statement::new(LabelV1::Cause, format!("for cause {number}, {}", instruction(cause)));
         group.push(
-            statement.with_commands([CommandV1::on_server(&cause.command)]).weighing(Prominence::Verbose),
+            statement
+                .with_commands([CommandV1::on_server(&cause.json.command)])
+                .weighing(Prominence::Verbose),
         );
     }
 
     let mut hidden = 0;
     for (number, cause) in (1..).zip(causes).skip(shown) {
         let StepV1 { text, commands } = check(cause);
-        let label = if is_settled && !cause.is_stated { "possible: " } else { "" };
+        let label = if is_settled && !cause.json.is_stated { "possible: " } else { "" };
         let statement =
             Statement::new(LabelV1::Cause, format!("({number}) {label}{text}")).with_commands(commands);
-        let has_line = cause.is_read || causes[0].is_stated && is_settled && is_unconfirmed_fault(cause);
+        let has_line = cause.is_read || causes[0].json.is_stated && is_settled && is_unconfirmed_fault(cause);
         hidden += usize::from(!has_line);
         group.push(if has_line { statement } else { statement.weighing(Prominence::Verbose) });
     }
@@ -381,10 +385,10 @@ fn add_causes(answer: &mut Answer, causes: &[ErrorCauseV1], shows_checks: bool, 
     );
 }
 
-fn fix_for_cause(number: usize, cause: &ErrorCauseV1) -> Vec<Statement> {
-    let Some(change) = &cause.cure else { return Vec::new() };
+fn fix_for_cause(number: usize, cause: &DescribedCause) -> Vec<Statement> {
+    let Some(change) = &cause.json.cure else { return Vec::new() };
     let clause = format!("for cause {number}: {change}");
-    let fix = if cause.table.is_some() {
+    let fix = if cause.json.table.is_some() {
         Statement::proved(Proved::by_hop(), LabelV1::Fix, format!("{clause} (simulated)"))
     } else {
         Statement::new(LabelV1::Try, clause).not_simulated()

@@ -7,6 +7,7 @@ pub(crate) mod ssis_error;
 pub(crate) mod statements;
 mod store_notes;
 mod store_path;
+pub(crate) mod store_request;
 pub(crate) mod tables;
 
 use callboard_sim::model::estate::Estate;

@@ -12,6 +12,7 @@ use callboard_sim::second_hop::table::Row;
 use callboard_sim::second_hop::target::StoreTarget;
 use callboard_validator::change::ssis::Layout;
 
+use super::store_request::StoreRequest;
 use crate::advice::Proved;
 use crate::analysis::ssis_layout::present_layout;
 use crate::answer::phrases::packages::{advise_on_unserved, describe_why_unserved, setting_of};
@@ -28,7 +29,7 @@ const MAX_LISTED_ITEMS: usize = 3;
 
 /// The results of one client's access to one package store: first with the roles on their stated nodes, then
 /// on other nodes.
-type PackageStoreAccessResults<'a> = &'a [PackageStoreRequestV1];
+type PackageStoreAccessResults<'a> = &'a [StoreRequest<'a>];
 
 /// Builds the answer. `effect` describes what a simulated change to the domain does, and takes line 1.
 pub(crate) fn package_store_access_answer(
@@ -40,8 +41,8 @@ pub(crate) fn package_store_access_answer(
     if !estate.services.iter().any(|service| matches!(service.kind, ServiceKind::Ssis { .. })) {
         return answer_without_ssis(path, estate);
     }
-    let pairs: Vec<PackageStoreAccessResults<'_>> =
-        result.hops.chunk_by(|a, b| (&a.client, &a.target) == (&b.client, &b.target)).collect();
+    let requests = StoreRequest::list(rows, result);
+    let pairs = Vec::from_iter(requests.chunk_by(StoreRequest::has_same_ends));
     // The nodes stand in as clients, for somebody who logs on there. The estate's own clients matter more.
     let is_node =
         |hop: &PackageStoreRequestV1| estate.cluster.nodes.iter().any(|node| node.name == hop.client);
@@ -50,19 +51,19 @@ pub(crate) fn package_store_access_answer(
         format!("{} {}", if is_node(hop) { "a user on" } else { "client" }, display_host(&hop.client))
     };
     let asked: Vec<PackageStoreAccessResults<'_>> =
-        pairs.iter().copied().filter(|pair| only_nodes || !is_node(&pair[0])).collect();
-    let mut blocked: Vec<(bool, &PackageStoreRequestV1)> = asked
+        pairs.iter().copied().filter(|pair| only_nodes || !is_node(pair[0].json)).collect();
+    let mut blocked: Vec<(bool, &StoreRequest<'_>)> = asked
         .iter()
-        .filter_map(|pair| {
-            Some((is_access_allowed(&pair[0]), pair.iter().find(|hop| !is_access_allowed(hop))?))
-        })
+        .filter_map(|pair| Some((pair[0].is_allowed(), pair.iter().find(|hop| !hop.is_allowed())?)))
         .collect();
-    blocked.sort_by_key(|(today, hop)| (hop.outcome == RequestVerdict::Unknown, *today));
-    let clients: BTreeSet<String> = asked.iter().map(|pair| who(&pair[0])).collect();
+    blocked.sort_by_key(|(today, hop)| (hop.json.verdict == RequestVerdict::Unknown, *today));
+    let clients: BTreeSet<String> = asked.iter().map(|pair| who(pair[0].json)).collect();
     let mut clauses = Vec::from_iter(effect);
-    clauses.extend(blocked.iter().map(|(works_today, hop)| describe_denial(&who(hop), hop, *works_today)));
+    clauses.extend(
+        blocked.iter().map(|(works_today, hop)| describe_denial(&who(hop.json), hop.json, *works_today)),
+    );
     let verdict = match blocked.first() {
-        Some((_, first)) if first.outcome == RequestVerdict::Unknown => {
+        Some((_, first)) if first.json.verdict == RequestVerdict::Unknown => {
             Headline::new(ToneV1::Unknown, "UNKNOWN")
         }
         Some((true, _)) => Headline::new(ToneV1::Bad, "FAILS AFTER A FAILOVER"),
@@ -77,20 +78,17 @@ pub(crate) fn package_store_access_answer(
     };
     let mut answer = Answer::new(verdict.saying(clauses.remove(0)));
     let label = if blocked.is_empty() { LabelV1::Result } else { LabelV1::Problem };
-    let stores = BTreeSet::from_iter(blocked.iter().map(|(_, hop)| hop.target.clone()));
+    let stores = BTreeSet::from_iter(blocked.iter().map(|(_, hop)| hop.json.target.clone()));
     let hides_a_store = clauses.len() > MAX_LISTED_ITEMS && stores.len() > 1;
     answer.state_first(MAX_LISTED_ITEMS - 1, label, clauses);
     answer
         .state(LabelV1::Result, hides_a_store.then(|| format!("this affects {}", join_list(stores, "and"))));
     let mut explained = None;
-    if let Some((_, first)) = blocked.first() {
-        let row = rows.iter().zip(&result.hops).find(|(_, hop)| std::ptr::eq(*hop, *first));
-        if let Some((row, _)) = row {
-            explained = row.followed.answer.unserved.map(|unserved| unserved.cause);
-            add_cause(&mut answer, path, estate, row);
-            answer.state(LabelV1::Note, row.followed.answer.caveat.map(|caveat| caveat.clause().to_owned()));
-            super::store_path::add_path(&mut answer, estate, row, first);
-        }
+    if let Some((_, StoreRequest { row, json: first })) = blocked.first() {
+        explained = row.followed.answer.unserved.map(|unserved| unserved.cause);
+        add_cause(&mut answer, path, estate, row);
+        answer.state(LabelV1::Note, row.followed.answer.caveat.map(|caveat| caveat.clause().to_owned()));
+        super::store_path::add_path(&mut answer, estate, row, first);
         add_fixes(&mut answer, first);
     }
     answer.table = access_table(&pairs, is_node);
@@ -129,7 +127,7 @@ fn answer_without_ssis(path: &str, estate: &Estate) -> Answer {
 /// Describes a request that is not known to be allowed. `works_today` is the result with the current owners.
 pub(crate) fn describe_denial(who: &str, hop: &PackageStoreRequestV1, works_today: bool) -> String {
     let PackageStoreRequestV1 { target: store, placement, .. } = hop;
-    if hop.outcome == RequestVerdict::Unknown {
+    if hop.verdict == RequestVerdict::Unknown {
         let when = if works_today { format!(" with {placement}") } else { String::new() };
         return format!("it is unknown whether {who} can manage packages in {store}{when}");
     }
@@ -204,7 +202,7 @@ fn add_unknown_settings(answer: &mut Answer, estate: &Estate, result: &HopsV1) {
     let unstated: BTreeSet<String> = result
         .dcom
         .iter()
-        .filter(|entry| entry.stated == Access::NotStated)
+        .filter(|entry| entry.access == Access::NotStated)
         .map(|entry| display_host(&entry.node))
         .collect();
     if !unstated.is_empty() {
@@ -226,7 +224,7 @@ fn access_table(
     is_node: impl Fn(&PackageStoreRequestV1) -> bool,
 ) -> TableV1 {
     let rows: Vec<&[PackageStoreAccessResults<'_>]> =
-        pairs.chunk_by(|a, b| a[0].client == b[0].client).collect();
+        pairs.chunk_by(|a, b| a[0].json.client == b[0].json.client).collect();
     let from = |hop: &PackageStoreRequestV1| {
         if is_node(hop) {
             format!("node {}", display_host(&hop.client))
@@ -237,49 +235,46 @@ fn access_table(
         }
     };
     let row = |row: &&[PackageStoreAccessResults<'_>]| {
-        [from(&row[0][0])].into_iter().chain(row.iter().map(|pair| format_access_cell(pair))).collect()
+        [from(row[0][0].json)].into_iter().chain(row.iter().map(|pair| format_access_cell(pair))).collect()
     };
     let mut table = TableV1::of(&["FROM"], rows.iter().map(row).collect(), MAX_TABLE_ROWS);
     table.columns.extend(
         rows.iter()
             .take(1)
             .flat_map(|row| row.iter())
-            .map(|pair| shorten_path(&pair[0].target, MAX_STORE_NAME)),
+            .map(|pair| shorten_path(&pair[0].json.target, MAX_STORE_NAME)),
     );
     table
 }
 
 /// Describes how a change to the domain, such as "with NTLM blocked", affects the access to package stores.
-pub(crate) fn describe_lost_access(change: &str, before: &HopsV1, after: &HopsV1) -> String {
-    let stopped = before
-        .hops
-        .iter()
-        .zip(&after.hops)
-        .filter(|(before, after)| is_access_allowed(before) && !is_access_allowed(after));
-    let stopped: BTreeSet<String> =
-        stopped.map(|(_, hop)| format!("{} to {}", display_host(&hop.client), hop.target)).collect();
+pub(crate) fn describe_lost_access(
+    change: &str,
+    before: &[StoreRequest<'_>],
+    after: &[StoreRequest<'_>],
+) -> String {
+    let stopped =
+        before.iter().zip(after).filter(|(before, after)| before.is_allowed() && !after.is_allowed());
+    let stopped: BTreeSet<String> = stopped
+        .map(|(_, hop)| format!("{} to {}", display_host(&hop.json.client), hop.json.target))
+        .collect();
     match stopped.is_empty() {
         true => format!("{change}, nobody loses access to a package store"),
         false => format!("{change}, access stops working from {}", join_list(stopped, "and")),
     }
 }
 
-/// Returns true if a request is allowed without a caveat.
-pub(crate) fn is_access_allowed(hop: &PackageStoreRequestV1) -> bool {
-    hop.outcome == RequestVerdict::Allowed && hop.caveat.is_none()
-}
-
 fn denial_reason(hop: &PackageStoreRequestV1) -> &str {
-    match hop.outcome {
+    match hop.verdict {
         RequestVerdict::Allowed => "Kerberos refuses it",
         refusal => describe_refusal(refusal),
     }
 }
 
 fn format_access_cell(pair: PackageStoreAccessResults<'_>) -> String {
-    match (is_access_allowed(&pair[0]), pair[0].outcome) {
-        (true, _) if !pair.iter().all(is_access_allowed) => "yes, until a failover".to_owned(),
+    match (pair[0].is_allowed(), pair[0].json.verdict) {
+        (true, _) if !pair.iter().all(StoreRequest::is_allowed) => "yes, until a failover".to_owned(),
         (false, RequestVerdict::Allowed) => "probably not (double hop)".to_owned(),
-        _ => format_access_verdict(pair[0].verdict),
+        _ => format_access_verdict(pair[0].json.verdict.name()),
     }
 }

@@ -19,10 +19,10 @@ pub(crate) fn with_message(
     requests: &[&PackageStoreRequestV1],
     error: Option<SsisError>,
 ) -> Answer {
-    let denied = requests.iter().find(|request| request.outcome != RequestVerdict::Allowed);
+    let denied = requests.iter().find(|request| request.verdict != RequestVerdict::Allowed);
     let mut answer = match error {
         Some(SsisError::DoubleHop)
-            if requests.iter().any(|one| one.outcome == RequestVerdict::DeniedDoubleHop) =>
+            if requests.iter().any(|one| one.verdict == RequestVerdict::DeniedDoubleHop) =>
         {
             return simulated;
         }
@@ -31,7 +31,7 @@ pub(crate) fn with_message(
             let server = estate.clients.iter().find_map(|client| client.connects_to.as_ref());
             match (server.filter(|_| is_collected), denied) {
                 (Some(server), None) => double_hop_by_another_name(&server.name),
-                (Some(_), Some(denied)) if denied.outcome != RequestVerdict::Unknown => return simulated,
+                (Some(_), Some(denied)) if denied.verdict != RequestVerdict::Unknown => return simulated,
                 _ => unexpected_double_hop(),
             }
         }

@@ -9,8 +9,9 @@ use callboard_validator::files::BUILT_IN_FILE_PREFIX;
 use crate::advice::Proved;
 use crate::analysis::chains::without_repeats;
 use crate::answer::chains::checks::place;
+use crate::answer::chains::described::{DescribedChain, FixClauses};
 use crate::answer::{Answer, Headline, Priority, Prominence, Statement};
-use crate::json::chains::{ChainDefaultV1, ChainV1, FixClauses};
+use crate::json::chains::ChainDefaultV1;
 use crate::json::parts::{CommandV1, LabelV1, ToneV1};
 use crate::text::count_with_noun;
 use crate::text::phrases::{display_host, quote_argument};
@@ -23,45 +24,47 @@ const MAX_WARNINGS: usize = 3;
 const MAX_ALTERNATIVE_FIXES: usize = 2;
 
 /// Returns the verdict word and its tone, to which the caller adds the clause.
-pub(crate) fn verdict(worst: &ChainV1) -> Headline {
-    match (worst.arrival, worst.failing_hop) {
-        (ChainVerdict::Refused, _) if worst.question.is_some() => Headline::new(ToneV1::Unknown, "MAY FAIL"),
+pub(crate) fn verdict(worst: &DescribedChain) -> Headline {
+    match (worst.json.verdict, worst.json.failing_hop) {
+        (ChainVerdict::Refused, _) if worst.json.question.is_some() => {
+            Headline::new(ToneV1::Unknown, "MAY FAIL")
+        }
         (ChainVerdict::Unknown, _) => Headline::new(ToneV1::Unknown, "UNKNOWN"),
         (arrival, _)
             if arrival.is_success()
-                && worst.causes.is_empty()
+                && worst.json.causes.is_empty()
                 && worst.doubts.is_empty()
                 && !worst.is_at_risk =>
         {
             Headline::new(ToneV1::Good, "WORKS")
         }
         (arrival, _) if arrival.is_success() => Headline::new(ToneV1::Caution, "WORKS, BUT"),
-        _ if worst.after_failover => Headline::new(ToneV1::Bad, "FAILS AFTER A FAILOVER"),
+        _ if worst.json.after_failover => Headline::new(ToneV1::Bad, "FAILS AFTER A FAILOVER"),
         (_, Some(hop)) => Headline::new(ToneV1::Bad, format!("FAILS AT HOP {hop}")),
         (_, None) => Headline::new(ToneV1::Bad, "FAILS"),
     }
 }
 
 /// Adds the path of a chain, and the message that its user would see.
-pub(super) fn add_path(answer: &mut Answer, chain: &ChainV1) {
-    let Some(first) = chain.hops.first() else { return };
+pub(super) fn add_path(answer: &mut Answer, chain: &DescribedChain) {
+    let Some(first) = chain.json.hops.first() else { return };
     let station = |name: &str, computer: &str| format!("{} ({})", display_host(name), display_host(computer));
     let mut path = station(&first.from, &first.from_computer);
-    for (number, hop) in (1..).zip(&chain.hops) {
-        let protocol = match hop.over {
+    for (number, hop) in (1..).zip(&chain.json.hops) {
+        let protocol = match hop.protocol {
             HopProtocol::Ntlm if hop.local => Some("local"),
             HopProtocol::Kerberos => Some("Kerberos"),
             HopProtocol::Ntlm => Some("NTLM"),
             HopProtocol::CredSsp => Some("CredSSP"),
-            HopProtocol::Unknown if chain.failing_hop.is_some_and(|at| at <= number) => None,
+            HopProtocol::Unknown if chain.json.failing_hop.is_some_and(|at| at <= number) => None,
             HopProtocol::Unknown => Some("unknown"),
             HopProtocol::None => None,
         };
-        let failure = match chain.failing_hop {
+        let failure = match chain.json.failing_hop {
             Some(at) if at < number => Some("not reached"),
             Some(at) if at > number => None,
             Some(_) if chain.opens_no_session => Some("no session"),
-            Some(_) if chain.arrival == ChainVerdict::Anonymous => Some("anonymous"),
+            Some(_) if chain.json.verdict == ChainVerdict::Anonymous => Some("anonymous"),
             Some(_) => Some("refused"),
             None => None,
         };
@@ -69,20 +72,21 @@ pub(super) fn add_path(answer: &mut Answer, chain: &ChainV1) {
         path += &format!(" --{arrow}--> {}", station(&hop.to, &hop.to_computer));
     }
     answer.add(Statement::verbatim(LabelV1::Path, path));
-    if chain.error.is_none() {
+    if chain.json.error.is_none() {
         answer.add_all(message(chain));
     }
 }
 
 /// Adds the faults that were read, and that are no causes.
-pub(crate) fn add_warnings(answer: &mut Answer, chains: &[&ChainV1]) {
+pub(crate) fn add_warnings(answer: &mut Answer, chains: &[&DescribedChain]) {
     let mut seen = BTreeSet::new();
-    let warnings = chains.iter().flat_map(|chain| &chain.warnings).filter(|warning| seen.insert(*warning));
+    let warnings =
+        chains.iter().flat_map(|chain| &chain.json.warnings).filter(|warning| seen.insert(*warning));
     answer.state_first(MAX_WARNINGS, LabelV1::Warning, warnings.cloned());
 }
 
 /// Says how to repair what a check has shown, and how to get rid of its old result.
-pub(crate) fn repairs(chain: &ChainV1) -> Vec<Statement> {
+pub(crate) fn repairs(chain: &DescribedChain) -> Vec<Statement> {
     let checks = &chain.clauses.failed_checks;
     // A simulated fix has them among its steps.
     let cures = checks
@@ -102,15 +106,15 @@ pub(crate) fn repairs(chain: &ChainV1) -> Vec<Statement> {
     cures.chain(repeat).collect()
 }
 
-fn message(chain: &ChainV1) -> Option<Statement> {
+fn message(chain: &DescribedChain) -> Option<Statement> {
     let condition =
-        if chain.arrival == ChainVerdict::AsServiceAccount { "if it has no access: " } else { "" };
-    Some(Statement::verbatim(LabelV1::Message, format!("{condition}{}", chain.message.as_ref()?)))
+        if chain.json.verdict == ChainVerdict::AsServiceAccount { "if it has no access: " } else { "" };
+    Some(Statement::verbatim(LabelV1::Message, format!("{condition}{}", chain.json.message.as_ref()?)))
 }
 
 /// Returns a fix as numbered steps, followed by its side effects.
-pub(crate) fn fix_with_warnings(chain: &ChainV1, fix: &FixClauses, lead: &str) -> Vec<Statement> {
-    let result = if chain.fixes.is_empty() { "every hop uses Kerberos" } else { &fix.result };
+pub(crate) fn fix_with_warnings(chain: &DescribedChain, fix: &FixClauses, lead: &str) -> Vec<Statement> {
+    let result = if chain.json.fixes.is_empty() { "every hop uses Kerberos" } else { &fix.result };
     let steps = Statement::proved(
         Proved::by_hop(),
         LabelV1::Fix,
@@ -122,7 +126,7 @@ pub(crate) fn fix_with_warnings(chain: &ChainV1, fix: &FixClauses, lead: &str) -
 }
 
 /// A fix that drops the user's identity is not recommended only because the better one waits for a port.
-pub(super) fn recommended_fix(chain: &ChainV1) -> Option<&FixClauses> {
+pub(super) fn recommended_fix(chain: &DescribedChain) -> Option<&FixClauses> {
     chain.clauses.fixes.first().filter(|_| !chain.clauses.awaits_port)
 }
 
@@ -151,16 +155,16 @@ pub(crate) fn handover(fix: &FixClauses) -> Statement {
 }
 
 /// Adds the safest fix, and counts the others.
-pub(super) fn add_fix(answer: &mut Answer, chain: &ChainV1, best: &FixClauses, condition: &str) {
+pub(super) fn add_fix(answer: &mut Answer, chain: &DescribedChain, best: &FixClauses, condition: &str) {
     let mut group = fix_with_warnings(chain, best, condition);
-    if let others @ 1.. = chain.fixes.len().saturating_sub(1) {
+    if let others @ 1.. = chain.json.fixes.len().saturating_sub(1) {
         let has_transition = !best.allows_protocol_transition
             && chain.clauses.fixes.iter().any(|fix| fix.allows_protocol_transition);
         let example = if has_transition { ", including protocol transition" } else { "" };
         let count = format!("{}{example} (--show fixes)", count_with_noun(others, "more option"));
         group.push(Statement::new(LabelV1::Or, count).weighing(Prominence::Count).without_advice());
     }
-    for (rank, (fix, clauses)) in chain.fixes.iter().zip(&chain.clauses.fixes).enumerate().skip(1) {
+    for (rank, (fix, clauses)) in chain.json.fixes.iter().zip(&chain.clauses.fixes).enumerate().skip(1) {
         // A switch in the client is often the quickest fix, so it is offered wherever it ranks.
         if rank <= MAX_ALTERNATIVE_FIXES || fix.edits.iter().all(|edit| edit.table == "client") {
             let other = Statement::new(LabelV1::Or, &clauses.change)
@@ -174,8 +178,8 @@ pub(super) fn add_fix(answer: &mut Answer, chain: &ChainV1, best: &FixClauses, c
 }
 
 /// Asks for the fact that a fix waits for.
-pub(super) fn add_question(answer: &mut Answer, chain: &ChainV1) {
-    let Some(question) = &chain.question else { return };
+pub(super) fn add_question(answer: &mut Answer, chain: &DescribedChain) {
+    let Some(question) = &chain.json.question else { return };
     answer.add(Statement::new(LabelV1::Unknown, &question.text));
     // Only the output itself links a logon name to its common name.
     let clause = if question.key == Key::ServicePrincipalName.name() {
@@ -205,12 +209,12 @@ pub(super) fn suggest_collector(answer: &mut Answer, file: &str, purpose: &str) 
 }
 
 /// Adds the defaults that decide the result and are often wrong, each with its check. The closing line counts all.
-pub(super) fn add_defaults(answer: &mut Answer, file: &str, chain: &ChainV1) {
-    let is_asked = |key: &str| chain.question.as_ref().is_some_and(|question| question.key == key);
+pub(super) fn add_defaults(answer: &mut Answer, file: &str, chain: &DescribedChain) {
+    let is_asked = |key: &str| chain.json.question.as_ref().is_some_and(|question| question.key == key);
     let defaults: Vec<_> = chain.doubtful_defaults.iter().filter(|default| !is_asked(default.key)).collect();
     let shown = match chain.clauses.fixes.first() {
         Some(fix) if fix.steps.len() >= STEPS_THAT_FILL_A_SCREEN => 0,
-        _ if chain.arrival.is_success() && chain.kerberos_fix.is_none() => LIKELIEST_DEFAULTS,
+        _ if chain.json.verdict.is_success() && chain.json.kerberos_fix.is_none() => LIKELIEST_DEFAULTS,
         _ => 1,
     };
     for (rank, default) in defaults.iter().enumerate().take(LIKELIEST_DEFAULTS) {
@@ -239,14 +243,14 @@ fn default_with_check(default: &ChainDefaultV1) -> Statement {
 }
 
 /// Returns the assumptions that no command checks. They follow the defaults in `assumed`.
-fn other_assumptions(chain: &ChainV1) -> impl Iterator<Item = Statement> {
-    let others = chain.assumed.iter().skip(chain.defaults.as_ref().map_or(0, Vec::len));
+fn other_assumptions(chain: &DescribedChain) -> impl Iterator<Item = Statement> {
+    let others = chain.json.assumed.iter().skip(chain.json.defaults.as_ref().map_or(0, Vec::len));
     others.map(|clause| Statement::new(LabelV1::Assumed, clause))
 }
 
 /// Returns the message that users see, and everything that is assumed.
-pub(crate) fn message_and_assumptions(chain: &ChainV1) -> Vec<Statement> {
-    let defaults = chain.defaults.iter().flatten().map(default_with_check);
+pub(crate) fn message_and_assumptions(chain: &DescribedChain) -> Vec<Statement> {
+    let defaults = chain.json.defaults.iter().flatten().map(default_with_check);
     message(chain).into_iter().chain(defaults).chain(other_assumptions(chain)).collect()
 }
 

@@ -12,7 +12,7 @@ use crate::text::phrases::display_host;
 
 pub(super) fn add_path(answer: &mut Answer, estate: &Estate, row: &Row, request: &PackageStoreRequestV1) {
     let (Some(way), Some(node), RequestVerdict::Allowed | RequestVerdict::DeniedDoubleHop) =
-        (&row.followed.way, row.followed.answer.node, request.outcome)
+        (&row.followed.way, row.followed.answer.node, request.verdict)
     else {
         return;
     };
@@ -44,7 +44,7 @@ pub(super) fn add_path(answer: &mut Answer, estate: &Estate, row: &Row, request:
         request.target
     );
     answer.add(Statement::verbatim(LabelV1::Path, path));
-    if first.is_none() || request.outcome == RequestVerdict::Allowed {
+    if first.is_none() || request.verdict == RequestVerdict::Allowed {
         answer.state(
             LabelV1::Cause,
             steps.last().and_then(|step| step.refusal()).map(|refusal| refusal.why.to_owned()),

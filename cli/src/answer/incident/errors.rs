@@ -2,14 +2,14 @@
 
 use callboard_validator::logs::{LastingKind, LogPlace};
 
-use super::LogFiles;
+use super::described::DescribedLogs;
 use super::focus::{Focus, Opening};
+use super::position::Position;
 use super::tables::LogTables;
 use crate::analysis::log_errors::{ErrorState, KnownError, LogErrors, OpenFault, reasons_of};
 use crate::answer::phrases::known_message::{self, title_of_match};
 use crate::answer::{Answer, Headline, Priority, Statement};
 use crate::json::answer::TableV1;
-use crate::json::incident::{LogAnalysisV1, LogPositionV1, LoggedErrorV1, UnresolvedV1};
 use crate::json::parts::{CommandV1, LabelV1, ToneV1};
 use crate::reference::messages::heading::list_name;
 use crate::text::phrases::{display_host, join_list, quoted_name, singular_or_plural, truncate_chars};
@@ -22,37 +22,11 @@ const LATEST_ROWS: usize = 8;
 const MAX_ROUTINE: usize = 3;
 const MAX_QUOTED_CHARS: usize = 300;
 
-/// Fills in the errors and the open faults, each in its order.
-pub(crate) fn add_to_analysis(logs: &mut LogAnalysisV1, errors: &LogErrors, files: &LogFiles) {
-    let error = |error: &KnownError| LoggedErrorV1 {
-        id: error.message.entry().id,
-        text: title_of_match(&error.message.found, &error.message.text),
-        count: error.count,
-        last: position(error.last, files),
-        state: match error.state {
-            ErrorState::Unresolved => "unresolved",
-            ErrorState::Logged => "logged",
-            ErrorState::InIncident => "in-incident",
-            ErrorState::Routine | ErrorState::Notice => "routine",
-            ErrorState::Resolved => "resolved",
-        },
-    };
-    let fault = |fault: &OpenFault| UnresolvedV1 {
-        text: describe_fault(fault),
-        subjects: fault.subjects.iter().filter(|name| !name.is_empty()).cloned().collect(),
-        last: position(fault.latest.last, files),
-        reason: fault.reason.as_ref().map(|reason| reason.entry().id),
-        may_have_ended: fault.latest.is_translated,
-    };
-    logs.errors = errors.known.iter().map(error).collect();
-    logs.unresolved = errors.open.iter().map(fault).collect();
+pub(super) fn describe_error(error: &KnownError) -> String {
+    title_of_match(&error.message.found, &error.message.text)
 }
 
-fn position(place: LogPlace, files: &LogFiles) -> LogPositionV1 {
-    super::locate(place, place.time, files)
-}
-
-fn describe_fault(fault: &OpenFault) -> String {
+pub(crate) fn describe_fault(fault: &OpenFault) -> String {
     let count = fault.subjects.len();
     let names = fault.subjects.iter().take(MAX_SUBJECTS).map(|name| quoted_name(name));
     let rest = (count > MAX_SUBJECTS).then(|| format!("{} more", count - MAX_SUBJECTS));
@@ -72,10 +46,11 @@ fn describe_fault(fault: &OpenFault) -> String {
 }
 
 /// Describes the open faults. With `leads`, the first one is line 1.
-pub(super) fn describe_open(logs: &LogAnalysisV1, errors: &LogErrors, leads: bool) -> Answer {
+pub(super) fn describe_open(errors: &LogErrors, leads: bool) -> Answer {
     let mut answer = Answer::default();
     let mut groups = Vec::new();
-    for (fault, described) in errors.open.iter().zip(&logs.unresolved) {
+    for fault in &errors.open {
+        let text = describe_fault(fault);
         let missing = match fault.latest.kind {
             LastingKind::WaitsForCluster => "no end of the wait",
             LastingKind::Suspended => "no resume",
@@ -83,8 +58,8 @@ pub(super) fn describe_open(logs: &LogAnalysisV1, errors: &LogErrors, leads: boo
             LastingKind::LogFull => "no log backup",
             LastingKind::Disconnected => "no new connection",
         };
-        let time = time_or_line(&described.last);
-        let (headline, since) = if described.may_have_ended {
+        let time = time_or_line(fault.latest.last);
+        let (headline, since) = if fault.latest.is_translated {
             (
                 Headline::new(ToneV1::Unknown, "MAY BE UNRESOLVED"),
                 format!(
@@ -95,11 +70,11 @@ pub(super) fn describe_open(logs: &LogAnalysisV1, errors: &LogErrors, leads: boo
             (Headline::new(ToneV1::Bad, "UNRESOLVED"), format!("the log shows {missing} after {time}"))
         };
         let problem = if leads && groups.is_empty() {
-            answer.head(headline.saying(&described.text));
+            answer.head(headline.saying(text));
             answer.add(Statement::next(Priority::Fix, "check that it still holds, and apply the fix"));
             since
         } else {
-            format!("{}; {since}", described.text)
+            format!("{text}; {since}")
         };
         groups.push([vec![Statement::new(LabelV1::Problem, problem)], cause_and_fix(fault)].concat());
     }
@@ -132,8 +107,8 @@ fn cause_and_fix(fault: &OpenFault) -> Vec<Statement> {
     statements
 }
 
-fn time_or_line(place: &LogPositionV1) -> String {
-    Some(place.date_and_time())
+fn time_or_line(place: LogPlace) -> String {
+    Some(Position::as_logged(place).date_and_time())
         .filter(|time| !time.is_empty())
         .unwrap_or_else(|| format!("line {}", place.line))
 }
@@ -143,53 +118,46 @@ fn is_routine(error: &KnownError) -> bool {
 }
 
 /// Lists the errors that are not routine, and that no incident tells of.
-pub(super) fn short_table(logs: &LogAnalysisV1, focus: &Focus<'_>, tables: LogTables) -> TableV1 {
-    let errors = focus.errors;
+pub(super) fn short_table(focus: &Focus<'_>, tables: LogTables<'_>) -> TableV1 {
     let is_told = |one: &KnownError| one.is_in_timeline && focus.opening == Opening::Incidents;
-    let listed = errors.known.iter().zip(&logs.errors).filter(|(one, _)| !is_routine(one) && !is_told(one));
+    let listed = focus.errors.known.iter().filter(|one| !is_routine(one) && !is_told(one));
     // The latest always have a row, so that no older error displaces one.
-    let mut times = Vec::from_iter(listed.clone().map(|(one, _)| one.last.order()));
+    let mut times = Vec::from_iter(listed.clone().map(|one| one.last.order()));
     times.sort_unstable();
     let oldest_shown = times.iter().rev().take(LATEST_ROWS).min().copied();
-    let kept = listed
-        .enumerate()
-        .filter(|(rank, (one, _))| *rank < FIRST_ROWS || Some(one.last.order()) >= oldest_shown);
-    let shown = table(kept.map(|(_, (_, described))| described), tables);
+    let kept =
+        listed.enumerate().filter(|(rank, one)| *rank < FIRST_ROWS || Some(one.last.order()) >= oldest_shown);
+    let shown = table(kept.map(|(_, error)| error), tables);
     TableV1 { more: times.len() - shown.rows.len(), ..shown }
 }
 
-pub(crate) fn table<'a>(errors: impl Iterator<Item = &'a LoggedErrorV1>, tables: LogTables) -> TableV1 {
-    let row = |error: &LoggedErrorV1| {
-        let end = if error.state == "resolved" { " (resolved)" } else { "" };
+pub(crate) fn table<'a>(errors: impl Iterator<Item = &'a KnownError>, tables: LogTables<'_>) -> TableV1 {
+    let row = |error: &KnownError| {
+        let last = Position::as_logged(error.last);
+        let end = if error.state == ErrorState::Resolved { " (resolved)" } else { "" };
         vec![
-            error.last.date_and_time(),
-            tables.format_position(&error.last),
+            last.date_and_time(),
+            tables.format_position(last),
             error.count.to_string(),
-            format!("{}{end}", error.text),
+            describe_error(error) + end,
         ]
     };
     TableV1::of(&["LAST LOGGED", "EVIDENCE", "COUNT", "KNOWN ERROR"], errors.map(row).collect(), usize::MAX)
 }
 
 /// Puts the errors that most servers log into one clause. Every failover brings notices, so those are left out.
-pub(crate) fn routine_clause(logs: &LogAnalysisV1, errors: &LogErrors) -> Option<String> {
+pub(crate) fn routine_clause(logs: &DescribedLogs, errors: &LogErrors) -> Option<String> {
     let is_told = |one: &KnownError| {
         one.is_in_timeline || one.state == ErrorState::Notice && !logs.incidents.is_empty()
     };
-    let routine = Vec::from_iter(
-        errors.known.iter().zip(&logs.errors).filter(|(one, _)| is_routine(one) && !is_told(one)),
-    );
-    let describe = |(error, described): &(&KnownError, &LoggedErrorV1)| {
-        let name = if described.id == routine[0].1.id {
-            described.text.clone()
+    let routine = Vec::from_iter(errors.known.iter().filter(|one| is_routine(one) && !is_told(one)));
+    let describe = |error: &&KnownError| {
+        let name = if error.message.entry().id == routine[0].message.entry().id {
+            describe_error(error)
         } else {
             list_name(error.message.entry(), &error.message.text)
         };
-        format!(
-            "{name} ({}, last at {})",
-            count_with_noun(error.count, "time"),
-            time_or_line(&described.last)
-        )
+        format!("{name} ({}, last at {})", count_with_noun(error.count, "time"), time_or_line(error.last))
     };
     let rest = (routine.len() > MAX_ROUTINE).then(|| format!("{} more (-v)", routine.len() - MAX_ROUTINE));
     let list = Vec::from_iter(routine.iter().take(MAX_ROUTINE).map(describe).chain(rest)).join("; ");

@@ -1,9 +1,9 @@
 //! Chooses what an answer about logs begins with: what was asked, what is unresolved, or the incidents.
 
-use callboard_validator::logs::{Cause, Intent, LastingKind, Recovery};
+use callboard_validator::logs::{Cause, Intent, LastingKind};
 
+use super::described::{DescribedIncident, DescribedLogs};
 use crate::analysis::log_errors::{ErrorState, LogErrors};
-use crate::json::incident::LogAnalysisV1;
 use crate::reference::messages::find::LoggedMessage;
 
 /// What an answer says besides the incidents.
@@ -32,10 +32,10 @@ pub(crate) struct Asked {
 }
 
 impl<'a> Focus<'a> {
-    pub(crate) fn choose(logs: &LogAnalysisV1, errors: &'a LogErrors, asked: Asked) -> Focus<'a> {
+    pub(crate) fn choose(logs: &DescribedLogs, errors: &'a LogErrors, asked: Asked) -> Focus<'a> {
         let incident = logs.lead_incident();
         let has_error = incident.is_some_and(|one| one.error.is_some());
-        let is_unexplained = !has_error && incident.is_none_or(|one| one.cause == Cause::Unknown.name());
+        let is_unexplained = !has_error && incident.is_none_or(|one| one.found.cause == Cause::Unknown);
         let (error, message) = errors
             .lead()
             .filter(|(error, _)| match error.state {
@@ -50,10 +50,9 @@ impl<'a> Focus<'a> {
         let is_error_asked = is_apart && error.is_some_and(|one| one.is_asked)
             || asked.message.is_some() && incident.is_none();
         let known = asked.message.or(message).filter(|_| is_apart || !has_error);
-        let is_still_down =
-            incident.and_then(|one| one.outage.as_ref()).is_some_and(|one| one.recovery == Recovery::Pending);
-        let is_planned =
-            incident.is_some_and(|one| matches!(one.intent, Intent::Planned | Intent::ProbablyPlanned));
+        let is_still_down = incident.is_some_and(DescribedIncident::is_pending);
+        let is_planned = incident
+            .is_some_and(|one| matches!(one.found.intent(), Intent::Planned | Intent::ProbablyPlanned));
         let opening = match errors.open.first() {
             _ if incident.is_some() && asked.is_about_outage => Opening::Incidents,
             Some(fault) if fault.is_asked => Opening::OpenFault,
@@ -78,7 +77,7 @@ impl<'a> Focus<'a> {
     }
 
     /// Returns the known message that explains line 1, or else the one beside it.
-    pub(crate) fn message<'s>(&'s self, logs: &'s LogAnalysisV1) -> Option<&'s LoggedMessage> {
+    pub(crate) fn message<'s>(&'s self, logs: &'s DescribedLogs) -> Option<&'s LoggedMessage> {
         match self.opening {
             Opening::OpenFault => {
                 self.errors.open.first().and_then(|one| one.reason.as_ref().or(one.message.as_ref()))

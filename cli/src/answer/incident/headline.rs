@@ -2,9 +2,9 @@
 
 use callboard_validator::logs::Intent;
 
+use super::described::{DescribedChange, DescribedIncident, DescribedLogs};
 use super::rows::group_by;
 use crate::answer::Headline;
-use crate::json::incident::{ChangeV1, IncidentV1, LogAnalysisV1};
 use crate::json::parts::ToneV1;
 use crate::text::count_with_noun;
 
@@ -15,19 +15,21 @@ const INTENTS: [(Intent, &str); 4] = [
     (Intent::Fault, "unplanned"),
 ];
 
-pub(super) fn describe(logs: &LogAnalysisV1, shown: &IncidentV1) -> Headline {
+pub(super) fn describe(logs: &DescribedLogs, shown: &DescribedIncident) -> Headline {
     let all = || logs.incidents.iter();
     // Roles that went the same way together count once.
-    let events = group_by(&logs.history, |one| (one.incident, one.cells[..2].to_vec(), one.outcome));
+    let events = group_by(logs.history(), |&change| change.route());
     let moves = events.iter().map(|alike| alike[0]).filter(|change| change.is_failover());
-    let failovers = Vec::from_iter(moves.map(|change| logs.incidents[change.incident].intent));
+    let failovers = Vec::from_iter(moves.map(|change| logs.incidents[change.incident].found.intent()));
     let others = Vec::from_iter(
-        all().filter(|one| !one.changes.iter().any(ChangeV1::is_failover)).map(|one| one.intent),
+        all()
+            .filter(|one| !one.changes.iter().any(DescribedChange::is_failover))
+            .map(|one| one.found.intent()),
     );
-    let faults = all().filter(|one| one.intent == Intent::Fault).count();
+    let faults = all().filter(|one| one.found.intent() == Intent::Fault).count();
     let tone = if faults > 0 {
         ToneV1::Bad
-    } else if all().all(|one| one.intent == Intent::Planned) {
+    } else if all().all(|one| one.found.intent() == Intent::Planned) {
         ToneV1::Neutral
     } else {
         ToneV1::Caution
@@ -35,7 +37,7 @@ pub(super) fn describe(logs: &LogAnalysisV1, shown: &IncidentV1) -> Headline {
     let (counted, noun) = if failovers.is_empty() { (&others, "incident") } else { (&failovers, "failover") };
     let failed = events.iter().filter(|alike| alike[0].has_failed()).count();
     let word = match failed {
-        0 if logs.incidents.len() == 1 && shown.has_waited() => count_with_noun(1, "outage"),
+        0 if logs.incidents.len() == 1 && shown.found.has_waited() => count_with_noun(1, "outage"),
         0 => count_with_noun(counted.len(), noun),
         _ if failed == counted.len() || logs.incidents.len() == 1 => {
             count_with_noun(failed, "failed failover")
@@ -52,7 +54,7 @@ pub(super) fn describe(logs: &LogAnalysisV1, shown: &IncidentV1) -> Headline {
         clause +=
             &format!("; {} ({})", count_with_noun(others.len(), "other incident"), count_by_intent(&others));
     }
-    let is_only_fault = faults == 1 && shown.intent == Intent::Fault && !has_both;
+    let is_only_fault = faults == 1 && shown.found.intent() == Intent::Fault && !has_both;
     clause += if is_only_fault { ": " } else { "; shown below: " };
     clause += &shown.title_and_time();
     headline.saying(clause)

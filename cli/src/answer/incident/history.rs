@@ -5,64 +5,44 @@ use callboard_validator::logs::{
     Cause, Change, Doubt, Downtime, Host, Incident, LogSource, Outcome, RoleKind,
 };
 
-use super::{LogFiles, clock, log_location, outage};
-use crate::json::incident::ChangeV1;
+use super::described::{ChangeCells, DescribedChange};
+use super::{LogFiles, outage};
 use crate::text::phrases::{display_duration, display_host, join_list, quoted_name, quoted_path};
 
 const WHY_NO_START: &str = "why the role did not come online there";
 const WHY_NO_TAKEOVER: &str =
     "why no other replica took over; it may have been down, not synchronized or set to manual failover";
 const WHY_NO_OWNER: &str = "why no other node took over";
-/// The questions that a problem of the user's cluster answers.
-pub(super) const TAKEOVER_QUESTIONS: [&str; 3] = [WHY_NO_OWNER, WHY_NO_START, WHY_NO_TAKEOVER];
 
-pub(super) fn describe_change(change: &Change, incident: &Incident, files: &LogFiles) -> ChangeV1 {
-    let name = |host: &Option<Host>| match host {
-        Some(Host::Named(name)) => Some(name.clone()),
-        _ => None,
-    };
+/// `position` is that of the incident among all others.
+pub(super) fn describe_change(
+    change: &Change,
+    incident: &Incident,
+    position: usize,
+    files: &LogFiles,
+) -> DescribedChange {
     let cell = |host: &Option<Host>| match host {
         Some(Host::Named(name)) => name.clone(),
         Some(Host::WriterOf(index)) if !files[*index].0.is_empty() => format!("({})", files[*index].0),
         Some(Host::WriterOf(_)) => "(this server)".to_owned(),
         None => "unknown".to_owned(),
     };
-    let (away_ms, away_is) = match change.downtime {
-        Some(Downtime::Exactly(ms)) => (Some(ms), Some("exact")),
-        Some(Downtime::AtLeast(ms)) => (Some(ms), Some("at-least")),
-        Some(Downtime::AtMost(ms)) => (Some(ms), Some("at-most")),
-        None => (None, None),
-    };
     let remark = match change.outcome {
         Outcome::Failed => "; the takeover failed",
         _ if incident.has_waited_for(change) => "; no automatic failover",
         Outcome::Moved | Outcome::Restarted | Outcome::NotBack => "",
     };
-    ChangeV1 {
-        place: log_location(&change.observation, files),
-        clock: clock::zone_word(change.observation.clock),
-        hosts: [change.from.clone(), change.to.clone()],
-        role: change.role.clone(),
-        from: name(&change.from),
-        to: name(&change.to),
-        outcome: match change.outcome {
-            Outcome::Moved => "moved",
-            Outcome::Restarted => "restarted",
-            Outcome::NotBack => "not-back",
-            Outcome::Failed => "failed",
+    DescribedChange {
+        found: change.clone(),
+        incident: position,
+        cells: ChangeCells {
+            from: cell(&change.from),
+            to: cell(&change.to),
+            downtime: change.downtime.map_or("unknown".to_owned(), describe_downtime),
+            cause: describe_reason(incident) + remark,
         },
         simulated: None,
-        incident: 0,
-        away_ms,
-        away_is,
-        cause: incident.cause.name(),
-        certain: incident.is_cause_certain,
-        cells: [
-            cell(&change.from),
-            cell(&change.to),
-            change.downtime.map_or("unknown".to_owned(), describe_downtime),
-            describe_reason(incident) + remark,
-        ],
+        simulated_cell: None,
     }
 }
 
@@ -184,7 +164,8 @@ pub(super) fn questions_after_failed_takeover(incident: &Incident, is_explained:
 }
 
 /// Returns the gaps in the history of an incident, worded to complete the sentence "This log can't tell ...".
-pub(super) fn open_questions(incident: &Incident, files: &LogFiles) -> Vec<String> {
+/// With `knows_obstacle`, the user's own cluster has shown why nothing took over.
+pub(super) fn open_questions(incident: &Incident, knows_obstacle: bool, files: &LogFiles) -> Vec<String> {
     let change = incident.changes.first();
     let old = describe_host(change.and_then(|change| change.from.as_ref()), files);
     let describe = |doubt: &Doubt| match doubt {
@@ -222,11 +203,13 @@ pub(super) fn open_questions(incident: &Incident, files: &LogFiles) -> Vec<Strin
         (Outcome::NotBack, _) if incident.cause == Cause::StartFailed => {
             Some("whether SQL Server has started since")
         }
-        (_, RoleKind::AvailabilityGroup) if is_unexplained => Some(WHY_NO_TAKEOVER),
-        _ if is_unexplained => Some(WHY_NO_OWNER),
+        (_, RoleKind::AvailabilityGroup) if is_unexplained => (!knows_obstacle).then_some(WHY_NO_TAKEOVER),
+        _ if is_unexplained => (!knows_obstacle).then_some(WHY_NO_OWNER),
         _ if incident.has_waited() => None,
         (Outcome::NotBack, _) => Some("whether another server took over, or the role is still offline"),
-        (Outcome::Restarted, RoleKind::AvailabilityGroup) if has_ended => Some(WHY_NO_TAKEOVER),
+        (Outcome::Restarted, RoleKind::AvailabilityGroup) if has_ended => {
+            (!knows_obstacle).then_some(WHY_NO_TAKEOVER)
+        }
         _ => None,
     });
     incident.doubts.iter().map(describe).chain(about_outcome.map(str::to_owned)).collect()

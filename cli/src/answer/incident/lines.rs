@@ -3,13 +3,13 @@
 use callboard_validator::logs::{Cause, MentionedNames};
 
 use super::advice::IncidentAdvice;
+use super::described::{DescribedIncident, DescribedLogs};
 use super::focus::{Focus, Opening};
 use super::tables::{LogTables, MAX_LISTED_ROWS};
 use super::{errors, headline};
 use crate::answer::phrases::known_message::{self, title_of_match};
 use crate::answer::{Answer, Headline, Priority, Prominence, Statement};
 use crate::json::answer::AnswerV1;
-use crate::json::incident::{IncidentV1, LogAnalysisV1};
 use crate::json::parts::{CommandV1, LabelV1, StepV1, ToneV1};
 use crate::reference::messages::find::LoggedMessage;
 use crate::saved_answer::{NOT_TOUCHED, NOTHING_READ};
@@ -73,12 +73,12 @@ fn next(step: &StepV1) -> Statement {
 
 /// Describes what logs show.
 pub(crate) fn describe_logs(
-    logs: &LogAnalysisV1,
-    tables: LogTables,
+    logs: &DescribedLogs,
+    tables: LogTables<'_>,
     focus: &Focus<'_>,
     limits: RowLimits,
 ) -> Answer {
-    let mut answer = errors::describe_open(logs, focus.errors, focus.opening == Opening::OpenFault);
+    let mut answer = errors::describe_open(focus.errors, focus.opening == Opening::OpenFault);
     if let Some(known) = &focus.known {
         add_known_error(&mut answer, logs, known, focus);
     }
@@ -95,18 +95,18 @@ pub(crate) fn describe_logs(
     let shown = answer.tables.get_or_insert_with(|| vec![answer.table.clone()]);
     let place = if focus.opening == Opening::Incidents { shown.len() } else { 0 };
     if limits == RowLimits::NONE {
-        shown.insert(place, errors::table(logs.errors.iter(), tables));
+        shown.insert(place, errors::table(focus.errors.known.iter(), tables));
     } else {
-        shown.insert(place, errors::short_table(logs, focus, tables));
+        shown.insert(place, errors::short_table(focus, tables));
         answer.state(LabelV1::Note, errors::routine_clause(logs, focus.errors));
     }
     answer.state(LabelV1::Unknown, logs.open_questions.clone());
     answer.state(LabelV1::Note, logs.remarks.clone());
-    answer.basis = format!("Read {}; {NOT_TOUCHED}.", count_with_noun(logs.lines, "line"));
+    answer.basis = format!("Read {}; {NOT_TOUCHED}.", count_with_noun(logs.line_count, "line"));
     answer
 }
 
-fn add_known_error(answer: &mut Answer, logs: &LogAnalysisV1, known: &LoggedMessage, focus: &Focus<'_>) {
+fn add_known_error(answer: &mut Answer, logs: &DescribedLogs, known: &LoggedMessage, focus: &Focus<'_>) {
     let title = title_of_match(&known.found, &known.text);
     let mut advice = known_message::cause_and_fix(&known.found);
     if focus.opening == Opening::KnownError {
@@ -118,7 +118,7 @@ fn add_known_error(answer: &mut Answer, logs: &LogAnalysisV1, known: &LoggedMess
         return;
     }
     // The general advice on a message can be to fetch the very logs that show its cause.
-    if !focus.is_apart && logs.lead_incident().is_some_and(|one| one.cause != Cause::Unknown.name()) {
+    if !focus.is_apart && logs.lead_incident().is_some_and(|one| one.found.cause != Cause::Unknown) {
         advice = vec![Statement::new(
             LabelV1::Note,
             "for its usual cause and fix, repeat this command without the logs",
@@ -130,9 +130,9 @@ fn add_known_error(answer: &mut Answer, logs: &LogAnalysisV1, known: &LoggedMess
 
 fn add_incidents_in_brief(
     answer: &mut Answer,
-    logs: &LogAnalysisV1,
-    lead: &IncidentV1,
-    tables: LogTables,
+    logs: &DescribedLogs,
+    lead: &DescribedIncident,
+    tables: LogTables<'_>,
     limits: RowLimits,
 ) {
     let count = count_with_noun(logs.incidents.len(), "incident");
@@ -148,12 +148,12 @@ fn add_incidents_in_brief(
 
 fn add_absence_of_incidents(
     answer: &mut Answer,
-    logs: &LogAnalysisV1,
+    logs: &DescribedLogs,
     focus: &Focus<'_>,
-    tables: LogTables,
+    tables: LogTables<'_>,
     limits: RowLimits,
 ) {
-    match (focus.opening == Opening::Incidents, logs.understood) {
+    match (focus.opening == Opening::Incidents, logs.is_understood) {
         (true, true) => {
             answer.head(Headline::new(ToneV1::Neutral, "NO INCIDENT").saying(NO_FAILOVER));
             answer.add(Statement::new(LabelV1::Caution, "that says nothing about other times or nodes"));
@@ -176,7 +176,7 @@ fn add_absence_of_incidents(
     }
 }
 
-fn add_incident(answer: &mut Answer, incident: &IncidentV1, is_one_of_several: bool) {
+fn add_incident(answer: &mut Answer, incident: &DescribedIncident, is_one_of_several: bool) {
     if is_one_of_several {
         answer.add(Statement::new(LabelV1::Cause, &incident.cause_text));
     }
@@ -187,15 +187,12 @@ fn add_incident(answer: &mut Answer, incident: &IncidentV1, is_one_of_several: b
     }
     answer.state(LabelV1::Cause, incident.occasion.clone());
     answer.state(LabelV1::Cause, incident.reasons.iter().map(|reason| reason.text.clone()));
-    answer.state(
-        if incident.reasons.is_empty() { LabelV1::Note } else { LabelV1::Cause },
-        incident.calm.clone(),
-    );
+    answer.state(if incident.reasons.is_empty() { LabelV1::Note } else { LabelV1::Cause }, incident.calm());
     answer.state(LabelV1::Cause, incident.limit.clone());
-    answer.state(LabelV1::Outage, incident.outage_text().cloned());
+    answer.state(LabelV1::Outage, incident.outage_text.clone());
     answer.state(LabelV1::Risk, incident.risk.clone());
     answer.state(LabelV1::Effect, incident.effects.clone());
-    answer.state(LabelV1::Assumed, incident.assumption.clone());
+    answer.state(LabelV1::Assumed, incident.assumption());
     answer.state(LabelV1::Unknown, incident.cannot_tell.clone());
     answer.state(LabelV1::Note, incident.late_report.clone());
     answer.add(Statement::new(LabelV1::Time, &incident.date));
@@ -215,9 +212,9 @@ fn add_incident(answer: &mut Answer, incident: &IncidentV1, is_one_of_several: b
 
 fn add_tables(
     answer: &mut Answer,
-    logs: &LogAnalysisV1,
-    shown: &IncidentV1,
-    tables: LogTables,
+    logs: &DescribedLogs,
+    shown: &DescribedIncident,
+    tables: LogTables<'_>,
     limits: RowLimits,
 ) {
     let is_several = logs.incidents.len() > 1;
@@ -225,15 +222,17 @@ fn add_tables(
     timeline.columns = ["TIME", "EVIDENCE", "WHAT THE LOG SHOWS"].map(str::to_owned).into();
     // A log without times has no such column.
     timeline.columns.drain(..3 - timeline.rows.first().map_or(3, Vec::len));
-    let others: Vec<&IncidentV1> = logs.incidents.iter().filter(|one| one.changes.is_empty()).collect();
+    let others: Vec<&DescribedIncident> =
+        logs.incidents.iter().filter(|one| one.changes.is_empty()).collect();
+    let change_count = logs.history().len();
     // Without any change, this list is the overview.
-    let limit = if logs.history.is_empty() { limits.history } else { limits.others };
+    let limit = if change_count == 0 { limits.history } else { limits.others };
     if is_several && limit == 0 && !others.is_empty() {
         let count = count_with_noun(others.len(), "incident");
         answer.add(Statement::new(LabelV1::Note, format!("-v also shows {count} without a failover")));
     }
     let list = is_several.then(|| tables.incident_list(&others, limit));
-    let has_history = logs.history.len() > usize::from(!is_several) || shown.simulated().is_some();
+    let has_history = change_count > usize::from(!is_several) || shown.simulated().is_some();
     let mut history = has_history.then(|| tables.history(logs, limits.history));
     answer.overview = history.take_if(|table| table.rows.len() + table.more <= MAX_OVERVIEW_ROWS);
     answer.tables = Some([timeline].into_iter().chain(history).chain(list).collect());

@@ -3,6 +3,7 @@
 mod advice;
 pub(crate) mod caveats;
 mod clock;
+pub(crate) mod described;
 pub(crate) mod errors;
 pub(crate) mod focus;
 mod headline;
@@ -10,6 +11,7 @@ mod history;
 pub(crate) mod lines;
 mod next_step;
 mod outage;
+pub(crate) mod position;
 mod questions;
 pub(crate) mod ranking;
 mod reasons;
@@ -19,48 +21,40 @@ mod resource_error;
 pub(crate) mod rows;
 pub(crate) mod tables;
 mod takeover;
+mod to_json;
 
 use std::collections::BTreeSet;
 
 use callboard_validator::logs::{
-    Cause, Incident, LogDiagnosis, LogKind, LogPlace, LogSummary, MentionedNames, Observation, SystemEvent,
-    Timestamp,
+    Cause, Incident, LogDiagnosis, LogKind, LogSummary, MentionedNames, Observation, SystemEvent,
 };
 
 use super::Statement;
-use crate::analysis::replay::Replays;
-use crate::json::incident::{ClockV1, IncidentV1, LogAnalysisV1, LogPositionV1, LogRecordV1};
+use crate::analysis::replay::{Obstacle, Replays};
+use crate::json::incident::ClockV1;
 use crate::json::parts::StepV1;
 use crate::reference::messages::find::{LoggedMessage, search_start_error};
 use crate::text::phrases::{display_host, quoted_name, to_sentence};
 use advice::IncidentAdvice;
 use caveats::{Caveats, SkippedFile};
+use described::{DescribedIncident, DescribedLogs, DescribedRecord};
+use position::Position;
 use resource_error::ResourceError;
 use takeover::TakeoverFailure;
 
 /// The file name and summary of each log that was read.
 type LogFiles = [(String, LogSummary)];
 
-/// Converts the diagnosis of some log files to its JSON form, with a description of each incident.
+/// Describes each incident in the diagnosis of some log files.
 pub(crate) fn describe_diagnosis(
-    diagnosis: &LogDiagnosis,
+    diagnosis: LogDiagnosis,
     files: &LogFiles,
     skipped: &[SkippedFile],
     replays: Option<&Replays>,
-) -> LogAnalysisV1 {
+) -> DescribedLogs {
     let clock = diagnosis.clock.as_ref().map(|one| clock::describe(one, files));
-    let Caveats { unread, open_times, mut remarks } = Caveats::of(diagnosis, files, skipped);
-    let understood = unread.is_empty();
-    let open_questions = [unread, open_times].concat();
-    let mut seen = BTreeSet::new();
-    let warnings = diagnosis.warnings.iter().filter(|warning| seen.insert(warning.summary_template));
-    let mut incidents =
-        Vec::from_iter(diagnosis.incidents.iter().map(|one| describe_incident(one, clock.as_ref(), files)));
-    for (position, incident) in incidents.iter_mut().enumerate() {
-        incident.changes.iter_mut().for_each(|change| change.incident = position);
-    }
+    let Caveats { unread, open_times, mut remarks } = Caveats::of(&diagnosis, files, skipped);
     if let Some(replays) = replays {
-        replay::add(&mut incidents, &diagnosis.incidents, replays);
         remarks.splice(..0, replay::remarks(&diagnosis.incidents, replays));
     } else if diagnosis.incidents.iter().any(|one| one.has_waited() && !outage::is_wait_explained(one)) {
         remarks.insert(
@@ -68,23 +62,27 @@ pub(crate) fn describe_diagnosis(
             "to learn why nothing took over, add your export or estate file to this command".to_owned(),
         );
     }
-    let changes = diagnosis.incidents.iter().flat_map(|one| &one.changes);
-    let mut history = Vec::from_iter(changes.zip(incidents.iter().flat_map(|one| &one.changes)));
-    history.sort_by_key(|(change, _)| change.observation.millis());
-    LogAnalysisV1 {
-        history: history.into_iter().map(|(_, described)| described.clone()).collect(),
+
+    let mut incidents = Vec::new();
+    for (position, incident) in diagnosis.incidents.into_iter().enumerate() {
+        let obstacle = replays.and_then(|replays| replays.obstacles.get(position));
+        incidents.push(describe_incident(incident, position, obstacle, clock.as_ref(), files));
+    }
+    if let Some(replays) = replays {
+        replay::add(&mut incidents, replays);
+    }
+
+    let mut seen = BTreeSet::new();
+    let warnings = diagnosis.warnings.iter().filter(|warning| seen.insert(warning.summary_template));
+    DescribedLogs {
         lead: ranking::choose_lead(&incidents, ""),
         incidents,
-        warnings: warnings.map(|warning| describe_observation(warning, files)).collect(),
-        notes: to_sentences(open_questions.iter().chain(&remarks)),
+        warnings: warnings.map(|warning| describe_observation(warning)).collect(),
         clock,
-        errors: Vec::new(),
-        unresolved: Vec::new(),
-        understood,
-        unsettled: to_sentences(&open_questions),
-        open_questions,
+        is_understood: unread.is_empty(),
+        open_questions: [unread, open_times].concat(),
         remarks,
-        lines: files.iter().map(|(_, summary)| summary.line_count).sum(),
+        line_count: files.iter().map(|(_, summary)| summary.line_count).sum(),
     }
 }
 
@@ -92,7 +90,16 @@ fn to_sentences<'a>(clauses: impl IntoIterator<Item = &'a String>) -> Vec<String
     clauses.into_iter().map(|clause| to_sentence(clause)).collect()
 }
 
-fn describe_incident(incident: &Incident, clock: Option<&ClockV1>, files: &LogFiles) -> IncidentV1 {
+/// `obstacle` has what keeps the roles of the incident from failing over in the user's own cluster.
+fn describe_incident(
+    found: Incident,
+    position: usize,
+    obstacle: Option<&Obstacle>,
+    clock: Option<&ClockV1>,
+    files: &LogFiles,
+) -> DescribedIncident {
+    let incident = &found;
+    let knows_obstacle = obstacle.is_some_and(replay::is_found);
     let error = ResourceError::find_in_incident(incident);
     let start_error = incident.failed_start().and_then(|first| search_start_error(first.error_text()));
     let takeover = TakeoverFailure::of(incident, error.as_ref());
@@ -104,7 +111,7 @@ fn describe_incident(incident: &Incident, clock: Option<&ClockV1>, files: &LogFi
     let mut known_error = start_error.or_else(|| error.as_ref()?.known_message());
     let mut next =
         error.as_ref().map_or_else(|| next_step::after_incident(incident), ResourceError::next_step);
-    let mut cannot_tell = questions::open_questions(incident, error.is_some(), files);
+    let mut cannot_tell = questions::open_questions(incident, error.is_some(), knows_obstacle, files);
     let mut title = title(incident);
     let mut occasion = None;
     // A start of SQL Server that failed says best why the takeover did.
@@ -113,54 +120,37 @@ fn describe_incident(incident: &Incident, clock: Option<&ClockV1>, files: &LogFi
         occasion = is_occasion.then(|| format!("before that: {}", first_cause_clause(incident)));
         clauses =
             [takeover.clause()].into_iter().chain(history::change_clause(&incident.changes, files)).collect();
-        cannot_tell = history::questions_after_failed_takeover(incident, takeover.why.is_some());
+        cannot_tell =
+            history::questions_after_failed_takeover(incident, takeover.why.is_some() || knows_obstacle);
         TakeoverFailure { title, known: known_error, next, .. } = takeover;
     }
     clauses[0].extend(outage::wait_clause(incident).map(|wait| format!("; {wait}")));
-    let outage = outage::describe(incident, files);
-    let ending = outage.as_ref().filter(|one| one.waited).and_then(|one| one.text.as_ref());
-    let summary =
-        to_sentences(clauses[..1].iter().chain(&occasion).chain(&clauses[1..]).chain(ending)).join(" ");
+
     let risk = outage::risk(incident);
     let health = &incident.health;
-    let ruled_out =
-        Vec::from_iter(health.ruled_out.iter().map(|one| reasons::describe_ruled_out(one, files)));
-    IncidentV1 {
-        reasons: health.reasons.iter().map(|one| reasons::describe(one, incident, files)).collect(),
-        calm: reasons::calm_clause(&ruled_out),
-        ruled_out,
-        assumption: reasons::assumption(incident),
-        trend: health.trend.clone(),
-        problem: None,
-        cause: incident.cause.name(),
-        certain: incident.is_cause_certain,
-        consequences: incident.consequences.iter().map(|cause| cause.name()).collect(),
-        first: log_location(&incident.first_cause_observation, files),
-        clock: clock::zone_word(incident.first_cause_observation.clock),
-        node: incident.node.clone(),
-        role: incident.role.clone(),
-        changes: incident.changes.iter().map(|one| history::describe_change(one, incident, files)).collect(),
-        summary,
-        outage,
-        limit: None,
-        sort_time_ms: incident.sort_time_ms(),
-        occasion,
-        effects: clauses.split_off(1),
-        cause_text: clauses.concat(),
-        intent: incident.intent(),
+    let changes = incident.changes.iter();
+    DescribedIncident {
         title,
-        timeline: incident.timeline.iter().map(|entry| describe_evidence(entry, incident, files)).collect(),
+        cause_text: clauses.remove(0),
+        occasion,
+        effects: clauses,
+        outage_text: outage::describe(incident),
+        date: clock::timeline_heading(&incident.first_cause_observation, clock),
+        timeline: incident.timeline.iter().map(|entry| describe_evidence(entry, incident)).collect(),
+        changes: changes.map(|change| history::describe_change(change, incident, position, files)).collect(),
+        reasons: health.reasons.iter().map(|one| reasons::describe(one, incident, files)).collect(),
+        ruled_out: health.ruled_out.iter().map(|one| reasons::describe_ruled_out(one, files)).collect(),
+        problem: None,
+        limit: None,
+        late_report: history::late_report_clause(incident, files),
         cannot_tell,
         to_do: advice_in_sentences(risk.as_ref(), known_error.as_ref().and_then(fix_of_error), &next),
+        error: known_error,
         risk,
         next,
-        rehearsal_caveat: rehearsal::caveat(incident),
         rehearse: rehearsal::command(incident),
-        is_in_error_logs_only: is_in_error_logs_only(incident),
-        date: clock::timeline_heading(&incident.first_cause_observation, clock),
-        late_report: history::late_report_clause(incident, files),
-        has_failed_start: incident.failed_start().is_some(),
-        error: known_error,
+        rehearsal_caveat: rehearsal::caveat(incident),
+        found,
     }
 }
 
@@ -290,13 +280,13 @@ fn fill_placeholders(template: &str, names: &MentionedNames, local: Option<&Stri
 }
 
 /// Describes a record of an incident. One that a reason rests on stays when the timeline is shortened.
-fn describe_evidence(record: &Observation, incident: &Incident, files: &LogFiles) -> LogRecordV1 {
-    let described = describe_observation(record, files);
+fn describe_evidence(record: &Observation, incident: &Incident) -> DescribedRecord {
+    let described = describe_observation(record);
     let reason = reasons::resting_on(record, incident);
     let mut of_takeover =
         incident.failed_takeover.iter().flat_map(|one| one.error.iter().chain([&one.failure]));
     let is_recovery = incident.has_waited() && record.is_recovery();
-    LogRecordV1 {
+    DescribedRecord {
         is_decisive: reason.is_some()
             || is_recovery
             || incident.system_event.is_some() && record.is_system_event()
@@ -306,7 +296,7 @@ fn describe_evidence(record: &Observation, incident: &Incident, files: &LogFiles
     }
 }
 
-fn describe_observation(observation: &Observation, files: &LogFiles) -> LogRecordV1 {
+fn describe_observation(observation: &Observation) -> DescribedRecord {
     let text = ResourceError::from_observation(observation).map_or_else(
         || {
             fill_placeholders(
@@ -317,8 +307,8 @@ fn describe_observation(observation: &Observation, files: &LogFiles) -> LogRecor
         },
         |error| error.timeline_text(),
     );
-    LogRecordV1 {
-        place: log_location(observation, files),
+    DescribedRecord {
+        position: Position::of(observation),
         text,
         is_sign: observation.shows_cause_or_failure(),
         is_decisive: false,
@@ -327,26 +317,5 @@ fn describe_observation(observation: &Observation, files: &LogFiles) -> LogRecor
             let names = MentionedNames { role: None, resource: None, ..observation.mentioned_names.clone() };
             fill_placeholders(observation.summary_template, &names, observation.logging_node.as_ref())
         }),
-    }
-}
-
-fn log_location(observation: &Observation, files: &LogFiles) -> LogPositionV1 {
-    let place =
-        LogPlace { file_index: observation.file_index, line: observation.line, time: observation.time };
-    locate(place, observation.time_on_clock(), files)
-}
-
-/// `time` is the one to show.
-fn locate(place: LogPlace, time: Option<Timestamp>, files: &LogFiles) -> LogPositionV1 {
-    let format = |time: Option<Timestamp>| {
-        time.filter(|time| time.has_full_date()).map(|time| format!("{:.3}", time.date_time))
-    };
-    LogPositionV1 {
-        time: format(time),
-        logged_time: if time == place.time { None } else { format(place.time) },
-        file: Some(files[place.file_index].0.clone()).filter(|name| !name.is_empty()),
-        line: place.line,
-        is_event: files[place.file_index].1.xel.is_some(),
-        time_of_day: time.map_or_default(|time| format!("{:.0}", time.date_time.time())),
     }
 }

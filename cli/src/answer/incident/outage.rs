@@ -2,41 +2,26 @@
 
 use callboard_sim::model::time::Millis;
 use callboard_validator::logs::{
-    Cause, Downtime, Incident, Intent, Observation, Outage, Outcome, Recovery, SystemEvent,
+    Cause, Incident, Intent, Observation, Outage, Outcome, Recovery, SystemEvent,
 };
 
-use super::{LogFiles, log_location};
-use crate::json::incident::OutageV1;
+use super::position::Position;
 use crate::text::phrases::{display_duration, display_host, quoted_name};
 
-pub(super) fn describe(incident: &Incident, files: &LogFiles) -> Option<OutageV1> {
+/// Puts the start and the end of an outage into one clause, unless it was planned.
+pub(super) fn describe(incident: &Incident) -> Option<String> {
     let outage = incident.outage.as_deref()?;
-    let first_sign = log_location(&outage.first_sign, files);
-    let end = outage.end.as_ref().map(|end| log_location(end, files));
-    let until = end.as_ref().map_or_else(String::new, |end| {
-        let time =
-            if end.date() == first_sign.date() { end.time_of_day.clone() } else { end.date_and_time() };
+    // Without an earlier sign, a crash shows only in the start that ends it.
+    if !matches!(incident.intent(), Intent::Fault | Intent::Unknown) || outage.length_ms() == Some(0) {
+        return None;
+    }
+
+    let first_sign = Position::of(&outage.first_sign);
+    let until = outage.end.as_ref().map(Position::of).map_or_default(|end| {
+        let time = if end.date() == first_sign.date() { end.time_of_day() } else { end.date_and_time() };
         format!(" at {time}")
     });
-    // Without an earlier sign, a crash shows only in the start that ends it.
-    let is_told =
-        matches!(incident.intent(), Intent::Fault | Intent::Unknown) && outage.length_ms() != Some(0);
-    let text = ending(incident, outage, &until)
-        .map(|ending| format!("first logged at {}; {ending}", first_sign.time_of_day));
-    Some(OutageV1 {
-        away_ms: incident
-            .changes
-            .iter()
-            .filter_map(|one| one.downtime)
-            .map(Downtime::millis)
-            .max()
-            .or(outage.length_ms()),
-        recovery: outage.recovery,
-        waited: incident.has_waited(),
-        text: text.filter(|_| is_told),
-        first_sign,
-        end,
-    })
+    Some(format!("first logged at {}; {}", first_sign.time_of_day(), ending(incident, outage, &until)?))
 }
 
 fn ending(incident: &Incident, outage: &Outage, until: &str) -> Option<String> {

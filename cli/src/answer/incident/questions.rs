@@ -6,7 +6,12 @@ use super::advice::IncidentAdvice;
 use super::resource_error::ResourceError;
 use super::{LogFiles, history, is_in_error_logs_only, outage, reasons};
 
-pub(super) fn open_questions(incident: &Incident, has_error_code: bool, files: &LogFiles) -> Vec<String> {
+pub(super) fn open_questions(
+    incident: &Incident,
+    has_error_code: bool,
+    knows_obstacle: bool,
+    files: &LogFiles,
+) -> Vec<String> {
     let cause = incident.cause;
     let is_told = incident
         .doubts
@@ -52,7 +57,11 @@ pub(super) fn open_questions(incident: &Incident, has_error_code: bool, files: &
     } else if incident.has_lost_node_survived() {
         questions = vec!["whether that node was cut off or frozen"];
     }
-    questions.into_iter().map(str::to_owned).chain(history::open_questions(incident, files)).collect()
+    questions
+        .into_iter()
+        .map(str::to_owned)
+        .chain(history::open_questions(incident, knows_obstacle, files))
+        .collect()
 }
 
 fn general_questions(incident: &Incident, has_error_code: bool) -> Vec<&'static str> {

@@ -1,10 +1,12 @@
 //! Chooses the incident that an answer begins with, and what else must not be lost among many.
 
 use callboard_sim::model::time::Millis;
-use callboard_validator::logs::{Intent, Recovery};
+use callboard_validator::logs::{Incident, Intent, Outcome};
 
+use super::described::{DescribedChange, DescribedIncident, DescribedLogs};
+use super::is_in_error_logs_only;
+use super::position::Position;
 use super::rows::group_by;
-use crate::json::incident::{ChangeV1, IncidentV1, LogAnalysisV1};
 use crate::text::phrases::{display_duration, display_host};
 
 /// The time for which a worse outage ranks above a later one.
@@ -26,12 +28,13 @@ enum Rank {
     UnplannedOutage,
 }
 
-fn rank(incident: &IncidentV1) -> Rank {
-    let is_outage = !incident.changes.is_empty() || incident.has_failed_start || incident.outage.is_some();
-    match (incident.intent, is_outage) {
+fn rank(incident: &Incident) -> Rank {
+    let is_outage =
+        !incident.changes.is_empty() || incident.failed_start().is_some() || incident.outage.is_some();
+    match (incident.intent(), is_outage) {
         (Intent::Fault | Intent::Unknown, true) => Rank::UnplannedOutage,
         (Intent::Planned | Intent::ProbablyPlanned, true) => Rank::PlannedOutage,
-        (Intent::Fault, false) if incident.is_in_error_logs_only => Rank::FaultOnSide,
+        (Intent::Fault, false) if is_in_error_logs_only(incident) => Rank::FaultOnSide,
         (Intent::Fault, false) => Rank::PossibleOutage,
         (Intent::Unknown, false) => Rank::UnknownOnSide,
         (Intent::Planned | Intent::ProbablyPlanned, false) => Rank::PlannedOnSide,
@@ -39,38 +42,39 @@ fn rank(incident: &IncidentV1) -> Rank {
 }
 
 /// Returns the position of the worst recent incident. A question that names a role or a date narrows the choice.
-pub(crate) fn choose_lead(incidents: &[IncidentV1], question: &str) -> usize {
+pub(crate) fn choose_lead(incidents: &[DescribedIncident], question: &str) -> usize {
     let words = Vec::from_iter(question.split(|c: char| !c.is_alphanumeric() && !"-_".contains(c)));
     let is_named = |name: &str| words.iter().any(|word| word.eq_ignore_ascii_case(name));
-    let fit = |one: &IncidentV1| {
+    let fit = |one: &DescribedIncident| {
         (
-            one.position().date().is_some_and(is_named),
-            one.changes.iter().any(|change| is_named(&change.role)),
-            rank(one),
+            one.position().date().as_deref().is_some_and(is_named),
+            one.changes.iter().any(|change| is_named(&change.found.role)),
+            rank(&one.found),
         )
     };
     let best = incidents.iter().map(fit).max();
     let candidates = Vec::from_iter(incidents.iter().enumerate().filter(|(_, one)| Some(fit(one)) == best));
-    let latest_ms = candidates.last().map_or(0, |(_, one)| one.sort_time_ms);
-    let recent = candidates.into_iter().filter(|(_, one)| latest_ms - one.sort_time_ms <= RECENT_MS);
+    let latest_ms = candidates.last().map_or(0, |(_, one)| one.found.sort_time_ms());
+    let recent = candidates.into_iter().filter(|(_, one)| latest_ms - one.found.sort_time_ms() <= RECENT_MS);
     let worst = recent.max_by_key(|(_, one)| {
-        let is_still_down = one.outage.as_ref().is_some_and(|outage| outage.recovery == Recovery::Pending)
-            || one.sort_time_ms == latest_ms
-                && one.changes.last().is_some_and(|last| last.outcome == "not-back");
-        let has_failed =
-            one.has_waited() || one.has_failed_start || one.changes.iter().any(ChangeV1::has_failed);
+        let is_still_down = one.is_pending()
+            || one.found.sort_time_ms() == latest_ms
+                && one.changes.last().is_some_and(|last| last.found.outcome == Outcome::NotBack);
+        let has_failed = one.found.has_waited()
+            || one.found.failed_start().is_some()
+            || one.changes.iter().any(DescribedChange::has_failed);
         (
             is_still_down,
             has_failed,
             one.downtime_ms().unwrap_or_default() / DOWNTIME_STEP_MS,
-            one.intent == Intent::Fault,
+            one.found.intent() == Intent::Fault,
         )
     });
     worst.map_or(0, |(position, _)| position)
 }
 
-impl LogAnalysisV1 {
-    pub(crate) fn lead_incident(&self) -> Option<&IncidentV1> {
+impl DescribedLogs {
+    pub(crate) fn lead_incident(&self) -> Option<&DescribedIncident> {
         self.incidents.get(self.lead)
     }
 
@@ -100,9 +104,10 @@ impl LogAnalysisV1 {
 
     fn shared_node(&self) -> Option<String> {
         let unplanned =
-            self.incidents.iter().filter(|one| matches!(one.intent, Intent::Fault | Intent::Unknown));
+            self.incidents.iter().filter(|one| matches!(one.found.intent(), Intent::Fault | Intent::Unknown));
         let total = unplanned.clone().count();
-        let by_node = group_by(unplanned.filter_map(|one| one.node.as_ref()), |node| node.to_uppercase());
+        let by_node =
+            group_by(unplanned.filter_map(|one| one.found.node.as_ref()), |node| node.to_uppercase());
         let most = by_node.into_iter().find(|own| own.len() >= MIN_SHARED && 2 * own.len() > total)?;
         Some(format!(
             "{} of the {total} incidents that were not planned began on {}",
@@ -112,10 +117,14 @@ impl LogAnalysisV1 {
     }
 }
 
-impl IncidentV1 {
+impl DescribedIncident {
     pub(super) fn title_and_time(&self) -> String {
-        let outage = self.outage.as_ref().filter(|outage| outage.text.is_some());
-        match outage.map_or(self.position(), |outage| &outage.first_sign).date_and_time().as_str() {
+        let outage = self.found.outage.as_ref().filter(|_| self.outage_text.is_some());
+        match outage
+            .map_or(self.position(), |outage| Position::of(&outage.first_sign))
+            .date_and_time()
+            .as_str()
+        {
             "" => self.title.clone(),
             time => format!("{} at {time}", self.title),
         }

@@ -6,7 +6,8 @@ use callboard_validator::logs::reasons::{
 };
 use callboard_validator::logs::{Cause, Incident, LogSource, Observation};
 
-use super::{LogFiles, advice, log_location, next_step};
+use super::position::Position;
+use super::{LogFiles, advice, next_step};
 use crate::json::incident::{RangeV1, ReasonV1};
 use crate::text::phrases::{display_duration, display_host, join_list};
 
@@ -93,7 +94,7 @@ fn figures(reason: &Reason, files: &LogFiles) -> ReasonV1 {
     ReasonV1 {
         kind: reason.clue.kind(),
         certain: false,
-        place: log_location(&reason.observation, files),
+        place: Position::of(&reason.observation).to_json(files),
         text: String::new(),
         lead_ms: reason.lead_ms,
         cpu_percent: range(loads_for(Clue::BusyCpu), |load| Some(load.cpu_percent)),

@@ -2,12 +2,13 @@
 
 use callboard_validator::logs::{Change, Incident, Outcome};
 
+use super::described::DescribedIncident;
 use crate::advice::Proved;
 use crate::analysis::checkup::Checkup;
 use crate::analysis::replay::{Agreement, ManualReplica, Obstacle, Replay, Replays, Skip};
 use crate::answer::checkup::{describe_problems, fix_command};
 use crate::json::checkup::ProblemV1;
-use crate::json::incident::{IncidentV1, SimulatedChangeV1};
+use crate::json::incident::SimulatedChangeV1;
 use crate::json::parts::{CommandV1, StepV1};
 use crate::text::phrases::{
     display_duration, display_host, join_list, quote_argument, quoted_name, quoted_path,
@@ -17,22 +18,25 @@ use crate::text::phrases::{
 const MAX_DAYS_APART: i64 = 7;
 
 /// Adds the replay of each change to the descriptions of the incidents.
-pub(super) fn add(described: &mut [IncidentV1], incidents: &[Incident], replays: &Replays) {
+pub(super) fn add(described: &mut [DescribedIncident], replays: &Replays) {
     let problems = replays.checkup.as_ref().map_or_default(in_order_of_checkup);
     let replayed = replays.by_incident.iter().zip(&replays.obstacles);
-    for ((described, incident), (own, obstacle)) in described.iter_mut().zip(incidents).zip(replayed) {
-        for ((row, change), replay) in described.changes.iter_mut().zip(&incident.changes).zip(own) {
-            row.simulated = Some(Box::new(match replay {
-                Ok(replay) => describe(replay, change, &replays.path),
-                Err(skip) => describe_skip(skip, change, &replays.path),
-            }));
+    for (described, (own, obstacle)) in described.iter_mut().zip(replayed) {
+        for (change, replay) in described.changes.iter_mut().zip(own) {
+            let (simulated, cell) = match replay {
+                Ok(replay) => describe(replay, &change.found, &replays.path),
+                Err(skip) => (describe_skip(skip, &change.found, &replays.path), "not simulated".to_owned()),
+            };
+            change.simulated = Some(simulated);
+            change.simulated_cell = Some(cell);
         }
         if let Some(command) = described.simulated().and_then(|one| one.command.clone()) {
             described.rehearse = Some(command);
             described.rehearsal_caveat = None;
         }
         let Obstacle { problem, manual_replicas } = obstacle;
-        let is_back_in_place = incident.changes.iter().all(|change| change.outcome == Outcome::Restarted);
+        let is_back_in_place =
+            described.found.changes.iter().all(|change| change.outcome == Outcome::Restarted);
         if manual_replicas.iter().any(|replica| replica.is_asynchronous) && !is_back_in_place {
             described.risk.get_or_insert_with(|| {
                 "with asynchronous commit, a failover must be forced and can lose data".to_owned()
@@ -40,16 +44,18 @@ pub(super) fn add(described: &mut [IncidentV1], incidents: &[Incident], replays:
         }
         match problem {
             Some(position) => add_problem(described, &problems[*position], &replays.path),
-            None if manual_replicas.is_empty() => continue,
+            None if manual_replicas.is_empty() => {}
             None => add_modes(described, manual_replicas),
         }
-        described
-            .cannot_tell
-            .retain(|question| !super::history::TAKEOVER_QUESTIONS.contains(&question.as_str()));
     }
 }
 
-fn add_modes(described: &mut IncidentV1, replicas: &[ManualReplica]) {
+/// Returns whether the user's own cluster shows why nothing took over.
+pub(super) fn is_found(obstacle: &Obstacle) -> bool {
+    obstacle.problem.is_some() || !obstacle.manual_replicas.is_empty()
+}
+
+fn add_modes(described: &mut DescribedIncident, replicas: &[ManualReplica]) {
     let clauses = replicas.iter().map(|replica| {
         let mode = if replica.is_asynchronous { "asynchronous commit" } else { "manual failover" };
         format!("{} is set to {mode}", display_host(&replica.name))
@@ -66,7 +72,7 @@ fn add_modes(described: &mut IncidentV1, replicas: &[ManualReplica]) {
 }
 
 fn in_order_of_checkup(checkup: &Checkup) -> Vec<ProblemV1> {
-    let described = describe_problems(checkup);
+    let described = describe_problems(checkup).to_json();
     let mut broken = described.broken_now.into_iter();
     let mut mistakes = described.mistakes.into_iter();
     checkup
@@ -76,7 +82,7 @@ fn in_order_of_checkup(checkup: &Checkup) -> Vec<ProblemV1> {
         .collect()
 }
 
-fn add_problem(described: &mut IncidentV1, problem: &ProblemV1, path: &str) {
+fn add_problem(described: &mut DescribedIncident, problem: &ProblemV1, path: &str) {
     described.problem = Some(Box::new(problem.clone()));
     // An error in the log is what happened that day, whatever else is wrong with the cluster.
     if described.error.is_none() {
@@ -96,7 +102,8 @@ fn add_problem(described: &mut IncidentV1, problem: &ProblemV1, path: &str) {
     }
 }
 
-fn describe(replay: &Replay, change: &Change, path: &str) -> SimulatedChangeV1 {
+/// Words a replay, and returns its cell in a table beside it.
+fn describe(replay: &Replay, change: &Change, path: &str) -> (SimulatedChangeV1, String) {
     let time = display_duration(replay.downtime);
     let (outcome, cell, result) = match replay.node.as_deref().map(display_host) {
         None => ("not-back", "stays offline".to_owned(), "stays offline until somebody acts".to_owned()),
@@ -120,7 +127,7 @@ fn describe(replay: &Replay, change: &Change, path: &str) -> SimulatedChangeV1 {
         .iter()
         .map(|words| Vec::from_iter(words.iter().map(|word| quote_argument(word))).join(" "));
     let differs = replay.agreement.differs();
-    SimulatedChangeV1 {
+    let simulated = SimulatedChangeV1 {
         agreement,
         differs,
         outcome: Some(outcome),
@@ -135,8 +142,8 @@ fn describe(replay: &Replay, change: &Change, path: &str) -> SimulatedChangeV1 {
             quote_argument(path),
             Vec::from_iter(steps).join(" --then ")
         )),
-        cell: if differs { format!("{cell} (!)") } else { cell },
-    }
+    };
+    (simulated, if differs { format!("{cell} (!)") } else { cell })
 }
 
 fn describe_skip(skip: &Skip, change: &Change, path: &str) -> SimulatedChangeV1 {
@@ -155,7 +162,7 @@ fn describe_skip(skip: &Skip, change: &Change, path: &str) -> SimulatedChangeV1 
     SimulatedChangeV1 {
         agreement: "not-simulated",
         text: format!("role {} was not simulated: {why}", quoted_name(&change.role)),
-        cell: "not simulated".to_owned(),
+
         ..SimulatedChangeV1::default()
     }
 }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::json::incident::{ChangeV1, LogRecordV1};
+use super::described::{DescribedChange, DescribedRecord};
 use crate::text::count_with_noun;
 
 /// The most roles that a cell names.
@@ -11,7 +11,7 @@ const MAX_NAMED_ROLES: usize = 2;
 /// The changes of one incident that went the same way.
 pub(crate) struct ChangeRow<'a> {
     /// The one with the longest downtime.
-    pub(crate) change: &'a ChangeV1,
+    pub(crate) change: &'a DescribedChange,
     pub(crate) roles: Vec<&'a str>,
 }
 
@@ -30,15 +30,15 @@ pub(crate) fn group_by<T, K: Ord>(items: impl IntoIterator<Item = T>, key: impl 
 }
 
 /// Returns the row of each event. Roles that were down for minutes longer get a row of their own.
-pub(crate) fn fold_changes(changes: &[ChangeV1]) -> Vec<ChangeRow<'_>> {
+pub(crate) fn fold_changes<'a>(changes: impl IntoIterator<Item = &'a DescribedChange>) -> Vec<ChangeRow<'a>> {
     const LONG_MS: u64 = 300_000;
-    let groups = group_by(changes, |one| {
+    let groups = group_by(changes, |&one| {
         let differs = one.simulated.as_ref().is_some_and(|replay| replay.differs);
-        (one.incident, one.cells[..2].to_vec(), one.outcome, differs, one.away_ms > Some(LONG_MS))
+        (one.route(), differs, one.downtime_ms() > Some(LONG_MS))
     });
     let rows = groups.into_iter().filter_map(|alike| {
-        let change = alike.iter().copied().rev().max_by_key(|one| one.away_ms)?;
-        let mut roles = Vec::from_iter(alike.into_iter().map(|one| one.role.as_str()));
+        let change = alike.iter().copied().rev().max_by_key(|one| one.downtime_ms())?;
+        let mut roles = Vec::from_iter(alike.into_iter().map(|one| one.found.role.as_str()));
         roles.dedup();
         Some(ChangeRow { change, roles })
     });
@@ -54,7 +54,7 @@ pub(crate) fn name_roles(roles: &[&str]) -> String {
 
 /// A record, which may stand for the same record of other roles.
 pub(crate) struct RecordRow<'a> {
-    pub(crate) record: &'a LogRecordV1,
+    pub(crate) record: &'a DescribedRecord,
     pub(crate) count: usize,
 }
 
@@ -69,7 +69,7 @@ impl RecordRow<'_> {
 
 /// Returns some records in their order, and the number of those left out. If they are too many, they are folded,
 /// and those that are only background are dropped first.
-pub(crate) fn most_telling(records: &[LogRecordV1], limit: usize) -> (Vec<RecordRow<'_>>, usize) {
+pub(crate) fn most_telling(records: &[DescribedRecord], limit: usize) -> (Vec<RecordRow<'_>>, usize) {
     let is_long = records.len() > limit;
     let mut groups =
         group_by(0..records.len(), |at| records[*at].event.as_ref().filter(|_| is_long).ok_or(*at));

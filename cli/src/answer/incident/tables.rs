@@ -1,57 +1,63 @@
 //! The tables of `explain` about logs: the history, the timeline of an incident, and a list of incidents.
 
+use super::LogFiles;
+use super::described::{ChangeCells, DescribedIncident, DescribedLogs, DescribedRecord};
+use super::position::Position;
 use super::ranking::keep_latest;
 use super::rows::{ChangeRow, RecordRow, fold_changes, most_telling, name_roles};
 use crate::json::answer::TableV1;
-use crate::json::incident::{IncidentV1, LogAnalysisV1, LogPositionV1, LogRecordV1};
 
 /// Maximum rows of a timeline or a list without `-v`.
 pub(crate) const MAX_LISTED_ROWS: usize = 10;
 
 /// Makes tables whose rows name places in logs.
 #[derive(Clone, Copy)]
-pub(crate) struct LogTables {
-    pub(crate) has_several_log_files: bool,
+pub(crate) struct LogTables<'a> {
+    pub(crate) files: &'a LogFiles,
     /// The length of the folder that all file names begin with. Rows leave it out.
     pub(crate) common_folder_len: usize,
 }
 
-impl LogTables {
-    pub(crate) fn incident_timeline(self, incident: &IncidentV1, limit: usize) -> TableV1 {
-        let is_one_day = incident.timeline.iter().all(|record| record.place.date() == incident.first.date());
-        let time = if is_one_day {
-            |place: &LogPositionV1| place.time_of_day.clone()
-        } else {
-            LogPositionV1::date_and_time
-        };
+impl<'a> LogTables<'a> {
+    pub(crate) fn new(files: &'a LogFiles) -> LogTables<'a> {
+        let first = files.first().map_or("", |(name, _)| name);
+        let mut folders = first.rmatch_indices('/').map(|(at, _)| &first[..=at]);
+        let common = folders.find(|folder| files.iter().all(|(name, _)| name.starts_with(folder)));
+        LogTables { files, common_folder_len: common.map_or(0, str::len) }
+    }
+
+    pub(crate) fn incident_timeline(self, incident: &DescribedIncident, limit: usize) -> TableV1 {
+        let date = incident.first().date();
+        let is_one_day = incident.timeline.iter().all(|record| record.position.date() == date);
+        let time = if is_one_day { Position::time_of_day } else { Position::date_and_time };
         self.timeline(&incident.timeline, time, limit)
     }
 
-    pub(crate) fn warnings(self, records: &[LogRecordV1], limit: usize) -> TableV1 {
-        self.timeline(records, LogPositionV1::date_and_time, limit)
+    pub(crate) fn warnings(self, records: &[DescribedRecord], limit: usize) -> TableV1 {
+        self.timeline(records, Position::date_and_time, limit)
     }
 
-    fn timeline(self, records: &[LogRecordV1], time: fn(&LogPositionV1) -> String, limit: usize) -> TableV1 {
+    fn timeline(self, records: &[DescribedRecord], time: fn(Position) -> String, limit: usize) -> TableV1 {
         let (kept, more) = most_telling(records, limit);
-        let has_times = records.iter().any(|record| !time(&record.place).is_empty());
+        let has_times = records.iter().any(|record| !time(record.position).is_empty());
         let row = |row: &RecordRow<'_>| {
             let record = row.record;
-            let time = has_times.then(|| time(&record.place));
-            time.into_iter().chain([self.format_position(&record.place), row.text()]).collect()
+            let time = has_times.then(|| time(record.position));
+            time.into_iter().chain([self.format_position(record.position), row.text()]).collect()
         };
         TableV1 { rows: kept.iter().map(row).collect(), more, ..TableV1::default() }
     }
 
     /// Lists the latest changes of a primary or an owner and the pinned ones, oldest first.
-    pub(crate) fn history(self, logs: &LogAnalysisV1, limit: usize) -> TableV1 {
-        let history = &logs.history;
+    pub(crate) fn history(self, logs: &DescribedLogs, limit: usize) -> TableV1 {
+        let history = logs.history();
         let pinned = logs.pinned();
-        let mut rows = fold_changes(history);
+        let mut rows = fold_changes(history.iter().copied());
         let more = keep_latest(&mut rows, limit, |row| pinned.contains(&row.change.incident));
         let row = |ChangeRow { change, roles }: &ChangeRow<'_>| {
-            let [from, to, downtime, cause] = change.cells.clone();
-            let logged = [change.place.date_and_time(), name_roles(roles), from, to, downtime];
-            let simulated = change.simulated.as_ref().map(|one| one.cell.clone());
+            let ChangeCells { from, to, downtime, cause } = change.cells.clone();
+            let logged = [change.position().date_and_time(), name_roles(roles), from, to, downtime];
+            let simulated = change.simulated_cell.clone();
             logged.into_iter().chain(simulated).chain([cause]).collect()
         };
         let mut columns = vec!["WHEN", "ROLE", "FROM", "TO", "DOWNTIME"];
@@ -61,27 +67,27 @@ impl LogTables {
     }
 
     /// Lists the latest incidents, oldest first.
-    pub(crate) fn incident_list(self, incidents: &[&IncidentV1], limit: usize) -> TableV1 {
+    pub(crate) fn incident_list(self, incidents: &[&DescribedIncident], limit: usize) -> TableV1 {
         let more = incidents.len().saturating_sub(limit);
-        let row = |incident: &&IncidentV1| {
+        let row = |incident: &&DescribedIncident| {
             vec![
-                incident.first.date_and_time(),
-                self.format_position(&incident.first),
-                incident.cause.to_owned(),
-                incident.summary.clone(),
+                incident.first().date_and_time(),
+                self.format_position(incident.first()),
+                incident.found.cause.name().to_owned(),
+                incident.summary(),
             ]
         };
         let columns = ["WHEN", "LOG", "CAUSE", "INCIDENT WITHOUT A FAILOVER"];
         TableV1 { more, ..TableV1::of(&columns, incidents[more..].iter().map(row).collect(), limit) }
     }
 
-    pub(crate) fn format_position(self, place: &LogPositionV1) -> String {
-        let unit = if place.is_event { "event" } else { "line" };
-        match &place.file {
-            Some(file) if self.has_several_log_files => {
-                format!("{} {unit} {}", &file[self.common_folder_len..], place.line)
-            }
-            _ => format!("{unit} {}", place.line),
+    pub(crate) fn format_position(self, Position { place, .. }: Position) -> String {
+        let (name, summary) = &self.files[place.file_index];
+        let unit = if summary.xel.is_some() { "event" } else { "line" };
+        if self.files.len() > 1 && !name.is_empty() {
+            format!("{} {unit} {}", &name[self.common_folder_len..], place.line)
+        } else {
+            format!("{unit} {}", place.line)
         }
     }
 }

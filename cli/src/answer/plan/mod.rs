@@ -17,10 +17,10 @@ use super::phrases::{risks, unknown};
 use super::simulation::harms::PLAN_WORDING;
 use super::{Answer, Priority, Prominence, Statement, checkup};
 use crate::advice::Proved;
+use crate::answer::checkup::{DescribedProblem, DescribedProblems};
 use crate::answer::phrases::origin;
 use crate::json::answer::{AnswerV1, InterruptedRoleV1};
 use crate::json::availability::DataLossV1;
-use crate::json::checkup::{ProblemV1, ProblemsV1};
 use crate::json::parts::{CommandV1, LabelV1};
 use crate::json::plan::{PlanV1, PlanWarningV1, SafetyCheckProblemV1, WarningWeight};
 use crate::json::reasons::{VerdictReasonKind, VerdictReasonV1};
@@ -41,11 +41,11 @@ const DEFAULT_PLAN_FILE: &str = "plan.json";
 
 /// The problems that a cluster has after a plan that was not made to fix them.
 pub(crate) struct Remaining {
-    pub(crate) problems: ProblemsV1,
+    pub(crate) problems: DescribedProblems,
     /// Those of the problems that block the plan.
-    pub(crate) blocking: ProblemsV1,
+    pub(crate) blocking: DescribedProblems,
     /// The rest of them.
-    pub(crate) others: ProblemsV1,
+    pub(crate) others: DescribedProblems,
     /// The name of the current estate, for the command that plans the fixes.
     pub(crate) path: String,
 }
@@ -69,9 +69,11 @@ pub(crate) struct Hints<'a> {
     pub(crate) estate_name: Option<&'a str>,
 }
 
+/// `cures` has the problems that a fix plan was made for.
 pub(crate) fn plan_answer(
     plan: &Plan,
     document: &PlanV1,
+    cures: Option<&DescribedProblems>,
     remaining: Option<&Remaining>,
     place: PlanPlace<'_>,
     Hints { free_folder, plan_with_group, estate_name }: Hints<'_>,
@@ -108,7 +110,7 @@ pub(crate) fn plan_answer(
         .extend(super::phrases::packages::describe_assumed_workstation(plan.final_cluster.estate()));
     add_warnings(&mut answer, plan, document);
     add_held_log(&mut answer, plan);
-    add_problems(&mut answer, plan, document, remaining);
+    add_problems(&mut answer, plan, document, cures, remaining);
     add_accepted_causes(&mut answer, document);
     add_present_outages(&mut answer, plan, document, remaining.is_some());
     add_rollback(&mut answer, document);
@@ -123,7 +125,7 @@ pub(crate) fn plan_answer(
                 Priority::Proceed,
                 "make these changes by hand, or take them out of the desired estate",
             ));
-        } else if let Some((path, problems)) = estate_name.zip(document.origin.problems.as_ref()) {
+        } else if let Some((path, problems)) = estate_name.zip(cures) {
             checkup::suggest_ssis_plan(&mut answer, path, problems, &output);
             if problems.has_only_warnings() {
                 answer.suggest(
@@ -372,8 +374,14 @@ fn state_warning(warning: &PlanWarningV1, text: String) -> Statement {
     }
 }
 
-fn add_problems(answer: &mut Answer, plan: &Plan, document: &PlanV1, remaining: Option<&Remaining>) {
-    match (&document.origin.problems, remaining) {
+fn add_problems(
+    answer: &mut Answer,
+    plan: &Plan,
+    document: &PlanV1,
+    cures: Option<&DescribedProblems>,
+    remaining: Option<&Remaining>,
+) {
+    match (cures, remaining) {
         (Some(problems), _) => checkup::add_to_plan(answer, problems),
         (None, Some(left)) if plan.changes_settings() && document.gate.open => {
             checkup::add_remaining(answer, &left.problems);
@@ -447,10 +455,10 @@ fn add_problems_of_blocked_plan(answer: &mut Answer, remaining: &Remaining) {
     let Remaining { problems, blocking, others, path } = remaining;
     checkup::add_problems(answer, path, blocking, checkup::Form::AsCause);
     for (lead, list) in ["broken now", "existing problem"].into_iter().zip(others.shown()) {
-        let state = |one: &ProblemV1| {
+        let state = |one: &DescribedProblem| {
             vec![
-                Statement::new(LabelV1::Warning, format!("{lead}: {}", one.text)),
-                checkup::stored_advice(one).weighing(Prominence::Verbose),
+                Statement::new(LabelV1::Warning, format!("{lead}: {}", one.json.text)),
+                checkup::stored_advice(&one.json).weighing(Prominence::Verbose),
             ]
         };
         answer.add_first(MAX_LISTED, list.iter().map(state).collect());
@@ -461,7 +469,7 @@ fn add_problems_of_blocked_plan(answer: &mut Answer, remaining: &Remaining) {
                 .with_commands([checkup::fix_command(proof, path)]),
         );
     }
-    answer.problems = Some(problems.clone());
+    answer.problems = Some(problems.to_json());
 }
 
 fn add_rollback(answer: &mut Answer, document: &PlanV1) {

@@ -20,6 +20,7 @@ use super::{decisions, stored};
 use crate::advice::with_proofs;
 use crate::analysis::checkup::Checkup;
 use crate::analysis::checkup::accepted::{Acceptances, AcceptedFile, Review, lookup};
+use crate::answer::checkup::DescribedProblems;
 use crate::answer::plan::{Hints, PlanPlace, Remaining};
 use crate::answer::simulation::harms::PLAN_WORDING;
 use crate::commands::options::files::prepare_output_file;
@@ -256,15 +257,16 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
             why: "it is not a plan, and may be an export: name another file".to_owned(),
         });
     }
-    let mut origin = if args.desired.is_none() && args.change.is_none() {
+    let (mut origin, cures) = if args.desired.is_none() && args.change.is_none() {
         read_stored_plan_inputs(args, io)?
     } else if args.change == Some(PredefinedChange::Fix) {
-        find_cures(args, io)?
+        let (origin, cures) = find_cures(args, io)?;
+        (origin, Some(cures))
     } else if args.change == Some(PredefinedChange::Ssis) {
-        set_up_ssis(args, io)?
+        (set_up_ssis(args, io)?, None)
     } else {
         let Some(origin) = read_plan_inputs(args, io)? else { return Ok(Exit::Stale) };
-        origin
+        (origin, None)
     };
     // A stored plan keeps its own, unless others are given.
     if !args.scenarios.is_empty() {
@@ -291,6 +293,7 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     document.compute_hashes(&answer::plan::plan_answer(
         &plan,
         &document,
+        cures.as_ref(),
         remaining.as_ref(),
         place,
         Hints::default(),
@@ -302,7 +305,8 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         plan_with_group: plan_with_group.as_deref(),
         estate_name: estate_name.as_deref(),
     };
-    let answer = answer::plan::plan_answer(&plan, &document, remaining.as_ref(), place, hints);
+    let answer =
+        answer::plan::plan_answer(&plan, &document, cures.as_ref(), remaining.as_ref(), place, hints);
     let show = |format, io: &mut Io<'_>| {
         args.view.write_answer(
             format,
@@ -327,7 +331,7 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         PlanFormat::Brief => show(AnswerFormat::Brief, io)?,
         PlanFormat::Checklist => io.out.write_all(render_checklist(&document).as_bytes())?,
         PlanFormat::Html => {
-            let page = report::render_plan_page(&plan, &document, io)?;
+            let page = report::render_plan_page(&plan, &document, cures.as_ref(), io)?;
             io.out.write_all(page.as_bytes())?;
         }
     }
@@ -461,15 +465,20 @@ fn read_plan_inputs(args: &Args, io: &mut Io<'_>) -> Result<Option<PlanInputsV1>
 }
 
 /// Reads the current estate, and takes it with the cures of its mistakes as the desired one.
-fn find_cures(args: &Args, io: &mut Io<'_>) -> Result<PlanInputsV1, Error> {
+fn find_cures(args: &Args, io: &mut Io<'_>) -> Result<(PlanInputsV1, DescribedProblems), Error> {
     crate::commands::accepted::warn_about_unused_files(std::slice::from_ref(&args.current), io)?;
     let start = read_start(args, io)?;
     let accepted = lookup::read(&start.name, io);
-    Ok(PlanInputsV1 { overridden: args.overridden.clone(), ..derive_fix(start, accepted, io) })
+    let (origin, cures) = derive_fix(start, accepted, io);
+    Ok((PlanInputsV1 { overridden: args.overridden.clone(), ..origin }, cures))
 }
 
-/// Returns the inputs of a plan that fixes each problem of a cluster that is not `accepted`.
-fn derive_fix(start: Start, accepted: Option<Arc<AcceptedFile>>, io: &Io<'_>) -> PlanInputsV1 {
+/// Returns the inputs of a plan that fixes each problem of a cluster that is not `accepted`, and those problems.
+fn derive_fix(
+    start: Start,
+    accepted: Option<Arc<AcceptedFile>>,
+    io: &Io<'_>,
+) -> (PlanInputsV1, DescribedProblems) {
     let Start { current, estate, report, mut decisions, .. } = start;
     let _progress = ProgressLine::start("looking for fixes", &io.progress);
     let checkup =
@@ -484,11 +493,15 @@ fn derive_fix(start: Start, accepted: Option<Arc<AcceptedFile>>, io: &Io<'_>) ->
     let checkup = review.to_fix(checkup, &current, &io.stop);
 
     let desired = checkup.fixed.as_ref().unwrap_or(&current);
-    PlanInputsV1 {
-        problems: Some(answer::checkup::describe_problems(&checkup)),
-        decisions,
-        ..PlanInputsV1::for_change(&current, desired)
-    }
+    let cures = answer::checkup::describe_problems(&checkup);
+    (
+        PlanInputsV1 {
+            problems: Some(cures.to_json()),
+            decisions,
+            ..PlanInputsV1::for_change(&current, desired)
+        },
+        cures,
+    )
 }
 
 /// Reads the current estate, and takes it with SSIS in the chosen layout as the desired one.
@@ -531,7 +544,10 @@ fn find_unblocking_group(args: &Args, blocked: &Plan, document: &PlanV1, io: &mu
 
 /// Reads the estates embedded in a stored plan. The plan's `--override` reason is dropped, because this
 /// callboard version may find other problems than those that were accepted.
-fn read_stored_plan_inputs(args: &Args, io: &mut Io<'_>) -> Result<PlanInputsV1, Error> {
+fn read_stored_plan_inputs(
+    args: &Args,
+    io: &mut Io<'_>,
+) -> Result<(PlanInputsV1, Option<DescribedProblems>), Error> {
     let usage = || {
         Error::Usage {
         what: "plan",
@@ -556,16 +572,18 @@ fn read_stored_plan_inputs(args: &Args, io: &mut Io<'_>) -> Result<PlanInputsV1,
         Ok((name, Err(defect))) => return Err(stored::plan_file_error(&name, defect)),
     };
 
-    let origin = if origin.problems.is_some() { derive_fix_again(origin, io)? } else { origin };
-    Ok(PlanInputsV1 {
-        overridden: args.overridden.clone(),
-        unchecked: args.unchecked && origin.desired.is_none(),
-        ..origin
-    })
+    let (origin, cures) = if origin.problems.is_some() {
+        let (origin, cures) = derive_fix_again(origin, io)?;
+        (origin, Some(cures))
+    } else {
+        (origin, None)
+    };
+    let unchecked = args.unchecked && origin.desired.is_none();
+    Ok((PlanInputsV1 { overridden: args.overridden.clone(), unchecked, ..origin }, cures))
 }
 
 /// Derives a stored fix from its current estate, so that a mistake in its desired estate is not carried over.
-fn derive_fix_again(stored: PlanInputsV1, io: &Io<'_>) -> Result<PlanInputsV1, Error> {
+fn derive_fix_again(stored: PlanInputsV1, io: &Io<'_>) -> Result<(PlanInputsV1, DescribedProblems), Error> {
     let name = ESTATE_FILE.to_owned();
     let current = stored.current.to_cluster_description()?;
     let mut report = check::estate(&stored.current.to_memory_files(), &name);
@@ -573,5 +591,6 @@ fn derive_fix_again(stored: PlanInputsV1, io: &Io<'_>) -> Result<PlanInputsV1, E
 
     let accepted = stored.decisions.acceptances.as_ref().map(|accepted| Arc::new(accepted.to_file()));
     let start = Start { name, current, estate, report, decisions: stored.decisions };
-    Ok(PlanInputsV1 { scenarios: stored.scenarios, ..derive_fix(start, accepted, io) })
+    let (origin, cures) = derive_fix(start, accepted, io);
+    Ok((PlanInputsV1 { scenarios: stored.scenarios, ..origin }, cures))
 }

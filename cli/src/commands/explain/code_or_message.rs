@@ -13,6 +13,7 @@ use super::clocks::ClockOptions;
 use super::input::{self, ExplainInput};
 use super::logs::{LogFindings, print_logs};
 use super::text::TextQuery;
+use crate::analysis::log_errors::LogErrors;
 use crate::answer::incident::lines::describe_cause;
 use crate::commands::Format;
 use crate::error::Error;
@@ -180,7 +181,7 @@ fn print_messages_and_incidents(
         return Ok(Exit::Ok);
     }
 
-    let LogFindings { text, logs, files, found, .. } = findings;
+    let LogFindings { text, logs, files, found, errors, .. } = findings;
     let cause = Cause::ALL
         .iter()
         .find(|cause| **cause != Cause::Unknown && cause.name().eq_ignore_ascii_case(text.trim()));
@@ -206,8 +207,10 @@ fn print_messages_and_incidents(
     match args.format.without_page() {
         Format::Json => {
             let has_records = has_incidents || files.iter().any(|(_, summary)| summary.is_log());
-            let mut result =
-                ExplainV1::found(&text, &found).with_logs(has_records.then_some(logs)).with_inquiry(inquiry);
+            // A text that is no log has its errors in `matches`.
+            let errors = if question.is_some() { errors } else { LogErrors::default() };
+            let logs = has_records.then(|| logs.into_json(&errors, &files));
+            let mut result = ExplainV1::found(&text, &found).with_logs(logs).with_inquiry(inquiry);
             result.parts = about_file.is_none().then_some(answer.parts);
             write_json(&result, io.out)?;
         }

@@ -50,8 +50,8 @@ impl TextQuery<'_> {
 
         let opinion = consult(path, &name, complaint.is_none().then_some(self.text), io).ok()?;
         let is_answered = match opinion.error() {
-            Some(error) if report.estate.is_some() && has_causes_in_cluster(symptom) => {
-                error.simulated || error.causes.iter().any(|cause| cause.is_read)
+            Some((chain, error)) if report.estate.is_some() && has_causes_in_cluster(symptom) => {
+                error.simulated || chain.error_causes.iter().any(|cause| cause.is_read)
             }
             Some(_) => true,
             None => complaint.is_some() || may_be_from_ssis,

@@ -8,6 +8,7 @@ use super::text::TextQuery;
 use crate::advice::with_proofs;
 use crate::analysis::log_errors::LogErrors;
 use crate::analysis::replay::Replays;
+use crate::answer::incident::described::DescribedLogs;
 use crate::answer::incident::errors;
 use crate::answer::incident::focus::{Asked, Focus, Opening};
 use crate::answer::incident::lines::{RowLimits, describe_logs};
@@ -19,7 +20,6 @@ use crate::error::Error;
 use crate::io::Io;
 use crate::json::answer::AnswerV1;
 use crate::json::explain::ExplainV1;
-use crate::json::incident::LogAnalysisV1;
 use crate::json::write_json;
 use crate::notices::NoticeKind;
 use crate::reference::complaints::{Collection, Complaint, terms_of};
@@ -39,11 +39,11 @@ const ABOUT_OUTAGES: [&str; 2] = ["no-failover", "unexpected-failover"];
 /// All that was found in an input, which need not be a log.
 pub(super) struct LogFindings {
     pub(super) text: String,
-    pub(super) logs: LogAnalysisV1,
+    pub(super) logs: DescribedLogs,
     pub(super) files: Vec<(String, LogSummary)>,
     /// The known messages in a short text, whether or not they are errors.
     pub(super) found: MessageSearchResult,
-    errors: LogErrors,
+    pub(super) errors: LogErrors,
     asked: Asked,
     /// What the user's question adds.
     reply: Option<Answer>,
@@ -57,9 +57,9 @@ impl LogFindings {
         let found = if is_too_long { MessageSearchResult::default() } else { search_messages(&text) };
         let diagnosis = logs.diagnose();
         let replays = cluster.filter(|_| is_log).map(|path| replay_on(path, &diagnosis, io));
-        let logs = answer::incident::describe_diagnosis(&diagnosis, &files, &skipped, replays.as_ref());
-        let has_records = is_log || !logs.incidents.is_empty();
+        let has_records = is_log || !diagnosis.incidents.is_empty();
         let errors = if has_records { LogErrors::of(&diagnosis) } else { LogErrors::default() };
+        let logs = answer::incident::describe_diagnosis(diagnosis, &files, &skipped, replays.as_ref());
         LogFindings { text, logs, files, found, errors, asked: Asked::default(), reply: None }
     }
 
@@ -78,13 +78,12 @@ impl LogFindings {
         let lead = self.logs.lead_incident();
         let has_own_answer = is_message || complaint.is_some_and(|one| one.collect != Collection::Logs);
         if lead.is_none() && !self.errors.has_findings() && has_own_answer {
-            let scope = if self.logs.understood {
+            let scope = if self.logs.is_understood {
                 "your logs show"
             } else {
                 "what was understood of your logs shows"
             };
             io.notify(NoticeKind::Note, format!("{scope} no failover and no failed role"))?;
-            errors::add_to_analysis(&mut self.logs, &self.errors, &self.files);
             if let Some(clause) = errors::routine_clause(&self.logs, &self.errors) {
                 io.notify(NoticeKind::Note, clause)?;
             }
@@ -124,17 +123,14 @@ pub(super) fn print_logs(
     args: &Args,
     io: &mut Io<'_>,
 ) -> Result<(), Error> {
-    let LogFindings { mut logs, files, found, errors, asked, reply, .. } = findings;
-    errors::add_to_analysis(&mut logs, &errors, &files);
+    let LogFindings { logs, files, found, errors, asked, reply, .. } = findings;
     let focus = Focus::choose(&logs, &errors, asked);
-    let tables =
-        LogTables { has_several_log_files: files.len() > 1, common_folder_len: common_folder_len(&files) };
+    let tables = LogTables::new(&files);
     let answer = fit_to_console(&logs, tables, &focus, reply.as_ref());
     render::parts::announce_verdict(&answer.parts, io)?;
     match args.format {
         ExplainFormat::Html => {
-            io.out
-                .write_all(report::history::render_page(&logs, &answer.parts, &files, tables).as_bytes())?;
+            io.out.write_all(report::history::render_page(&logs, &answer.parts, tables).as_bytes())?;
         }
         ExplainFormat::Text if args.verbose && !io.prefers_sentences => {
             let parts = describe(&logs, tables, &focus, reply.as_ref(), RowLimits::NONE).detailed;
@@ -149,11 +145,15 @@ pub(super) fn print_logs(
         }
         ExplainFormat::Text => {
             let in_full = |layout: &mut LayoutWriter<'_>| {
-                IncidentPrinter { is_verbose: args.verbose, tables }
-                    .print_log_analysis(&logs, &answer, layout)?;
-                if args.verbose && !logs.errors.is_empty() {
+                IncidentPrinter { is_verbose: args.verbose, tables }.print_log_analysis(
+                    &logs,
+                    &errors.open,
+                    &answer,
+                    layout,
+                )?;
+                if args.verbose && !errors.known.is_empty() {
                     writeln!(layout.out)?;
-                    layout.print_table(&errors::table(logs.errors.iter(), tables))?;
+                    layout.print_table(&errors::table(errors.known.iter(), tables))?;
                 }
                 let Some(LoggedMessage { text, found }) = &focus.known else { return Ok(()) };
                 writeln!(layout.out, "\nKnown messages in these lines:\n")?;
@@ -163,7 +163,7 @@ pub(super) fn print_logs(
         }
         ExplainFormat::Json => {
             let found = focus.message(&logs).map_or(&found, |error| &error.found);
-            let mut result = ExplainV1::found(query, found).with_logs(Some(logs));
+            let mut result = ExplainV1::found(query, found).with_logs(Some(logs.into_json(&errors, &files)));
             result.parts = Some(answer.parts);
             write_json(&result, io.out)?;
         }
@@ -172,8 +172,8 @@ pub(super) fn print_logs(
 }
 
 fn describe(
-    logs: &LogAnalysisV1,
-    tables: LogTables,
+    logs: &DescribedLogs,
+    tables: LogTables<'_>,
     focus: &Focus<'_>,
     reply: Option<&Answer>,
     limits: RowLimits,
@@ -187,8 +187,8 @@ fn describe(
 
 /// Describes what logs show, with as many rows in its tables as fit a console.
 fn fit_to_console(
-    logs: &LogAnalysisV1,
-    tables: LogTables,
+    logs: &DescribedLogs,
+    tables: LogTables<'_>,
     focus: &Focus<'_>,
     reply: Option<&Answer>,
 ) -> AnswerV1 {
@@ -200,11 +200,4 @@ fn fit_to_console(
             _ => return answer,
         }
     }
-}
-
-/// Returns the length of the longest folder that contains all files, with its slash.
-fn common_folder_len(files: &[(String, LogSummary)]) -> usize {
-    let first = files.first().map_or("", |(name, _)| name);
-    let mut folders = first.rmatch_indices('/').map(|(at, _)| &first[..=at]);
-    folders.find(|folder| files.iter().all(|(name, _)| name.starts_with(folder))).map_or(0, str::len)
 }

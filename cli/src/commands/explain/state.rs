@@ -2,6 +2,7 @@
 
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::expectation::Subject;
+use callboard_sim::record_text;
 use callboard_validator::words::names::{refers_to_resource, refers_to_role, same_name};
 
 use super::moment::{self, SimulatedMoment, unknown_object_error};
@@ -10,7 +11,7 @@ use crate::commands::options::view::{AnswerFormat, VerbosityOptions, set_show_va
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::io::Io;
-use crate::json::state::StatesV1;
+use crate::json::state::{StatesV1, recent_records};
 use crate::render;
 
 /// Show why a node, a role or a resource is in its state
@@ -51,16 +52,23 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         ));
     }
     let result = StatesV1::of(estate, &moment.outcome.run, &subjects, moment.at_ms());
+    let tell_history = |subject: &Subject| {
+        let records = recent_records(estate, &moment.outcome.run, *subject);
+        Vec::from_iter(records.into_iter().map(|record| record_text::sentence(estate, record)))
+    };
+    let histories = Vec::from_iter(subjects.iter().map(tell_history));
+
     args.view.write_answer(
         args.format,
         &answer::explain::explain_state_answer(
             &moment.estate_path,
             (estate, &subjects),
             &result,
+            &histories,
             &assessment,
         ),
         || &result,
-        (&["rules"], &|_, out| render::state::render(&result, out)),
+        (&["rules"], &|_, out| render::state::render(&result, &histories, out)),
         io,
     )?;
     Ok(Exit::Ok)

@@ -22,8 +22,10 @@ use super::domain_change::DomainChange;
 use super::selection::HopFilter;
 use crate::analysis::chains::readings::{logon_errors_in, support};
 use crate::analysis::store_access;
+use crate::answer::chains::described::DescribedChain;
 use crate::answer::hop::error::FollowUp;
 use crate::answer::hop::package_stores;
+use crate::answer::hop::store_request::StoreRequest;
 use crate::answer::logon::HopOpinion;
 use crate::answer::phrases::packages::describe_assumed_users;
 use crate::answer::{self, Answer, Subject};
@@ -100,17 +102,13 @@ enum HopFailOn {
 
 impl HopFailOn {
     fn from_chain(chain: &ChainV1) -> Option<HopFailOn> {
-        let failure = if chain.arrival.is_broken() { HopFailOn::Broken } else { HopFailOn::Unknown };
-        (!chain.arrival.is_success()).then_some(failure)
+        let failure = if chain.verdict.is_broken() { HopFailOn::Broken } else { HopFailOn::Unknown };
+        (!chain.verdict.is_success()).then_some(failure)
     }
 
-    fn from_ssis_request(hop: &PackageStoreRequestV1) -> Option<HopFailOn> {
-        let is_unknown = hop.outcome == RequestVerdict::Unknown;
-        (!package_stores::is_access_allowed(hop)).then_some(if is_unknown {
-            HopFailOn::Unknown
-        } else {
-            HopFailOn::Broken
-        })
+    fn from_ssis_request(hop: StoreRequest<'_>) -> Option<HopFailOn> {
+        let is_unknown = hop.json.verdict == RequestVerdict::Unknown;
+        (!hop.is_allowed()).then_some(if is_unknown { HopFailOn::Unknown } else { HopFailOn::Broken })
     }
 }
 
@@ -145,8 +143,16 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     }
 
     let examined = examine(args, &name, (estate, &report), message.as_deref(), answers, io)?;
-    let Examined { estate, chains, rows, hops, answers, .. } = &examined;
-    write_hop_results(args, &name, hops, Simulated { estate, chains, requests: rows }, answers.clone(), io)?;
+    let Examined { estate, chains, described, rows, hops, answers, .. } = &examined;
+    let requests = &StoreRequest::list(rows, hops);
+    write_hop_results(
+        args,
+        &name,
+        hops,
+        Simulated { estate, chains, described, requests },
+        answers.clone(),
+        io,
+    )?;
     exit_code(args, &examined, io)
 }
 
@@ -172,13 +178,13 @@ pub(in crate::commands) fn consult(
         view: VerbosityOptions::default(),
     };
     let (estate, report) = read_estate_cluster_optional(name, io)?;
-    let Examined { hops, answers, stated_clients, .. } =
+    let Examined { described, hops, answers, stated_clients, .. } =
         examine(&args, name, (estate, &report), message, Answers::default(), io)?;
 
     let has_ssis_double_hop = hops.hops.iter().any(|request| {
-        request.outcome == RequestVerdict::DeniedDoubleHop && stated_clients.contains(&request.client)
+        request.verdict == RequestVerdict::DeniedDoubleHop && stated_clients.contains(&request.client)
     });
-    Ok(HopOpinion { answer: join_answers(answers), chains: hops.chains, has_ssis_double_hop })
+    Ok(HopOpinion { answer: join_answers(answers), chains: described, has_ssis_double_hop })
 }
 
 /// The simulated chains and SSIS requests of an estate.
@@ -188,6 +194,8 @@ struct Examined {
     stated_clients: Vec<String>,
     has_ssis: bool,
     chains: Vec<ChainAnswer>,
+    /// The words for each of `chains`.
+    described: Vec<DescribedChain>,
     rows: Vec<Row>,
     hops: HopsV1,
     /// The short answers about the chains and about the package stores.
@@ -234,26 +242,29 @@ fn examine(
         return Err(Error::NothingFound { name: name.to_owned(), what });
     }
     let mut hops = HopsV1::of(&estate, args.mode.0, &rows);
-    let to_json = |chain| match &error {
+    let describe = |chain| match &error {
         Some(error) => answer::chains::result::with_error(&estate, chain, error, &answers.replies),
         None => answer::chains::result::from_answer(&estate, chain),
     };
-    hops.chains = chains.iter().map(to_json).collect();
-    hops.chains.iter_mut().for_each(|chain| answers.renumber_edits(chain));
+    let mut described = Vec::from_iter(chains.iter().map(describe));
+    described.iter_mut().for_each(|chain| answers.renumber_edits(&mut chain.json));
+    hops.chains = described.iter().map(|chain| chain.json.clone()).collect();
     let mut stores_answer = None;
     if !rows.is_empty() {
+        let requests = StoreRequest::list(&rows, &hops);
         let mut effect = None;
         if let Some((policy, change)) = baseline.zip(args.change.describe_change()) {
             let mut earlier = estate.clone();
             earlier.domain.controller_policy = policy;
             earlier.domain.clear_directory_cache();
-            let before =
-                HopsV1::of(&earlier, args.mode.0, &simulate_store_access(&earlier, &filter, args, name)?);
-            effect = Some(package_stores::describe_lost_access(&change, &before, &hops));
+            let earlier_rows = simulate_store_access(&earlier, &filter, args, name)?;
+            let earlier_hops = HopsV1::of(&earlier, args.mode.0, &earlier_rows);
+            let before = StoreRequest::list(&earlier_rows, &earlier_hops);
+            effect = Some(package_stores::describe_lost_access(&change, &before, &requests));
         }
         let mut answer = package_stores::package_store_access_answer(name, &estate, (&rows, &hops), effect);
         answer.state(LabelV1::Assumed, describe_assumed_users(&estate));
-        if !hops.hops.iter().all(package_stores::is_access_allowed) {
+        if !requests.iter().all(StoreRequest::is_allowed) {
             add_ssis_remedy(&mut answer, name, &estate, report, io);
         }
         if let Some(message) = ssis_message {
@@ -270,12 +281,12 @@ fn examine(
         _ if hops.chains.is_empty() => None,
         Some(error) => Some(answer::hop::error::error_answer(
             name,
-            &hops.chains,
+            &described,
             message.unwrap_or_default(),
             error,
             &follow_up(args, message.unwrap_or_default(), &answers.files),
         )),
-        None => Some(build_chain_answer(name, &estate, &hops, args, baseline)),
+        None => Some(build_chain_answer(name, &estate, &described, args, baseline)),
     };
     if let Some(answer) = stores_answer.as_mut().or(chains_answer.as_mut()) {
         answer.state_first(MAX_REMARKS, LabelV1::Note, answers.remarks);
@@ -291,6 +302,7 @@ fn examine(
         stated_clients,
         has_ssis,
         chains,
+        described,
         rows,
         hops,
         answers: (chains_answer, stores_answer),
@@ -306,8 +318,8 @@ fn exit_code(args: &Args, examined: &Examined, io: &mut Io<'_>) -> Result<Exit, 
             && stated_clients.contains(&client.name)
             && (is_asked_for || store_access::concerns_everybody(estate, row))
     };
-    let requests =
-        Vec::from_iter(rows.iter().zip(&hops.hops).filter(|(row, _)| is_checked(row)).map(|(_, hop)| hop));
+    let mut requests = StoreRequest::list(rows, hops);
+    requests.retain(|request| is_checked(request.row));
     if hops.chains.is_empty() && requests.is_empty() && !args.fail_on.is_empty() {
         let Some(client) = estate.clients.iter().find(|client| client.is_assumed && examined.has_ssis) else {
             writeln!(
@@ -419,12 +431,12 @@ fn simulate_chains(
 fn build_chain_answer(
     name: &str,
     estate: &Estate,
-    hops: &HopsV1,
+    chains: &[DescribedChain],
     args: &Args,
     baseline: Option<DomainPolicy>,
 ) -> Answer {
     let change = args.change.describe_change();
-    let mut answer = answer::hop::chains::chains_answer(name, &hops.chains, change.as_deref());
+    let mut answer = answer::hop::chains::chains_answer(name, chains, change.as_deref());
     if let Some(fact) = baseline.and_then(|policy| args.change.aes_keys_caveat(estate, policy)) {
         answer.lacks(fact);
     }
@@ -466,7 +478,7 @@ fn write_hop_results(
 ) -> Result<(), Error> {
     let said = args.view.said(&join_answers(answers.clone()).finish());
     let section: render::SectionPrinter<'_> =
-        &|name, out| render::hops::print_section(hops, &said, name, out);
+        &|name, out| render::hops::print_section(hops, simulated.described, &said, name, out);
     let format = match args.format {
         HopsFormat::Text => AnswerFormat::Text,
         HopsFormat::Json => AnswerFormat::Json,
@@ -475,7 +487,7 @@ fn write_hop_results(
         HopsFormat::Html => {
             let parts = join_answers(answers).finish().parts;
             render::parts::announce_verdict(&parts, io)?;
-            return Ok(io.out.write_all(render_page(&parts, hops, simulated).as_bytes())?);
+            return Ok(io.out.write_all(render_page(&parts, simulated).as_bytes())?);
         }
     };
     match answers {

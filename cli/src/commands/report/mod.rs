@@ -21,6 +21,7 @@ use super::change::stored::LoadedPlan;
 use super::options::files::prepare_output_file;
 use super::options::output_name::{make_room, save_result};
 use super::{accepted, save_files, sweep};
+use crate::answer::checkup::DescribedProblems;
 use crate::answer::fleet::{Earlier, Fleet, reasons};
 use crate::cluster_exports::access;
 use crate::disk::write::{PendingWrite, write_atomically};
@@ -204,9 +205,11 @@ fn report_clusters(
     if rows.iter().all(Row::was_read) {
         accepted::note_other_clusters(rows.iter().map(|row| &row.acceptances), io)?;
     }
+    let notes = Vec::from_iter(rows.iter().map(|row| row.notes.clone()));
     let mut report = ReportV1::of_clusters(rows, examined.reports);
     let fleet = Fleet {
         clusters: &report.clusters,
+        notes: &notes,
         earlier: earlier.as_ref().map(|one| Earlier { file: &one.file, version: &one.version }),
         sources: join_list(paths.iter().map(|path| portable_file_name(path)), "and"),
         is_dated_by_files: examined.is_dated_by_files,
@@ -371,17 +374,29 @@ fn build_plan_report(path: &Path, io: &mut Io<'_>) -> Result<PlanReportV1, Error
     let stored = LoadedPlan::load(path, io)?;
     stored.refuse_if_outdated()?;
     let LoadedPlan { file_name: name, rehearsed_plan: plan, regenerated_json: document, .. } = &stored;
-    describe_plan(name, plan, document, io)
+    let cures = document.origin.problems.as_ref().map(DescribedProblems::from_stored);
+    describe_plan(name, plan, document, cures.as_ref(), io)
 }
 
 /// Returns the page of a plan that is not stored. Its commands name the file that `plan` suggests.
-pub(super) fn render_plan_page(plan: &Plan, document: &PlanV1, io: &mut Io<'_>) -> Result<String, Error> {
+pub(super) fn render_plan_page(
+    plan: &Plan,
+    document: &PlanV1,
+    cures: Option<&DescribedProblems>,
+    io: &mut Io<'_>,
+) -> Result<String, Error> {
     let mut report = ReportV1::empty();
-    report.plan = Some(describe_plan("plan.json", plan, document, io)?);
+    report.plan = Some(describe_plan("plan.json", plan, document, cures, io)?);
     Ok(report.to_html())
 }
 
-fn describe_plan(name: &str, plan: &Plan, document: &PlanV1, io: &mut Io<'_>) -> Result<PlanReportV1, Error> {
+fn describe_plan(
+    name: &str,
+    plan: &Plan,
+    document: &PlanV1,
+    cures: Option<&DescribedProblems>,
+    io: &mut Io<'_>,
+) -> Result<PlanReportV1, Error> {
     let mut estates = [None, None];
     if document.origin.desired.is_some() && !document.steps.is_empty() {
         estates = [
@@ -390,7 +405,7 @@ fn describe_plan(name: &str, plan: &Plan, document: &PlanV1, io: &mut Io<'_>) ->
         ];
     }
     let remaining = list_remaining_problems(plan, document, None, io);
-    Ok(PlanReportV1::new(name, plan, document, remaining.as_ref(), estates))
+    Ok(PlanReportV1::new(name, plan, document, cures, remaining.as_ref(), estates))
 }
 
 /// Builds the report on the single faults of an estate that is embedded in a plan.

@@ -1,6 +1,7 @@
 //! Examines the estates among the validated files: for their problems, and for the causes that are accepted.
 
 use std::collections::BTreeMap;
+use std::ops::Range;
 
 use callboard_sim::verdict::diagnosis::Known;
 use callboard_validator::change::ClusterDescription;
@@ -21,7 +22,7 @@ use crate::commands::options::selection::Selection;
 use crate::error::Error;
 use crate::inputs::FolderScanReader;
 use crate::io::Io;
-use crate::json::accepted::{AcceptancesV1, OfferedEntryV1};
+use crate::json::accepted::{AcceptancesV1, OfferedEntryV1, RejectedEntryV1};
 
 /// The parts of the output that need a checkup, even without a file of accepted causes.
 #[derive(Clone, Copy)]
@@ -178,8 +179,10 @@ impl<'a> Checkups<'a> {
         };
         // A scenario changes its estate, so it cannot tell whether an entry is still needed.
         let is_scenario = is_scenario(report);
-        words.rejected.retain(|entry| !(is_scenario && entry.is_unused));
-        report_rejected_entries(file, &words, report);
+        let mut rejected = accepted::describe_rejected(&checkup, &review);
+        rejected.retain(|(_, entry)| !(is_scenario && entry.is_unused));
+        report_rejected_entries(file, &rejected, report);
+        words.rejected = rejected.into_iter().map(|(_, entry)| entry).collect();
         match self
             .acceptances
             .iter_mut()
@@ -194,13 +197,17 @@ impl<'a> Checkups<'a> {
 }
 
 /// Adds a finding for each entry that accepts nothing, so that every format has its line.
-fn report_rejected_entries(file: &AcceptedFile, words: &AcceptancesV1, report: &mut Report) {
-    if words.rejected.is_empty() {
+fn report_rejected_entries(
+    file: &AcceptedFile,
+    rejected: &[(Range<usize>, RejectedEntryV1)],
+    report: &mut Report,
+) {
+    if rejected.is_empty() {
         return;
     }
     let source = report.sources.add(&file.name, &file.text);
-    for entry in &words.rejected {
-        let place = Place::new(source, entry.bytes.clone());
+    for (bytes, entry) in rejected {
+        let place = Place::new(source, bytes.clone());
         let mut finding =
             Finding::new(LAPSED_ACKNOWLEDGEMENT, file.name.clone(), Some(place), entry.text.clone());
         finding.severity(if entry.is_unused { Severity::Info } else { Severity::Warning });
@@ -212,7 +219,7 @@ fn report_rejected_entries(file: &AcceptedFile, words: &AcceptancesV1, report: &
 fn drop_deselected(file: &mut ExaminedFile, report: &Report) {
     let is_selected = |code: &String| report.findings.iter().any(|finding| finding.code == code);
     for list in file.problems.lists_mut() {
-        list.retain(|problem| !problem.has_own_finding() || problem.findings.iter().any(is_selected));
+        list.retain(|problem| !problem.has_own_finding() || problem.json.findings.iter().any(is_selected));
     }
 }
 
@@ -220,7 +227,7 @@ fn drop_deselected(file: &mut ExaminedFile, report: &Report) {
 fn attach_to_scenario(mut file: ExaminedFile, estate: &str, scenario: &Report) -> ExaminedFile {
     let is_shown = |code: &String| scenario.findings.iter().any(|finding| finding.code == code);
     for problem in file.problems.lists_mut().flatten() {
-        if !problem.findings.iter().any(is_shown) {
+        if !problem.json.findings.iter().any(is_shown) {
             problem.origin.reported.clear();
             (problem.origin.has_error, problem.origin.needs_findings) = (false, false);
         }

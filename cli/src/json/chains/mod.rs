@@ -5,15 +5,13 @@ pub(crate) mod edits;
 
 use std::collections::BTreeMap;
 
-use callboard_sim::call_chain::{ChainFault, ChainVerdict, HopProtocol, Odds};
-use callboard_sim::model::logon_check::CheckKind;
+use callboard_sim::call_chain::{ChainVerdict, HopProtocol};
 use schemars::JsonSchema;
 use serde::Serialize;
 
 pub(crate) use edits::EstateEditV1;
 
 use super::hops::ProtocolExchangeV1;
-use super::parts::{CommandV1, StepV1};
 
 /// The result of one chain of calls from a client through services, for one placement of its roles.
 #[derive(Debug, Clone, Serialize, JsonSchema)]
@@ -27,7 +25,9 @@ pub(crate) struct ChainV1 {
     pub after_failover: bool,
     /// The identity that the last service sees: `as-user`, `as-service`, `as-stored-login`, `anonymous`,
     /// `refused` or `unknown`.
-    pub verdict: &'static str,
+    #[serde(serialize_with = "super::keyword::serialize")]
+    #[schemars(with = "String")]
+    pub verdict: ChainVerdict,
     /// The number of the first call that is refused or arrives as ANONYMOUS LOGON, from 1.
     pub failing_hop: Option<usize>,
     /// The number of the first call in the chain that needs a configuration fix. It can precede the call that
@@ -72,85 +72,10 @@ pub(crate) struct ChainV1 {
     /// The faults that were read and are not among the causes, such as the findings of SQLCHECK.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub warnings: Vec<String>,
-    /// Whether one of the warnings may stop the logon.
-    #[serde(skip)]
-    pub(crate) is_at_risk: bool,
-    /// The assumptions against which the estate or a source speaks.
-    #[serde(skip)]
-    pub(crate) doubts: Vec<String>,
-    /// The defaults that are often wrong, worded without their keys.
-    #[serde(skip)]
-    pub(crate) doubtful_defaults: Vec<ChainDefaultV1>,
     /// The chain's result without the domain change of `--kdc-update` or `--ntlm`; missing without those
     /// options.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub before: Option<ChainBaselineV1>,
-    /// The authentication result of the chain of service calls. It is the typed form of the `verdict` string.
-    #[serde(skip)]
-    pub(crate) arrival: ChainVerdict,
-    /// Whether the call arrives without credentials at a service that rejects anonymous callers outright.
-    #[serde(skip)]
-    pub(crate) opens_no_session: bool,
-    #[serde(skip)]
-    pub(crate) clauses: ChainClauses,
-}
-
-/// The clauses from which both the sentences of a [`ChainV1`] and the statements of an answer are drawn.
-#[derive(Debug, Clone, Default)]
-pub(crate) struct ChainClauses {
-    pub(crate) summary: String,
-    /// The causes, each with the command that settles it, if there is one.
-    pub(crate) causes: Vec<FaultClause>,
-    pub(crate) fixes: Vec<FixClauses>,
-    pub(crate) kerberos_fix: Option<FixClauses>,
-    /// The faults that would give another message than that of `--error`.
-    pub(crate) other_faults: Vec<FaultClause>,
-    /// The failed checks that stop the chain.
-    pub(crate) failed_checks: Vec<ErrorCauseV1>,
-    /// Whether the safest fix is held back until a port is known.
-    pub(crate) awaits_port: bool,
-    /// Whether an undocumented behavior or a missing fact is among the causes.
-    pub(crate) has_doubt: bool,
-    /// Whether only the collector can settle one of the causes.
-    pub(crate) needs_collector: bool,
-}
-
-/// A fault of a chain in words, and how far the estate shows it.
-#[derive(Debug, Clone)]
-pub(crate) struct FaultClause {
-    pub(crate) fault: ChainFault,
-    pub(crate) text: String,
-    /// The command that settles it, if it is a doubt.
-    pub(crate) command: Option<CommandV1>,
-    pub(crate) is_read: bool,
-    pub(crate) is_fact: bool,
-}
-
-/// The clauses behind a [`ChainFixV1`].
-#[derive(Debug, Clone)]
-pub(crate) struct FixClauses {
-    /// The changes, followed by the restarts and ticket purges.
-    pub(crate) steps: Vec<StepV1>,
-    /// All changes in one clause.
-    pub(crate) change: String,
-    pub(crate) result: String,
-    pub(crate) cautions: Vec<String>,
-    pub(crate) who: Vec<String>,
-    pub(crate) premises: Vec<PremiseClauses>,
-    pub(crate) allows_protocol_transition: bool,
-}
-
-/// An unread fact on which a fix rests.
-#[derive(Debug, Clone)]
-pub(crate) struct PremiseClauses {
-    /// Its kind in a few words.
-    pub(crate) noun: &'static str,
-    pub(crate) odds: Odds,
-    pub(crate) assumed: String,
-    /// The output of the command that confirms the assumption, where a reader would expect the opposite.
-    pub(crate) good_output: Option<&'static str>,
-    pub(crate) command: String,
-    pub(crate) run_on: Option<String>,
 }
 
 /// A fact that a fix waits for.
@@ -179,9 +104,6 @@ pub(crate) struct NextQuestionV1 {
     pub run_on: Option<String>,
     /// Whether it calls the script that `hop --collector` writes.
     pub needs_collector: bool,
-    /// Whether the cause is known, so that it only reads what the fix rests on.
-    #[serde(skip)]
-    pub is_for_fix: bool,
 }
 
 /// The bearing of an error message on a chain of calls.
@@ -228,28 +150,6 @@ pub(crate) struct ErrorCauseV1 {
     /// Whether the estate states the cause, and no usual value of an unread setting would remove it.
     #[serde(rename = "stated")]
     pub is_stated: bool,
-    /// Whether the estate states the wrong setting, which may still be the cause only on a condition.
-    #[serde(skip)]
-    pub(crate) is_read: bool,
-    #[serde(skip)]
-    pub(crate) odds: Odds,
-    #[serde(skip)]
-    pub(crate) kind: CauseKind,
-    /// The clauses behind `cautions`.
-    #[serde(skip)]
-    pub(crate) caution_clauses: Vec<String>,
-}
-
-/// What settles a cause of an error message.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum CauseKind {
-    /// A key with which the chain gives the message as it is, so that the chain's fixes are for this cause.
-    Simulated,
-    /// A key that would have to differ from its default.
-    Key,
-    Check(Option<CheckKind>),
-    /// The message itself.
-    Message,
 }
 
 /// A key that the estate leaves out, and whose default decides the result of a chain of calls.
@@ -291,10 +191,9 @@ pub(crate) struct ChainHopV1 {
     pub spn: Option<String>,
     /// The authentication protocol: `kerberos`, `ntlm` or `credssp`. It is `none` for a web form or a SQL
     /// login, and for calls after the failing one; `unknown` where no source or fact says which it is.
-    pub protocol: &'static str,
-    /// The typed form of `protocol`.
-    #[serde(skip)]
-    pub over: HopProtocol,
+    #[serde(serialize_with = "super::keyword::serialize")]
+    #[schemars(with = "String")]
+    pub protocol: HopProtocol,
     /// The reason why a logon from another computer uses NTLM.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub ntlm_reason: Option<String>,
@@ -316,15 +215,13 @@ pub(crate) struct ChainHopV1 {
 #[schemars(rename = "ChainBeforeV1")]
 pub(crate) struct ChainBaselineV1 {
     /// The chain's verdict before the domain change, such as `as-user`.
-    pub verdict: &'static str,
+    #[serde(serialize_with = "super::keyword::serialize")]
+    #[schemars(with = "String")]
+    pub verdict: ChainVerdict,
     /// The authentication protocol of each call before the domain change.
     pub protocols: Vec<&'static str>,
     /// Whether the simulated domain change alters the chain's verdict or the protocol of a call.
     pub changes: bool,
-    /// The authentication result before the simulated change to the domain. It is the typed form of the
-    /// `verdict` string.
-    #[serde(skip)]
-    pub(crate) arrival: ChainVerdict,
 }
 
 /// A chain of calls that works with the current owner nodes, but not after a failover.

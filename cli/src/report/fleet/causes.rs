@@ -19,8 +19,7 @@ fn to_fault(cause: &ClusterCauseV1) -> CauseStatus {
 
 fn to_faults(row: &ClusterRowV1, evidence: Evidence) -> CauseSnapshot {
     let facts = |state| {
-        row.causes
-            .iter()
+        row.all_causes()
             .filter(move |cause| cause.state == state)
             .filter_map(|cause| Some((cause.id()?, to_fault(cause))))
     };
@@ -65,7 +64,8 @@ pub(super) fn compare(row: &mut Row, stored_row: &EarlierRow) {
     let unidentified = stored_row.unidentified_causes();
     // The keys that the causes of today would have among the unidentified ones.
     let mut taken = BTreeSet::new();
-    for cause in &mut row.json.causes {
+    let acknowledged = row.json.acknowledged.iter_mut().flat_map(|all| &mut all.problems);
+    for cause in row.json.causes.iter_mut().chain(acknowledged) {
         let id = cause.id();
         let plain = Signs::of_key(&cause.key);
         let signs = id.as_ref().and_then(|id| row.signs.get(id)).unwrap_or(&plain);
@@ -91,11 +91,12 @@ pub(super) fn compare(row: &mut Row, stored_row: &EarlierRow) {
     }
 
     let missing = compare_objects(row, stored_row);
-    for old in &open {
+    let carry_over = |old: &ClusterCauseV1| {
         let id = match old.id() {
-            Some(id) if later.shown.contains_key(&id) => continue,
+            _ if old.state >= CauseStateV1::Fixed => return None,
+            Some(id) if later.shown.contains_key(&id) => return None,
             Some(id) => Some(id),
-            None if taken.contains(&old.key) || unidentified.is_second_key(old) => continue,
+            None if taken.contains(&old.key) || unidentified.is_second_key(old) => return None,
             None => stored::identify(old),
         };
         let is_fixed = state_of(id.as_ref()) == Some(State::Fixed)
@@ -108,14 +109,17 @@ pub(super) fn compare(row: &mut Row, stored_row: &EarlierRow) {
             Some(Presence::Gone) if is_fixed => CauseStateV1::Removed,
             None | Some(Presence::Gone | Presence::NotRead) => CauseStateV1::NotChecked,
         };
-        row.json.causes.push(ClusterCauseV1 {
-            state,
-            may_have_been_masked: false,
-            was_not_checked: false,
-            ..(*old).clone()
-        });
-    }
+        Some(ClusterCauseV1 { state, may_have_been_masked: false, was_not_checked: false, ..old.clone() })
+    };
+    let own = Vec::from_iter(before.causes.iter().filter_map(carry_over));
+    let acknowledged = Vec::from_iter(before.acknowledged_problems().iter().filter_map(carry_over));
+
+    row.json.causes.extend(own);
     row.json.causes.sort_by_key(|cause| cause.state);
+    if let Some(all) = &mut row.json.acknowledged {
+        all.problems.extend(acknowledged);
+        all.problems.sort_by_key(|cause| cause.state);
+    }
 }
 
 /// Replaces each earlier cause "the replica is not synchronizing" by the databases that explain it today. They are the

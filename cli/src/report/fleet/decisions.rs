@@ -29,7 +29,7 @@ impl Row {
         for finding in checkup.exam.findings.iter().filter(|finding| review.acceptance_of(finding).is_some())
         {
             if Stage::of_disabled_job(&checkup.exam.estate, finding).is_some() {
-                self.json.disabled_jobs.retain(|job| job.name != finding.object);
+                self.notes.disabled_jobs.retain(|job| job.name != finding.object);
             }
         }
         self.json.acceptances = words;
@@ -63,7 +63,6 @@ impl Row {
 
         for cause in all.problems.iter_mut().chain(&mut all.warnings) {
             cause.state = CauseStateV1::Same;
-            cause.is_acknowledged = true;
         }
         self.json.acknowledged = Some(all);
     }
@@ -74,37 +73,34 @@ impl Row {
 /// All causes of problems are compared as one list. So a problem whose rule has been acknowledged since is neither
 /// fixed nor new.
 pub(super) fn compare(row: &mut Row, before: &EarlierRow) {
-    let known = before.json.acknowledged.clone().unwrap_or_default();
     let mut earlier = before.clone();
     causes::split_stalled_replicas(&mut earlier.json, &row.json);
-    earlier
-        .json
-        .causes
-        .extend(known.problems.into_iter().map(|cause| ClusterCauseV1 { is_acknowledged: true, ..cause }));
 
-    let AcknowledgedV1 { problems, mut warnings } = row.json.acknowledged.take().unwrap_or_default();
-    let state = if before.json.acknowledged.is_some() { CauseStateV1::New } else { CauseStateV1::Same };
-    row.json.causes.extend(problems.into_iter().map(|cause| ClusterCauseV1 { state, ..cause }));
-    causes::compare(row, &earlier);
-    reopen(&mut row.json, &earlier.json);
-    keep_entries_of_unchecked(row);
-
-    if row.was_read() {
-        let known = BTreeSet::from_iter(known.warnings.iter().filter_map(ClusterCauseV1::id));
+    let was_read = row.was_read();
+    let known = before.json.acknowledged.as_ref();
+    let known_warnings = known.map_or(&[][..], |all| &all.warnings);
+    let state = if known.is_some() { CauseStateV1::New } else { CauseStateV1::Same };
+    let AcknowledgedV1 { problems, warnings } = row.json.acknowledged.get_or_insert_default();
+    problems.iter_mut().for_each(|cause| cause.state = state);
+    if was_read {
+        let known = BTreeSet::from_iter(known_warnings.iter().filter_map(ClusterCauseV1::id));
         let is_unknown = |cause: &&mut ClusterCauseV1| cause.id().is_some_and(|id| !known.contains(&id));
         warnings.iter_mut().filter(is_unknown).for_each(|cause| cause.state = state);
     } else {
-        warnings = known.warnings;
+        *warnings = known_warnings.to_vec();
     }
 
-    let problems = row.json.causes.extract_if(.., |cause| cause.is_acknowledged).collect();
-    let is_known = row.was_read() || before.json.acknowledged.is_some();
-    row.json.acknowledged = is_known.then_some(AcknowledgedV1 { problems, warnings });
+    causes::compare(row, &earlier);
+    reopen(&mut row.json, &earlier.json);
+    keep_entries_of_unchecked(row);
+    if !was_read && known.is_none() {
+        row.json.acknowledged = None;
+    }
 }
 
 /// An entry is not unused while its cause is only hidden or unread. Without it, that cause would come back as new.
 fn keep_entries_of_unchecked(row: &mut Row) {
-    let unchecked = row.json.causes.iter().filter(|cause| cause.state == CauseStateV1::NotChecked);
+    let unchecked = row.json.all_causes().filter(|cause| cause.state == CauseStateV1::NotChecked);
     let unchecked = BTreeSet::from_iter(unchecked.filter_map(ClusterCauseV1::id));
     let needed = row.acceptances.entries().filter(|entry| unchecked.contains(&entry.fact));
     let lines = BTreeSet::from_iter(needed.map(|entry| entry.location.line));
@@ -116,8 +112,8 @@ fn keep_entries_of_unchecked(row: &mut Row) {
 
 /// Makes a cause new again if the decision about it has ended, or was made before the cause did harm.
 fn reopen(row: &mut ClusterRowV1, earlier: &ClusterRowV1) {
-    let is_decided = |cause: &ClusterCauseV1| cause.accepted.is_some() || cause.is_acknowledged;
-    let decided = earlier.causes.iter().filter(|cause| is_decided(cause));
+    let decided =
+        earlier.causes.iter().filter(|cause| cause.accepted.is_some()).chain(earlier.acknowledged_problems());
     let decided = BTreeMap::from_iter(decided.filter_map(|cause| Some((cause.id()?, cause))));
 
     for cause in &mut row.causes {
@@ -126,7 +122,7 @@ fn reopen(row: &mut ClusterRowV1, earlier: &ClusterRowV1) {
         let has_broken = cause.broken_now && !old.broken_now;
         match cause.state {
             CauseStateV1::Fixed | CauseStateV1::Removed => cause.accepted = None,
-            CauseStateV1::Same if !is_decided(cause) => cause.state = CauseStateV1::New,
+            CauseStateV1::Same if cause.accepted.is_none() => cause.state = CauseStateV1::New,
             // An entry without `severity` does not say which state its author had seen, but the earlier report does.
             CauseStateV1::New if has_broken && cause.accepted.is_some() && cause.accepted == old.accepted => {
                 cause.accepted = None;

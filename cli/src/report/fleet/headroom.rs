@@ -13,12 +13,16 @@ use crate::text::headroom::name_absent;
 
 impl Row {
     pub(in crate::report) fn with_headroom(mut self, estate: &Estate, outlook: &Outlook) -> Row {
-        self.json.log_full = summarize(estate, outlook);
+        if let Some((held, headroom)) = find_shortest(outlook) {
+            let tolerable = estate.assumptions.time(Assumption::TolerableAbsence);
+            self.notes.is_log_short = headroom.shorter_than(tolerable).next().is_some();
+            self.json.log_full = Some(summarize(held, &headroom));
+        }
         self
     }
 }
 
-fn summarize(estate: &Estate, outlook: &Outlook) -> Option<LogFullV1> {
+fn find_shortest(outlook: &Outlook) -> Option<(&HeldLog, Headroom)> {
     let held = outlook.most_urgent()?;
     let mut headroom = held.headroom.clone()?;
     let may_be_shorter = |other: &HeldLog| {
@@ -31,17 +35,16 @@ fn summarize(estate: &Estate, outlook: &Outlook) -> Option<LogFullV1> {
     {
         return None;
     }
+    Some((held, headroom))
+}
 
+fn summarize(held: &HeldLog, headroom: &Headroom) -> LogFullV1 {
     let figure = match headroom.time() {
         Some(time) => format!("log full after {} (estimate)", headroom.describe_time(time)),
         None => format!("room for {} of log", describe_size(headroom.room)),
     };
     let minutes = |time: Millis| time.0 / 60_000;
-    Some(LogFullV1 {
-        is_short: headroom
-            .shorter_than(estate.assumptions.time(Assumption::TolerableAbsence))
-            .next()
-            .is_some(),
+    LogFullV1 {
         minutes: headroom.time().map(minutes),
         minutes_at_peak: headroom.at_peak.map(minutes),
         is_upper_bound: headroom.is_upper_bound,
@@ -49,5 +52,5 @@ fn summarize(estate: &Estate, outlook: &Outlook) -> Option<LogFullV1> {
         server: held.primary.clone(),
         limit: headroom.limit().subject().to_owned(),
         text: format!("without {}: {figure}", name_absent(held)),
-    })
+    }
 }

@@ -26,7 +26,7 @@ impl Row {
         for cause in &mut self.json.causes {
             cause.is_on_primary = cause.id().is_some_and(|id| missing.contains(&id));
         }
-        self.json.disabled_jobs = jobs_stopped_on_primaries(estate, Cost::ManualStep).collect();
+        self.notes.disabled_jobs = jobs_stopped_on_primaries(estate, Cost::ManualStep).collect();
     }
 }
 
@@ -47,7 +47,7 @@ pub(super) fn add_lost(row: &mut Row, before: &EarlierRow) {
     for job in std::mem::take(&mut row.idle_jobs) {
         let id = job.id();
         let is_open = before.find_unfixed_job(&id).is_some_and(|old| job.is_on_primary || old.runs_nowhere);
-        let mut acknowledged = before.json.acknowledged.iter().flat_map(|all| &all.problems);
+        let mut acknowledged = before.json.acknowledged_problems().iter();
         let is_acknowledged = acknowledged.any(|cause| cause.id().as_ref() == Some(&id));
         if (is_open || job.is_lost(&before.json.needed_jobs))
             && !is_acknowledged
@@ -75,7 +75,7 @@ fn add_cause(row: &mut Row, job: &IdleJob) {
 
     if accepted.is_none() {
         row.json.status = row.json.status.min(StatusV1::Mistakes);
-        row.json.lost_jobs.push(job.gap.clone());
+        row.notes.lost_jobs.push(job.gap.clone());
         let statements = [Statement::new(LabelV1::Problem, text.clone()), lost_jobs::advise(&job.gap)];
         row.json.lines.splice(..0, statements.iter().flat_map(Statement::to_lines));
 

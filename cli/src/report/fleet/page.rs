@@ -30,13 +30,13 @@ struct PageRow<'a> {
 impl<'a> FleetPage<'a> {
     /// `tabs` has an entry for each cluster.
     pub(crate) fn new(all: &Fleet<'a>, parts: &'a PartsV1, tabs: &[Option<usize>]) -> FleetPage<'a> {
-        let rows = all.clusters.iter().zip(cells::labels(all.clusters)).zip(tabs);
-        let rows = rows.map(|((cluster, label), tab)| PageRow {
+        let rows = all.clusters.iter().zip(all.notes).zip(cells::labels(all.clusters)).zip(tabs);
+        let rows = rows.map(|(((cluster, notes), label), tab)| PageRow {
             cluster,
             label,
             day: cells::day(cluster.read_at.as_deref()),
             since: cells::since(cluster),
-            why: cells::why(cluster),
+            why: cells::why(cluster, notes),
             tab: *tab,
             command: fleet::report_command(cluster),
             is_next: fleet::report_command(cluster).is_some_and(|own| parts.next.commands == [own]),

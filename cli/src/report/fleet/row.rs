@@ -21,6 +21,7 @@ use crate::analysis::checkup::{Checkup, Exam};
 use crate::answer::Statement;
 use crate::answer::broken_chains::describe_call;
 use crate::answer::checkup;
+use crate::answer::fleet::ClusterNotes;
 use crate::answer::fleet::reasons::{self, EXPORT, RESULT};
 use crate::answer::phrases::replicas::missing_lists;
 use crate::answer::phrases::unknown::describe_other_roles;
@@ -33,6 +34,7 @@ use crate::json::parts::{PartsV1, ToneV1};
 /// A row, with what its comparison with an earlier one needs.
 pub(crate) struct Row {
     pub(crate) json: ClusterRowV1,
+    pub(crate) notes: ClusterNotes,
     pub(super) evidence: Evidence,
     pub(super) inventory: Inventory,
     pub(super) idle_jobs: Vec<IdleJob>,
@@ -76,19 +78,17 @@ impl Row {
             objects: Vec::new(),
             gone: Vec::new(),
             needed_jobs: BTreeMap::new(),
-            lost_jobs: Vec::new(),
-            disabled_jobs: Vec::new(),
             unknown: Vec::new(),
             readings: Vec::new(),
             witness: None,
             warnings: 0,
             lacks_comparison: false,
-            not_compared: Vec::new(),
             log_full: None,
             lines: Vec::new(),
         };
         Row {
             json,
+            notes: ClusterNotes::default(),
             evidence: Evidence::default(),
             inventory: Inventory::default(),
             idle_jobs: Vec::new(),
@@ -141,7 +141,7 @@ impl Row {
         row.json.warnings = problems.other_warnings;
         row.json.lacks_comparison = problems.not_compared.is_some();
         let kinds = BTreeSet::from_iter(missing_lists(estate).into_iter().map(|(_, kind)| kind));
-        row.json.not_compared = kinds.into_iter().map(|kind| kind.info().plural.to_owned()).collect();
+        row.notes.not_compared = kinds.into_iter().map(|kind| kind.info().plural.to_owned()).collect();
         row.json.lines = parts.lines().cloned().collect();
         // A row has no closing line in which to say so.
         if let Some(scope) = describe_other_roles(estate) {

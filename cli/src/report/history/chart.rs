@@ -8,8 +8,8 @@ use callboard_validator::logs::Host;
 use serde::Serialize;
 
 use super::{Intent, MAX_ROWS};
+use crate::answer::incident::described::{DescribedChange, DescribedIncident};
 use crate::answer::incident::rows::{fold_changes, group_by, name_roles};
-use crate::json::incident::{ChangeV1, IncidentV1};
 
 /// The number of outages that fit side by side on a phone. Further ones get another chart.
 const MAX_OUTAGES: usize = 6;
@@ -29,11 +29,11 @@ struct Outage<'a> {
     /// The number of its incident.
     number: usize,
     intent: Intent,
-    day: Option<&'a str>,
-    time: &'a str,
+    day: Option<String>,
+    time: String,
     away: &'a str,
     #[serde(skip)]
-    change: &'a ChangeV1,
+    change: &'a DescribedChange,
 }
 
 #[derive(Serialize)]
@@ -53,18 +53,17 @@ enum Hold {
 }
 
 /// Draws the changes of some numbered incidents, role by role. Roles with the same history share a chart.
-pub(super) fn draw<'a>(incidents: &[(usize, &'a IncidentV1)]) -> Vec<Chart<'a>> {
+pub(super) fn draw<'a>(incidents: &[(usize, &'a DescribedIncident)]) -> Vec<Chart<'a>> {
     let mut by_role: BTreeMap<String, (&'a str, Vec<Outage<'a>>)> = BTreeMap::new();
     for &(number, incident) in incidents {
         for row in fold_changes(&incident.changes).into_iter().take(MAX_ROWS) {
             let change = row.change;
-            let [_, _, away, _] = &change.cells;
             let outage = Outage {
                 number,
-                intent: incident.intent,
-                day: change.place.date(),
-                time: &change.place.time_of_day,
-                away,
+                intent: incident.found.intent(),
+                day: change.position().date(),
+                time: change.position().time_of_day(),
+                away: &change.cells.downtime,
                 change,
             };
             for role in row.roles {
@@ -79,7 +78,7 @@ pub(super) fn draw<'a>(incidents: &[(usize, &'a IncidentV1)]) -> Vec<Chart<'a>> 
     for mut alike in groups.into_iter().take(MAX_CHARTS) {
         let roles = name_roles(&Vec::from_iter(alike.iter().map(|(role, _)| *role)));
         let (_, mut outages) = alike.swap_remove(0);
-        outages.sort_by_key(|outage| &outage.change.place.time);
+        outages.sort_by_cached_key(|outage| outage.change.position().timestamp());
         charts
             .extend((0..outages.len()).step_by(MAX_OUTAGES).map(|first| Chart::new(&roles, &outages, first)));
     }
@@ -99,9 +98,11 @@ impl<'a> Chart<'a> {
     fn new(roles: &str, all: &[Outage<'a>], first: usize) -> Chart<'a> {
         let end = all.len().min(first + MAX_OUTAGES);
         let mut servers: Vec<(&Host, &'a str)> = Vec::new();
-        for (host, name) in
-            all[first..end].iter().flat_map(|one| one.change.hosts.iter().zip(&one.change.cells))
-        {
+        let changes = all[first..end].iter().map(|outage| outage.change);
+        let ends = changes.flat_map(|change| {
+            [(&change.found.from, &change.cells.from), (&change.found.to, &change.cells.to)]
+        });
+        for (host, name) in ends {
             if let Some(host) = host
                 && !servers.iter().any(|(known, _)| is_same(known, host))
             {
@@ -126,8 +127,8 @@ impl Hold {
     /// If the role went to one server and then left another, a change in between is missing from the logs.
     fn between(previous: Option<&Outage<'_>>, next: Option<&Outage<'_>>, server: &Host) -> Hold {
         let is_it = |host: &Option<Host>| host.as_ref().is_some_and(|host| is_same(host, server));
-        let got_it = previous.map(|outage| is_it(&outage.change.hosts[1]) && !outage.change.has_failed());
-        let lost_it = next.map(|outage| is_it(&outage.change.hosts[0]));
+        let got_it = previous.map(|outage| is_it(&outage.change.found.to) && !outage.change.has_failed());
+        let lost_it = next.map(|outage| is_it(&outage.change.found.from));
         let is_same_incident = previous.zip(next).is_some_and(|(one, other)| one.number == other.number);
         match (got_it, lost_it) {
             (Some(false), _) if is_same_incident => Hold::No,

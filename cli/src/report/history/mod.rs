@@ -3,14 +3,14 @@
 mod chart;
 mod cpu;
 
-use callboard_validator::logs::{Cause, Intent, LogSummary};
+use callboard_validator::logs::{Cause, Intent};
 use serde::Serialize;
 
 use super::html::PageTemplate;
+use crate::answer::incident::described::{DescribedIncident, DescribedLogs};
 use crate::answer::incident::ranking::keep_latest;
 use crate::answer::incident::rows::{ChangeRow, RecordRow, fold_changes, most_telling, name_roles};
 use crate::answer::incident::tables::LogTables;
-use crate::json::incident::{IncidentV1, LogAnalysisV1};
 use crate::json::parts::PartsV1;
 use crate::text::phrases::to_sentence;
 use chart::Chart;
@@ -30,8 +30,8 @@ const MAX_FILES: usize = 100;
 struct Page<'a> {
     parts: &'a PartsV1,
     clock: Option<&'a str>,
-    first_day: Option<&'a str>,
-    last_day: Option<&'a str>,
+    first_day: Option<String>,
+    last_day: Option<String>,
     charts: Vec<Chart<'a>>,
     incidents: Vec<Entry<'a>>,
     older_count: usize,
@@ -39,8 +39,8 @@ struct Page<'a> {
     lead: usize,
     highlights: Vec<String>,
     warnings: Vec<Proof<'a>>,
-    unsettled: &'a [String],
-    remarks: &'a [String],
+    unsettled: Vec<String>,
+    remarks: Vec<String>,
     /// The name of each, with its size and the unit of that.
     files: Vec<(&'a str, usize, &'static str)>,
     file_count: usize,
@@ -51,8 +51,8 @@ struct Page<'a> {
 struct Entry<'a> {
     number: usize,
     intent: Intent,
-    day: Option<&'a str>,
-    time: &'a str,
+    day: Option<String>,
+    time: String,
     /// The date and the clock of the proof.
     heading: &'a str,
     cause: String,
@@ -88,20 +88,16 @@ struct Move<'a> {
 /// One line of a log.
 #[derive(Serialize)]
 struct Proof<'a> {
-    day: Option<&'a str>,
-    time: &'a str,
-    logged_time: Option<&'a str>,
+    day: Option<String>,
+    time: String,
+    logged_time: Option<String>,
     place: String,
     text: String,
     quote: &'a str,
 }
 
-pub(crate) fn render_page(
-    logs: &LogAnalysisV1,
-    parts: &PartsV1,
-    files: &[(String, LogSummary)],
-    tables: LogTables,
-) -> String {
+pub(crate) fn render_page(logs: &DescribedLogs, parts: &PartsV1, tables: LogTables<'_>) -> String {
+    let files = tables.files;
     let pinned = logs.pinned();
     let mut shown = Vec::from_iter((1_usize..).zip(&logs.incidents));
     let older_count = keep_latest(&mut shown, MAX_INCIDENTS, |(number, _)| pinned.contains(&(number - 1)));
@@ -121,8 +117,8 @@ pub(crate) fn render_page(
             .iter()
             .map(|record| Proof::new(&RecordRow { record, count: 1 }, tables))
             .collect(),
-        unsettled: &logs.unsettled,
-        remarks: &logs.notes[logs.unsettled.len()..],
+        unsettled: logs.open_questions.iter().map(|clause| to_sentence(clause)).collect(),
+        remarks: logs.remarks.iter().map(|clause| to_sentence(clause)).collect(),
         files: files
             .iter()
             .take(MAX_FILES)
@@ -139,7 +135,7 @@ pub(crate) fn render_page(
 }
 
 impl<'a> Entry<'a> {
-    fn new(number: usize, incident: &'a IncidentV1, tables: LogTables) -> Entry<'a> {
+    fn new(number: usize, incident: &'a DescribedIncident, tables: LogTables<'_>) -> Entry<'a> {
         let moves = fold_changes(&incident.changes);
         let (proof, more_proof) = most_telling(&incident.timeline, MAX_ROWS);
         let problem = incident.problem.iter().map(|problem| &problem.text).chain(&incident.limit);
@@ -147,22 +143,20 @@ impl<'a> Entry<'a> {
             problem.chain(&incident.occasion).chain(incident.reasons.iter().map(|reason| &reason.text));
         Entry {
             number,
-            node: incident.node.as_deref(),
-            reasons: reasons.chain(&incident.calm).map(|clause| to_sentence(clause)).collect(),
-            assumption: incident.assumption.as_deref().map(to_sentence),
-            cpu: cpu::draw(&incident.trend),
+            node: incident.found.node.as_deref(),
+            reasons: reasons.chain(&incident.calm()).map(|clause| to_sentence(clause)).collect(),
+            assumption: incident.assumption().as_deref().map(to_sentence),
+            cpu: cpu::draw(&incident.found.health.trend),
             simulated: incident.simulated().map(|one| to_sentence(&one.text)),
-            is_timeout: [Cause::LeaseExpired, Cause::HealthCheckTimeout]
-                .map(Cause::name)
-                .contains(&incident.cause),
+            is_timeout: matches!(incident.found.cause, Cause::LeaseExpired | Cause::HealthCheckTimeout),
             is_own_cluster: incident.is_rehearsed_on_own_cluster(),
-            intent: incident.intent,
+            intent: incident.found.intent(),
             day: incident.position().date(),
-            time: &incident.position().time_of_day,
+            time: incident.position().time_of_day(),
             heading: &incident.date,
             cause: to_sentence(&incident.cause_text),
             effects: incident.effects.iter().map(|clause| to_sentence(clause)).collect(),
-            outage: incident.outage_text().map(|clause| to_sentence(clause)),
+            outage: incident.outage_text.as_deref().map(to_sentence),
             moves: moves.iter().take(MAX_ROWS).map(Move::new).collect(),
             more_moves: moves.iter().skip(MAX_ROWS).map(|row| row.roles.len()).sum(),
             late_report: incident.late_report.as_deref().map(to_sentence),
@@ -178,26 +172,25 @@ impl<'a> Entry<'a> {
 impl<'a> Move<'a> {
     fn new(row: &ChangeRow<'a>) -> Move<'a> {
         let change = row.change;
-        let [from, to, away, _] = &change.cells;
         Move {
             role: name_roles(&row.roles),
-            from,
-            to,
-            outcome: change.outcome,
-            away,
-            simulated: change.simulated.as_ref().map(|one| one.cell.as_str()),
+            from: &change.cells.from,
+            to: &change.cells.to,
+            outcome: change.outcome_keyword(),
+            away: &change.cells.downtime,
+            simulated: change.simulated_cell.as_deref(),
         }
     }
 }
 
 impl<'a> Proof<'a> {
-    fn new(row: &RecordRow<'a>, tables: LogTables) -> Proof<'a> {
+    fn new(row: &RecordRow<'a>, tables: LogTables<'_>) -> Proof<'a> {
         let record = row.record;
         Proof {
-            day: record.place.date(),
-            time: &record.place.time_of_day,
-            logged_time: record.place.logged_time.as_deref(),
-            place: tables.format_position(&record.place),
+            day: record.position.date(),
+            time: record.position.time_of_day(),
+            logged_time: record.position.logged_timestamp(),
+            place: tables.format_position(record.position),
             text: row.text(),
             quote: &record.quote,
         }

@@ -86,7 +86,7 @@ fn simulate_call_chain(estate: &Estate) -> Option<LabSimulation> {
         ChainQuery { stated_owners_only: true, skips_defaults: true, ..ChainQuery::default() },
     )?
     .pop()?;
-    let chain = crate::answer::chains::result::from_answer(estate, &answer);
+    let chain = crate::answer::chains::result::from_answer(estate, &answer).json;
     let computers = chain.hops.iter().map(|hop| hop.to_computer.clone());
     let mut checks: Vec<Check> =
         answer.outcome.failure_causes.iter().map(|cause| Check::that_finds(&cause.fault)).collect();
@@ -95,7 +95,7 @@ fn simulate_call_chain(estate: &Estate) -> Option<LabSimulation> {
     let lost_identity =
         answer.fixes.iter().flatten().next().and_then(|fix| describe_lost_identity(&answer.route, fix));
     let outcome = LabOutcome {
-        verdict: chain.verdict,
+        verdict: chain.verdict.name(),
         failing_hop: chain.failing_hop,
         is_disputed: false,
         summary: chain.summary,
@@ -168,7 +168,7 @@ fn simulate_ssis_double_hop(estate: &Estate) -> Option<LabSimulation> {
     let sql_server = estate.resources.iter().find(|resource| resource.name == SQL_SERVER_NAME)?;
     let fix = hop.remedies.first();
     let outcome = LabOutcome {
-        verdict: hop.verdict,
+        verdict: hop.verdict.name(),
         failing_hop: (!is_allowed || !arrives).then_some(2),
         is_disputed: is_allowed != arrives,
         summary,

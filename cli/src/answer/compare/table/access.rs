@@ -25,7 +25,6 @@ pub(super) fn msdb_access_cell(measured: &TradeOffMeasurements) -> CellV1 {
         accesses.iter().map(move |access| msdb_access_measurement(estate, when.clone(), access))
     });
     CellV1 {
-        in_words: None,
         value: ValueV1::Word(remote_client_verdicts(before)),
         unit: "verdict",
         assumed: measured.seats.third_is_assumed,

@@ -9,8 +9,21 @@ use callboard_sim::trade_off::contention::{
 };
 use callboard_sim::trade_off::subject::Ssis;
 
-use super::{assumptions_used_by_runs, node_loss_label, node_loss_label_with_time, node_name, node_names};
-use crate::json::comparison::{CellInWords, CellV1, MeasurementDetailV1, MeasurementInputV1, ValueV1};
+use super::{
+    CellInWords, assumptions_used_by_runs, node_loss_label, node_loss_label_with_time, node_name, node_names,
+};
+use crate::json::comparison::{CellV1, MeasurementDetailV1, MeasurementInputV1, ValueV1};
+
+/// Words the placement of the loads if they are only assumed.
+pub(super) fn overload_in_words(measured: &TradeOffMeasurements) -> Option<CellInWords> {
+    uses_default_loads(measured.estate()).then(|| {
+        let placement = describe_placement(measured, &measured.contention[0], 0);
+        CellInWords {
+            detail: format!("{placement}; for figures, state `capacity` and `load`"),
+            conditions: node_losses_affecting_load(measured, false),
+        }
+    })
+}
 
 /// Builds the table cell for load above capacity. Its value is the worst overload without a fault; its
 /// individual measurements cover every node in every simulated run.
@@ -23,13 +36,6 @@ pub(super) fn overload_cell(measured: &TradeOffMeasurements) -> CellV1 {
     let figures =
         if uses_default_loads(estate) { assumed_load_inputs() } else { configured_load_inputs(measured) };
     CellV1 {
-        in_words: uses_default_loads(estate).then(|| {
-            let placement = describe_placement(measured, &measured.contention[0], 0);
-            CellInWords {
-                detail: format!("{placement}; for figures, state `capacity` and `load`"),
-                conditions: node_losses_affecting_load(measured, false),
-            }
-        }),
         value: match lacks_capacity(&measured.contention[0]) {
             true => ValueV1::Word("unknown".into()),
             false => ValueV1::Number(measured.contention[0].worst()),

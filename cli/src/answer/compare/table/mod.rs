@@ -28,6 +28,23 @@ pub(crate) struct Column {
     pub measured: TradeOffMeasurements,
 }
 
+/// The texts of a cell without its assumed figures.
+pub(crate) struct CellInWords {
+    pub(crate) detail: String,
+    pub(crate) conditions: Vec<String>,
+}
+
+impl Column {
+    /// Returns the words that replace its cell in a row, if the figures rest on an assumed load or package size.
+    pub(crate) fn in_words(&self, row: &RowV1) -> Option<CellInWords> {
+        match row.row {
+            LOAD_ROW => contention::overload_in_words(&self.measured),
+            TRAFFIC_ROW => traffic::traffic_in_words(&self.measured),
+            _ => None,
+        }
+    }
+}
+
 /// The topics that the comparison does not cover.
 const UNMODELED_TOPICS: [&str; 4] = [
     "network traffic between the client and SSIS",
@@ -37,6 +54,9 @@ const UNMODELED_TOPICS: [&str; 4] = [
 ];
 
 type RowDefinition = (&'static str, fn(&TradeOffMeasurements) -> CellV1);
+
+const LOAD_ROW: u8 = 2;
+const TRAFFIC_ROW: u8 = 3;
 
 const TRADE_OFF_ROWS: [RowDefinition; 5] = [
     ("msdb packages from a client computer", access::msdb_access_cell),

@@ -35,7 +35,7 @@ pub(super) fn move_time_cell(measured: &TradeOffMeasurements) -> CellV1 {
         measured.estate(),
         measured.moves.iter().flatten().map(|one| &one.knobs),
     ));
-    CellV1 { in_words: None, value, unit: "ms", assumed, detail, conditions, inputs, parts }
+    CellV1 { value, unit: "ms", assumed, detail, conditions, inputs, parts }
 }
 
 type CellContent = (ValueV1, String, Vec<String>, Vec<MeasurementDetailV1>);

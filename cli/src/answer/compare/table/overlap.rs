@@ -27,7 +27,6 @@ pub(super) fn ssis_without_sql_cell(measured: &TradeOffMeasurements) -> CellV1 {
     let assumed = inputs.iter().any(|input| input.assumed);
     inputs.extend(assumptions_to_cell_inputs(estate, sets));
     CellV1 {
-        in_words: None,
         value,
         unit: "ms",
         assumed,

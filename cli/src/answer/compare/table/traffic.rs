@@ -6,8 +6,8 @@ use callboard_sim::model::transfer::{NumberOrDefault, Transfer};
 use callboard_sim::trade_off::TradeOffMeasurements;
 use callboard_sim::trade_off::traffic::PackageTransfer;
 
-use super::{assumptions_used_by_runs, node_loss_label, node_loss_label_with_time, node_name};
-use crate::json::comparison::{CellInWords, CellV1, MeasurementDetailV1, MeasurementInputV1, ValueV1};
+use super::{CellInWords, assumptions_used_by_runs, node_loss_label, node_loss_label_with_time, node_name};
+use crate::json::comparison::{CellV1, MeasurementDetailV1, MeasurementInputV1, ValueV1};
 
 /// Builds the table cell for network traffic. Its value is the bytes per package load or save without a
 /// fault; its individual measurements cover every simulated run.
@@ -18,10 +18,6 @@ pub(super) fn traffic_cell(measured: &TradeOffMeasurements) -> CellV1 {
         carried.iter().flat_map(move |carried| transfer_measurements(estate, &when, carried))
     });
     CellV1 {
-        in_words: estate.transfer.package_size.assumed.then(|| CellInWords {
-            detail: describe_without_size(estate, &measured.traffic[0]),
-            conditions: traffic_caveats(measured, describe_without_size),
-        }),
         value: traffic_cell_value(&measured.traffic[0]),
         unit: "bytes",
         assumed: is_traffic_assumed(measured),
@@ -30,6 +26,15 @@ pub(super) fn traffic_cell(measured: &TradeOffMeasurements) -> CellV1 {
         inputs: traffic_measurement_inputs(measured),
         parts: all.collect(),
     }
+}
+
+/// Words the traffic if the size of a package is only assumed.
+pub(super) fn traffic_in_words(measured: &TradeOffMeasurements) -> Option<CellInWords> {
+    let estate = measured.estate();
+    estate.transfer.package_size.assumed.then(|| CellInWords {
+        detail: describe_without_size(estate, &measured.traffic[0]),
+        conditions: traffic_caveats(measured, describe_without_size),
+    })
 }
 
 /// Returns the successful load or save of an SSIS package that causes the most network traffic.

@@ -85,7 +85,7 @@ pub(super) fn stage_of(cause: &ClusterCauseV1) -> Option<Stage> {
 impl EarlierRow {
     /// Iterates over the causes that it does not call fixed or removed.
     pub(super) fn open_causes(&self) -> impl Iterator<Item = &ClusterCauseV1> {
-        self.json.causes.iter().filter(|cause| cause.state < CauseStateV1::Fixed)
+        self.json.all_causes().filter(|cause| cause.state < CauseStateV1::Fixed)
     }
 
     /// Returns the open causes that have no `fact`.

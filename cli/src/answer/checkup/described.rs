@@ -1,0 +1,77 @@
+//! A problem in words: its entry in JSON, and the facts behind it that only answers need.
+
+use std::borrow::Borrow;
+use std::collections::BTreeSet;
+
+use callboard_sim::impact::cause::CauseId;
+
+use crate::advice::proof::SsisPlan;
+use crate::json::checkup::{ProblemV1, ProblemsV1};
+
+pub(crate) type DescribedProblems = ProblemsV1<DescribedProblem>;
+
+impl DescribedProblems {
+    /// Takes up the problems of a stored plan, which has only their words.
+    pub(crate) fn from_stored(problems: &ProblemsV1) -> DescribedProblems {
+        problems.map(|json| DescribedProblem { json: json.clone(), ..DescribedProblem::default() })
+    }
+
+    pub(crate) fn to_json(&self) -> ProblemsV1 {
+        self.map(|problem| problem.json.clone())
+    }
+}
+
+#[derive(Debug, Clone, Default)]
+pub(crate) struct DescribedProblem {
+    pub(crate) json: ProblemV1,
+    pub(crate) origin: ProblemOrigin,
+    /// The replica that lacks the server objects which its cause names.
+    pub(super) incomplete_replica: Option<String>,
+    /// Whether its fix has the ordered steps that correct all mistakes of SSIS.
+    pub(super) is_ssis_remedy: bool,
+    /// The plan of `--change ssis`, if that would end it.
+    pub(super) ssis_plan: Option<SsisPlan>,
+}
+
+impl DescribedProblem {
+    pub(crate) fn has_own_finding(&self) -> bool {
+        !self.origin.reported.is_empty()
+    }
+
+    /// Returns false for a problem that is just a finding, without a fault or another cause behind it.
+    pub(crate) fn says_more_than_findings(&self) -> bool {
+        !self.has_own_finding() || !self.json.faults.is_empty() || self.json.cause.is_some()
+    }
+}
+
+impl Borrow<ProblemV1> for DescribedProblem {
+    fn borrow(&self) -> &ProblemV1 {
+        &self.json
+    }
+}
+
+/// The causes and findings behind the words of a problem.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct ProblemOrigin {
+    /// The wrong facts that its fix is for.
+    pub(crate) causes: BTreeSet<CauseId>,
+    /// The facts that its findings report; empty if it has none.
+    pub(crate) reported: BTreeSet<CauseId>,
+    pub(crate) has_error: bool,
+    /// Whether the rule of a finding knows more about its cause and fix than the checkup does.
+    pub(crate) needs_findings: bool,
+    /// Whether its summary is the message of a finding.
+    pub(crate) is_finding: bool,
+    /// Whether the setting behind it may be a choice, such as manual failover.
+    pub(crate) may_be_intended: bool,
+}
+
+impl ProblemOrigin {
+    /// Adds the origin of a problem that shares the words of this one.
+    pub(crate) fn extend(&mut self, other: ProblemOrigin) {
+        self.causes.extend(other.causes);
+        self.reported.extend(other.reported);
+        self.has_error |= other.has_error;
+        self.needs_findings |= other.needs_findings;
+    }
+}
