@@ -1,6 +1,8 @@
 //! The JSON output formats. They have their own types, so that internal types can change freely. Fields may
 //! be added, but never removed or renamed.
 //!
+//! A type holds only what its output holds. The facts that answers and pages need besides lie in `answer`.
+//!
 //! The doc comments of these types become the descriptions in the JSON Schemas.
 
 pub(crate) mod accepted;
