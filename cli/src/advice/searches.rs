@@ -6,7 +6,7 @@ use callboard_sim::verdict::recovery::Way;
 
 use super::Proved;
 use crate::analysis::recovery::{WaysOut, Workaround};
-use crate::json::checkup::{ProblemV1, ProblemsV1, RemedyV1};
+use crate::plan::file::checkup::{ProblemV1, ProblemsV1, RemedyV1};
 
 impl Proved {
     /// Each step of a way was simulated, and the way states what the judge says of its end.

@@ -8,7 +8,7 @@ use super::checkup::describe_selection;
 use super::{Priority, Statement};
 use crate::analysis::checkup::causes::State;
 use crate::json::parts::LabelV1;
-use crate::json::plan::PlanV1;
+use crate::plan::file::PlanV1;
 use crate::plan::planner::recheck::Recheck;
 use crate::plan::planner::recheck::faults::UnapprovedFaults;
 use crate::plan::planner::unseen_work::UnseenWork;

@@ -27,7 +27,7 @@ use crate::analysis::findings::victim_of_finding;
 use crate::analysis::recovery::WaysOut;
 use crate::analysis::ssis_after_run::{msdbs_left_behind, taken_over};
 use crate::json::parts::{LabelV1, ToneV1};
-use crate::json::plan::{PlanV1, WarningWeight};
+use crate::plan::file::{PlanV1, WarningWeight};
 use crate::text::phrases::{capitalize, quote_argument, quoted_name};
 
 const MAX_SSIS_SERVICES: usize = 2;

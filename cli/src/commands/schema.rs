@@ -20,7 +20,6 @@ use crate::json::hops::HopsV1;
 use crate::json::import::ImportV1;
 use crate::json::lesson::LessonV1;
 use crate::json::placement::PlacementV1;
-use crate::json::plan::PlanV1;
 use crate::json::redact::RedactionSummaryV1;
 use crate::json::runs::RunsV1;
 use crate::json::sample::{RareOutageEstimateV1, SampleV1, SingleRunV1};
@@ -30,6 +29,7 @@ use crate::json::sweep::SweepV1;
 use crate::json::verify::DelegationVerificationV1;
 use crate::json::what_if::WhatIfV1;
 use crate::json::write_json;
+use crate::plan::file::PlanV1;
 use crate::report::ReportV1;
 
 /// Print the JSON Schema of a file format or an output

@@ -3,8 +3,8 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use super::plan::{ClusterIdentityV1, PlanV1};
 use crate::exit::Exit;
+use crate::plan::file::{ClusterIdentityV1, PlanV1};
 use crate::text::printable;
 
 /// The result of running the change script.

@@ -7,10 +7,10 @@ use callboard_validator::words::names::same_name;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use super::accepted::{AcceptanceV1, AcceptancesV1};
+use super::accepted::{AcceptanceV1, AcceptancesV1, CauseFactV1};
 use super::checkup::StatusV1;
 use super::parts::LineV1;
-use crate::analysis::checkup::causes::{ClusterObject, NeededJobs, kind_named};
+use crate::analysis::checkup::causes::{ClusterObject, NeededJobs};
 
 /// The result for one cluster, or for files that could not be read and belong to no known cluster.
 #[derive(Clone, Serialize, Deserialize, JsonSchema)]
@@ -116,34 +116,6 @@ pub(crate) struct ClusterCauseV1 {
     /// The decision in `callboard-accepted.toml`. An accepted cause counts neither for the status nor for `--fail-on`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) accepted: Option<AcceptanceV1>,
-}
-
-/// One wrong fact, or an effect that none explains. Names are in lower case, and empty where they do not apply.
-#[derive(Clone, Serialize, Deserialize, JsonSchema)]
-pub(crate) struct CauseFactV1 {
-    /// A word such as `login`, `manual-failover` or `tempdb-folder-missing`, or the code of a rule.
-    kind: String,
-    /// The role or resource.
-    object: String,
-    /// The node or instance.
-    server: String,
-    /// The database, login, folder or other thing.
-    item: String,
-}
-
-impl From<&CauseId> for CauseFactV1 {
-    fn from(id: &CauseId) -> CauseFactV1 {
-        let CauseId { kind, object, server, item } = id.clone();
-        CauseFactV1 { kind: kind.keyword().to_owned(), object, server, item }
-    }
-}
-
-impl CauseFactV1 {
-    /// `None` for a kind that only a later version knows.
-    pub(crate) fn to_id(&self) -> Option<CauseId> {
-        let kind = kind_named(&self.kind)?;
-        Some(CauseId::new(kind).of(&self.object).on(&self.server).about(&self.item))
-    }
 }
 
 /// The change since the earlier report. Without one, everything is new.

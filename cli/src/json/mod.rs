@@ -5,13 +5,11 @@
 //!
 //! The doc comments of these types become the descriptions in the JSON Schemas.
 
-pub(crate) mod accepted;
 pub(crate) mod advice;
 pub(crate) mod answer;
 pub(crate) mod apply;
 pub(crate) mod availability;
 pub(crate) mod chains;
-pub(crate) mod checkup;
 pub(crate) mod comparison;
 pub(crate) mod diff;
 mod due;
@@ -22,16 +20,13 @@ pub(crate) mod graded;
 pub(crate) mod hops;
 pub(crate) mod import;
 pub(crate) mod incident;
-pub(crate) mod installations;
 pub(crate) mod keyword;
 pub(crate) mod lesson;
 pub(crate) mod overlaps;
 pub(crate) mod parts;
 pub(crate) mod placement;
-pub(crate) mod plan;
 pub(crate) mod reasons;
 pub(crate) mod redact;
-pub(crate) mod routine;
 pub(crate) mod runs;
 pub(crate) mod sample;
 pub(crate) mod shard;
@@ -45,3 +40,6 @@ mod write;
 
 pub use write::write_json;
 pub(crate) use write::write_json_line;
+
+// The plan file embeds these, so they are defined with it.
+pub(crate) use crate::plan::file::{accepted, checkup};

@@ -12,6 +12,7 @@ pub(crate) mod checklist;
 mod commands;
 pub(crate) mod document;
 pub(crate) mod export_age;
+pub(crate) mod file;
 pub(crate) mod outages;
 pub(crate) mod outcome;
 pub(crate) mod planner;

@@ -13,7 +13,7 @@ use super::planner::step::{PlanStep, owning_object};
 use super::planner::{Plan, PlanKind};
 use super::stops::{StopCause, held_steps};
 use crate::analysis::outages::{End, concerns, roles_concerned_by, select};
-use crate::json::plan::PlanV1;
+use crate::plan::file::PlanV1;
 
 /// Selects the outages in the roles that a plan concerns. `estate` can be a later export of the plan's cluster.
 pub(crate) fn of_plan<'a>(plan: &Plan, estate: &Estate, defects: &'a [Defect]) -> Vec<&'a Defect> {

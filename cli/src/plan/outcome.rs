@@ -15,7 +15,7 @@ use super::planner::{Plan, SimulatedStep};
 use crate::analysis::checkup::attribution::{Involvement, RunHarms};
 use crate::analysis::checkup::{Problem, Symptom};
 use crate::json::answer::Verdict;
-use crate::json::plan::{PlanV1, SimulatedPlanStepV1};
+use crate::plan::file::{PlanV1, SimulatedPlanStepV1};
 use crate::shortcuts;
 
 pub(crate) fn plan_verdict(plan: &Plan, document: &PlanV1) -> Verdict {

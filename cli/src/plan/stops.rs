@@ -5,7 +5,7 @@ use callboard_validator::change::{ReplicaOperation, Setting, Value};
 
 use super::planner::Plan;
 use super::planner::step::SettingChange;
-use crate::json::plan::PlanV1;
+use crate::plan::file::PlanV1;
 
 /// The reason to stop a run.
 #[derive(Clone, Copy, PartialEq, Eq)]

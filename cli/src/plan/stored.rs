@@ -13,7 +13,7 @@ use serde_json::Value as Json;
 
 use super::document::values::has_sign_of_secret;
 use crate::json::answer::AnswerV1;
-use crate::json::plan::{
+use crate::plan::file::{
     PlanInputsV1, PlanSafetyGateV1, PlanV1, PowerShellCall, SafetyCheckProblemV1, SqlActionV1,
 };
 use crate::text::sha256;

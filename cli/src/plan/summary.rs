@@ -4,7 +4,7 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::document::folds::ShownStep;
-use crate::json::plan::{PlanChangeV1, PlanV1, SettingChangeV1, SimulatedPlanStepV1, SqlActionV1, SqlFactV1};
+use crate::plan::file::{PlanChangeV1, PlanV1, SettingChangeV1, SimulatedPlanStepV1, SqlActionV1, SqlFactV1};
 use crate::text::line::Line;
 use crate::text::phrases::{capitalize, join_list, to_sentence};
 

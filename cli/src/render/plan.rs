@@ -4,7 +4,7 @@ use std::io::{self, Write};
 
 use super::said::Said;
 use crate::json::answer::AnswerV1;
-use crate::json::plan::{PlanChangeV1, PlanV1, SimulatedPlanStepV1};
+use crate::plan::file::{PlanChangeV1, PlanV1, SimulatedPlanStepV1};
 use crate::text::printable;
 
 pub(crate) const SECTION_NAMES: &[&str] = &["steps", "failures", "order", "gate", "limits"];

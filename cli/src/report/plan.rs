@@ -16,10 +16,10 @@ use crate::json::answer::{AnswerV1, TableV1};
 use crate::json::availability::DataLossV1;
 use crate::json::checkup::ProblemsV1;
 use crate::json::parts::BlockV1;
-use crate::json::plan::{
+use crate::plan::document::purpose::describe_cure;
+use crate::plan::file::{
     PlanV1, PlanWarningV1, SettingChangeV1, SimulatedPlanStepV1, SqlActionV1, WarningWeight,
 };
-use crate::plan::document::purpose::describe_cure;
 use crate::plan::planner::Plan;
 use crate::plan::script::script_checksum;
 use crate::plan::summary::{Action, ChangeSummary, StepSummary, changed_values, lasting_problems};

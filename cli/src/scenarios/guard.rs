@@ -19,7 +19,7 @@ use crate::answer::runs::causes::{
 use crate::error::Error;
 use crate::inputs;
 use crate::io::Io;
-use crate::json::plan::{
+use crate::plan::file::{
     Baseline, EmbeddedEstateV1, EmbeddedScenarioV1, PlanInputsV1, PlanScenarioV1, ScenarioResultV1,
 };
 use crate::plan::planner::Plan;

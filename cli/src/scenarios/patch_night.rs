@@ -7,7 +7,7 @@ use callboard_validator::change::ClusterDescription;
 use callboard_validator::files::Files;
 
 use crate::answer::simulation::harms::PLAN_WORDING;
-use crate::json::plan::{PlanInputsV1, PlanV1};
+use crate::plan::file::{PlanInputsV1, PlanV1};
 use crate::plan::planner::{PlanGoal, build_plan};
 
 /// Plans the patch night that was simulated, so that both commands give one verdict. Returns the plan if it

@@ -7,7 +7,7 @@ use callboard_validator::change::{Key, Setting};
 use crate::answer::{Halves, Statement, Subject};
 use crate::json::checkup::ProblemV1;
 use crate::json::parts::{CommandV1, LabelV1};
-use crate::json::plan::{PlanScenarioV1, PlanV1, SafetyCheckProblemV1, ScenarioResultV1};
+use crate::plan::file::{PlanScenarioV1, PlanV1, SafetyCheckProblemV1, ScenarioResultV1};
 use crate::text::count_with_noun;
 use crate::text::line::{GROUP, Line};
 use crate::text::phrases::{quote_argument, rough_duration, singular_or_plural};

@@ -5,7 +5,7 @@ use callboard_sim::model::time::Millis;
 use crate::answer::{Headline, checkup};
 use crate::json::answer::Verdict;
 use crate::json::parts::ToneV1;
-use crate::json::plan::{PlanV1, SimulatedPlanStepV1};
+use crate::plan::file::{PlanV1, SimulatedPlanStepV1};
 use crate::text::count_with_noun;
 use crate::text::phrases::rough_duration;
 

@@ -7,8 +7,8 @@ use callboard_validator::change::{Repair, Setting};
 
 use crate::answer::Answer;
 use crate::json::answer::TableV1;
-use crate::json::plan::{PlanV1, SimulatedPlanStepV1};
 use crate::plan::document::folds::ShownStep;
+use crate::plan::file::{PlanV1, SimulatedPlanStepV1};
 use crate::plan::planner::Plan;
 use crate::plan::planner::health::HealthyState;
 use crate::plan::planner::rehearsal::conditions::StepCondition;

@@ -6,7 +6,7 @@ use callboard_sim::model::flaw::FlawKind;
 use callboard_sim::model::time::Millis;
 use callboard_validator::change::{LiveCluster, Setting};
 
-use crate::json::plan::PlanV1;
+use crate::plan::file::PlanV1;
 use crate::plan::planner::Plan;
 use crate::plan::planner::rehearsal::conditions::StepCondition;
 use crate::plan::planner::rehearsal::versions::{FailoverTarget, TargetVersion};

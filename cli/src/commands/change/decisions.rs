@@ -18,7 +18,7 @@ use crate::commands::accepted::Accepted;
 use crate::error::Error;
 use crate::io::Io;
 use crate::json::parts::LabelV1;
-use crate::json::plan::decisions::{DecisionsV1, StatedNeedV1};
+use crate::plan::file::decisions::{DecisionsV1, StatedNeedV1};
 use crate::text::count_with_noun;
 use crate::text::phrases::{join_list, quoted_name};
 

@@ -11,8 +11,8 @@ use super::decisions;
 use crate::advice::Proved;
 use crate::answer::compare::own_cluster::LayoutPlan;
 use crate::io::Io;
-use crate::json::plan::PlanInputsV1;
-use crate::json::plan::decisions::DecisionsV1;
+use crate::plan::file::PlanInputsV1;
+use crate::plan::file::decisions::DecisionsV1;
 
 /// The number of the clients' groups and users that are tried as `--ssis-group`.
 pub(super) const MAX_GROUP_TRIALS: usize = 3;

@@ -8,7 +8,7 @@ use crate::disk::portable_file_name;
 use crate::error::Error;
 use crate::io::Io;
 use crate::json::apply::ApplyResultV1;
-use crate::json::plan::PlanV1;
+use crate::plan::file::PlanV1;
 use crate::text::phrases::truncate_chars;
 use crate::text::printable;
 

@@ -11,7 +11,7 @@ use super::stored::LoadedPlan;
 use crate::answer::Statement;
 use crate::answer::phrases::plan_reasons::summarize_scenarios;
 use crate::json::parts::LabelV1;
-use crate::json::plan::{PlanScenarioV1, PlanV1};
+use crate::plan::file::{PlanScenarioV1, PlanV1};
 use crate::plan::stops::{StopCause, held_steps, restores_failover};
 use crate::scenarios::guard;
 

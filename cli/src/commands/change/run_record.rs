@@ -5,7 +5,7 @@ use std::path::Path;
 use super::script_folder::read;
 use crate::answer::{Priority, Statement};
 use crate::json::parts::{CommandV1, LabelV1};
-use crate::json::plan::PlanV1;
+use crate::plan::file::PlanV1;
 use crate::plan::script::{progress_file_name, test_end_in};
 
 /// What the script has recorded about its run. A folder without a progress file records nothing.

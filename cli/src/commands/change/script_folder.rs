@@ -11,8 +11,8 @@ use crate::error::Error;
 use crate::inputs;
 use crate::io::Io;
 use crate::json::parts::LabelV1;
-use crate::json::plan::PlanV1;
 use crate::plan::checklist::render_checklist_for_script;
+use crate::plan::file::PlanV1;
 use crate::plan::script::verify::{self, Mismatch};
 use crate::plan::script::{self, render_ansible_task, render_script};
 

@@ -8,7 +8,7 @@ use std::collections::BTreeSet;
 
 use super::script::{RELEASE, script_checksum};
 use super::summary::{ChangeSummary, lasting_problems};
-use crate::json::plan::{PlanV1, PlanWarningV1, ScriptConditionV1};
+use crate::plan::file::{PlanV1, PlanWarningV1, ScriptConditionV1};
 use crate::text::like_groups::MIN_FOLDED_GROUPS;
 use crate::text::phrases::sort_naturally;
 use crate::text::printable;

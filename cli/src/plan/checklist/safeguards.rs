@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::json::plan::{GuardedMove, MoveKind, PlacementHazard, PlanV1, Safeguards};
+use crate::plan::file::{GuardedMove, MoveKind, PlacementHazard, PlanV1, Safeguards};
 use crate::text::line::{GROUP, Line};
 
 /// A step with more targets refers to a section of its own, which all such steps share.

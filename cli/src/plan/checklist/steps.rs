@@ -3,9 +3,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::{escape_markdown, safeguards, sql_block};
-use crate::json::plan::{PlanV1, ScriptConditionV1, SqlActionV1, SqlFactV1};
-use crate::json::routine::WarningConditions;
 use crate::plan::document::folds::ShownStep;
+use crate::plan::file::routine::WarningConditions;
+use crate::plan::file::{PlanV1, ScriptConditionV1, SqlActionV1, SqlFactV1};
 use crate::plan::summary::{Action, ChangeSummary, StepSummary};
 use crate::text::line::Line;
 

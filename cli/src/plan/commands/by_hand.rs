@@ -8,7 +8,7 @@ use callboard_validator::words::accounts::built_in_sid;
 
 use super::SettingTransition;
 use super::repairs::Commands;
-use crate::json::plan::PowerShellCall;
+use crate::plan::file::PowerShellCall;
 use crate::plan::planner::addresses;
 use crate::plan::planner::step::owning_object;
 use crate::text::powershell::string_literal_for_console as literal;

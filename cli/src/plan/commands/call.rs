@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use crate::json::plan::{PowerShellArgument, PowerShellCall};
+use crate::plan::file::{PowerShellArgument, PowerShellCall};
 use crate::text::powershell::{string_literal_for_console, string_literal_for_script};
 
 impl PowerShellArgument {

@@ -7,7 +7,7 @@ use serde_json::Value as Json;
 use super::statements::{self, alter_group, modify_listener, modify_replica};
 use super::work::{GroupWork, SqlWork};
 use super::{SettingTransition, reads};
-use crate::json::plan::SqlActionV1;
+use crate::plan::file::SqlActionV1;
 use crate::plan::planner::differences::groups::can_remove_address;
 use crate::plan::planner::seeding::{is_seeded_automatically, stated_seeding_mode};
 use crate::text::tsql::{quote_identifier, quote_literal};

@@ -6,7 +6,7 @@ use callboard_validator::words::resource_types::ResourceType;
 
 use super::{SettingTransition, windows_service_call, with_planned_values};
 use super::{directory, file_paths};
-use crate::json::plan::PowerShellCall;
+use crate::plan::file::PowerShellCall;
 use crate::plan::planner::Plan;
 use crate::plan::planner::services::{engine_service_name, sql_instance_name};
 use crate::text::edits::{describe_edit, edits_of_section};

@@ -31,7 +31,7 @@ use callboard_validator::words::names::same_name;
 use callboard_validator::words::resource_types::{ResourceType, ResourceTypeInfo};
 
 use self::repairs::Commands;
-use crate::json::plan::{PlanInputsV1, PowerShellArgument, PowerShellCall};
+use crate::plan::file::{PlanInputsV1, PowerShellArgument, PowerShellCall};
 use crate::plan::planner::rehearsal::conditions::roles_owned_by;
 use crate::plan::planner::step::Lifecycle;
 use crate::plan::planner::{Plan, addresses};

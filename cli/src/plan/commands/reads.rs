@@ -8,7 +8,7 @@ use serde_json::Value as Json;
 
 use super::SettingTransition;
 use super::sql::replica_servers;
-use crate::json::plan::SqlFactV1;
+use crate::plan::file::SqlFactV1;
 use crate::text::tsql::{self, LOCAL_SYSTEM_LOGIN, LOCAL_SYSTEM_SID, quote_literal};
 
 /// The name that Management Studio gives an endpoint.

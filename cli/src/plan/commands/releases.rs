@@ -5,7 +5,7 @@ use callboard_sim::model::version::SqlVersion;
 use callboard_validator::change::{LiveCluster, Software};
 
 use super::{SettingTransition, manual_task_call};
-use crate::json::plan::{PowerShellArgument, PowerShellCall};
+use crate::plan::file::{PowerShellArgument, PowerShellCall};
 use crate::plan::planner::services::engine_service_name;
 
 /// Returns the names of the instances that Setup must upgrade.

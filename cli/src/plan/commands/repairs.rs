@@ -7,7 +7,7 @@ use callboard_validator::change::{Kind, Repair, Setting, Volume};
 use super::by_hand::{invoke_on_owning_node, object_lookup_command};
 use super::work::SqlWork;
 use super::{file_system_call, object_lookup_call, reads, statements, windows_service_call};
-use crate::json::plan::{PowerShellCall, SqlActionV1, SqlFactV1};
+use crate::plan::file::{PowerShellCall, SqlActionV1, SqlFactV1};
 use crate::text::powershell::string_literal_for_console as literal;
 use crate::text::side_effects::switch_statement;
 use crate::text::tsql::{self, quote_identifier};

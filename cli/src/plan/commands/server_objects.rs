@@ -5,7 +5,7 @@ use callboard_sim::model::server_object::{Difference, ServerObjectKind};
 use callboard_validator::change::{ReplicaOperation, Setting};
 
 use super::work::SqlWork;
-use crate::json::plan::SqlFactV1;
+use crate::plan::file::SqlFactV1;
 use crate::text::phrases::to_sentence;
 use crate::text::side_effects::{Cure, switch_statement};
 use crate::text::tsql::{quote_identifier, quote_literal};

@@ -6,7 +6,7 @@ use callboard_validator::change::{LiveCluster, Setting};
 use super::repairs::Commands;
 use super::work::SqlWork;
 use super::{SettingTransition, groups, replicas};
-use crate::json::plan::{PowerShellArgument, PowerShellCall, SqlActionV1, SqlFactV1};
+use crate::plan::file::{PowerShellArgument, PowerShellCall, SqlActionV1, SqlFactV1};
 
 /// Returns what a change, or its undo, does in SQL Server, in order. Most changes do nothing there.
 pub(in crate::plan) fn sql_actions(transition: &SettingTransition<'_>) -> Vec<SqlActionV1> {

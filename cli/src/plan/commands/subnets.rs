@@ -4,7 +4,7 @@ use callboard_sim::model::platform::Platform;
 use callboard_validator::change::{Adapter, Kind};
 
 use super::{SettingTransition, manual_task_call};
-use crate::json::plan::{PowerShellArgument, PowerShellCall};
+use crate::plan::file::{PowerShellArgument, PowerShellCall};
 
 pub(super) fn read_call(Adapter { node, subnets }: &Adapter) -> PowerShellCall {
     PowerShellCall::new("Read-Adapter")

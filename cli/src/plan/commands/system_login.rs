@@ -6,7 +6,7 @@ use callboard_sim::model::server_object::ServerObjectKind;
 
 use super::reads;
 use super::work::SqlWork;
-use crate::json::plan::SqlActionV1;
+use crate::plan::file::SqlActionV1;
 use crate::text::side_effects::switch_statement;
 use crate::text::tsql::{self, LOCAL_SYSTEM_LOGIN};
 

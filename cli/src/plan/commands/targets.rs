@@ -4,7 +4,7 @@ use callboard_sim::model::server_object::ServerObjectKind;
 use callboard_validator::change::{Kind, LiveCluster};
 
 use super::by_hand::{has_wildcard, object_lookup_command};
-use crate::json::plan::{MoveTarget, PowerShellArgument, PowerShellCall, TargetCheck};
+use crate::plan::file::{MoveTarget, PowerShellArgument, PowerShellCall, TargetCheck};
 use crate::plan::planner::rehearsal::targets::{Need, Target, TargetReplica};
 use crate::text::line::{GROUP, LIKEWISE, Line};
 use crate::text::phrases::join_list;

@@ -9,7 +9,7 @@ use super::SettingTransition;
 use super::reads::{self, Reads};
 use super::sql::{instruction, replica_servers};
 use super::statements::{self, BACKUP_FOLDER, alter_group, set_hadr};
-use crate::json::plan::{SqlActionV1, SqlFactV1};
+use crate::plan::file::{SqlActionV1, SqlFactV1};
 use crate::plan::planner::seeding::{endpoint_url, is_seeded_automatically};
 use crate::text::tsql::quote_identifier;
 

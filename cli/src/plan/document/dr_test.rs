@@ -2,7 +2,7 @@
 
 use super::join_with_and;
 use super::reasons::plan_wide_safety_problem;
-use crate::json::plan::{PlanWarningV1, WarningWeight};
+use crate::plan::file::{PlanWarningV1, WarningWeight};
 use crate::plan::planner::Plan;
 use crate::plan::planner::dr_test::{DrTest, Exclusion};
 use crate::text::count_with_noun;

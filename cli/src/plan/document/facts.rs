@@ -7,8 +7,8 @@ use callboard_validator::change::{Kind, Setting, Value};
 
 use super::folds::name_setting;
 use super::{join_with_and, procedure, setting_changes, sql};
-use crate::json::plan::{PlanInputsV1, PowerShellArgument, PowerShellCall, ScriptConditionV1};
 use crate::plan::commands;
+use crate::plan::file::{PlanInputsV1, PowerShellArgument, PowerShellCall, ScriptConditionV1};
 use crate::plan::planner::Plan;
 use crate::plan::planner::health::healthy_replicas;
 use crate::plan::planner::rehearsal::conditions::{StepCondition, roles_owned_by};

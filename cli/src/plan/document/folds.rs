@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use callboard_validator::change::Setting;
 
 use super::join_with_and;
-use crate::json::plan::{Fold, FoldKind, PlanV1, SimulatedPlanStepV1, SqlActionV1};
+use crate::plan::file::{Fold, FoldKind, PlanV1, SimulatedPlanStepV1, SqlActionV1};
 use crate::plan::planner::Plan;
 use crate::plan::planner::rehearsal::conditions::MAX_REDO_TIME;
 use crate::plan::planner::series::{self, Turn, Work};

@@ -5,8 +5,8 @@ use callboard_sim::model::version::SqlVersion;
 use callboard_validator::change::{GroupOperation, Key, LiveCluster, ReplicaOperation, Setting, Value};
 
 use super::{join_with_and, setting_changes};
-use crate::json::plan::WarningWeight;
 use crate::plan::commands::sql::replica_servers;
+use crate::plan::file::WarningWeight;
 use crate::plan::planner::Plan;
 use crate::plan::planner::databases::is_newer_than_primary;
 use crate::plan::planner::gate::reasons::GroupWarning;

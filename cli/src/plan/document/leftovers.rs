@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use callboard_validator::change::{Key, LiveCluster};
 use callboard_validator::settings::edits::Edit;
 
-use crate::json::plan::{LeftOutV1, PlanV1};
+use crate::plan::file::{LeftOutV1, PlanV1};
 use crate::plan::planner::Plan;
 use crate::plan::planner::leftovers::is_misplaced;
 use crate::text::count_with_noun;

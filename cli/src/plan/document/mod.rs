@@ -42,7 +42,7 @@ pub(crate) use self::objectives::{Objectives, Wording};
 pub(crate) use self::recheck::RecheckTexts;
 use super::commands;
 use super::export_age::readings;
-use crate::json::plan::{
+use crate::plan::file::{
     ClusterIdentityV1, PlanInputsV1, PlanInterruptionV1, PlanOutageV1, PlanSafetyGateV1, PlanTraitsV1,
     PlanV1, PlanWarningV1, PowerShellEngineV1, SimulatedPlanStepV1, SsisChangeV1,
 };

@@ -9,8 +9,8 @@ use callboard_validator::finding::Severity;
 use callboard_validator::import::is_from_answers;
 use callboard_validator::source::text::{Encoding, decode, encode};
 
-use crate::json::plan::decisions::DecisionsV1;
-use crate::json::plan::{EmbeddedEstateV1, PlanInputsV1, PlanTraitsV1};
+use crate::plan::file::decisions::DecisionsV1;
+use crate::plan::file::{EmbeddedEstateV1, PlanInputsV1, PlanTraitsV1};
 use crate::plan::planner::series::GroupOrder;
 use crate::plan::planner::{self, Plan, PlanGoal};
 

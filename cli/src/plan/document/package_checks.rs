@@ -4,8 +4,8 @@ use callboard_validator::change::ssis::stores::StoreMove;
 use callboard_validator::change::{LiveCluster, Setting, Value};
 
 use super::procedure;
-use crate::json::plan::{PowerShellArgument, PowerShellCall, ScriptConditionV1, SimulatedPlanStepV1};
 use crate::plan::commands::packages::call_with_folders;
+use crate::plan::file::{PowerShellArgument, PowerShellCall, ScriptConditionV1, SimulatedPlanStepV1};
 use crate::plan::planner::Plan;
 use crate::plan::planner::step::SettingChange;
 

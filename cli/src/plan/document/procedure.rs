@@ -4,7 +4,7 @@
 use callboard_validator::change::{LiveCluster, Setting, Value, Volume};
 use callboard_validator::words::names::same_name;
 
-use crate::json::plan::{ProcedurePhaseV1, SimulatedPlanStepV1};
+use crate::plan::file::{ProcedurePhaseV1, SimulatedPlanStepV1};
 use crate::plan::planner::Plan;
 use crate::plan::planner::order::checkpoints::OverwrittenRegistryEdit;
 use crate::plan::planner::step::SettingChange;

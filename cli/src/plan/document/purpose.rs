@@ -3,8 +3,8 @@
 use callboard_validator::change::Setting;
 
 use super::{join_in_order, procedure, releases, setting_changes};
-use crate::json::checkup::ProblemV1;
-use crate::json::plan::PlanInputsV1;
+use crate::plan::file::PlanInputsV1;
+use crate::plan::file::checkup::ProblemV1;
 use crate::plan::planner::{Plan, PlanKind};
 
 pub(super) fn describe(plan: &Plan, origin: &PlanInputsV1) -> Vec<String> {

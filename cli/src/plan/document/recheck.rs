@@ -3,7 +3,7 @@
 use callboard_sim::model::flaw::TakeoverCondition;
 
 use super::{Objectives, Wording, join_with_and, reasons};
-use crate::json::plan::SafetyCheckProblemV1;
+use crate::plan::file::SafetyCheckProblemV1;
 use crate::plan::planner::Plan;
 use crate::plan::planner::gate::reasons::DecidingFact;
 use crate::plan::planner::recheck::{Recheck, UncheckedCause, UncheckedTarget};

@@ -8,7 +8,7 @@ use callboard_validator::change::{NewServer, Setting, Software};
 use super::migration::find_handover;
 use super::reasons::{plan_wide_safety_problem, safety_problem_at_step};
 use super::{join_with_and, setting_changes};
-use crate::json::plan::{SafetyCheckProblemV1, WarningWeight};
+use crate::plan::file::{SafetyCheckProblemV1, WarningWeight};
 use crate::plan::planner::Plan;
 use crate::plan::planner::databases::DatabaseUpgrade;
 use crate::plan::planner::differences::releases::ReleaseObstacle;

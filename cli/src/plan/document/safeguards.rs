@@ -6,12 +6,12 @@ use std::sync::Arc;
 use callboard_validator::change::{Kind, LiveCluster, Setting, Value};
 
 use super::{installations, migration, setting_changes, sql};
-use crate::json::plan::{
+use crate::plan::commands::targets::describe_target;
+use crate::plan::file::routine::{Routine, Voters, WarningConditions};
+use crate::plan::file::{
     GuardedMove, LazySafeguards, PlacementHazard, PlanSafeguards, PlanV1, Safeguards, StepSafeguards,
 };
-use crate::json::routine::{Routine, Voters, WarningConditions};
 use crate::plan::commands::file_paths::last_check;
-use crate::plan::commands::targets::describe_target;
 use crate::plan::planner::health::{HealthyReplica, HealthyState, healthy_replicas};
 use crate::plan::planner::rehearsal::ailments::Ailment;
 use crate::plan::planner::rehearsal::conditions::StepCondition;

@@ -7,7 +7,7 @@ use callboard_sim::model::flaw::FlawKind;
 
 use super::join_with_and;
 use super::reasons::safety_problem_at_step;
-use crate::json::plan::{SafetyCheckProblemV1, WarningWeight};
+use crate::plan::file::{SafetyCheckProblemV1, WarningWeight};
 use crate::plan::planner::Plan;
 use crate::plan::planner::gate::held_logs::{ShortLog, StepHeldLog};
 use crate::plan::planner::gate::reasons::PlanWarning;

@@ -3,7 +3,7 @@
 use callboard_sim::model::availability_group::ModeChange;
 use callboard_validator::change::{CloudNeed, Key, Kind, ReplicaOperation, Setting, Software, Value};
 
-use crate::json::plan::DocumentationLinkV1;
+use crate::plan::file::DocumentationLinkV1;
 use crate::plan::planner::step::SettingChange;
 
 const SQL_SETUP_PAGE: (&str, &str) = (

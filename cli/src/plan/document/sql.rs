@@ -9,11 +9,11 @@ use callboard_validator::change::{LiveCluster, Repair, Setting};
 use callboard_validator::words::names::{folded, same_name};
 
 use super::seconds_rounded_up;
-use crate::json::plan::{
+use crate::plan::commands::rights::SqlRight;
+use crate::plan::file::{
     PlanChangeV1, PlanSqlV1, PowerShellArgument, PowerShellCall, ScriptConditionV1, SimulatedPlanStepV1,
     SqlFactV1, SqlGroupV1, SqlInstanceV1, SqlRightV1,
 };
-use crate::plan::commands::rights::SqlRight;
 use crate::plan::planner::Plan;
 use crate::plan::planner::health::{HealthyReplica, HealthyState, InstanceHost, healthy_replicas};
 use crate::plan::planner::rehearsal::conditions::StepCondition;

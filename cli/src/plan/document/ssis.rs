@@ -3,8 +3,8 @@
 use callboard_validator::change::ClusterDescription;
 use callboard_validator::change::ssis::{Layout, Setup};
 
-use crate::json::checkup::ProblemV1;
-use crate::json::plan::{PlanInputsV1, PlanWarningV1, SsisChangeV1};
+use crate::plan::file::checkup::ProblemV1;
+use crate::plan::file::{PlanInputsV1, PlanWarningV1, SsisChangeV1};
 use crate::plan::planner::Plan;
 use crate::text::count_with_noun;
 

@@ -10,11 +10,11 @@ use callboard_validator::rule::RuleEffect;
 use super::folds::name_setting;
 use super::rollback::{self, Rollback};
 use super::{Objectives, facts, join_with_and, procedure, reasons, seconds_rounded_up, sources, values};
-use crate::json::plan::{
-    ManualInstructionsV1, PlanChangeV1, PlanInputsV1, PowerShellCall, SideEffectV1, SimulatedPlanStepV1,
-};
 use crate::plan::commands::guide::Guide;
 use crate::plan::commands::{self, SettingTransition, by_hand, sql};
+use crate::plan::file::{
+    ManualInstructionsV1, PlanChangeV1, PlanInputsV1, PowerShellCall, SideEffectV1, SimulatedPlanStepV1,
+};
 use crate::plan::planner::rehearsal::checks::Checks;
 use crate::plan::planner::rehearsal::conditions::StepCondition;
 use crate::plan::planner::rehearsal::failures::{FailureResult, Recovery};

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use callboard_sim::model::time::Millis;
 
 use super::join_with_and;
-use crate::json::plan::{PlanV1, SimulatedPlanStepV1};
+use crate::plan::file::{PlanV1, SimulatedPlanStepV1};
 use crate::text::phrases::{display_duration, singular_or_plural, to_sentence};
 
 const UNDO: &str = r".\apply.ps1 -Undo";

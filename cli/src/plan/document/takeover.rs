@@ -4,7 +4,7 @@ use callboard_sim::verdict::HarmKind;
 
 use super::Wording;
 use super::reasons::{plan_wide_safety_problem, safety_problem_at_step};
-use crate::json::plan::SafetyCheckProblemV1;
+use crate::plan::file::SafetyCheckProblemV1;
 use crate::plan::planner::gate::reasons::{MoveHarm, UnreadyTarget};
 use crate::text::line::{GROUP, Line, STEPS, Steps};
 use crate::text::phrases::to_sentence;

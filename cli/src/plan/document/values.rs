@@ -4,7 +4,7 @@ use std::fmt;
 
 use callboard_validator::change::{Setting, Value, describe_icacls_rights};
 
-use crate::json::plan::{PlanChangeV1, PlanV1, SettingChangeV1};
+use crate::plan::file::{PlanChangeV1, PlanV1, SettingChangeV1};
 
 const HIDDEN: &str = "not shown";
 /// A registry value whose name or text has one of these words is treated like a command line.

@@ -18,7 +18,7 @@ use super::recheck::faults::observe;
 use super::step::{SettingChange, run_until_stable};
 use crate::analysis::checkup::Fix;
 use crate::analysis::checkup::causes::{Observation, State, Weight, compare};
-use crate::json::plan::Leeway;
+use crate::plan::file::Leeway;
 
 /// The limit on calls of `try_old_value` that examine the cluster, because each examination is costly.
 const MAX_TRIALS: usize = 24;

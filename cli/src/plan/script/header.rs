@@ -1,7 +1,7 @@
 //! Lays out the summary of a change as the comment at the top of its script.
 
 use super::{RELEASE, has_progress_file, progress_file_name};
-use crate::json::plan::PlanV1;
+use crate::plan::file::PlanV1;
 use crate::plan::summary::{Action, ChangeSummary, StepSummary};
 use crate::text::count_with_noun;
 use crate::text::powershell::escape_block_comment;

@@ -1,8 +1,8 @@
 //! Renders the workloads of a plan, and the instances whose versions its script compares.
 
 use super::{flag, list_literal, table_list, text_entries};
-use crate::json::installations::{RepairedPartner, WorkloadKind};
-use crate::json::plan::PlanV1;
+use crate::plan::file::PlanV1;
+use crate::plan::file::installations::{RepairedPartner, WorkloadKind};
 
 pub(super) fn plan_entries(plan: &PlanV1) -> impl Iterator<Item = String> {
     let workloads = plan.safeguards.workloads.iter().map(|one| {

@@ -13,11 +13,11 @@ use self::unused::{UsedFunctions, without_dead_lines};
 use super::commands::SET_SHARE_WITNESS_COMMAND;
 use super::commands::sql::read_call;
 use super::summary::ChangeSummary;
-use crate::json::plan::{
+use crate::plan::file::routine::{Routine, WarningConditions};
+use crate::plan::file::{
     Leeway, ManualInstructionsV1, PlanChangeV1, PlanSqlV1, PlanV1, PowerShellCall, ScriptConditionV1,
     SimulatedPlanStepV1, SqlActionV1, SqlFactV1,
 };
-use crate::json::routine::{Routine, WarningConditions};
 use crate::text::powershell::{escape_comment, string_literal_for_script};
 use crate::text::sha256;
 

@@ -1,10 +1,10 @@
 //! Renders the targets and voters of a plan, and the kinds, moves and hazards of its steps.
 
 use super::{flag, list_literal, table_list, text_entries};
-use crate::json::plan::{
+use crate::plan::file::routine::{Handover, PrimaryWork, Routine};
+use crate::plan::file::{
     GuardedMove, MoveKind, MoveTarget, PlacementHazard, PlanSafeguards, PlanV1, StepSafeguards,
 };
-use crate::json::routine::{Handover, PrimaryWork, Routine};
 
 pub(super) fn targets_to_powershell(targets: &[MoveTarget]) -> Vec<String> {
     if targets.is_empty() {

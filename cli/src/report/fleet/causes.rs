@@ -11,7 +11,8 @@ use crate::analysis::checkup::causes::{
     self, CauseSnapshot, CauseStatus, Check, ClusterObject, Evidence, Presence, Stage, State, Weight, keys,
 };
 use crate::answer::fleet::reasons::{RESULT, is_undecided, missing_part, server_of};
-use crate::json::fleet::{CauseFactV1, CauseStateV1, ClusterCauseV1, ClusterRowV1};
+use crate::json::accepted::CauseFactV1;
+use crate::json::fleet::{CauseStateV1, ClusterCauseV1, ClusterRowV1};
 
 fn to_fault(cause: &ClusterCauseV1) -> CauseStatus {
     CauseStatus { stage: stored::stage_of(cause), ..CauseStatus::new(Weight::of_problem(cause.broken_now)) }

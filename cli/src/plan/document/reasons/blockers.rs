@@ -10,9 +10,9 @@ use super::{
     windows_release_name,
 };
 use crate::json::parts::CommandV1;
-use crate::json::plan::SafetyCheckProblemV1;
 use crate::plan::commands::guide::{Guide, REPLICA_QUERY};
 use crate::plan::document::{Objectives, Wording, join_with_and, releases, takeover};
+use crate::plan::file::SafetyCheckProblemV1;
 use crate::plan::planner::gate::reasons::{HardPlanBlocker, OverridableBlocker};
 use crate::plan::planner::rehearsal::end_state::{BadOwner, ProblemAfterMove};
 use crate::text::line::{GROUP, LIKEWISE, Line};

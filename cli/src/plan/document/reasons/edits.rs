@@ -1,7 +1,7 @@
 //! Describes what a plan would take away too early, and the manual steps that would not work.
 
 use super::plan_wide_safety_problem as problem;
-use crate::json::plan::SafetyCheckProblemV1;
+use crate::plan::file::SafetyCheckProblemV1;
 use crate::plan::planner::gate::edits::{EditBlocker, EditWarning};
 use crate::text::phrases::name_few;
 

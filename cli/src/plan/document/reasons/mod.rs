@@ -19,7 +19,7 @@ use callboard_validator::rule::Implication;
 
 use super::{Objectives, Wording};
 use crate::json::parts::CommandV1;
-use crate::json::plan::{
+use crate::plan::file::{
     PlanSafetyGateV1, PlanScenarioV1, PlanWarningV1, SafetyCheckProblemV1, ScenarioResultV1, WarningWeight,
 };
 use crate::plan::planner::cloud::PortUse;

@@ -2,7 +2,7 @@
 
 use super::safety_problem_at_step;
 use crate::analysis::readers::{LostReaders, ReaderLoss};
-use crate::json::plan::{PlanWarningV1, WarningWeight};
+use crate::plan::file::{PlanWarningV1, WarningWeight};
 use crate::plan::planner::gate::SafetyGate;
 use crate::text::phrases::{join_list, singular_or_plural};
 

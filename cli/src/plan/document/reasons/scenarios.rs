@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::plan_wide_safety_problem;
-use crate::json::plan::{
+use crate::plan::file::{
     PlanScenarioV1, PlanV1, PlanWarningV1, SafetyCheckProblemV1, ScenarioResultV1, WarningWeight,
 };
 use crate::text::phrases::{to_sentence, truncate_chars};

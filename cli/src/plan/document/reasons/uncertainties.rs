@@ -4,8 +4,8 @@ use callboard_validator::change::CloudNeed;
 
 use super::{plan_wide_safety_problem, safety_problem_at_step};
 use crate::json::parts::CommandV1;
-use crate::json::plan::SafetyCheckProblemV1;
 use crate::plan::document::{join_with_and, releases, takeover};
+use crate::plan::file::SafetyCheckProblemV1;
 use crate::plan::planner::gate::reasons::PlanUncertainty;
 use crate::text::line::{GROUP, LIKEWISE, Line};
 

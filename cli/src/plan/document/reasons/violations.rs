@@ -1,7 +1,7 @@
 //! Describes a step that does not suit the state before it, and how to split the change.
 
 use super::safety_problem_at_step as problem;
-use crate::json::plan::SafetyCheckProblemV1;
+use crate::plan::file::SafetyCheckProblemV1;
 use crate::plan::planner::rehearsal::violations::{CopyOrigin, Violation, ViolationKind, WritableCopy};
 use crate::text::phrases::{name_few, singular_or_plural};
 

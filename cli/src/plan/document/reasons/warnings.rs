@@ -3,8 +3,8 @@
 use callboard_sim::decisions::availability::listener::OFFLINE_ADDRESS_TIMEOUT;
 
 use super::{plan_wide_safety_problem, safety_problem_at_step, windows_release_name};
-use crate::json::plan::{SafetyCheckProblemV1, WarningWeight};
 use crate::plan::document::{Objectives, groups, join_with_and, releases};
+use crate::plan::file::{SafetyCheckProblemV1, WarningWeight};
 use crate::plan::planner::gate::edits::EditWarning;
 use crate::plan::planner::gate::reasons::{DnsWait, GroupWarning, PlanWarning, WhyNotReady};
 use crate::plan::planner::rehearsal::violations::ViolationKind;

@@ -39,7 +39,7 @@ use super::rehearsal::failures::{FailureEvent, StepFailures};
 use super::step::PlanStep;
 use super::workloads::WorkloadIndex;
 use crate::analysis::readers::LostReaders;
-use crate::json::plan::PlanScenarioV1;
+use crate::plan::file::PlanScenarioV1;
 
 /// The results of a change plan's safety checks: reasons to refuse the plan, and warnings about it. The gate
 /// is open if none of them blocks the plan.

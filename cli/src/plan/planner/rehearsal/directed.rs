@@ -7,7 +7,7 @@ use callboard_validator::words::names::same_name;
 use super::conditions::{StepCondition, StepConditions, moves_roles_away};
 use super::failures::StepFailures;
 use super::targets::Target;
-use crate::json::plan::MoveKind;
+use crate::plan::file::MoveKind;
 use crate::plan::planner::services::is_sql_instance;
 use crate::plan::planner::step::{Lifecycle, PlanStep, SettingChange};
 

@@ -9,7 +9,7 @@ use callboard_validator::words::names::same_name;
 
 use super::conditions::StepCondition;
 use super::directed::DirectedStep;
-use crate::json::routine::{ReplicaMode, Routine};
+use crate::plan::file::routine::{ReplicaMode, Routine};
 use crate::plan::planner::health::{HealthyReplica, HealthyState, InstanceHost};
 use crate::plan::planner::services::availability_group_name;
 use crate::plan::planner::step::{Lifecycle, PlanStep};

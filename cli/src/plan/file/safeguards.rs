@@ -4,8 +4,8 @@
 use std::cell::LazyCell;
 
 use super::{PowerShellCall, SimulatedPlanStepV1};
-use crate::json::installations::{RepairedPartner, SqlInstallation, WatchedWorkload};
-use crate::json::routine::{Handover, PrimaryWork, Routine, Voters, WarningConditions};
+use crate::plan::file::installations::{RepairedPartner, SqlInstallation, WatchedWorkload};
+use crate::plan::file::routine::{Handover, PrimaryWork, Routine, Voters, WarningConditions};
 use crate::text::line::Line;
 
 /// Finding the safeguards takes two more rehearsals for each node, so it waits until somebody reads them.

@@ -1,7 +1,11 @@
 //! `plan/1`: the stored plan, from which the script and the checklist are generated and which `gate` checks.
 
+pub(crate) mod accepted;
 mod call;
+pub(crate) mod checkup;
 pub(crate) mod decisions;
+pub(crate) mod installations;
+pub(crate) mod routine;
 mod safeguards;
 mod scenario;
 mod sql;
@@ -193,7 +197,7 @@ pub(crate) struct SafetyCheckProblemV1 {
     pub(crate) text: String,
     /// The two parts of a `text` that ends in a command: the introduction and the command.
     #[serde(skip)]
-    pub(crate) instruction: Option<(String, super::parts::CommandV1)>,
+    pub(crate) instruction: Option<(String, crate::json::parts::CommandV1)>,
     /// The parts of a `text` that has the words of `what-if`: the problem, and then its causes.
     #[serde(skip)]
     pub(crate) clauses: Vec<String>,
@@ -372,7 +376,7 @@ pub(crate) struct PlanInputsV1 {
     /// With `--change fix`: what is wrong with the current cluster. The desired estate has each remedy of the
     /// kind `change`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub(crate) problems: Option<super::checkup::ProblemsV1>,
+    pub(crate) problems: Option<checkup::ProblemsV1>,
     /// The options of `--change dr-test`. Missing in every other plan.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) dr_test: Option<DrTestV1>,

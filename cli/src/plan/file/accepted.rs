@@ -1,12 +1,12 @@
 //! The causes that `callboard-accepted.toml` accepts, as reports, findings and plans hold them.
 
+use callboard_sim::impact::cause::CauseId;
 use callboard_validator::finding::Acceptance;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use super::fleet::CauseFactV1;
 use crate::analysis::checkup::accepted::{AcceptedFile, Entry, Level, Location};
-use crate::analysis::checkup::causes::Stage;
+use crate::analysis::checkup::causes::{Stage, kind_named};
 
 /// The owner's decision to live with a cause.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
@@ -60,6 +60,34 @@ pub(crate) struct AcceptedCauseV1 {
     pub(crate) accepted: AcceptanceV1,
     /// The line of its entry, from 1.
     pub(crate) line: usize,
+}
+
+/// One wrong fact, or an effect that none explains. Names are in lower case, and empty where they do not apply.
+#[derive(Clone, Serialize, Deserialize, JsonSchema)]
+pub(crate) struct CauseFactV1 {
+    /// A word such as `login`, `manual-failover` or `tempdb-folder-missing`, or the code of a rule.
+    kind: String,
+    /// The role or resource.
+    object: String,
+    /// The node or instance.
+    server: String,
+    /// The database, login, folder or other thing.
+    item: String,
+}
+
+impl From<&CauseId> for CauseFactV1 {
+    fn from(id: &CauseId) -> CauseFactV1 {
+        let CauseId { kind, object, server, item } = id.clone();
+        CauseFactV1 { kind: kind.keyword().to_owned(), object, server, item }
+    }
+}
+
+impl CauseFactV1 {
+    /// `None` for a kind that only a later version knows.
+    pub(crate) fn to_id(&self) -> Option<CauseId> {
+        let kind = kind_named(&self.kind)?;
+        Some(CauseId::new(kind).of(&self.object).on(&self.server).about(&self.item))
+    }
 }
 
 /// A part of `callboard-accepted.toml` that has no effect, because it cannot be used or is not needed.

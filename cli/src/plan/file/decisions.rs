@@ -3,7 +3,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::json::accepted::AcceptancesV1;
+use crate::plan::file::accepted::AcceptancesV1;
 
 /// The decisions about a cluster that no export shows.
 #[derive(Clone, Default, Serialize, Deserialize, JsonSchema)]
