@@ -107,6 +107,7 @@ const CLI: &[&str] = &[
     "plan/planner/seeding",
     "plan/planner/services",
     "plan/planner/addresses",
+    "plan/planner/scenarios",
     "analysis",
     "advice/proof",
     "inputs",

@@ -7,7 +7,7 @@ use super::{Answer, Headline, Priority, Statement};
 use crate::clock::NOW_VARIABLE;
 use crate::json::parts::{CommandV1, LabelV1, PartsV1, StepV1, ToneV1};
 use crate::plan::export_age::{ExportAge, Reading, Untimely};
-use crate::plan::file::PlanV1;
+use crate::plan::model::PlanDocument;
 use crate::plan::script::RELEASE;
 use crate::plan::script::verify::Mismatch;
 use crate::text::count_with_noun;
@@ -47,7 +47,7 @@ impl ApplyAnswer {
     }
 
     /// Creates the answer for the plan in `file`, which has passed another rehearsal.
-    pub(crate) fn rehearsed(plan: &PlanV1, file: &str, free_folder: Option<&str>) -> ApplyAnswer {
+    pub(crate) fn rehearsed(plan: &PlanDocument, file: &str, free_folder: Option<&str>) -> ApplyAnswer {
         let steps = count_with_noun(plan.steps.len(), "step");
         let write = script_command(file, free_folder);
         let sentences = if plan.interruptions.is_empty() {
@@ -63,7 +63,7 @@ impl ApplyAnswer {
                 .with_commands([write])])
     }
 
-    pub(crate) fn written(script: &str, plan: &PlanV1, file: &str) -> ApplyAnswer {
+    pub(crate) fn written(script: &str, plan: &PlanDocument, file: &str) -> ApplyAnswer {
         let clause = format!("the script is {script}, with checklist.md and ansible.yml beside it");
         if let Some(notice) = plan.origin.placeholder_notice() {
             let collect =
@@ -125,16 +125,16 @@ impl ApplyAnswer {
             .collect()
     }
 
-    pub(crate) fn to_parts(&self, plan: &PlanV1) -> PartsV1 {
+    pub(crate) fn to_parts(&self, plan: &PlanDocument) -> PartsV1 {
         self.draw(plan, MAX_BLOCKERS)
     }
 
     /// Like [`Self::to_parts`], for a reader who has only this output, such as the log of a pipeline.
-    pub(crate) fn in_full(&self, plan: &PlanV1) -> PartsV1 {
+    pub(crate) fn in_full(&self, plan: &PlanDocument) -> PartsV1 {
         self.draw(plan, usize::MAX)
     }
 
-    fn draw(&self, plan: &PlanV1, max_blockers: usize) -> PartsV1 {
+    fn draw(&self, plan: &PlanDocument, max_blockers: usize) -> PartsV1 {
         let headline = match self.applied {
             Applied::Empty => Headline::new(ToneV1::Good, "NO STEPS"),
             Applied::Rehearsed => Headline::new(ToneV1::Good, "READY"),

@@ -8,7 +8,7 @@ use super::checkup::describe_selection;
 use super::{Priority, Statement};
 use crate::analysis::checkup::causes::State;
 use crate::json::parts::LabelV1;
-use crate::plan::file::PlanV1;
+use crate::plan::model::PlanDocument;
 use crate::plan::planner::recheck::Recheck;
 use crate::plan::planner::recheck::faults::UnapprovedFaults;
 use crate::plan::planner::unseen_work::UnseenWork;
@@ -17,7 +17,7 @@ use crate::text::phrases::{display_host, join_list, quoted_name, singular_or_plu
 
 const NEW: &str = "new since the plan: ";
 
-pub(crate) fn describe_position(plan: &PlanV1, done: usize, unseen: &UnseenWork) -> String {
+pub(crate) fn describe_position(plan: &PlanDocument, done: usize, unseen: &UnseenWork) -> String {
     let Some(next) = plan.steps.get(done) else {
         return if unseen.steps.is_empty() {
             "the export matches the end of the plan: nothing is left to do".to_owned()
@@ -57,7 +57,7 @@ fn name_steps(steps: &[usize]) -> String {
     )
 }
 
-pub(crate) fn state_unseen_work(plan: &PlanV1, done: usize, unseen: &UnseenWork) -> Vec<Statement> {
+pub(crate) fn state_unseen_work(plan: &PlanDocument, done: usize, unseen: &UnseenWork) -> Vec<Statement> {
     let UnseenWork { steps, moved_roles, .. } = unseen;
     let mut all = Vec::from_iter(steps.iter().map(|number| {
         Statement::new(
@@ -83,7 +83,7 @@ pub(crate) fn state_unseen_work(plan: &PlanV1, done: usize, unseen: &UnseenWork)
 }
 
 /// Names each unapproved fault that the rehearsal has not met. Those of a new partner are reasons to refuse.
-pub(crate) fn state_unmet_faults(plan: &PlanV1, recheck: &Recheck) -> Vec<Statement> {
+pub(crate) fn state_unmet_faults(plan: &PlanDocument, recheck: &Recheck) -> Vec<Statement> {
     let Recheck { faults, faulty_partners, .. } = recheck;
     let blocking = BTreeSet::from_iter(faulty_partners.iter().flat_map(|one| one.causes.iter().cloned()));
     let mut told = recheck.causes_met();

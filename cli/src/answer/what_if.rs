@@ -14,6 +14,7 @@ use callboard_sim::verdict::{Assessment, Verdict};
 use callboard_validator::finding::{Finding, Report};
 use callboard_validator::words::names::same_name;
 
+use super::phrases::plan_reasons::state_reason;
 use super::phrases::wording::format_nodes;
 use super::phrases::{risks, validation};
 use super::simulation::AssessedRun;
@@ -27,7 +28,7 @@ use crate::analysis::findings::victim_of_finding;
 use crate::analysis::recovery::WaysOut;
 use crate::analysis::ssis_after_run::{msdbs_left_behind, taken_over};
 use crate::json::parts::{LabelV1, ToneV1};
-use crate::plan::file::{PlanV1, WarningWeight};
+use crate::plan::model::{PlanDocument, WarningWeight};
 use crate::text::phrases::{capitalize, quote_argument, quoted_name};
 
 const MAX_SSIS_SERVICES: usize = 2;
@@ -231,12 +232,12 @@ fn propose_next_step(answer: &mut Answer, path: &str, is_safe_patch: bool) {
 
 /// Adds what the plan of the same patch night knows and the run does not show: why its gate is closed, or why
 /// its verdict is worse.
-pub(crate) fn add_patch_plan(answer: &mut Answer, plan: &PlanV1) {
+pub(crate) fn add_patch_plan(answer: &mut Answer, plan: &PlanDocument) {
     const MAX_REASONS: usize = 3;
     let reasons: Vec<Statement> = if plan.gate.open {
         let doubts = plan.warnings.iter().filter(|one| one.weight == WarningWeight::Doubt);
-        let doubts = doubts.map(|one| one.reason.to_statement(LabelV1::Caution));
-        let tasks = plan.preparations.iter().chain(plan.follow_ups());
+        let doubts = doubts.map(|one| state_reason(LabelV1::Caution, &one.reason));
+        let tasks = plan.preparations.iter().chain(&plan.follow_ups);
         let tasks = tasks.map(|text| Statement::verbatim(LabelV1::Caution, text));
         let unsimulated =
             plan.unsimulated_steps_notice().map(|clause| Statement::new(LabelV1::Caution, clause));
@@ -246,12 +247,9 @@ pub(crate) fn add_patch_plan(answer: &mut Answer, plan: &PlanV1) {
         let is_reason = answer.tone() == ToneV1::Bad && !answer.has_label(LabelV1::Problem);
         let label = if is_reason { LabelV1::Problem } else { LabelV1::Warning };
         // A reason in the words of `what-if` would repeat the problem above it.
-        let reasons = plan
-            .gate
-            .reasons
-            .iter()
-            .filter(|one| !one.repeats_what_if || !answer.has_label(LabelV1::Problem));
-        let blockers = reasons.map(|reason| reason.to_statement(label));
+        let reasons =
+            plan.gate.reasons().filter(|one| !one.repeats_what_if() || !answer.has_label(LabelV1::Problem));
+        let blockers = reasons.map(|reason| state_reason(label, reason));
         blockers.map(|one| one.introduced_by("the patch plan is blocked: ")).collect()
     };
     answer.add_first(MAX_REASONS, reasons.into_iter().map(|reason| vec![reason]).collect());

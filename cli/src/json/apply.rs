@@ -4,7 +4,8 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::exit::Exit;
-use crate::plan::file::{ClusterIdentityV1, PlanV1};
+use crate::plan::file::ClusterIdentityV1;
+use crate::plan::model::PlanDocument;
 use crate::text::printable;
 
 /// The result of running the change script.
@@ -122,7 +123,7 @@ impl ApplyResultV1 {
     /// Creates the result of a call that changed nothing. `done` has the numbers of the steps that were already
     /// complete.
     pub(crate) fn without_changes(
-        plan: &PlanV1,
+        plan: &PlanDocument,
         done: &[usize],
         exit: u32,
         lines: &[String],
@@ -130,7 +131,7 @@ impl ApplyResultV1 {
         ApplyResultV1 {
             schema: "apply/1".to_owned(),
             plan: plan.hash.clone(),
-            lineage: ClusterIdentityV1 { cluster: plan.lineage.cluster.clone(), id: plan.lineage.id.clone() },
+            lineage: plan.lineage.clone(),
             exit,
             message: lines
                 .iter()

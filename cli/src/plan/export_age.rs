@@ -5,8 +5,6 @@ use callboard_sim::model::estate::Estate;
 use callboard_validator::words::names::same_name;
 use jiff::{SignedDuration, Timestamp};
 
-use crate::clock::Clock;
-
 /// Clocks and time zones are often a little wrong.
 const MAX_TIME_AHEAD: SignedDuration = SignedDuration::from_hours(24);
 
@@ -64,9 +62,7 @@ pub(crate) enum Untimely<'a> {
 }
 
 impl<'a> Untimely<'a> {
-    /// A fixed clock may lie before the export on purpose.
-    pub(crate) fn find(export: &'a Estate, clock: Clock, max_age: SignedDuration) -> Option<Untimely<'a>> {
-        let now = clock.now();
+    pub(crate) fn find(export: &'a Estate, now: Timestamp, max_age: SignedDuration) -> Option<Untimely<'a>> {
         let oldest = readings(export).min_by_key(|one| one.time)?;
         let newest = readings(export).max_by_key(|one| one.time)?;
         let (age, lead) = (now.duration_since(oldest.time), newest.time.duration_since(now));
@@ -74,7 +70,7 @@ impl<'a> Untimely<'a> {
         if age > max_age {
             Some(Untimely::Old(oldest, age))
         } else {
-            (lead > MAX_TIME_AHEAD && clock == Clock::System).then_some(Untimely::Ahead(newest, lead))
+            (lead > MAX_TIME_AHEAD).then_some(Untimely::Ahead(newest, lead))
         }
     }
 }

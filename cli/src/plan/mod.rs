@@ -1,8 +1,8 @@
 //! Change plans: from two estates to rehearsed steps, a script and a check list.
 //!
 //! `planner` finds and rehearses the steps. `commands` has the PowerShell for each change, and `document`
-//! combines both into `plan/1`. `summary` chooses what people are told of it, for `script`, `checklist` and the page.
-//! `stored` reads it back from a file, and `harms` says why an old one is refused.
+//! combines both into the types of `model`. `summary` chooses what people are told of that, for `script`, `checklist`
+//! and the page. `file` defines `plan/1`, and `stored` reads it back.
 //!
 //! `commands` also has the T-SQL. `script` writes and verifies `apply.ps1`, whose runner is in
 //! `cli/powershell/apply`. `stops` decides where a change that has begun may stop.
@@ -13,6 +13,7 @@ mod commands;
 pub(crate) mod document;
 pub(crate) mod export_age;
 pub(crate) mod file;
+pub(crate) mod model;
 pub(crate) mod outages;
 pub(crate) mod outcome;
 pub(crate) mod planner;

@@ -13,7 +13,7 @@ use super::planner::step::{PlanStep, owning_object};
 use super::planner::{Plan, PlanKind};
 use super::stops::{StopCause, held_steps};
 use crate::analysis::outages::{End, concerns, roles_concerned_by, select};
-use crate::plan::file::PlanV1;
+use crate::plan::model::PlanDocument;
 
 /// Selects the outages in the roles that a plan concerns. `estate` can be a later export of the plan's cluster.
 pub(crate) fn of_plan<'a>(plan: &Plan, estate: &Estate, defects: &'a [Defect]) -> Vec<&'a Defect> {
@@ -102,7 +102,7 @@ pub(crate) enum Hold {
 /// Finds the step that a new outage holds back, after `done` steps.
 pub(crate) fn hold(
     plan: &Plan,
-    document: &PlanV1,
+    document: &PlanDocument,
     done: usize,
     export: &Estate,
     outage: &Defect,

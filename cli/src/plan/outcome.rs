@@ -4,7 +4,7 @@ use callboard_sim::impact::SideEffect;
 use callboard_sim::impact::readiness::Objection;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::verdict::diagnosis::{Consequence, Defect, UnfitTarget};
-use callboard_sim::verdict::{Assessment, AssessmentOptions, HarmKind, HarmedObject};
+use callboard_sim::verdict::{Assessment, AssessmentOptions, HarmKind, HarmedObject, Verdict};
 use callboard_validator::asked::RequestedAction;
 use callboard_validator::change::ESTATE_FILE;
 use callboard_validator::what_if;
@@ -14,19 +14,18 @@ use super::planner::rehearsal::end_state::ProblemAfterMove;
 use super::planner::{Plan, SimulatedStep};
 use crate::analysis::checkup::attribution::{Involvement, RunHarms};
 use crate::analysis::checkup::{Problem, Symptom};
-use crate::json::answer::Verdict;
-use crate::plan::file::{PlanV1, SimulatedPlanStepV1};
+use crate::plan::model::{PlanDocument, ScriptStep};
 use crate::shortcuts;
 
-pub(crate) fn plan_verdict(plan: &Plan, document: &PlanV1) -> Verdict {
+pub(crate) fn plan_verdict(plan: &Plan, document: &PlanDocument) -> Verdict {
     // A plan that can do nothing about a problem must not read as "yes".
     if document.steps.is_empty() && document.origin.problems.as_ref().is_some_and(|one| !one.is_empty()) {
         return Verdict::Unknown;
     }
     // After a copy, somebody must point the jobs to the new folder.
-    let needs_person = |step: &SimulatedPlanStepV1| step.is_manual() || step.copies_packages;
+    let needs_person = |step: &ScriptStep| step.is_manual() || step.copies_packages;
     let has_manual_steps = document.steps.iter().any(needs_person);
-    plan.verdict(document.gate.overridden.is_some(), has_manual_steps).into()
+    plan.verdict(document.gate.overridden.is_some(), has_manual_steps)
 }
 
 /// Splits problems into those that do the harm which blocks a patch plan, and the rest. That both concern one

@@ -5,7 +5,7 @@ use callboard_validator::change::{ReplicaOperation, Setting, Value};
 
 use super::planner::Plan;
 use super::planner::step::SettingChange;
-use crate::plan::file::PlanV1;
+use crate::plan::model::PlanDocument;
 
 /// The reason to stop a run.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -17,7 +17,7 @@ pub(crate) enum StopCause {
 }
 
 /// Returns the numbers of the steps that must not start.
-pub(crate) fn held_steps(plan: &Plan, document: &PlanV1, cause: StopCause) -> Vec<usize> {
+pub(crate) fn held_steps(plan: &Plan, document: &PlanDocument, cause: StopCause) -> Vec<usize> {
     let is_start = |change: &SettingChange| sets_state(change, [&Value::ONLINE, &Value::RUNNING]);
     let last_start = plan.steps.iter().rposition(|one| one.step.changes.iter().any(is_start));
     let mut held = Vec::new();

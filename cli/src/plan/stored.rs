@@ -12,10 +12,8 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use serde_json::Value as Json;
 
 use super::document::values::has_sign_of_secret;
-use crate::json::answer::AnswerV1;
-use crate::plan::file::{
-    PlanInputsV1, PlanSafetyGateV1, PlanV1, PowerShellCall, SafetyCheckProblemV1, SqlActionV1,
-};
+use crate::plan::file::{PlanInputsV1, PowerShellCall, SqlActionV1};
+use crate::plan::model::{PlanDocument, PlanReason, SafetyChecks};
 use crate::text::sha256;
 
 /// The reason why a file is rejected as a plan.
@@ -41,9 +39,6 @@ pub(crate) struct StoredPlan {
     pub(super) preparations: Vec<String>,
     pub(super) not_included: Vec<String>,
     pub(super) steps: Vec<StoredStep>,
-    /// Whether this is a fix plan from before its script recorded the changes that it made itself.
-    #[serde(skip)]
-    has_script_without_record: bool,
 }
 
 #[derive(Deserialize)]
@@ -63,12 +58,12 @@ struct StoredReason {
 impl StoredSafetyGate {
     /// Returns the reasons against a plan that its approver has not seen. Their texts change between versions, so
     /// they are compared by kind and object.
-    pub(crate) fn find_unapproved<'a>(&self, planned: &'a PlanSafetyGateV1) -> Vec<&'a SafetyCheckProblemV1> {
-        let is_approved = |reason: &SafetyCheckProblemV1| match &self.reasons {
+    pub(crate) fn find_unapproved<'a>(&self, planned: &'a SafetyChecks) -> Vec<&'a PlanReason> {
+        let is_approved = |reason: &PlanReason| match &self.reasons {
             Some(stored) => stored.iter().any(|one| one.kind == reason.kind && one.objects == reason.objects),
             None => planned.objections.len() <= self.objections.len(),
         };
-        planned.reasons.iter().filter(|reason| !is_approved(reason)).collect()
+        planned.reasons().filter(|reason| !is_approved(reason)).collect()
     }
 }
 
@@ -168,7 +163,7 @@ impl StoredPlan {
         }
         PlanInputsV1::deserialize(&file["origin"]).map_err(|_| PlanFileError::NoEmbeddedEstates)?;
         let mut stored = StoredPlan::deserialize(&file).map_err(|_| PlanFileError::EditedAfterPlanning)?;
-        stored.convert(&file);
+        stored.convert();
 
         // Plans before 0.1.2 have no answer hash. That is safe, because the stored answer is never used.
         let is_answer_intact = file["answer"].is_null()
@@ -185,10 +180,8 @@ impl StoredPlan {
     }
 
     /// Fills in what the files of earlier versions lack.
-    fn convert(&mut self, file: &Json) {
+    fn convert(&mut self) {
         let Some(problems) = &mut self.origin.problems else { return };
-        // The record came with this field, in the middle of 0.2.3, so the version does not tell.
-        self.has_script_without_record = file["origin"]["makes_repairs"].is_null();
         for problem in problems.broken_now.iter_mut().chain(&mut problems.mistakes) {
             if problem.summary.is_empty() {
                 problem.summary.clone_from(&problem.text);
@@ -202,13 +195,16 @@ impl StoredPlan {
     }
 
     /// Gives the plan that was built again from this file its hash, and the limits of its approval.
-    pub(crate) fn adopt(&self, mut planned: PlanV1) -> PlanV1 {
+    pub(crate) fn adopt(&self, planned: PlanDocument) -> PlanDocument {
         let runs_statements =
             planned.steps.iter().flat_map(|step| &step.changes).any(|one| !one.sql.is_empty());
-        if let Some(sql) = &mut planned.sql {
-            sql.is_unapproved = runs_statements && !self.has_statements();
+        PlanDocument {
+            hash: self.hash.clone(),
+            has_unapproved_sql: runs_statements && !self.has_statements(),
+            // The record came with this trait, in the middle of 0.2.3, so the version does not tell.
+            may_lack_record: self.origin.problems.is_some() && !self.origin.traits.makes_repairs,
+            ..planned
         }
-        PlanV1 { hash: self.hash.clone(), may_lack_record: self.has_script_without_record, ..planned }
     }
 
     pub(crate) fn interrupts(&self, workload: &str) -> bool {
@@ -216,7 +212,7 @@ impl StoredPlan {
     }
 
     /// Returns true if the file has a warning of the same kind about the same objects.
-    pub(crate) fn warns_of(&self, warning: &SafetyCheckProblemV1) -> bool {
+    pub(crate) fn warns_of(&self, warning: &PlanReason) -> bool {
         let objects = Json::from(warning.objects.clone());
         self.warnings.iter().any(|one| one["kind"] == warning.kind && one["objects"] == objects)
     }
@@ -235,7 +231,7 @@ impl StoredPlan {
 
     /// Returns the first command in which the stored plan and a newly built plan differ. Titles, reads,
     /// waits and the grouping into steps are ignored.
-    pub(crate) fn first_mismatch<'a>(&'a self, planned: &'a PlanV1) -> Option<PlanCommandMismatch<'a>> {
+    pub(crate) fn first_mismatch<'a>(&'a self, planned: &'a PlanDocument) -> Option<PlanCommandMismatch<'a>> {
         let of_stored = (1..).zip(&self.steps).flat_map(|(id, step)| {
             step.changes.iter().filter(|one| !one.is_wait()).flat_map(move |one| {
                 change_commands(
@@ -252,7 +248,7 @@ impl StoredPlan {
                 change_commands(
                     step.id,
                     &step.title,
-                    change.is_secret(),
+                    change.is_secret,
                     &change.read,
                     [(&change.make, &change.sql), (&change.undo, &change.undo_sql)],
                 )
@@ -326,12 +322,12 @@ impl PlanCommand<'_> {
     }
 }
 
-impl PlanV1 {
+impl PlanDocument {
     /// Computes the hash of the plan and that of its summary `answer`, which must have been built while the
     /// plan's `hash` was still empty.
-    pub(crate) fn compute_hashes(&mut self, answer: &AnswerV1) {
+    pub(crate) fn compute_hashes(&mut self, answer: &impl Serialize) {
         self.answer_hash = hash_plan_summary(&to_json_value(answer), "");
-        self.hash = hash_plan(to_json_value(self));
+        self.hash = hash_plan(to_json_value(&self.to_file()));
     }
 }
 

@@ -1,10 +1,8 @@
 //! The one summary of a change. The script's header and preview, the checklist and the page only lay it out.
 
-use schemars::JsonSchema;
-use serde::Serialize;
-
 use super::document::folds::ShownStep;
-use crate::plan::file::{PlanChangeV1, PlanV1, SettingChangeV1, SimulatedPlanStepV1, SqlActionV1, SqlFactV1};
+use crate::plan::file::{SettingChangeV1, SqlActionV1, SqlFactV1};
+use crate::plan::model::{PlanDocument, ScriptChange, ScriptStep};
 use crate::text::line::Line;
 use crate::text::phrases::{capitalize, join_list, to_sentence};
 
@@ -37,8 +35,7 @@ pub(crate) struct StepSummary<'a> {
 }
 
 /// One change of a step, or of its rollback, and the way to make it.
-#[derive(Clone, Default, Serialize, JsonSchema)]
-#[schemars(rename = "StepActionV1")]
+#[derive(Default)]
 pub(crate) struct Action {
     /// Each setting with its old and its new value.
     pub(crate) values: Vec<String>,
@@ -48,18 +45,15 @@ pub(crate) struct Action {
     pub(crate) command: Option<String>,
     pub(crate) statements: Vec<SqlActionV1>,
     /// Whether `command` is left out, because it may hold a password.
-    #[serde(skip)]
     pub(crate) has_secret_command: bool,
-    #[serde(skip)]
     pub(crate) menu: Option<String>,
     /// The queries that show the effect of the statements.
-    #[serde(skip)]
     pub(crate) proofs: Vec<SqlFactV1>,
 }
 
 impl<'a> ChangeSummary<'a> {
-    pub(crate) fn of(plan: &'a PlanV1) -> ChangeSummary<'a> {
-        let mut follow_ups = Vec::from_iter(plan.follow_ups().iter().map(|task| below_heading(task)));
+    pub(crate) fn of(plan: &'a PlanDocument) -> ChangeSummary<'a> {
+        let mut follow_ups = Vec::from_iter(plan.follow_ups.iter().map(|task| below_heading(task)));
         let mut downtime = plan.interruption_lines();
         if plan.sets_up_ssis {
             downtime.push("Your failover test afterwards takes the whole role offline once more.".to_owned());
@@ -88,16 +82,15 @@ fn below_heading(task: &str) -> String {
 
 /// Lists the problems after a step that are still there at the end of the plan.
 pub(crate) fn lasting_problems<'a>(
-    plan: &'a PlanV1,
-    step: &'a SimulatedPlanStepV1,
+    plan: &'a PlanDocument,
+    step: &'a ScriptStep,
 ) -> impl Iterator<Item = &'a String> {
     step.checks.iter().filter(|problem| plan.steps.last().is_some_and(|last| last.checks.contains(problem)))
 }
 
 /// Says between which steps the cluster has problems that a later step clears; `None` if it never has.
-fn describe_unsafe_stops(plan: &PlanV1) -> Option<String> {
-    let is_unfinished =
-        |step: &&SimulatedPlanStepV1| lasting_problems(plan, step).count() < step.checks.len();
+fn describe_unsafe_stops(plan: &PlanDocument) -> Option<String> {
+    let is_unfinished = |step: &&ScriptStep| lasting_problems(plan, step).count() < step.checks.len();
     let unfinished = Vec::from_iter(plan.steps.iter().filter(is_unfinished).map(|step| step.id));
     if unfinished.is_empty() {
         return None;
@@ -118,7 +111,7 @@ fn describe_unsafe_stops(plan: &PlanV1) -> Option<String> {
     Some(format!("Do not stop {}, where {state}{way_out}.", join_list(spans, "or")))
 }
 
-fn describe_rights(plan: &PlanV1) -> Vec<String> {
+fn describe_rights(plan: &PlanDocument) -> Vec<String> {
     let mut servers_by_rights: Vec<(Vec<&str>, Vec<&str>)> = Vec::new();
     for instance in plan.sql.iter().flat_map(|sql| &sql.instances) {
         let to_change = instance.rights.iter().map(|right| right.name.as_str());
@@ -169,12 +162,10 @@ pub(crate) fn changed_values(shown: ShownStep<'_>) -> Vec<SettingChangeV1> {
         changes.filter_map(|change| Some((change.label.clone(), change.values.last()?))).unzip();
     // Groups that begin on different nodes must not share one old value.
     let tail = |value: &SettingChangeV1| SettingChangeV1 { what: String::new(), ..value.clone() }.to_string();
-    let lines =
-        Vec::from_iter(labels.iter().zip(&values).map(|(label, value)| label.between("", &tail(value))));
-    let to_value = |(at, line): (usize, String)| SettingChangeV1 {
-        what: line.strip_suffix(&tail(values[at])).unwrap_or(&line).to_owned(),
-        ..values[at].clone()
-    };
+    let lines = Vec::from_iter(
+        labels.iter().zip(&values).map(|(label, value)| label.as_part_of(&label.between("", &tail(value)))),
+    );
+    let to_value = |(at, what): (usize, String)| SettingChangeV1 { what, ..values[at].clone() };
     shown.groups().fold_with_positions(&lines).into_iter().map(to_value).collect()
 }
 
@@ -191,19 +182,19 @@ fn actions(shown: ShownStep<'_>, is_undo: bool) -> Vec<Action> {
 }
 
 impl Action {
-    fn of_change(change: &PlanChangeV1, is_undo: bool) -> Option<Action> {
+    fn of_change(change: &ScriptChange, is_undo: bool) -> Option<Action> {
         let (by_hand, sql) =
             if is_undo { (&change.undo_by_hand, &change.undo_sql) } else { (&change.by_hand, &change.sql) };
         let by_hand = by_hand.as_ref()?;
         // The task has the statements in a sentence, from which they could not be pasted.
         let task = if by_hand.statements.is_empty() { &by_hand.task } else { &by_hand.notes };
         // The task of a change that was not simulated quotes its values.
-        let task = task.as_deref().filter(|_| !change.is_secret() || by_hand.command.is_none());
+        let task = task.as_deref().filter(|_| !change.is_secret || by_hand.command.is_none());
         Some(Action {
             values: Vec::from_iter((!change.values.is_empty()).then(|| change.describe(is_undo))),
             task: task.map(str::trim).filter(|task| !task.is_empty()).map(str::to_owned),
-            command: by_hand.command.clone().filter(|_| !change.is_secret()),
-            has_secret_command: by_hand.command.is_some() && change.is_secret(),
+            command: by_hand.command.clone().filter(|_| !change.is_secret),
+            has_secret_command: by_hand.command.is_some() && change.is_secret,
             statements: by_hand.statements.clone(),
             menu: by_hand.menu.clone(),
             proofs: sql

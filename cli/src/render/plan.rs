@@ -4,19 +4,19 @@ use std::io::{self, Write};
 
 use super::said::Said;
 use crate::json::answer::AnswerV1;
-use crate::plan::file::{PlanChangeV1, PlanV1, SimulatedPlanStepV1};
+use crate::plan::model::{PlanDocument, PlanReason, ScriptChange, ScriptStep};
 use crate::text::printable;
 
 pub(crate) const SECTION_NAMES: &[&str] = &["steps", "failures", "order", "gate", "limits"];
 
 pub(crate) fn print_section(
-    plan: &PlanV1,
+    plan: &PlanDocument,
     answer: &AnswerV1,
     said: &Said,
     name: &str,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    let by_step = |lines: fn(&SimulatedPlanStepV1) -> Vec<String>| -> Vec<String> {
+    let by_step = |lines: fn(&ScriptStep) -> Vec<String>| -> Vec<String> {
         plan.steps
             .iter()
             .flat_map(|step| {
@@ -39,17 +39,17 @@ pub(crate) fn print_section(
             .collect(),
         "gate" => plan
             .gate
-            .reason_texts()
-            .filter(is_new)
-            .cloned()
+            .reasons()
+            .map(PlanReason::text)
+            .filter(|text| !said.has(text))
             .chain(
                 plan.warnings
                     .iter()
-                    .filter(|one| !said.has(&one.reason.text))
+                    .filter(|one| !said.has(&one.reason.text()))
                     .map(|one| format!("Warning: {}", one.to_line())),
             )
             .chain(plan.older_errors.iter().map(|one| format!("Existing error {}", one.to_line())))
-            .chain(plan.preparations.iter().chain(plan.follow_ups()).filter(is_new).cloned())
+            .chain(plan.preparations.iter().chain(&plan.follow_ups).filter(is_new).cloned())
             .collect(),
         _ => answer
             .assumed
@@ -64,11 +64,11 @@ pub(crate) fn print_section(
     lines.iter().try_for_each(|line| writeln!(out, "  {}", printable(line)))
 }
 
-fn describe_step_changes(step: &SimulatedPlanStepV1) -> Vec<String> {
+fn describe_step_changes(step: &ScriptStep) -> Vec<String> {
     let tasks = step.changes.iter().filter_map(|change| change.by_hand.as_ref()?.task.clone());
     step.waits_before()
         .into_iter()
-        .chain(step.changes.iter().map(PlanChangeV1::to_line))
+        .chain(step.changes.iter().map(ScriptChange::to_line))
         .chain(tasks)
         .chain(step.waits_after())
         .chain([format!(
@@ -80,7 +80,7 @@ fn describe_step_changes(step: &SimulatedPlanStepV1) -> Vec<String> {
         .collect()
 }
 
-fn describe_step_failures(step: &SimulatedPlanStepV1) -> Vec<String> {
+fn describe_step_failures(step: &ScriptStep) -> Vec<String> {
     [format!("Usual cause of a failure: {}", step.risk)]
         .into_iter()
         .chain(step.failures.iter().cloned())

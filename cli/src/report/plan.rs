@@ -17,9 +17,8 @@ use crate::json::availability::DataLossV1;
 use crate::json::checkup::ProblemsV1;
 use crate::json::parts::BlockV1;
 use crate::plan::document::purpose::describe_cure;
-use crate::plan::file::{
-    PlanV1, PlanWarningV1, SettingChangeV1, SimulatedPlanStepV1, SqlActionV1, WarningWeight,
-};
+use crate::plan::file::{SettingChangeV1, SqlActionV1};
+use crate::plan::model::{PlanDocument, PlanReason, ScriptStep, WarningWeight, WeightedWarning};
 use crate::plan::planner::Plan;
 use crate::plan::script::script_checksum;
 use crate::plan::summary::{Action, ChangeSummary, StepSummary, changed_values, lasting_problems};
@@ -130,10 +129,28 @@ struct PlanStepV1 {
     point_of_no_return: bool,
     /// In `shown_steps`: each change with its values and its command.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    actions: Vec<Action>,
+    actions: Vec<StepActionV1>,
     /// The same for the rollback.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    rollback_actions: Vec<Action>,
+    rollback_actions: Vec<StepActionV1>,
+}
+
+/// One change of a step, or of its rollback, and the way to make it.
+#[derive(Serialize, JsonSchema)]
+struct StepActionV1 {
+    /// Each setting with its old and its new value.
+    values: Vec<String>,
+    /// What a person does, or must know about the statements.
+    task: Option<String>,
+    /// The PowerShell, as a person would type it.
+    command: Option<String>,
+    statements: Vec<SqlActionV1>,
+}
+
+impl From<Action> for StepActionV1 {
+    fn from(Action { values, task, command, statements, .. }: Action) -> StepActionV1 {
+        StepActionV1 { values, task, command, statements }
+    }
 }
 
 #[derive(Serialize, JsonSchema)]
@@ -164,7 +181,7 @@ impl PlanReportV1 {
     pub(crate) fn new(
         path: &str,
         plan: &Plan,
-        document: &PlanV1,
+        document: &PlanDocument,
         cures: Option<&DescribedProblems>,
         remaining: Option<&Remaining>,
         estates: [Option<EstateReportV1>; 2],
@@ -203,7 +220,7 @@ impl PlanReportV1 {
             script_sha256: has_script.then(|| script_checksum(document)),
             purpose: summary.purpose.to_vec(),
             rights: summary.rights,
-            closed_because: document.gate.reason_texts().filter(|_| !is_open).cloned().collect(),
+            closed_because: document.gate.reasons().filter(|_| !is_open).map(PlanReason::text).collect(),
             cures: (document.origin.problems.iter().flat_map(ProblemsV1::planned))
                 .map(describe_cure)
                 .collect(),
@@ -233,9 +250,9 @@ impl PlanReportV1 {
     }
 }
 
-fn warnings(document: &PlanV1, filter: fn(&PlanWarningV1) -> bool) -> impl Iterator<Item = String> {
+fn warnings(document: &PlanDocument, filter: fn(&WeightedWarning) -> bool) -> impl Iterator<Item = String> {
     let chosen = document.warnings_by_weight().into_iter().filter(|one| filter(one));
-    document.groups.fold(chosen.map(PlanWarningV1::to_line)).into_iter()
+    document.groups.fold(chosen.map(WeightedWarning::to_line)).into_iter()
 }
 
 fn describe_data_loss(failover: &DataLossV1) -> Line {
@@ -247,11 +264,11 @@ fn describe_data_loss(failover: &DataLossV1) -> Line {
     Line::sentence(&failover.role, format!("The failover of {GROUP} to {} {effect}.", failover.to))
 }
 
-fn describe_risks(document: &PlanV1, unsafe_stops: Option<String>) -> Vec<String> {
+fn describe_risks(document: &PlanDocument, unsafe_stops: Option<String>) -> Vec<String> {
     let accepted = document
         .safety_override_notice()
         .into_iter()
-        .chain(document.gate.objections.iter().filter(|_| document.gate.open).cloned());
+        .chain(document.gate.objections.iter().filter(|_| document.gate.open).map(PlanReason::text));
     let passing = warnings(document, |one| !one.lasts && one.weight != WarningWeight::Harm);
     let mut risks: Vec<String> = accepted.chain(passing).chain(document.held_log.clone()).collect();
     risks.extend(document.canceled_packages.clone());
@@ -262,22 +279,22 @@ fn describe_risks(document: &PlanV1, unsafe_stops: Option<String>) -> Vec<String
 }
 
 impl PlanStepV1 {
-    fn shown(plan: &PlanV1, summary: StepSummary<'_>) -> PlanStepV1 {
+    fn shown(plan: &PlanDocument, summary: StepSummary<'_>) -> PlanStepV1 {
         let StepSummary { shown, actions, rollback, rollback_actions } = summary;
         let mut step = PlanStepV1 {
             number: shown.number(),
             title: shown.title().to_owned(),
             execution: shown.execution(),
             waits_before: shown
-                .sentences(|step| step.requires.iter().filter_map(|one| one.lines.ask.clone()).collect()),
+                .sentences(|step| step.requires.iter().filter_map(|one| one.ask.clone()).collect()),
             waits_after: shown
-                .sentences(|step| step.results.iter().filter_map(|one| one.lines.ask.clone()).collect()),
+                .sentences(|step| step.results.iter().filter_map(|one| one.ask.clone()).collect()),
             failures: shown.failures(),
             checks: lasting_problems(plan, shown.first()).cloned().collect(),
             changes: changed_values(shown),
             undo: rollback,
-            actions,
-            rollback_actions,
+            actions: actions.into_iter().map(StepActionV1::from).collect(),
+            rollback_actions: rollback_actions.into_iter().map(StepActionV1::from).collect(),
             ..PlanStepV1::new(shown.first())
         };
         if shown.series().is_some() {
@@ -287,7 +304,7 @@ impl PlanStepV1 {
         step
     }
 
-    fn new(step: &SimulatedPlanStepV1) -> PlanStepV1 {
+    fn new(step: &ScriptStep) -> PlanStepV1 {
         PlanStepV1 {
             id: step.id,
             number: step.id.to_string(),
@@ -303,7 +320,7 @@ impl PlanStepV1 {
             failures: step.failures.clone(),
             checks: step.checks.clone(),
             changes: step.changes.iter().flat_map(|change| change.values.clone()).collect(),
-            commands: (step.changes.iter().filter(|change| !change.is_secret()))
+            commands: (step.changes.iter().filter(|change| !change.is_secret))
                 .filter_map(|change| change.by_hand.as_ref()?.command.clone())
                 .collect(),
             statements: step

@@ -19,10 +19,9 @@ use crate::answer::runs::causes::{
 use crate::error::Error;
 use crate::inputs;
 use crate::io::Io;
-use crate::plan::file::{
-    Baseline, EmbeddedEstateV1, EmbeddedScenarioV1, PlanInputsV1, PlanScenarioV1, ScenarioResultV1,
-};
+use crate::plan::file::{EmbeddedEstateV1, EmbeddedScenarioV1, PlanInputsV1};
 use crate::plan::planner::Plan;
+use crate::plan::planner::scenarios::{Baseline, ScenarioResult, ScenarioRun};
 
 /// Reads scenarios with the files that they name, so that the plan file stands alone.
 pub(crate) fn embed(
@@ -75,11 +74,10 @@ pub(crate) fn build_guarded_plan(origin: &PlanInputsV1) -> Result<Arc<Plan>, Ref
 }
 
 /// A simulated move starts a failed service again, because the simulation does not know why it has failed.
-fn deny_cure_by_restart(scenario: &mut PlanScenarioV1) {
-    if let Some(outage) =
-        scenario.baseline.outage.clone().filter(|_| scenario.result == ScenarioResultV1::Pass)
+fn deny_cure_by_restart(scenario: &mut ScenarioRun) {
+    if let Some(outage) = scenario.baseline.outage.clone().filter(|_| scenario.result == ScenarioResult::Pass)
     {
-        scenario.result = ScenarioResultV1::Fail;
+        scenario.result = ScenarioResult::Fail;
         scenario.reasons = vec![outage, "the plan only moves the role, which repairs nothing".to_owned()];
     }
 }
@@ -88,21 +86,21 @@ fn deny_cure_by_restart(scenario: &mut PlanScenarioV1) {
 /// `approved` has their results in the plan, if `today` is a later export.
 pub(crate) fn run_all(
     scenarios: &[EmbeddedScenarioV1],
-    approved: &[PlanScenarioV1],
+    approved: &[ScenarioRun],
     today: &ClusterDescription,
     end: Option<&ClusterDescription>,
-) -> Vec<PlanScenarioV1> {
+) -> Vec<ScenarioRun> {
     let today = today.files();
     let end = end.map(ClusterDescription::files);
     let compare = |(number, scenario): (usize, &EmbeddedScenarioV1)| {
         let baseline = approved
             .get(number)
             .map_or_else(|| find_baseline(scenario, &today, end.as_ref()), |one| one.baseline.clone());
-        let PlanScenarioV1 { path, title, result, baseline, .. } =
+        let ScenarioRun { path, title, result, baseline, .. } =
             run_one(scenario, baseline, Moment::Today, &today);
         let after = end.as_ref().map_or_default(|end| run_one(scenario, baseline, Moment::AfterChange, end));
         let title = [&after.title, &title].into_iter().find(|one| !one.is_empty()).unwrap_or(&path).clone();
-        PlanScenarioV1 { path, title, today: result, ..after }
+        ScenarioRun { path, title, today: result, ..after }
     };
     scenarios.iter().enumerate().map(compare).collect()
 }
@@ -136,7 +134,7 @@ fn run_one(
     mut baseline: Baseline,
     moment: Moment,
     estate: &MemoryFiles,
-) -> PlanScenarioV1 {
+) -> ScenarioRun {
     let own = scenario.files.to_memory_files();
     let (label, listeners) = match moment {
         Moment::Today => ("today", &baseline.listeners[0]),
@@ -153,25 +151,25 @@ fn run_one(
     }
     let mut result = match outcome {
         Ok(outcome) => to_result(outcome),
-        Err(report) => PlanScenarioV1 {
+        Err(report) => ScenarioRun {
             path: path.clone(),
-            result: ScenarioResultV1::Error,
+            result: ScenarioResult::Error,
             reasons: vec![describe_load_error(path, &report)],
-            ..PlanScenarioV1::default()
+            ..ScenarioRun::default()
         },
     };
     let known = baseline.failed_steps.get_or_insert_with(|| failed_steps.keys().cloned().collect());
     for (object, why) in failed_steps.into_iter().filter(|(object, _)| !known.contains(object)) {
-        if result.result != ScenarioResultV1::Fail {
-            result.result = ScenarioResultV1::Fail;
+        if result.result != ScenarioResult::Fail {
+            result.result = ScenarioResult::Fail;
             result.reasons = vec![format!("{path} has a step that is no longer possible"), why];
         }
         result.unmet.push(format!("step: {object}"));
     }
-    PlanScenarioV1 { baseline, ..result }
+    ScenarioRun { baseline, ..result }
 }
 
-fn to_result(outcome: Outcome) -> PlanScenarioV1 {
+fn to_result(outcome: Outcome) -> ScenarioRun {
     let path = outcome.path.clone();
     let failure = (!outcome.passed()).then(|| first_failure(&outcome));
     let advice = advise_on_placement(&outcome);
@@ -183,16 +181,16 @@ fn to_result(outcome: Outcome) -> PlanScenarioV1 {
     if outcome.is_untested() {
         warnings.push(format!("{path} expects nothing, so it cannot fail"));
     }
-    PlanScenarioV1 {
+    ScenarioRun {
         path,
         title: outcome.title().to_owned(),
         result: match outcome.verdict() {
-            "pass" if outcome.is_untested() => ScenarioResultV1::Untested,
-            "pass" => ScenarioResultV1::Pass,
-            "unknown" => ScenarioResultV1::Unknown,
-            _ => ScenarioResultV1::Fail,
+            "pass" if outcome.is_untested() => ScenarioResult::Untested,
+            "pass" => ScenarioResult::Pass,
+            "unknown" => ScenarioResult::Unknown,
+            _ => ScenarioResult::Fail,
         },
-        today: ScenarioResultV1::NotRun,
+        today: ScenarioResult::NotRun,
         reasons: failure
             .into_iter()
             .flat_map(|one| [Some(one.text), one.cause, advice.map(str::to_owned)])
@@ -206,7 +204,7 @@ fn to_result(outcome: Outcome) -> PlanScenarioV1 {
 }
 
 /// Whether a scenario fails in a way that the approver of the plan has not seen.
-pub(crate) fn is_worse(now: &PlanScenarioV1, approved: &PlanScenarioV1) -> bool {
+pub(crate) fn is_worse(now: &ScenarioRun, approved: &ScenarioRun) -> bool {
     let is_as_approved = now.result == approved.result
         && now.unmet.len() <= approved.unmet.len()
         && now.unmet.iter().all(|one| approved.unmet.contains(one));

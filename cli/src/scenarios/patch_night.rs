@@ -7,12 +7,13 @@ use callboard_validator::change::ClusterDescription;
 use callboard_validator::files::Files;
 
 use crate::answer::simulation::harms::PLAN_WORDING;
-use crate::plan::file::{PlanInputsV1, PlanV1};
+use crate::plan::file::PlanInputsV1;
+use crate::plan::model::PlanDocument;
 use crate::plan::planner::{PlanGoal, build_plan};
 
 /// Plans the patch night that was simulated, so that both commands give one verdict. Returns the plan if it
 /// has something to add: a closed gate, or a worse verdict, which `assessment` then gets.
-pub(crate) fn plan_patch(files: &dyn Files, name: &str, assessment: &mut Assessment) -> Option<PlanV1> {
+pub(crate) fn plan_patch(files: &dyn Files, name: &str, assessment: &mut Assessment) -> Option<PlanDocument> {
     let current = ClusterDescription::read(files, name)?;
     let goal = PlanGoal::PatchNodes { can_be_removed: false, needs_replicas: false, fails_back: false };
     let plan = build_plan(current.clone(), &goal).ok()?;
@@ -31,5 +32,5 @@ pub(crate) fn plan_patch(files: &dyn Files, name: &str, assessment: &mut Assessm
         assessment.verdict = Verdict::No;
     }
     let origin = PlanInputsV1::for_patch_night(&current);
-    Some(PlanV1::from_plan(&Arc::new(plan), origin, PLAN_WORDING))
+    Some(PlanDocument::from_plan(&Arc::new(plan), origin, PLAN_WORDING))
 }

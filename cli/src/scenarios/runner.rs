@@ -236,8 +236,8 @@ impl<'a> Job<'a> {
     fn ask_patch_plan(self, assessed: &mut AssessedWhatIf) -> Option<String> {
         let own_verdict = assessed.assessment.verdict;
         let plan = plan_patch(self.files, &self.estate_file(), &mut assessed.assessment)?;
-        let reason = plan.gate.reason_texts().next().filter(|_| assessed.assessment.verdict > own_verdict)?;
-        Some(format!("the patch plan is blocked: {}", reason.trim_end_matches('.')))
+        let reason = plan.gate.reasons().next().filter(|_| assessed.assessment.verdict > own_verdict)?;
+        Some(format!("the patch plan is blocked: {}", reason.text().trim_end_matches('.')))
     }
 }
 

@@ -112,8 +112,9 @@ impl Line {
         }
     }
 
-    pub(crate) fn has_object(&self) -> bool {
-        self.object.is_some()
+    /// Returns this line as one that is folded with the same groups as `whole`.
+    pub(crate) fn as_part_of(&self, whole: &Line) -> Line {
+        Line { likeness: Some(whole.likeness.as_ref().unwrap_or(&whole.template).clone()), ..self.clone() }
     }
 
     /// Words it for its own object, or for the groups of some like lines.

@@ -102,15 +102,26 @@ pub(crate) fn describe_objection_on(estate: &Estate, node: NodeId, objection: &O
 
 /// Returns the imperative clause that removes an objection.
 pub(crate) fn describe_remedy(estate: &Estate, role: GroupId, node: NodeId, objection: &Objection) -> String {
+    describe_fix_and_alternative(estate, role, node, objection).concat()
+}
+
+/// Returns the two parts of [`describe_remedy`]. The second is empty if there is only one way.
+pub(crate) fn describe_fix_and_alternative(
+    estate: &Estate,
+    role: GroupId,
+    node: NodeId,
+    objection: &Objection,
+) -> [String; 2] {
     let fix = Fix::of_objection(estate, role, node, objection).map(|fix| fixes::describe(estate, &fix));
     let node = node_name(estate, node);
-    match (objection, fix) {
+    let only_way = match (objection, fix) {
         (Objection::NoService(_) | Objection::NoAddress, Some(fix)) => {
-            format!("{fix}, or remove {node} from the possible owners")
+            return [fix, format!(", or remove {node} from the possible owners")];
         }
         (_, Some(fix)) => fix,
         (Objection::LongRedo(_), None) => format!("let the redo queue of {node} drain, and import again"),
         // A simulated move shows the others, with advice of its own.
         (_, None) => format!("set {node} up like the role's owner node"),
-    }
+    };
+    [only_way, String::new()]
 }

@@ -1,82 +1,71 @@
-//! The reasons in a plan file as statements, for `plan`, `apply` and `what-if patch`.
+//! The reasons of a plan as statements, for `plan`, `apply` and `what-if patch`.
 
 use std::collections::BTreeSet;
-
-use callboard_validator::change::{Key, Setting};
 
 use crate::answer::{Halves, Statement, Subject};
 use crate::json::checkup::ProblemV1;
 use crate::json::parts::{CommandV1, LabelV1};
-use crate::plan::file::{PlanScenarioV1, PlanV1, SafetyCheckProblemV1, ScenarioResultV1};
+use crate::plan::model::{PlanDocument, PlanReason, ReasonParts};
+use crate::plan::planner::scenarios::{ScenarioResult, ScenarioRun};
 use crate::text::count_with_noun;
 use crate::text::line::{GROUP, Line};
 use crate::text::phrases::{quote_argument, rough_duration, singular_or_plural};
 
-impl SafetyCheckProblemV1 {
-    pub(crate) fn is_about_scenario(&self) -> bool {
-        self.kind.starts_with("scenario")
-    }
-
-    pub(crate) fn is_about_unread_replicas(&self) -> bool {
-        self.kind == "unread" && self.objects == [Setting::from_key("", Key::Replicas).to_string()]
-    }
-
-    /// Returns the reason against a plan as a problem, with its cause on a line of its own if it has one.
-    pub(crate) fn to_problem(&self) -> Vec<Statement> {
-        let [problem, causes @ ..] = &self.clauses[..] else {
-            return vec![self.to_statement(LabelV1::Problem).with_halves(self.halves())];
-        };
-        let causes = causes.iter().map(|cause| Statement::new(LabelV1::Cause, cause));
-        [Statement::new(LabelV1::Problem, problem)].into_iter().chain(causes).collect()
-    }
-
-    /// Returns the reason without its cause and fix, if one of the `listed` problems states them.
-    pub(crate) fn to_effect_of(&self, listed: &[&ProblemV1]) -> Option<Statement> {
-        let Some(flaw) = &self.start_flaw else { return self.to_statement_without_fix(listed) };
-        let (effect, _) = self.text.split_once(&format!(": {flaw}"))?;
-        let is_listed =
-            listed.iter().any(|one| one.cause.as_ref().is_some_and(|cause| cause.ends_with(flaw)));
-        is_listed.then(|| Statement::verbatim(LabelV1::Problem, format!("{effect}.")))
-    }
-
-    fn to_statement_without_fix(&self, listed: &[&ProblemV1]) -> Option<Statement> {
-        let (effect, advice) = self.text.split_once(" To fix it, ")?;
-        let alternative = listed.iter().find_map(|one| advice.strip_prefix(one.fix.first()?.as_str()))?;
-        let is_plain = self.clauses.is_empty() && self.instruction.is_none() && self.gaps.is_none();
-        (is_plain && alternative.starts_with([',', '.'])).then(|| {
-            let brief = format!("{effect} Make the fix below{alternative}");
-            Statement::verbatim(LabelV1::Problem, &self.text).briefly(brief)
-        })
-    }
-
-    fn halves(&self) -> Option<Halves> {
-        let (server, reason) = self.gaps.clone()?;
-        let effect = self.text.split_once(&format!(": {reason}"))?.0.to_owned();
-        Some(Halves { effect, reason, subject: Subject::Gaps(server) })
-    }
-
-    /// Returns the text of the plan file, with its command as data.
-    pub(crate) fn to_statement(&self, label: LabelV1) -> Statement {
-        match &self.instruction {
-            Some((text, command)) => Statement::verbatim(label, text).with_commands([command.clone()]),
-            None => match &self.clauses[..] {
-                // The title, the expectation and its cause are too long for one line.
-                [problem, unmet, causes @ ..] if self.is_about_scenario() => Statement::new(label, problem)
-                    .with_remarks([unmet.clone()])
-                    .with_remarks(causes.iter().cloned()),
-                _ => Statement::verbatim(label, &self.text).briefly(self.with_quoted_object()),
-            },
+/// States a reason against a plan. A cause gets a line of its own, unless one of the `listed` problems has it.
+pub(crate) fn state_blocker(reason: &PlanReason, listed: &[&ProblemV1]) -> Vec<Statement> {
+    let statement = match &reason.parts {
+        ReasonParts::Clauses { clauses, .. } if let [problem, causes @ ..] = &clauses[..] => {
+            let causes = causes.iter().map(|cause| Statement::new(LabelV1::Cause, cause));
+            return [Statement::new(LabelV1::Problem, problem)].into_iter().chain(causes).collect();
         }
-    }
+        ReasonParts::Unready { effect, start_flaw: Some(flaw), .. } if lists_cause(listed, flaw) => {
+            Statement::verbatim(LabelV1::Problem, format!("{effect}."))
+        }
+        ReasonParts::Unready { effect, start_flaw: None, fix, alternative } if lists_fix(listed, fix) => {
+            let brief = format!("{effect}. Make the fix below{alternative}.");
+            Statement::verbatim(LabelV1::Problem, reason.text()).briefly(brief)
+        }
+        ReasonParts::Gaps { effect, server, why } => {
+            let subject = Subject::Gaps(server.clone());
+            let halves = Halves { effect: effect.to_string(), reason: why.clone(), subject };
+            state_reason(LabelV1::Problem, reason).with_halves(Some(halves))
+        }
+        _ => state_reason(LabelV1::Problem, reason),
+    };
+    vec![statement]
+}
 
-    /// Returns the text with its first object in quotes, by which a short answer knows the name.
-    fn with_quoted_object(&self) -> Option<String> {
-        let name = self.objects.first().filter(|_| !self.is_about_lost_store())?;
-        let (before, after) = self.text.split_once(name.as_str())?;
-        let is_whole = (before.is_empty() || before.ends_with(' ')) && after.starts_with([' ', ',', '.']);
-        let is_quoted = before.matches(['"', '`']).count() % 2 == 1;
-        (is_whole && !is_quoted && !name.contains('"')).then(|| format!("{before}\"{name}\"{after}"))
+fn lists_cause(problems: &[&ProblemV1], cause: &str) -> bool {
+    problems.iter().flat_map(|problem| &problem.cause).any(|listed| listed.ends_with(cause))
+}
+
+fn lists_fix(problems: &[&ProblemV1], fix: &String) -> bool {
+    problems.iter().any(|problem| problem.fix.first() == Some(fix))
+}
+
+/// States a reason in the words of the plan file, with its command as data.
+pub(crate) fn state_reason(label: LabelV1, reason: &PlanReason) -> Statement {
+    match &reason.parts {
+        ReasonParts::Instruction { lead, command, is_callboard } => {
+            let command = CommandV1 { text: command.clone(), is_callboard: *is_callboard };
+            Statement::verbatim(label, lead).with_commands([command])
+        }
+        // The title, the expectation and its cause are too long for one line.
+        ReasonParts::Clauses { clauses, .. } if reason.is_about_scenario() && clauses.len() > 1 => {
+            Statement::new(label, &clauses[0]).with_remarks(clauses[1..].iter().cloned())
+        }
+        _ => Statement::verbatim(label, reason.text()).briefly(quote_first_object(reason)),
     }
+}
+
+/// Returns the text with its first object in quotes, as the short answer writes names.
+fn quote_first_object(reason: &PlanReason) -> Option<String> {
+    let name = reason.objects.first().filter(|_| !reason.is_about_lost_store())?;
+    let text = reason.text();
+    let (before, after) = text.split_once(name.as_str())?;
+    let is_whole = (before.is_empty() || before.ends_with(' ')) && after.starts_with([' ', ',', '.']);
+    let is_quoted = before.matches(['"', '`']).count() % 2 == 1;
+    (is_whole && !is_quoted && !name.contains('"')).then(|| format!("{before}\"{name}\"{after}"))
 }
 
 /// Returns the command that writes the script of the plan in `file`, beside it or into `folder`.
@@ -86,7 +75,7 @@ pub(crate) fn script_command(file: &str, folder: Option<&str>) -> CommandV1 {
 }
 
 /// Says who is offline during a plan, and for how long.
-pub(crate) fn describe_outages(plan: &PlanV1) -> Vec<String> {
+pub(crate) fn describe_outages(plan: &PlanDocument) -> Vec<String> {
     let outages = plan.interruptions.iter();
     plan.groups.fold(
         outages.map(|one| {
@@ -96,16 +85,16 @@ pub(crate) fn describe_outages(plan: &PlanV1) -> Vec<String> {
 }
 
 /// Counts the scenarios of a plan that pass, and repeats what they did not check.
-pub(crate) fn summarize_scenarios(all: &[PlanScenarioV1]) -> Vec<Statement> {
+pub(crate) fn summarize_scenarios(all: &[ScenarioRun]) -> Vec<Statement> {
     let Some(first) = all.first() else { return Vec::new() };
-    let passed = Vec::from_iter(all.iter().filter(|one| one.result == ScenarioResultV1::Pass));
+    let passed = Vec::from_iter(all.iter().filter(|one| one.result == ScenarioResult::Pass));
     let total = count_with_noun(all.len(), "scenario");
-    let cured = passed.iter().filter(|one| one.today != ScenarioResultV1::Pass).count();
-    let mut clause = if first.result == ScenarioResultV1::NotRun {
+    let cured = passed.iter().filter(|one| one.today != ScenarioResult::Pass).count();
+    let mut clause = if first.result == ScenarioResult::NotRun {
         format!("{total} not run, because the plan cannot be carried out")
     } else if passed.is_empty() {
         "no scenario passes after the change".to_owned()
-    } else if all.len() == 1 && first.today == ScenarioResultV1::Fail {
+    } else if all.len() == 1 && first.today == ScenarioResult::Fail {
         "your scenario fails today, and passes after the change".to_owned()
     } else {
         let pass = singular_or_plural(passed.len(), "passes", "pass");
@@ -115,7 +104,7 @@ pub(crate) fn summarize_scenarios(all: &[PlanScenarioV1]) -> Vec<Statement> {
         };
         format!("{} of {total} {pass} after the change{today}", passed.len())
     };
-    if let untested @ 1.. = all.iter().filter(|one| one.result == ScenarioResultV1::Untested).count() {
+    if let untested @ 1.. = all.iter().filter(|one| one.result == ScenarioResult::Untested).count() {
         clause += &format!("; {untested} {} nothing", singular_or_plural(untested, "expects", "expect"));
     }
     let not_checked = BTreeSet::from_iter(all.iter().flat_map(|one| &one.not_checked));

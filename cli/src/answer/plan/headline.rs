@@ -5,11 +5,11 @@ use callboard_sim::model::time::Millis;
 use crate::answer::{Headline, checkup};
 use crate::json::answer::Verdict;
 use crate::json::parts::ToneV1;
-use crate::plan::file::{PlanV1, SimulatedPlanStepV1};
+use crate::plan::model::{PlanDocument, ScriptStep};
 use crate::text::count_with_noun;
 use crate::text::phrases::rough_duration;
 
-pub(super) fn headline(plan: &PlanV1, verdict: Verdict) -> Headline {
+pub(super) fn headline(plan: &PlanDocument, verdict: Verdict) -> Headline {
     if !plan.gate.open {
         return if verdict == Verdict::Unknown {
             Headline::new(ToneV1::Unknown, "NOT READY").saying("blocked until a missing fact is collected")
@@ -23,7 +23,7 @@ pub(super) fn headline(plan: &PlanV1, verdict: Verdict) -> Headline {
             return Headline::new(tone, "NO STEPS").saying(format!("the plan {left_out} that you edited"));
         }
         let clause = match &plan.origin.problems {
-            _ if !plan.follow_ups().is_empty() => "nothing to change by script; the rest is manual work",
+            _ if !plan.follow_ups.is_empty() => "nothing to change by script; the rest is manual work",
             Some(problems) => checkup::describe_empty_plan(problems),
             None if !plan.left_out.omitted.is_empty() => "the cluster has all that the desired estate states",
             None => "the cluster is already in the desired state",
@@ -44,7 +44,7 @@ pub(super) fn headline(plan: &PlanV1, verdict: Verdict) -> Headline {
     }
 }
 
-fn summarize(plan: &PlanV1) -> String {
+fn summarize(plan: &PlanDocument) -> String {
     let outage = if !plan.interruptions.is_empty() {
         "with an outage"
     } else if plan.steps.iter().all(|step| step.simulated) {
@@ -74,7 +74,7 @@ fn summarize(plan: &PlanV1) -> String {
 }
 
 /// Returns the time of a plan that waits for no person, update or copy.
-fn fixed_time(plan: &PlanV1) -> Option<Millis> {
-    let is_timed = |step: &SimulatedPlanStepV1| step.is_timed() && !step.is_manual();
+fn fixed_time(plan: &PlanDocument) -> Option<Millis> {
+    let is_timed = |step: &ScriptStep| step.is_timed() && !step.is_manual();
     plan.steps.iter().all(is_timed).then(|| Millis::seconds(plan.steps.iter().map(|step| step.seconds).sum()))
 }

@@ -12,7 +12,9 @@ use callboard_sim::verdict::diagnosis::find_defects;
 use callboard_sim::verdict::{SettingInfluence, UnknownSetting};
 use callboard_validator::change::Setting;
 
-use super::phrases::plan_reasons::{describe_outages, script_command, summarize_scenarios};
+use super::phrases::plan_reasons::{
+    describe_outages, script_command, state_blocker, state_reason, summarize_scenarios,
+};
 use super::phrases::{risks, unknown};
 use super::simulation::harms::PLAN_WORDING;
 use super::{Answer, Priority, Prominence, Statement, checkup};
@@ -24,7 +26,7 @@ use crate::json::availability::DataLossV1;
 use crate::json::parts::{CommandV1, LabelV1};
 use crate::json::reasons::{VerdictReasonKind, VerdictReasonV1};
 use crate::plan::document::Objectives;
-use crate::plan::file::{PlanV1, PlanWarningV1, SafetyCheckProblemV1, WarningWeight};
+use crate::plan::model::{PlanDocument, PlanReason, WarningWeight, WeightedWarning};
 use crate::plan::outages;
 use crate::plan::outcome::{misses_objective_temporarily, plan_verdict};
 use crate::plan::planner::gate::reasons::PlanWarning;
@@ -72,13 +74,13 @@ pub(crate) struct Hints<'a> {
 /// `cures` has the problems that a fix plan was made for.
 pub(crate) fn plan_answer(
     plan: &Plan,
-    document: &PlanV1,
+    document: &PlanDocument,
     cures: Option<&DescribedProblems>,
     remaining: Option<&Remaining>,
     place: PlanPlace<'_>,
     Hints { free_folder, plan_with_group, estate_name }: Hints<'_>,
 ) -> AnswerV1 {
-    let verdict = plan_verdict(plan, document);
+    let verdict = plan_verdict(plan, document).into();
     let mut answer = Answer::new(headline::headline(document, verdict));
     // A plan that takes the place of this one goes to the same file.
     let output = if let PlanPlace::File(file) = place {
@@ -90,13 +92,10 @@ pub(crate) fn plan_answer(
     answer.data_loss = worst_data_losses(plan);
     answer.roles = interrupted_roles(plan, document);
     add_stored(&mut answer, LabelV1::Caution, &document.safety_override_notice());
-    let reasons = SafetyCheckProblemV1::fold(&document.gate.reasons, &document.groups);
+    let reasons = PlanReason::fold(document.gate.reasons(), &document.groups);
     let explained = remaining.filter(|_| !document.gate.open && document.origin.problems.is_none());
     let listed = explained.map_or_default(|left| checkup::list_first(&left.blocking));
-    let state = |reason: &SafetyCheckProblemV1| {
-        reason.to_effect_of(&listed).map_or_else(|| reason.to_problem(), |effect| vec![effect])
-    };
-    answer.add_first(MAX_LISTED, reasons.iter().map(state).collect());
+    answer.add_first(MAX_LISTED, reasons.iter().map(|reason| state_blocker(reason, &listed)).collect());
     answer.add_all(summarize_scenarios(&document.scenarios));
     add_stored(&mut answer, LabelV1::Caution, &document.left_out.to_lines());
     answer.state(LabelV1::Note, document.left_out.describe_rest());
@@ -135,7 +134,7 @@ pub(crate) fn plan_answer(
                 );
             }
         }
-        add_stored(&mut answer, LabelV1::ToDo, document.follow_ups());
+        add_stored(&mut answer, LabelV1::ToDo, &document.follow_ups);
     } else if let Some(arguments) = plan_with_group {
         answer.suggest(
             Priority::Objection,
@@ -158,7 +157,7 @@ pub(crate) fn plan_answer(
     answer.finish()
 }
 
-fn describe_basis(plan: &Plan, document: &PlanV1) -> String {
+fn describe_basis(plan: &Plan, document: &PlanDocument) -> String {
     let met = match plan.safety_gate.kept_promise_count {
         0 => String::new(),
         count => format!(" {} met.", count_with_noun(count, "recovery objective")),
@@ -182,7 +181,7 @@ fn add_stored<'a>(answer: &mut Answer, label: LabelV1, texts: impl IntoIterator<
 fn add_approval(
     answer: &mut Answer,
     plan: &Plan,
-    document: &PlanV1,
+    document: &PlanDocument,
     place: PlanPlace<'_>,
     free_folder: Option<&str>,
 ) {
@@ -240,7 +239,7 @@ fn add_approval(
     });
 }
 
-fn add_outages(answer: &mut Answer, plan: &Plan, document: &PlanV1) {
+fn add_outages(answer: &mut Answer, plan: &Plan, document: &PlanDocument) {
     let outages = &document.interruptions;
     answer.state_first(MAX_LISTED, LabelV1::Outage, describe_outages(document));
     let estate = plan.initial_cluster.estate();
@@ -271,24 +270,23 @@ fn add_outages(answer: &mut Answer, plan: &Plan, document: &PlanV1) {
     }
 }
 
-fn add_warnings(answer: &mut Answer, plan: &Plan, document: &PlanV1) {
+fn add_warnings(answer: &mut Answer, plan: &Plan, document: &PlanDocument) {
     let warnings = document.warnings_by_weight();
-    let texts =
-        document.groups.fold_with_positions(&Vec::from_iter(warnings.iter().map(|one| one.reason.to_line())));
-    let mut stated =
-        Vec::from_iter(texts.into_iter().map(|(at, text)| vec![state_warning(warnings[at], text)]));
-    if let Some(both) = describe_mirrored_risks(plan) {
-        // JSON and `-v` keep the sentence for each node.
-        let is_mirrored = |one: &Statement| {
-            warnings.iter().any(|warning| {
-                warning.reason.is_reduced_redundancy
-                    && *one == state_warning(warning, warning.reason.text.clone())
-            })
-        };
-        stated
-            .extract_if(.., |group| is_mirrored(&group[0]))
-            .flatten()
-            .for_each(|one| answer.add(one.weighing(Prominence::Verbose)));
+    let texts = document
+        .groups
+        .fold_with_positions(&Vec::from_iter(warnings.iter().map(|one| one.reason.line.clone())));
+    let mirrored_risks = describe_mirrored_risks(plan);
+    let mut stated = Vec::new();
+    for (at, text) in texts {
+        let statement = state_warning(warnings[at], text);
+        if mirrored_risks.is_some() && warnings[at].reason.is_about_reduced_redundancy() {
+            // JSON and `-v` keep the sentence for each node.
+            answer.add(statement.weighing(Prominence::Verbose));
+        } else {
+            stated.push(vec![statement]);
+        }
+    }
+    if let Some(both) = mirrored_risks {
         answer.add(Statement::new(LabelV1::Risk, both).weighing(Prominence::Count));
     }
     stated.dedup();
@@ -364,20 +362,20 @@ fn add_held_log(answer: &mut Answer, plan: &Plan) {
     }
 }
 
-fn state_warning(warning: &PlanWarningV1, text: String) -> Statement {
+fn state_warning(warning: &WeightedWarning, text: String) -> Statement {
     let is_risk = matches!(warning.weight, WarningWeight::LastingRisk | WarningWeight::GraveRisk);
     let label = if is_risk { LabelV1::Risk } else { LabelV1::Warning };
     match warning.rule {
         Some(rule) => Statement::verbatim(label, format!("{text} ({rule})")),
-        None if text != warning.reason.text => Statement::verbatim(label, text),
-        None => warning.reason.to_statement(label),
+        None if text != warning.reason.text() => Statement::verbatim(label, text),
+        None => state_reason(label, &warning.reason),
     }
 }
 
 fn add_problems(
     answer: &mut Answer,
     plan: &Plan,
-    document: &PlanV1,
+    document: &PlanDocument,
     cures: Option<&DescribedProblems>,
     remaining: Option<&Remaining>,
 ) {
@@ -410,7 +408,7 @@ fn add_problems(
 }
 
 /// Adds the outages that the plan's roles have before its first step. `has_checkup` says whether the cluster was examined.
-fn add_present_outages(answer: &mut Answer, plan: &Plan, document: &PlanV1, has_checkup: bool) {
+fn add_present_outages(answer: &mut Answer, plan: &Plan, document: &PlanDocument, has_checkup: bool) {
     let estate = plan.initial_cluster.estate();
     let defects = find_defects(estate);
     let present = outages::of_plan(plan, estate, &defects);
@@ -438,7 +436,7 @@ fn add_present_outages(answer: &mut Answer, plan: &Plan, document: &PlanV1, has_
     }
 }
 
-fn add_accepted_causes(answer: &mut Answer, document: &PlanV1) {
+fn add_accepted_causes(answer: &mut Answer, document: &PlanDocument) {
     let Some(accepted) = &document.origin.decisions.acceptances else { return };
     checkup::accepted::add_all(answer, Some(accepted));
     if document.origin.problems.is_some() {
@@ -472,7 +470,7 @@ fn add_problems_of_blocked_plan(answer: &mut Answer, remaining: &Remaining) {
     answer.problems = Some(problems.to_json());
 }
 
-fn add_rollback(answer: &mut Answer, document: &PlanV1) {
+fn add_rollback(answer: &mut Answer, document: &PlanDocument) {
     answer.state(LabelV1::Undo, document.point_of_no_return_notice());
     let irreversible = document
         .steps_where(|step| step.no_way_back.is_some() && document.is_before_point_of_no_return(step));
@@ -481,7 +479,7 @@ fn add_rollback(answer: &mut Answer, document: &PlanV1) {
     answer.state(LabelV1::Undo, partial.map(|steps| format!("{steps} can be rolled back only in part")));
 }
 
-fn interrupted_roles(plan: &Plan, document: &PlanV1) -> Vec<InterruptedRoleV1> {
+fn interrupted_roles(plan: &Plan, document: &PlanDocument) -> Vec<InterruptedRoleV1> {
     let mut roles: Vec<InterruptedRoleV1> = Vec::new();
     for one in &document.interruptions {
         let Some(role) = [&plan.final_cluster, &plan.initial_cluster]

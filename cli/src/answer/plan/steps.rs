@@ -8,7 +8,7 @@ use callboard_validator::change::{Repair, Setting};
 use crate::answer::Answer;
 use crate::json::answer::TableV1;
 use crate::plan::document::folds::ShownStep;
-use crate::plan::file::{PlanV1, SimulatedPlanStepV1};
+use crate::plan::model::{PlanDocument, ScriptStep};
 use crate::plan::planner::Plan;
 use crate::plan::planner::health::HealthyState;
 use crate::plan::planner::rehearsal::conditions::StepCondition;
@@ -20,8 +20,8 @@ use crate::text::phrases::truncate_chars;
 const MAX_LISTED_STEPS: usize = 50;
 
 /// Adds the table that is shown, and the one in JSON, whose columns programs rely on.
-pub(super) fn add_tables(answer: &mut Answer, plan: &Plan, document: &PlanV1) {
-    let to_json = |step: &SimulatedPlanStepV1| {
+pub(super) fn add_tables(answer: &mut Answer, plan: &Plan, document: &PlanDocument) {
+    let to_json = |step: &ScriptStep| {
         vec![
             format!("{} {}", step.id, truncate_chars(&step.title, 70)),
             step.who.to_owned(),
@@ -98,7 +98,7 @@ fn is_followed_by_redo(step: &PlanStep) -> bool {
     target.is_some_and(|replica| group.estate.replicas[replica].redo_time > Some(Millis::ZERO))
 }
 
-fn describe_interruption(step: &SimulatedPlanStepV1) -> String {
+fn describe_interruption(step: &ScriptStep) -> String {
     match &step.interrupts[..] {
         _ if !step.simulated => "not simulated".to_owned(),
         [] => "-".to_owned(),

@@ -6,7 +6,7 @@ use callboard_sim::model::flaw::FlawKind;
 use callboard_sim::model::time::Millis;
 use callboard_validator::change::{LiveCluster, Setting};
 
-use crate::plan::file::PlanV1;
+use crate::plan::model::PlanDocument;
 use crate::plan::planner::Plan;
 use crate::plan::planner::rehearsal::conditions::StepCondition;
 use crate::plan::planner::rehearsal::versions::{FailoverTarget, TargetVersion};
@@ -14,7 +14,7 @@ use crate::text::line::{GROUP, Line};
 use crate::text::phrases::display_duration;
 
 /// Returns a clause for each condition that the cluster does not meet yet, and that no earlier step brings about.
-pub(super) fn describe(plan: &Plan, document: &PlanV1) -> Vec<String> {
+pub(super) fn describe(plan: &Plan, document: &PlanDocument) -> Vec<String> {
     let cluster = &plan.initial_cluster;
     let upgrades = plan.changed_settings.iter().any(|setting| matches!(setting, Setting::Release(_)));
 

@@ -21,7 +21,7 @@ use crate::json::apply::ApplyResultV1;
 use crate::json::parts::LabelV1;
 use crate::json::write_json;
 use crate::plan::checklist::stored::render_stored_checklist;
-use crate::plan::file::{PlanChangeV1, SimulatedPlanStepV1};
+use crate::plan::model::{ScriptChange, ScriptStep};
 use crate::render;
 use crate::render::layout::LayoutWriter;
 use crate::render::parts::Detail;
@@ -102,7 +102,7 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     };
     let checklist = checklist.filter(|_| stored.has_other_commands());
 
-    let (mut result, answer) = if args.starts_script() && !stored.regenerated_json.steps.is_empty() {
+    let (mut result, answer) = if args.starts_script() && !stored.document.steps.is_empty() {
         RealRun {
             stored: &mut stored,
             folder: args.folder(),
@@ -120,7 +120,7 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
             write_json(&result, io.out)?;
         }
         (Format::Text, Some(answer)) => {
-            let parts = answer.to_parts(&stored.regenerated_json);
+            let parts = answer.to_parts(&stored.document);
             render::parts::announce_verdict(&parts, io)?;
             let sentences =
                 |layout: &mut LayoutWriter<'_>| writeln!(layout.out, "{}", printable_lines(&result.message));
@@ -132,7 +132,7 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         (Format::Text, None) => {
             let mut lines = vec![result.message.clone()];
             for (step, applied) in stored
-                .regenerated_json
+                .document
                 .steps
                 .iter()
                 .zip(&result.steps)
@@ -161,8 +161,8 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
 }
 
 /// Words an entry of the script's result as the summary of the change does.
-fn describe_applied(step: &SimulatedPlanStepV1, after: &str, is_undo: bool) -> String {
-    let is_meant = |change: &&PlanChangeV1| {
+fn describe_applied(step: &ScriptStep, after: &str, is_undo: bool) -> String {
+    let is_meant = |change: &&ScriptChange| {
         let value = if is_undo { &change.from } else { &change.to };
         value.as_ref().is_some_and(|value| after == format!("{}: {value}", change.what))
     };
@@ -175,7 +175,7 @@ fn run_offline(
     stored: &LoadedPlan,
     io: &mut Io<'_>,
 ) -> Result<(ApplyResultV1, Option<ApplyAnswer>), Error> {
-    let plan = &stored.regenerated_json;
+    let plan = &stored.document;
     let Progress { done, unseen, remarks, reservation, .. } = match stored
         .check_runnable(args.current.as_deref().map(|export| args.evidence.for_given(export)), io)?
     {

@@ -110,8 +110,7 @@ impl LoadedPlan {
         let planned = self.rehearsed_plan.initial_cluster.estate();
         let unchanged = unchanged_objects_of_secondaries(planned, export.estate());
         let mut needs = BTreeMap::from_iter(unchanged.into_iter().map(|key| (key, false)));
-        for StatedNeedV1 { group, kind, name, needed } in self.regenerated_json.origin.decisions.needs.clone()
-        {
+        for StatedNeedV1 { group, kind, name, needed } in self.document.origin.decisions.needs.clone() {
             needs.insert([group, kind, name], needed);
         }
 
@@ -140,7 +139,7 @@ impl LoadedPlan {
 
     /// Counts the causes that were accepted with the plan, and warns of each entry that has expired since.
     fn describe_acceptances(&self, export: &Estate, today: Today) -> Vec<Statement> {
-        let stored = self.regenerated_json.origin.decisions.acceptances.as_ref();
+        let stored = self.document.origin.decisions.acceptances.as_ref();
         let Some(stored) = stored.filter(|stored| !stored.causes.is_empty()) else { return Vec::new() };
         let count = count_with_noun(stored.causes.len(), "cause");
         let clause = format!("{count} in {}, as it was when the plan was made", stored.file);

@@ -76,9 +76,11 @@ pub(super) struct Lack {
 impl Evidence<'_> {
     /// Finds an export that is too old, or dated in the future.
     pub(super) fn check_age(&self, export: &Estate, clock: Clock) -> Option<Lack> {
-        let untimely = Untimely::find(export, clock, self.max_age?)?;
+        let untimely = Untimely::find(export, clock.now(), self.max_age?)?;
         let (clause, advice) = match untimely {
             Untimely::Old(..) => ("the export is too old", "export again, or allow its age with --max-age"),
+            // A fixed clock may lie before the export on purpose.
+            Untimely::Ahead(..) if clock != Clock::System => return None,
             Untimely::Ahead(..) => {
                 ("the export is dated in the future", "correct the clock that is wrong, and export again")
             }
@@ -117,8 +119,8 @@ impl LoadedPlan {
     /// Refuses the plan for a lack of evidence, or returns warnings if the lack cannot hold up the steps after `done`.
     pub(super) fn hold_for(&self, lack: Lack, done: usize) -> Result<Vec<Statement>, Refusal> {
         let Lack { applied, clause, problems, advice } = lack;
-        let is_halfway = self.has_begun(done) && done < self.regenerated_json.steps.len();
-        let held = held_steps(&self.rehearsed_plan, &self.regenerated_json, StopCause::Unproved);
+        let is_halfway = self.has_begun(done) && done < self.document.steps.len();
+        let held = held_steps(&self.rehearsed_plan, &self.document, StopCause::Unproved);
         let first_held = held.iter().copied().find(|step| *step > done);
 
         if self.run_state == RunState::Unguarded || is_halfway && first_held.is_none() {

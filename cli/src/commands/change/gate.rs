@@ -58,7 +58,7 @@ fn check_script(
         return Ok(Vec::new());
     }
     let name = portable_file_name(args.script.as_ref().unwrap_or(&beside));
-    let script = render_script(&stored.regenerated_json);
+    let script = render_script(&stored.document);
     let (why, is_edited) =
         match inputs::read_file_bytes(&name, io).map(|file| verify::compare(&file, &script)) {
             Ok(Ok(())) => {
@@ -99,7 +99,7 @@ fn is_edit(mismatch: &Mismatch, stored: &LoadedPlan) -> bool {
 pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let stored = LoadedPlan::load(&args.plan, io)?;
     // The error does not reveal the right hash, which must come from the approver.
-    let verdict = match args.approved.trim().eq_ignore_ascii_case(&stored.regenerated_json.hash) {
+    let verdict = match args.approved.trim().eq_ignore_ascii_case(&stored.document.hash) {
         true => stored
             .check_runnable(Some(args.evidence.for_given(&args.current)), io)?
             .map_err(|refusal| refusal.answer),
@@ -114,17 +114,16 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     };
     match verdict.and_then(|progress| Ok((check_script(args, &stored, progress.done, io)?, progress))) {
         Ok((script_remarks, Progress { done, unseen, remarks, reservation, .. })) => {
-            let has_steps_left = done < stored.regenerated_json.steps.len();
+            let has_steps_left = done < stored.document.steps.len();
             let applied = if has_steps_left { Applied::Allowed } else { Applied::Completed };
-            let answer =
-                ApplyAnswer::new(applied, describe_position(&stored.regenerated_json, done, &unseen))
-                    .with_reservation(&reservation)
-                    .with(script_remarks)
-                    .with(remarks)
-                    .with(stored.describe_cautions());
-            let parts = answer.to_parts(&stored.regenerated_json);
+            let answer = ApplyAnswer::new(applied, describe_position(&stored.document, done, &unseen))
+                .with_reservation(&reservation)
+                .with(script_remarks)
+                .with(remarks)
+                .with(stored.describe_cautions());
+            let parts = answer.to_parts(&stored.document);
             let mut lines = answer.sentences();
-            lines.extend(stored.regenerated_json.safety_override_notice());
+            lines.extend(stored.document.safety_override_notice());
             let sentences = |layout: &mut LayoutWriter<'_>| {
                 write!(layout.out, "Go. ")?;
                 lines.iter().try_for_each(|line| writeln!(layout.out, "{}", printable(line)))
@@ -141,7 +140,7 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
             if io.prefers_sentences {
                 writeln!(io.err, "{sentences}")?;
             } else {
-                render::parts::print_refusal(&refusal.in_full(&stored.regenerated_json), io)?;
+                render::parts::print_refusal(&refusal.in_full(&stored.document), io)?;
             }
             Ok(Exit::CouldNot)
         }

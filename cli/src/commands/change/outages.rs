@@ -60,7 +60,7 @@ impl LoadedPlan {
         }
 
         let holds = new.iter().filter(|_| self.run_state != RunState::Unguarded).filter_map(|outage| {
-            Some((outages::hold(plan, &self.regenerated_json, position.done, export, outage)?, *outage))
+            Some((outages::hold(plan, &self.document, position.done, export, outage)?, *outage))
         });
         match holds.min_by_key(|(hold, _)| *hold) {
             Some((Hold::Now(step), outage)) => {
@@ -69,7 +69,7 @@ impl LoadedPlan {
                     Some(format!("step {step} would disrupt a role that has a new outage: {words}"));
             }
             Some((Hold::Later(step), _)) => {
-                let held = held_steps(plan, &self.regenerated_json, StopCause::Unproved);
+                let held = held_steps(plan, &self.document, StopCause::Unproved);
                 let advice = format!("finish the work that has begun, and end the outage before step {step}");
                 let next = Statement::next(Priority::Proceed, advice);
                 check.remarks.push(next.with_commands([command_up_to(step, &held)]));

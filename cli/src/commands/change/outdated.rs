@@ -6,19 +6,20 @@ use crate::answer::apply::{Applied, ApplyAnswer};
 use crate::answer::{Priority, Statement};
 use crate::json::apply::SettingMismatchV1;
 use crate::json::parts::{CommandV1, LabelV1};
+use crate::plan::script::RELEASE;
 use crate::plan::stored::{PlanCommand, PlanCommandMismatch};
 use crate::text::phrases::quote_argument;
 
 impl LoadedPlan {
     pub(super) fn has_other_commands(&self) -> bool {
-        self.stored_plan.first_mismatch(&self.regenerated_json).is_some()
+        self.stored_plan.first_mismatch(&self.document).is_some()
     }
 
     pub(super) fn refuse_changed_commands(&self, mismatch: &PlanCommandMismatch<'_>) -> Refusal {
         let clause = format!(
             "this plan is from version {}, and callboard {} would run other commands",
             self.stored_plan.writer(),
-            self.regenerated_json.version
+            RELEASE
         );
         let answer = ApplyAnswer::new(Applied::Stale, clause)
             .with([

@@ -39,8 +39,10 @@ use crate::json::write_json;
 use crate::notices::NoticeKind;
 use crate::plan::checklist::render_checklist;
 use crate::plan::file::decisions::DecisionsV1;
-use crate::plan::file::{DrTestV1, EmbeddedEstateV1, PlanInputsV1, PlanTraitsV1, PlanV1, ScenarioResultV1};
+use crate::plan::file::{DrTestV1, EmbeddedEstateV1, PlanInputsV1, PlanTraitsV1};
+use crate::plan::model::PlanDocument;
 use crate::plan::outcome::split_by_blocking;
+use crate::plan::planner::scenarios::ScenarioResult;
 use crate::plan::planner::{Plan, cluster_identity_mismatch};
 use crate::plan::stored::PlanFileError;
 use crate::progress::ProgressLine;
@@ -275,13 +277,13 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let progress = ProgressLine::start("rehearsing", &io.progress);
     let plan = guard::build_guarded_plan(&origin)?;
     let results = &plan.safety_gate.scenarios;
-    if !args.scenarios.is_empty() && results.iter().all(|one| one.result == ScenarioResultV1::Untested) {
+    if !args.scenarios.is_empty() && results.iter().all(|one| one.result == ScenarioResult::Untested) {
         return Err(Error::NothingFound {
             name: portable_file_name(&args.scenarios[0]),
             what: "expectation",
         });
     }
-    let mut document = PlanV1::from_plan(&plan, origin, PLAN_WORDING);
+    let mut document = PlanDocument::from_plan(&plan, origin, PLAN_WORDING);
     let estate_name =
         (args.change.is_some() || args.desired.is_some()).then(|| portable_file_name(&args.current));
     let remaining = list_remaining_problems(&plan, &document, estate_name.clone(), io);
@@ -311,7 +313,7 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         args.view.write_answer(
             format,
             &answer,
-            || &document,
+            || document.to_file(),
             (render::plan::SECTION_NAMES, &|name, out| {
                 render::plan::print_section(&document, &answer, &args.view.said(&answer), name, out)
             }),
@@ -338,7 +340,7 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     if let Some(mut file) = file {
         // No hash covers the parts, so the file that people approve must not have them.
         let answer = AnswerV1 { parts: PartsV1::default(), ..answer };
-        write_json(&WithAnswer { answer: Some(&answer), result: &document }, &mut file.bytes)?;
+        write_json(&WithAnswer { answer: Some(&answer), result: document.to_file() }, &mut file.bytes)?;
         save_result(&PendingWrite { is_private, ..file }, io)?;
     }
     Ok(if document.gate.open { Exit::Ok } else { Exit::Failed })
@@ -348,7 +350,7 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
 /// A stored plan holds its estate, but not the `estate_name`.
 pub(in crate::commands) fn list_remaining_problems(
     plan: &Plan,
-    document: &PlanV1,
+    document: &PlanDocument,
     estate_name: Option<String>,
     io: &Io<'_>,
 ) -> Option<Remaining> {
@@ -527,7 +529,12 @@ fn set_up_ssis(args: &Args, io: &mut Io<'_>) -> Result<PlanInputsV1, Error> {
 }
 
 /// Returns the arguments of an SSIS plan with `--ssis-group`, if a group or user of some client makes it READY.
-fn find_unblocking_group(args: &Args, blocked: &Plan, document: &PlanV1, io: &mut Io<'_>) -> Option<String> {
+fn find_unblocking_group(
+    args: &Args,
+    blocked: &Plan,
+    document: &PlanDocument,
+    io: &mut Io<'_>,
+) -> Option<String> {
     if document.gate.open || args.change != Some(PredefinedChange::Ssis) || args.ssis_group.is_some() {
         return None;
     }
@@ -538,7 +545,7 @@ fn find_unblocking_group(args: &Args, blocked: &Plan, document: &PlanV1, io: &mu
         let origin =
             PlanInputsV1 { scenarios: document.origin.scenarios.clone(), ..set_up_ssis(&args, io).ok()? };
         let plan = guard::build_guarded_plan(&origin).ok()?;
-        PlanV1::from_plan(&plan, origin, PLAN_WORDING).gate.open.then(|| args.to_arguments())
+        PlanDocument::from_plan(&plan, origin, PLAN_WORDING).gate.open.then(|| args.to_arguments())
     })
 }
 

@@ -8,7 +8,7 @@ use crate::disk::portable_file_name;
 use crate::error::Error;
 use crate::io::Io;
 use crate::json::apply::ApplyResultV1;
-use crate::plan::file::PlanV1;
+use crate::plan::model::PlanDocument;
 use crate::text::phrases::truncate_chars;
 use crate::text::printable;
 
@@ -78,7 +78,7 @@ impl ScriptOptions {
 /// Runs the change script in PowerShell, and returns the result that it prints. It starts no `held` step.
 pub(super) fn run_change_script(
     script: &Path,
-    plan: &PlanV1,
+    plan: &PlanDocument,
     switches: &ScriptOptions,
     held: &[usize],
     is_unchecked: bool,
@@ -108,7 +108,7 @@ pub(super) fn run_change_script(
 /// Builds the result of a run in which the script printed none.
 fn explain_missing_result(
     script: &Path,
-    plan: &PlanV1,
+    plan: &PlanDocument,
     switches: &ScriptOptions,
     output: &Output,
 ) -> ApplyResultV1 {
@@ -156,7 +156,7 @@ fn module_path_for(program: &Path) -> Option<String> {
 
 /// Asks, unless `--yes` or `--what-if` is given.
 pub(super) fn ask_for_confirmation(
-    plan: &PlanV1,
+    plan: &PlanDocument,
     switches: &ScriptOptions,
     io: &mut Io<'_>,
 ) -> Result<(), Error> {

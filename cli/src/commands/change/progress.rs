@@ -9,6 +9,7 @@ use super::evidence::{Evidence, Lack};
 use super::stored::{LoadedPlan, PASSWORD_PLACEHOLDER, Progress, Refusal};
 use crate::answer::apply::{Applied, ApplyAnswer};
 use crate::answer::phrases::origin::new_import_warnings;
+use crate::answer::phrases::plan_reasons::state_reason;
 use crate::answer::progress::{state_faults, state_unmet_faults, state_unseen_work};
 use crate::answer::simulation::harms::PLAN_WORDING;
 use crate::answer::{Priority, Statement};
@@ -62,12 +63,13 @@ impl LoadedPlan {
         let done = position.done;
         let recheck = Recheck::of(&self.rehearsed_plan, position, export)?;
         let texts = RecheckTexts::of(&recheck, &self.rehearsed_plan, PLAN_WORDING);
-        let mut remarks = Vec::from_iter(texts.blockers.iter().map(|one| one.to_statement(LabelV1::Problem)));
-        remarks.extend(texts.warnings.iter().map(|one| one.to_statement(LabelV1::Warning)));
+        let mut remarks =
+            Vec::from_iter(texts.blockers.iter().map(|one| state_reason(LabelV1::Problem, one)));
+        remarks.extend(texts.warnings.iter().map(|one| state_reason(LabelV1::Warning, one)));
         remarks.extend(new_import_warnings(export.estate(), self.rehearsed_plan.initial_cluster.estate()));
         let tests = self.test_again(done, recheck.ends.as_ref());
         remarks.extend(tests.problems);
-        remarks.extend(state_unmet_faults(&self.regenerated_json, &recheck));
+        remarks.extend(state_unmet_faults(&self.document, &recheck));
 
         let outages = self.check_outages(position, recheck.faults.today.estate());
         if !recheck.stops_plan() && !tests.stops_plan {
@@ -77,7 +79,7 @@ impl LoadedPlan {
             }
             remarks.extend(outages.remarks);
             let unseen = UnseenWork::find(&self.rehearsed_plan, position, export);
-            remarks.extend(state_unseen_work(&self.regenerated_json, done, &unseen));
+            remarks.extend(state_unseen_work(&self.document, done, &unseen));
             remarks.extend(tests.remarks);
             let unread = [texts.unread, self.describe_silent_servers(done, export)].concat();
             let mut progress =
@@ -89,8 +91,7 @@ impl LoadedPlan {
         if let Some(Unfinished { step, replica, databases }) =
             find_unfinished_seeding(&self.rehearsed_plan, done, export)
         {
-            let clause =
-                format!("step {step} is unfinished: {}", self.regenerated_json.steps[step - 1].title);
+            let clause = format!("step {step} is unfinished: {}", self.document.steps[step - 1].title);
             let what = format!(
                 "{} has not joined {}",
                 display_host(replica),
@@ -102,7 +103,7 @@ impl LoadedPlan {
             );
             return Ok(Err(Refusal::stale(clause, [Statement::new(LabelV1::Problem, what), next])));
         }
-        let clause = match self.regenerated_json.gate.overridden {
+        let clause = match self.document.gate.overridden {
             Some(_) => "the export shows a new problem, which the override does not cover",
             None => "the export shows a new problem that affects the plan",
         };
@@ -116,7 +117,7 @@ impl LoadedPlan {
     /// Names the servers that the plan had read and the export could not, unless no move or outage remains. An earlier
     /// file beside the export may still have their facts, but not those of today.
     fn describe_silent_servers(&self, done: usize, export: &LiveCluster) -> Vec<String> {
-        let held = held_steps(&self.rehearsed_plan, &self.regenerated_json, StopCause::Unproved);
+        let held = held_steps(&self.rehearsed_plan, &self.document, StopCause::Unproved);
         if held.iter().all(|step| *step <= done) {
             return Vec::new();
         }
@@ -203,7 +204,7 @@ impl LoadedPlan {
             differences.push(SettingMismatchV1 { setting: setting.to_string(), expected, found });
         }
         let problems = self
-            .regenerated_json
+            .document
             .groups
             .fold(lines)
             .into_iter()
@@ -213,8 +214,7 @@ impl LoadedPlan {
             .any(|one| one.expects_fault && one.actual != Value::Unknown)
             .then(|| Statement::next(Priority::Proceed, "make a new plan from this export"));
         let record = &self.run_files.record;
-        let looks_halfway =
-            self.has_begun(position.done) && position.done < self.regenerated_json.steps.len();
+        let looks_halfway = self.has_begun(position.done) && position.done < self.document.steps.len();
         let way_on =
             (!is_unread && (record.is_halfway() || looks_halfway)).then(|| record.advise_after_drift());
         Refusal { answer: answer.with(problems).with(way_on).with(replan), differences }

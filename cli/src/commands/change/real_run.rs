@@ -63,12 +63,12 @@ impl RealRun<'_> {
         let mut shown = Vec::new();
         let mut decision = self.check(io)?.show(&mut shown, io)?;
         if let Decision::Refuse(refusal) = decision {
-            let mut result = refusal.to_json(&self.stored.regenerated_json);
+            let mut result = refusal.to_json(&self.stored.document);
             result.checks = shown;
             return Ok((result, Some(refusal.answer)));
         }
         write_script(self.stored, self.folder, None, io)?;
-        ask_for_confirmation(&self.stored.regenerated_json, self.options, io)?;
+        ask_for_confirmation(&self.stored.document, self.options, io)?;
         let mut result = self.run_script(self.options, &decision)?;
         // By now the script has waited for restarts, synchronization and redo, which may have been the only trouble.
         while let (Some(step), Some(refusal)) = (result.stopped_before, decision.reason_to_stop()) {
@@ -82,7 +82,7 @@ impl RealRun<'_> {
             };
             if let Some(reason) = reason {
                 let way_out = self.stored.describe_way_out(step).map(|one| one.to_sentence());
-                result.explain_stop(reason.to_json(&self.stored.regenerated_json), way_out);
+                result.explain_stop(reason.to_json(&self.stored.document), way_out);
                 break;
             }
             decision = next.unwrap_or(decision);
@@ -101,7 +101,7 @@ impl RealRun<'_> {
     fn run_script(&self, options: &ScriptOptions, decision: &Decision) -> Result<ApplyResultV1, Error> {
         let script = self.folder.join(CHANGE_SCRIPT_FILE);
         let is_unchecked = matches!(decision, Decision::Unchecked(_));
-        run_change_script(&script, &self.stored.regenerated_json, options, decision.held(), is_unchecked)
+        run_change_script(&script, &self.stored.document, options, decision.held(), is_unchecked)
     }
 
     fn check(&mut self, io: &mut Io<'_>) -> Result<Check, Error> {
@@ -148,14 +148,13 @@ impl RealRun<'_> {
                 Ok(_) | Err(_) => Decision::Unchecked(why.to_owned()),
             }
         } else if self.has_begun(None, io)? {
-            let held =
-                held_steps(&self.stored.rehearsed_plan, &self.stored.regenerated_json, StopCause::Unproved);
+            let held = held_steps(&self.stored.rehearsed_plan, &self.stored.document, StopCause::Unproved);
             Decision::Finish(why.to_owned(), held, refusal)
         } else {
             return Ok(Check { remarks: Vec::new(), decision: Decision::Refuse(refusal) });
         };
 
-        let has_scenarios = !self.stored.regenerated_json.scenarios.is_empty();
+        let has_scenarios = !self.stored.document.scenarios.is_empty();
         let scenarios = if has_scenarios { ", and the plan's scenarios did not run on it" } else { "" };
         let mut remarks = vec![format!("Warning: {why}, so today's cluster was not checked{scenarios}.")];
         remarks.push(format!("To check it, {advice}."));
@@ -178,8 +177,7 @@ impl RealRun<'_> {
         let refusal = match self.stored.check_runnable(Some(evidence), io)? {
             Ok(progress) => {
                 let statements = progress.remarks.into_iter().chain(self.stored.describe_cautions());
-                let position =
-                    describe_position(&self.stored.regenerated_json, progress.done, &progress.unseen);
+                let position = describe_position(&self.stored.document, progress.done, &progress.unseen);
                 let mut remarks = vec![to_sentence(&(position + &progress.reservation))];
                 remarks.extend(statements.map(|one| one.to_sentence()));
                 let decision = match progress.is_unchecked {
@@ -206,9 +204,9 @@ impl RealRun<'_> {
         }
         self.stored.run_state = RunState::Begun;
         let cause = if done.is_some() { StopCause::Unproved } else { StopCause::Cluster };
-        let held = held_steps(&self.stored.rehearsed_plan, &self.stored.regenerated_json, cause);
+        let held = held_steps(&self.stored.rehearsed_plan, &self.stored.document, cause);
         // A step with several changes may be half made, which only the script can tell.
-        let next = done.and_then(|done| self.stored.regenerated_json.steps.get(done));
+        let next = done.and_then(|done| self.stored.document.steps.get(done));
         if let Some(step) = next.filter(|step| held.contains(&step.id) && step.changes.len() == 1) {
             let answer = refusal.answer.with(self.stored.describe_way_out(step.id));
             return Ok(Check {
@@ -223,8 +221,8 @@ impl RealRun<'_> {
 
     /// `done` is the number of finished steps, if an export shows it. Otherwise the script is asked, if it is here.
     fn has_begun(&self, done: Option<usize>, io: &mut Io<'_>) -> Result<bool, Error> {
-        let has_script = plan_hash_in(&read(&self.folder.join(CHANGE_SCRIPT_FILE)))
-            == Some(&self.stored.regenerated_json.hash);
+        let has_script =
+            plan_hash_in(&read(&self.folder.join(CHANGE_SCRIPT_FILE))) == Some(&self.stored.document.hash);
         // A preview is worth its time only if its answer can make a difference.
         if done.is_some() || !has_script || self.stored.has_begun(0) == self.stored.has_begun(1) {
             return Ok(self.stored.has_begun(done.unwrap_or(0)));

@@ -9,9 +9,10 @@ use callboard_validator::change::ClusterDescription;
 use super::evidence::advise_harmless_steps;
 use super::stored::LoadedPlan;
 use crate::answer::Statement;
-use crate::answer::phrases::plan_reasons::summarize_scenarios;
+use crate::answer::phrases::plan_reasons::{state_reason, summarize_scenarios};
 use crate::json::parts::LabelV1;
-use crate::plan::file::{PlanScenarioV1, PlanV1};
+use crate::plan::model::PlanDocument;
+use crate::plan::planner::scenarios::ScenarioRun;
 use crate::plan::stops::{StopCause, held_steps, restores_failover};
 use crate::scenarios::guard;
 
@@ -47,13 +48,13 @@ impl LoadedPlan {
             return Retest { stops_plan: false, problems: Vec::new(), remarks: Vec::new() };
         }
 
-        let PlanV1 { steps, origin, scenarios: approved, .. } = &self.regenerated_json;
+        let PlanDocument { steps, origin, scenarios: approved, .. } = &self.document;
         let results = ends.map(|[start, end]| guard::run_all(&origin.scenarios, approved, start, Some(end)));
         let results = results.unwrap_or_default();
         let worse = results.iter().zip(approved).filter(|(now, then)| guard::is_worse(now, then));
         let worse = Vec::from_iter(worse.map(|(now, _)| now.to_blocker()));
 
-        let state = |label| Vec::from_iter(worse.iter().map(|one| one.to_statement(label)));
+        let state = |label| Vec::from_iter(worse.iter().map(|one| state_reason(label, one)));
         let mut retest = Retest {
             // Results are missing if the remaining steps could not be simulated.
             stops_plan: !worse.is_empty() || results.len() != approved.len(),
@@ -62,7 +63,7 @@ impl LoadedPlan {
         };
 
         if !worse.is_empty() && self.has_begun(done) && done < steps.len() {
-            let held = held_steps(&self.rehearsed_plan, &self.regenerated_json, StopCause::Unproved);
+            let held = held_steps(&self.rehearsed_plan, &self.document, StopCause::Unproved);
             match held.iter().copied().find(|step| *step > done) {
                 None => {
                     retest.stops_plan = false;
@@ -84,7 +85,7 @@ impl LoadedPlan {
         let later = (1..).zip(&self.rehearsed_plan.steps).skip(step);
         let restoring = later.filter(|(_, one)| one.step.changes.iter().any(restores_failover));
         let numbers: Vec<usize> = restoring.map(|(number, _)| number).collect();
-        let steps = self.regenerated_json.steps_where(|one| numbers.contains(&one.id))?;
+        let steps = self.document.steps_where(|one| numbers.contains(&one.id))?;
         Some(Statement::to_do(format!(
             "if you end the change here, turn automatic failover on as checklist.md describes for {steps}"
         )))
@@ -92,7 +93,7 @@ impl LoadedPlan {
 }
 
 /// Words the results of the scenarios, followed by their warnings.
-pub(super) fn state_scenarios(results: &[PlanScenarioV1]) -> Vec<Statement> {
+pub(super) fn state_scenarios(results: &[ScenarioRun]) -> Vec<Statement> {
     let warnings = results.iter().flat_map(|one| &one.warnings);
     let warnings = warnings.map(|text| Statement::verbatim(LabelV1::Warning, text));
     summarize_scenarios(results).into_iter().chain(warnings).collect()

@@ -5,7 +5,7 @@ use std::path::Path;
 use super::script_folder::read;
 use crate::answer::{Priority, Statement};
 use crate::json::parts::{CommandV1, LabelV1};
-use crate::plan::file::PlanV1;
+use crate::plan::model::PlanDocument;
 use crate::plan::script::{progress_file_name, test_end_in};
 
 /// What the script has recorded about its run. A folder without a progress file records nothing.
@@ -41,7 +41,7 @@ impl RunRecord {
     }
 
     /// Says that the script has come further than an export that shows `done` steps.
-    pub(super) fn compare_with_export(&self, plan: &PlanV1, done: usize) -> Option<Statement> {
+    pub(super) fn compare_with_export(&self, plan: &PlanDocument, done: usize) -> Option<Statement> {
         let file = progress_file_name(&plan.hash);
         if let Some(end) = &self.test_end {
             let note = format!(

@@ -12,7 +12,7 @@ use crate::inputs;
 use crate::io::Io;
 use crate::json::parts::LabelV1;
 use crate::plan::checklist::render_checklist_for_script;
-use crate::plan::file::PlanV1;
+use crate::plan::model::PlanDocument;
 use crate::plan::script::verify::{self, Mismatch};
 use crate::plan::script::{self, render_ansible_task, render_script};
 
@@ -26,7 +26,7 @@ pub(super) fn write_script(
     plan_file: Option<&Path>,
     io: &mut Io<'_>,
 ) -> Result<Vec<Statement>, Error> {
-    let plan = &stored.regenerated_json;
+    let plan = &stored.document;
     let script = render_script(plan);
     let old_script = read(&inputs::confined_output_path(folder, CHANGE_SCRIPT_FILE, io)?);
     let is_of_other_release = script::plan_hash_in(&old_script).is_some()
@@ -92,7 +92,7 @@ pub(super) fn read(path: &Path) -> String {
 /// Renames the files of a DR test that has finished in the folder, so that a new plan starts a new test.
 fn archive_finished_test(
     plan_file: Option<&Path>,
-    plan: &PlanV1,
+    plan: &PlanDocument,
     folder: &Path,
     names: &[&str],
     io: &mut Io<'_>,

@@ -12,6 +12,7 @@ use super::retest::{RunState, state_scenarios};
 use super::run_record::RunRecord;
 use super::script_folder::RunFiles;
 use crate::answer::apply::{Applied, ApplyAnswer, state_export_age};
+use crate::answer::phrases::plan_reasons::state_reason;
 use crate::answer::simulation::harms::PLAN_WORDING;
 use crate::answer::{Priority, Statement};
 use crate::commands::read_description;
@@ -24,9 +25,10 @@ use crate::json::parts::{CommandV1, LabelV1};
 use crate::plan::catching_up::caught_up;
 use crate::plan::document::packages::trusted_checkpoints;
 use crate::plan::export_age::ExportAge;
-use crate::plan::file::{PlanV1, SafetyCheckProblemV1};
+use crate::plan::model::{PlanDocument, PlanReason};
 use crate::plan::planner::unseen_work::UnseenWork;
 use crate::plan::planner::{Plan, cluster_identity_mismatch, other_source};
+use crate::plan::script::RELEASE;
 use crate::plan::stored::{PlanFileError, StoredPlan};
 use crate::progress::ProgressLine;
 use crate::scenarios::guard;
@@ -44,9 +46,8 @@ pub(crate) struct LoadedPlan {
     pub(crate) file_name: String,
     pub(super) stored_plan: StoredPlan,
     pub(crate) rehearsed_plan: Arc<Plan>,
-    /// The change plan's JSON as this version of callboard generates it, but with the hash from the saved
-    /// file.
-    pub(crate) regenerated_json: PlanV1,
+    /// The plan as this version of callboard words it, but with the hash from the saved file.
+    pub(crate) document: PlanDocument,
     pub(super) run_state: RunState,
     pub(super) run_files: RunFiles,
 }
@@ -76,7 +77,7 @@ impl Refusal {
         Refusal { answer: ApplyAnswer::new(Applied::Stale, clause).with(statements), differences: Vec::new() }
     }
 
-    pub(super) fn to_json(&self, plan: &PlanV1) -> ApplyResultV1 {
+    pub(super) fn to_json(&self, plan: &PlanDocument) -> ApplyResultV1 {
         let exit = match self.answer.applied {
             Applied::Stale => Exit::Stale,
             Applied::Unchecked => Exit::CouldNot,
@@ -147,11 +148,11 @@ impl LoadedPlan {
             Error::Refused { why: printable(&why).into_owned() }
         })?;
 
-        let planned = PlanV1::from_plan(&plan, stored_plan.origin.clone(), PLAN_WORDING);
+        let planned = PlanDocument::from_plan(&plan, stored_plan.origin.clone(), PLAN_WORDING);
         let has_begun = RunRecord::read(folder, &stored_plan.hash).has_work;
         Ok(LoadedPlan {
             file_name,
-            regenerated_json: stored_plan.adopt(planned),
+            document: stored_plan.adopt(planned),
             stored_plan,
             rehearsed_plan: plan,
             run_state: if has_begun { RunState::Begun } else { RunState::Unrecorded },
@@ -160,13 +161,13 @@ impl LoadedPlan {
     }
 
     pub(super) fn is_from_other_version(&self) -> bool {
-        self.stored_plan.version.as_deref() != Some(self.regenerated_json.version)
+        self.stored_plan.version.as_deref() != Some(RELEASE)
     }
 
     /// Fails if this version of callboard would run a change plan differently from what the saved plan file
     /// says, so that nobody approves an outdated plan.
     pub(crate) fn refuse_if_outdated(&self) -> Result<(), Error> {
-        if !self.has_other_commands() && (self.stored_plan.gate.open || !self.regenerated_json.gate.open) {
+        if !self.has_other_commands() && (self.stored_plan.gate.open || !self.document.gate.open) {
             return Ok(());
         }
         let sentences = ["this version of callboard plans the change differently.".to_owned()].into_iter();
@@ -198,7 +199,7 @@ impl LoadedPlan {
             None => Ok(Progress {
                 done: 0,
                 unseen: UnseenWork::default(),
-                remarks: state_scenarios(&self.regenerated_json.scenarios),
+                remarks: state_scenarios(&self.document.scenarios),
                 reservation: self.describe_approved_outages(),
                 is_unchecked: false,
             }),
@@ -211,7 +212,7 @@ impl LoadedPlan {
         if let Ok(progress) = &mut result
             && !corrected.is_empty()
         {
-            let state = |label| corrected.iter().map(move |reason| reason.to_statement(label));
+            let state = |label| corrected.iter().map(move |reason| state_reason(label, reason));
             let cause = if corrected.iter().all(|reason| reason.is_about_scenario()) {
                 "a scenario passed wrongly when this plan was made"
             } else if corrected.iter().all(|reason| reason.is_about_unread_replicas()) {
@@ -235,25 +236,25 @@ impl LoadedPlan {
     /// Refuses a plan that has other commands today, or that was blocked when it was made. Today's safety checks are
     /// left open, because they stop only a run that has not begun.
     pub(super) fn check_approval(&self) -> Option<Refusal> {
-        if let Some(mismatch) = self.stored_plan.first_mismatch(&self.regenerated_json) {
+        if let Some(mismatch) = self.stored_plan.first_mismatch(&self.document) {
             return Some(self.refuse_changed_commands(&mismatch));
         }
         (!self.stored_plan.gate.open).then(|| self.refuse_blocked_plan())
     }
 
     /// Returns today's reasons against the plan that its approval does not cover.
-    fn find_unapproved_reasons(&self) -> Vec<&SafetyCheckProblemV1> {
-        let gate = &self.regenerated_json.gate;
+    fn find_unapproved_reasons(&self) -> Vec<&PlanReason> {
+        let gate = &self.document.gate;
         let unapproved = self.stored_plan.gate.find_unapproved(gate);
         // An override has accepted a reason that can no longer be overridden.
-        if unapproved.is_empty() && !gate.open { gate.reasons.iter().collect() } else { unapproved }
+        if unapproved.is_empty() && !gate.open { gate.reasons().collect() } else { unapproved }
     }
 
     /// Returns a reason for each SSIS package store that a person must copy first, if the plan file does not say so.
-    fn find_unapproved_rescues(&self) -> Vec<SafetyCheckProblemV1> {
+    fn find_unapproved_rescues(&self) -> Vec<PlanReason> {
         let stores = self.rehearsed_plan.safety_gate.stores_to_rescue.iter();
         let unnamed = stores.filter(|store| !self.stored_plan.has_manual_work_on(store));
-        unnamed.map(SafetyCheckProblemV1::of_lost_store).collect()
+        unnamed.map(PlanReason::of_lost_store).collect()
     }
 
     fn check_export(
@@ -310,9 +311,8 @@ impl LoadedPlan {
             )));
         }
         let mut result = self.judge_export(&export, &pending_restarts, evidence)?;
-        let is_halfway = |progress: &Progress| {
-            self.has_begun(progress.done) && progress.done < self.regenerated_json.steps.len()
-        };
+        let is_halfway =
+            |progress: &Progress| self.has_begun(progress.done) && progress.done < self.document.steps.len();
         if result.as_ref().map_or(true, is_halfway)
             && let Some((later, behind)) = caught_up(&export, planned[0])
             && let Some(mut progress) =
@@ -343,9 +343,9 @@ impl LoadedPlan {
             progress.remarks.extend(unshown.map(|phrase| Statement::new(LabelV1::NotChecked, phrase)));
             progress.remarks.extend(decisions);
             let record = evidence.is_given.then_some(&self.run_files.record);
-            progress.remarks.extend(
-                record.and_then(|one| one.compare_with_export(&self.regenerated_json, progress.done)),
-            );
+            progress
+                .remarks
+                .extend(record.and_then(|one| one.compare_with_export(&self.document, progress.done)));
             progress.remarks.push(state_export_age(&age));
             progress.remarks.extend(clock_note);
         }
@@ -354,7 +354,7 @@ impl LoadedPlan {
 
     /// Lists the interruptions and warnings that the plan file lacks, and the risks to SSIS that every run must know.
     pub(super) fn describe_cautions(&self) -> Vec<Statement> {
-        let PlanV1 { interruptions, warnings, .. } = &self.regenerated_json;
+        let PlanDocument { interruptions, warnings, .. } = &self.document;
         let mut cautions = Vec::new();
 
         let interrupted = interruptions.iter().map(|one| one.of.clone());
@@ -369,7 +369,7 @@ impl LoadedPlan {
 
         for warning in warnings.iter().map(|warning| &warning.reason) {
             if warning.is_about_lost_store() || !self.stored_plan.warns_of(warning) {
-                cautions.push(warning.to_statement(LabelV1::Warning));
+                cautions.push(state_reason(LabelV1::Warning, warning));
             }
         }
         cautions.extend(
@@ -379,10 +379,10 @@ impl LoadedPlan {
     }
 
     pub(super) fn gate_reasons(&self) -> impl Iterator<Item = Statement> {
-        let PlanV1 { gate, groups, .. } = &self.regenerated_json;
-        SafetyCheckProblemV1::fold(&gate.reasons, groups)
+        let PlanDocument { gate, groups, .. } = &self.document;
+        PlanReason::fold(gate.reasons(), groups)
             .into_iter()
-            .map(|reason| reason.to_statement(LabelV1::Problem))
+            .map(|reason| state_reason(LabelV1::Problem, &reason))
     }
 
     pub(super) fn replan_advice(&self) -> Statement {
@@ -395,7 +395,7 @@ impl LoadedPlan {
     fn refuse_blocked_plan(&self) -> Refusal {
         let answer = ApplyAnswer::new(Applied::GateClosed, "this plan is blocked by a safety check")
             .with(self.gate_reasons())
-            .with(self.regenerated_json.gate.open.then(|| self.replan_advice()));
+            .with(self.document.gate.open.then(|| self.replan_advice()));
         Refusal { answer, differences: Vec::new() }
     }
 }

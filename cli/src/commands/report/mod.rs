@@ -35,7 +35,7 @@ use crate::json::checkup::StatusV1;
 use crate::json::fleet::ClusterRowV1;
 use crate::json::write_json;
 use crate::notices::NoticeKind;
-use crate::plan::file::PlanV1;
+use crate::plan::model::PlanDocument;
 use crate::plan::planner::Plan;
 use crate::render;
 use crate::render::parts::Detail;
@@ -373,7 +373,7 @@ pub(super) fn is_plan_file(path: &Path, io: &Io<'_>) -> bool {
 fn build_plan_report(path: &Path, io: &mut Io<'_>) -> Result<PlanReportV1, Error> {
     let stored = LoadedPlan::load(path, io)?;
     stored.refuse_if_outdated()?;
-    let LoadedPlan { file_name: name, rehearsed_plan: plan, regenerated_json: document, .. } = &stored;
+    let LoadedPlan { file_name: name, rehearsed_plan: plan, document, .. } = &stored;
     let cures = document.origin.problems.as_ref().map(DescribedProblems::from_stored);
     describe_plan(name, plan, document, cures.as_ref(), io)
 }
@@ -381,7 +381,7 @@ fn build_plan_report(path: &Path, io: &mut Io<'_>) -> Result<PlanReportV1, Error
 /// Returns the page of a plan that is not stored. Its commands name the file that `plan` suggests.
 pub(super) fn render_plan_page(
     plan: &Plan,
-    document: &PlanV1,
+    document: &PlanDocument,
     cures: Option<&DescribedProblems>,
     io: &mut Io<'_>,
 ) -> Result<String, Error> {
@@ -393,7 +393,7 @@ pub(super) fn render_plan_page(
 fn describe_plan(
     name: &str,
     plan: &Plan,
-    document: &PlanV1,
+    document: &PlanDocument,
     cures: Option<&DescribedProblems>,
     io: &mut Io<'_>,
 ) -> Result<PlanReportV1, Error> {

@@ -8,7 +8,7 @@ use std::collections::BTreeSet;
 
 use super::script::{RELEASE, script_checksum};
 use super::summary::{ChangeSummary, lasting_problems};
-use crate::plan::file::{PlanV1, PlanWarningV1, ScriptConditionV1};
+use crate::plan::model::{PlanDocument, ScriptCondition, WeightedWarning};
 use crate::text::like_groups::MIN_FOLDED_GROUPS;
 use crate::text::phrases::sort_naturally;
 use crate::text::printable;
@@ -44,16 +44,16 @@ fn bullet_list(prefix: &str, texts: Vec<String>) -> String {
 }
 
 /// Renders a plan as the Markdown text of `checklist.md`.
-pub(crate) fn render_checklist(plan: &PlanV1) -> String {
+pub(crate) fn render_checklist(plan: &PlanDocument) -> String {
     render(plan, plan.gate.open)
 }
 
 /// Keeps the steps of a stored plan that is now blocked, because its run has begun and needs them.
-pub(crate) fn render_checklist_for_script(plan: &PlanV1) -> String {
+pub(crate) fn render_checklist_for_script(plan: &PlanDocument) -> String {
     render(plan, true)
 }
 
-fn render(plan: &PlanV1, has_steps: bool) -> String {
+fn render(plan: &PlanDocument, has_steps: bool) -> String {
     let cluster = if plan.lineage.cluster.is_empty() {
         String::new()
     } else {
@@ -73,7 +73,7 @@ fn render(plan: &PlanV1, has_steps: bool) -> String {
             } else {
                 "Blocked: do not make this change"
             },
-            bullet_list("", plan.groups.fold(plan.gate.reasons.iter().map(|reason| reason.to_line()))),
+            bullet_list("", plan.groups.fold(plan.gate.reasons().map(|reason| reason.line.clone()))),
         );
     }
     if !has_steps {
@@ -147,7 +147,7 @@ fn render(plan: &PlanV1, has_steps: bool) -> String {
 }
 
 /// Says what the script makes of a step that a person has done from the checklist.
-fn describe_manual_steps(plan: &PlanV1) -> &'static str {
+fn describe_manual_steps(plan: &PlanDocument) -> &'static str {
     if plan.origin.problems.is_some() {
         "It can continue after any step that was done manually. `-Undo` reverses only what the script did or asked \
          for, and prints the commands for the rest."
@@ -157,7 +157,7 @@ fn describe_manual_steps(plan: &PlanV1) -> &'static str {
 }
 
 /// The script alone does not rehearse the plan on the cluster as it is on the day of the change.
-fn gate_lines(plan: &PlanV1) -> [String; 2] {
+fn gate_lines(plan: &PlanDocument) -> [String; 2] {
     [
         r"Right before the change, make a fresh export on a node: .\collect.ps1. The command callboard import --collector -o collect.ps1 writes that script.".to_owned(),
         format!(
@@ -169,14 +169,14 @@ fn gate_lines(plan: &PlanV1) -> [String; 2] {
 }
 
 /// With many groups, the resources that must be online get one line together.
-fn fact_lines(plan: &PlanV1, facts: &[ScriptConditionV1], verb: &str) -> Vec<String> {
+fn fact_lines(plan: &PlanDocument, facts: &[ScriptCondition], verb: &str) -> Vec<String> {
     let (mut online, mut lines) = (Vec::new(), Vec::new());
     for fact in facts {
-        match fact.lines.online_resource.as_deref() {
+        match fact.online_resource.as_deref() {
             Some(name) if !plan.folds.is_empty() => online.push(name),
-            _ if fact.lines.task.is_some() => lines.extend(fact.lines.task.clone()),
-            _ if fact.is == "none" => lines.push(fact.lines.what.between("", ": none.")),
-            _ => lines.push(fact.lines.what.between("", &format!("{verb} {}.", fact.is))),
+            _ if fact.task.is_some() => lines.extend(fact.task.clone()),
+            _ if fact.is == "none" => lines.push(fact.what.between("", ": none.")),
+            _ => lines.push(fact.what.between("", &format!("{verb} {}.", fact.is))),
         }
     }
     sort_naturally(&mut online);
@@ -188,7 +188,7 @@ fn fact_lines(plan: &PlanV1, facts: &[ScriptConditionV1], verb: &str) -> Vec<Str
     lines
 }
 
-fn health_queries(plan: &PlanV1) -> Vec<String> {
+fn health_queries(plan: &PlanDocument) -> Vec<String> {
     let introduce = |group: &str| {
         escape_markdown(&format!(
             "On the primary of {group}, this query has a row for each replica and database. NULL is not healthy, \
@@ -217,7 +217,7 @@ fn health_queries(plan: &PlanV1) -> Vec<String> {
 }
 
 /// Returns the tables in which a DR test is recorded; empty for any other plan.
-fn test_record(plan: &PlanV1) -> String {
+fn test_record(plan: &PlanDocument) -> String {
     if plan.origin.dr_test.is_none() {
         return String::new();
     }
@@ -242,13 +242,13 @@ fn test_record(plan: &PlanV1) -> String {
     lines.join("\n")
 }
 
-fn risk_lines(plan: &PlanV1, summary: &ChangeSummary<'_>) -> Vec<String> {
+fn risk_lines(plan: &PlanDocument, summary: &ChangeSummary<'_>) -> Vec<String> {
     let accepted = plan
         .safety_override_notice()
         .into_iter()
-        .chain(plan.groups.fold(plan.gate.reasons.iter().map(|reason| reason.to_line())));
+        .chain(plan.groups.fold(plan.gate.reasons().map(|reason| reason.line.clone())));
     let older = plan.older_errors.iter().map(|error| error.to_line().between("Existing error ", ""));
-    let warnings = plan.warnings_by_weight().into_iter().map(PlanWarningV1::to_line).chain(older);
+    let warnings = plan.warnings_by_weight().into_iter().map(WeightedWarning::to_line).chain(older);
     let warnings = plan.groups.fold(warnings).into_iter().map(|line| line.replace('`', "\""));
     let step_checks =
         plan.steps.iter().flat_map(|step| lasting_problems(plan, step).map(move |check| (step.id, check)));

@@ -2,7 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use crate::plan::file::{GuardedMove, MoveKind, PlacementHazard, PlanV1, Safeguards};
+use crate::plan::model::PlanDocument;
+use crate::plan::model::safeguards::{GuardedMove, PlacementHazard, Safeguards};
+use crate::plan::planner::rehearsal::directed::MoveKind;
 use crate::text::line::{GROUP, Line};
 
 /// A step with more targets refers to a section of its own, which all such steps share.
@@ -11,7 +13,7 @@ const MAX_TARGETS_IN_STEP: usize = 4;
 pub(super) const SHARED_SECTION: &str = "What each role needs on a node";
 
 /// Returns the checks before a step, or before its rollback.
-pub(super) fn check_lines(plan: &PlanV1, safeguards: &Safeguards, is_undo: bool) -> Vec<Line> {
+pub(super) fn check_lines(plan: &PlanDocument, safeguards: &Safeguards, is_undo: bool) -> Vec<Line> {
     let hazards = safeguards.hazards.iter().map(|hazard| hazard_line(plan, hazard, is_undo));
     let moves = safeguards.moves.iter().flat_map(|one| move_lines(plan, one, is_undo || one.is_failback));
     // A step has this among its own conditions, but its rollback does not.
@@ -24,7 +26,7 @@ pub(super) fn check_lines(plan: &PlanV1, safeguards: &Safeguards, is_undo: bool)
     hazards.chain(restarts).chain(moves).map(|line| line.between("Before: ", "")).collect()
 }
 
-fn hazard_line(plan: &PlanV1, hazard: &PlacementHazard, is_undo: bool) -> Line {
+fn hazard_line(plan: &PlanDocument, hazard: &PlacementHazard, is_undo: bool) -> Line {
     let home = &plan.safeguards.targets[hazard.home];
     let place = hazard
         .node
@@ -38,7 +40,7 @@ fn hazard_line(plan: &PlanV1, hazard: &PlacementHazard, is_undo: bool) -> Line {
     Line::sentence(&home.role, format!("If {GROUP} {place}, {advice}: {}.", hazard.harm))
 }
 
-fn move_lines(plan: &PlanV1, one: &GuardedMove, is_way_back: bool) -> Vec<Line> {
+fn move_lines(plan: &PlanDocument, one: &GuardedMove, is_way_back: bool) -> Vec<Line> {
     if one.targets.len() > MAX_TARGETS_IN_STEP {
         return vec![
             format!(
@@ -64,7 +66,7 @@ fn move_lines(plan: &PlanV1, one: &GuardedMove, is_way_back: bool) -> Vec<Line> 
     lines
 }
 
-pub(super) fn shared_lines(plan: &PlanV1) -> Vec<String> {
+pub(super) fn shared_lines(plan: &PlanDocument) -> Vec<String> {
     let both = plan.safeguards.steps.iter().flat_map(|step| [&step.forward, &step.undo]);
     let large = both.flat_map(|one| &one.moves).filter(|one| one.targets.len() > MAX_TARGETS_IN_STEP);
     let targets = BTreeSet::from_iter(large.flat_map(|one| &one.targets))
@@ -76,7 +78,7 @@ pub(super) fn shared_lines(plan: &PlanV1) -> Vec<String> {
 }
 
 /// Returns the checks of the failback of a DR test, which must pass before the test starts.
-pub(super) fn way_home_lines(plan: &PlanV1) -> Vec<String> {
+pub(super) fn way_home_lines(plan: &PlanDocument) -> Vec<String> {
     let steps = plan.steps.iter().filter(|step| step.is_on_way_back);
     let lines = steps
         .flat_map(|step| &plan.safeguards.of(step).forward.moves)
@@ -85,14 +87,14 @@ pub(super) fn way_home_lines(plan: &PlanV1) -> Vec<String> {
 }
 
 /// Returns the line that asks for a fresh export and a report, if the plan restarts a node.
-pub(super) fn restarted_lines(plan: &PlanV1) -> Vec<String> {
+pub(super) fn restarted_lines(plan: &PlanDocument) -> Vec<String> {
     let advice = "The cluster can fail over again: make a fresh export, and run callboard report on it. A restart can \
                   leave a node without a service, a folder or a certificate.";
     Vec::from_iter((!plan.safeguards.restarted.is_empty()).then(|| advice.to_owned()))
 }
 
 /// Says which roles must move back before a rollback, and how.
-pub(super) fn rollback_lines(plan: &PlanV1) -> Vec<String> {
+pub(super) fn rollback_lines(plan: &PlanDocument) -> Vec<String> {
     let hazards = plan.safeguards.steps.iter().flat_map(|step| &step.undo.hazards);
     let homes = BTreeSet::from_iter(hazards.filter(|hazard| hazard.is_vital).map(|hazard| hazard.home));
     let notice = "If a role has failed over, move it back before you roll back. -Undo checks that first.";

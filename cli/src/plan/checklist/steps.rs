@@ -4,8 +4,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::{escape_markdown, safeguards, sql_block};
 use crate::plan::document::folds::ShownStep;
-use crate::plan::file::routine::WarningConditions;
-use crate::plan::file::{PlanV1, ScriptConditionV1, SqlActionV1, SqlFactV1};
+use crate::plan::file::{SqlActionV1, SqlFactV1};
+use crate::plan::model::safeguards::WarningConditions;
+use crate::plan::model::{PlanDocument, ScriptCondition};
 use crate::plan::summary::{Action, ChangeSummary, StepSummary};
 use crate::text::line::Line;
 
@@ -21,7 +22,7 @@ pub(super) fn table(summary: &ChangeSummary<'_>) -> String {
     lines.join("\n")
 }
 
-pub(super) fn forward(plan: &PlanV1, summary: &ChangeSummary<'_>) -> String {
+pub(super) fn forward(plan: &PlanDocument, summary: &ChangeSummary<'_>) -> String {
     let usual = usual_outcomes(&summary.steps);
     let introduction = Vec::from_iter(usual.iter().map(|(text, exceptions)| {
         let but =
@@ -55,7 +56,7 @@ pub(super) fn forward(plan: &PlanV1, summary: &ChangeSummary<'_>) -> String {
     blocks.join("\n\n")
 }
 
-pub(super) fn backward(plan: &PlanV1, summary: &ChangeSummary<'_>) -> String {
+pub(super) fn backward(plan: &PlanDocument, summary: &ChangeSummary<'_>) -> String {
     let section = |StepSummary { shown, rollback, rollback_actions, .. }: &StepSummary<'_>| {
         let noun = if shown.fold.is_some() { "steps" } else { "step" };
         let mut lines =
@@ -95,13 +96,13 @@ fn usual_outcomes(steps: &[StepSummary<'_>]) -> BTreeMap<String, Vec<String>> {
     holders.into_iter().map(|(text, own)| (text, others(&own))).collect()
 }
 
-fn conditions(label: &str, facts: &[ScriptConditionV1], warnings: &WarningConditions) -> Vec<Line> {
-    let line = |fact: &ScriptConditionV1| match (&fact.lines.ask, warnings.contains_key(&fact.what)) {
+fn conditions(label: &str, facts: &[ScriptCondition], warnings: &WarningConditions) -> Vec<Line> {
+    let line = |fact: &ScriptCondition| match (&fact.ask, warnings.contains_key(&fact.what.to_string())) {
         (Some(instruction), false) => instruction.between(label, ""),
         (Some(instruction), true) => {
             instruction.between(label, " If it has failed, go on, unless commits need it.")
         }
-        (None, _) => fact.lines.what.between(label, &format!(": {}", fact.is)),
+        (None, _) => fact.what.between(label, &format!(": {}", fact.is)),
     };
     facts.iter().map(line).collect()
 }

@@ -4,7 +4,8 @@ use callboard_sim::model::server_object::ServerObjectKind;
 use callboard_validator::change::{Kind, LiveCluster};
 
 use super::by_hand::{has_wildcard, object_lookup_command};
-use crate::plan::file::{MoveTarget, PowerShellArgument, PowerShellCall, TargetCheck};
+use crate::plan::file::{PowerShellArgument, PowerShellCall};
+use crate::plan::model::safeguards::{MoveTarget, TargetCheck};
 use crate::plan::planner::rehearsal::targets::{Need, Target, TargetReplica};
 use crate::text::line::{GROUP, LIKEWISE, Line};
 use crate::text::phrases::join_list;

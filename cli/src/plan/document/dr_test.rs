@@ -2,7 +2,7 @@
 
 use super::join_with_and;
 use super::reasons::plan_wide_safety_problem;
-use crate::plan::file::{PlanWarningV1, WarningWeight};
+use crate::plan::model::{WarningWeight, WeightedWarning};
 use crate::plan::planner::Plan;
 use crate::plan::planner::dr_test::{DrTest, Exclusion};
 use crate::text::count_with_noun;
@@ -36,12 +36,12 @@ pub(super) fn title(plan: &Plan, test: &DrTest) -> String {
 }
 
 /// Returns a warning for each role that is not ready, and one for each other reason to leave roles out.
-pub(super) fn exclusions(plan: &Plan, test: &DrTest) -> Vec<PlanWarningV1> {
+pub(super) fn exclusions(plan: &Plan, test: &DrTest) -> Vec<WeightedWarning> {
     let estate = plan.initial_cluster.estate();
     let warning = |weight, roles: &[&String], why: String| {
         let verb = singular_or_plural(roles.len(), "is", "are");
         let text = format!("{} {verb} not tested: {why}.", join_with_and(roles));
-        PlanWarningV1 {
+        WeightedWarning {
             rule: None,
             weight,
             lasts: true,

@@ -8,7 +8,8 @@ use callboard_validator::change::{Kind, Setting, Value};
 use super::folds::name_setting;
 use super::{join_with_and, procedure, setting_changes, sql};
 use crate::plan::commands;
-use crate::plan::file::{PlanInputsV1, PowerShellArgument, PowerShellCall, ScriptConditionV1};
+use crate::plan::file::{PlanInputsV1, PowerShellArgument, PowerShellCall};
+use crate::plan::model::ScriptCondition;
 use crate::plan::planner::Plan;
 use crate::plan::planner::health::healthy_replicas;
 use crate::plan::planner::rehearsal::conditions::{StepCondition, roles_owned_by};
@@ -16,21 +17,20 @@ use crate::plan::planner::rehearsal::versions::{FailoverTarget, TargetVersion};
 use crate::plan::planner::step::PlanStep;
 use crate::text::line::Line;
 
-/// Converts a condition to its JSON form: a label, the expected value, and the call that reads the actual
-/// value.
-pub(super) fn condition_to_json(
+/// Gives a condition a label, the expected value, and the call that reads the actual value.
+pub(super) fn script_condition(
     condition: &StepCondition,
     plan: &Plan,
     origin: &PlanInputsV1,
-) -> ScriptConditionV1 {
+) -> ScriptCondition {
     let (what, is, read) = match condition {
         StepCondition::SettingHasValue(setting, value) => {
             let read = commands::read_setting_call(setting, plan, origin);
-            let mut condition = ScriptConditionV1::new(name_setting(setting), value.to_string(), read, None);
+            let mut condition = ScriptCondition::new(name_setting(setting), value.to_string(), read, None);
             if let Setting::State(name) = setting
                 && *value == Value::ONLINE
             {
-                condition.lines.online_resource = Some(name.clone());
+                condition.online_resource = Some(name.clone());
             }
             return condition;
         }
@@ -74,24 +74,24 @@ pub(super) fn condition_to_json(
             PowerShellCall::new("Read-PendingRestart").with_text("Node", node),
         ),
     };
-    ScriptConditionV1::new(what, is, read, None)
+    ScriptCondition::new(what, is, read, None)
 }
 
-/// Like [`condition_to_json`], for what must hold after a step.
-pub(super) fn result_to_json(
+/// Like [`script_condition`], for what must hold after a step.
+pub(super) fn script_result(
     condition: &StepCondition,
     plan: &Plan,
     origin: &PlanInputsV1,
-) -> ScriptConditionV1 {
+) -> ScriptCondition {
     if let StepCondition::ReplicaHealthy(replica) = condition
         && plan.is_fix
     {
         return sql::health_after_any_failover(plan, replica);
     }
-    condition_to_json(condition, plan, origin)
+    script_condition(condition, plan, origin)
 }
 
-fn version_condition(TargetVersion { target, planned }: &TargetVersion) -> ScriptConditionV1 {
+fn version_condition(TargetVersion { target, planned }: &TargetVersion) -> ScriptCondition {
     let expected =
         |source: &str| planned.map_or_else(|| format!("the same as on {source}"), |one| one.to_string());
     let (what, is, read, ask) = match target {
@@ -116,12 +116,12 @@ fn version_condition(TargetVersion { target, planned }: &TargetVersion) -> Scrip
         ),
     };
     let read = read.with_text("Expected", &is);
-    ScriptConditionV1::new(what, is, read, ask.map(Line::from))
+    ScriptCondition::new(what, is, read, ask.map(Line::from))
 }
 
 /// Returns the version checks of all failovers, so that the script can refuse to start instead of stopping
 /// halfway. There are none if the plan installs or renames something first.
-fn initial_version_conditions(plan: &Plan) -> Vec<ScriptConditionV1> {
+fn initial_version_conditions(plan: &Plan) -> Vec<ScriptCondition> {
     let changes_targets = setting_changes(plan).any(|change| {
         matches!(
             change.setting,
@@ -143,23 +143,23 @@ fn initial_version_conditions(plan: &Plan) -> Vec<ScriptConditionV1> {
     }
     versions
         .into_iter()
-        .map(|one| ScriptConditionV1 { only_at_start: true, ..version_condition(one) })
+        .map(|one| ScriptCondition { only_at_start: true, ..version_condition(one) })
         .collect()
 }
 
 /// Returns the confirmation that ends the update of a node if the plan names no update to look for.
-pub(super) fn update_confirmation(step: &PlanStep, origin: &PlanInputsV1) -> Option<ScriptConditionV1> {
+pub(super) fn update_confirmation(step: &PlanStep, origin: &PlanInputsV1) -> Option<ScriptCondition> {
     let Setting::Update(node) = &step.last_change().setting else { return None };
     let read = commands::operator_confirmation_call("Read-Confirmation", &step.last_change().setting);
     let ask = format!("Check that the updates are installed on {node}: a restart alone does not show that.");
     origin.update.is_none().then(|| {
-        ScriptConditionV1::new(format!("Updates on {node}"), Value::DONE.to_string(), read, Some(ask.into()))
+        ScriptCondition::new(format!("Updates on {node}"), Value::DONE.to_string(), read, Some(ask.into()))
     })
 }
 
 /// Returns the preconditions of the whole plan: the states of the nodes, the witness and the affected roles
 /// are those that the simulation started from.
-pub(super) fn preconditions(plan: &Plan, origin: &PlanInputsV1) -> Vec<ScriptConditionV1> {
+pub(super) fn preconditions(plan: &Plan, origin: &PlanInputsV1) -> Vec<ScriptCondition> {
     let estate = plan.initial_cluster.estate();
     let affected_roles: BTreeSet<_> =
         setting_changes(plan).filter_map(|change| plan.initial_cluster.role(change.role()?).ok()).collect();
@@ -180,24 +180,24 @@ pub(super) fn preconditions(plan: &Plan, origin: &PlanInputsV1) -> Vec<ScriptCon
     };
     let nodes = plan.initial_cluster.description().names(Kind::Node).into_iter().map(Setting::Node);
     let unchanged = nodes.chain(states).filter(is_unchanged).map(|setting| {
-        let fact = condition_to_json(
+        let fact = script_condition(
             &StepCondition::SettingHasValue(setting.clone(), plan.final_cluster.read(&setting)),
             plan,
             origin,
         );
-        ScriptConditionV1 { only_at_start: !plan.is_patch_night(), ..fact }
+        ScriptCondition { only_at_start: !plan.is_patch_night(), ..fact }
     });
     let of_later_steps = initial_placement_conditions(plan)
-        .map(|one| condition_to_json(&one, plan, origin))
-        .chain(unaltered_conditions(plan).into_iter().map(|one| condition_to_json(one, plan, origin)))
-        .map(|one| ScriptConditionV1 { only_at_start: true, ..one });
+        .map(|one| script_condition(&one, plan, origin))
+        .chain(unaltered_conditions(plan).into_iter().map(|one| script_condition(one, plan, origin)))
+        .map(|one| ScriptCondition { only_at_start: true, ..one });
     let mut seen = BTreeSet::new();
     let replicas = sql::health_conditions(plan, &plan.initial_cluster).into_iter();
     unchanged
         .chain(of_later_steps)
-        .filter(|one| seen.insert(one.what.clone()))
+        .filter(|one| seen.insert(one.what.to_string()))
         .chain(initial_version_conditions(plan))
-        .chain(replicas.map(|one| ScriptConditionV1 { only_at_start: true, ..one }))
+        .chain(replicas.map(|one| ScriptCondition { only_at_start: true, ..one }))
         .collect()
 }
 
@@ -269,7 +269,7 @@ fn unaltered_conditions(plan: &Plan) -> Vec<&StepCondition> {
 
 /// Returns the final checks: interrupted resources are online, SSIS has loaded its configuration, new
 /// nodes have their services, and replicas are healthy.
-pub(super) fn postconditions(plan: &Plan, origin: &PlanInputsV1) -> Vec<ScriptConditionV1> {
+pub(super) fn postconditions(plan: &Plan, origin: &PlanInputsV1) -> Vec<ScriptCondition> {
     let mut settings: Vec<Setting> = plan
         .workloads
         .reported_outage_times(&plan.initial_cluster, &plan.final_cluster)
@@ -289,7 +289,7 @@ pub(super) fn postconditions(plan: &Plan, origin: &PlanInputsV1) -> Vec<ScriptCo
             Setting::State(name)
                 if change.to == Value::ONLINE && procedure::is_ssis(&plan.final_cluster, name) =>
             {
-                ssis_checks.push(ScriptConditionV1::new(
+                ssis_checks.push(ScriptCondition::new(
                     format!("Warnings of {name} about its configuration file"),
                     Value::None.to_string(),
                     PowerShellCall::new("Read-SsisWarning").with_text("Name", name),
@@ -301,7 +301,7 @@ pub(super) fn postconditions(plan: &Plan, origin: &PlanInputsV1) -> Vec<ScriptCo
     }
     let at_end = |setting: Setting| {
         let value = plan.final_cluster.read(&setting);
-        condition_to_json(&StepCondition::SettingHasValue(setting, value), plan, origin)
+        script_condition(&StepCondition::SettingHasValue(setting, value), plan, origin)
     };
     settings
         .into_iter()

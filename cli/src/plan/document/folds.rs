@@ -5,7 +5,8 @@ use std::collections::BTreeSet;
 use callboard_validator::change::Setting;
 
 use super::join_with_and;
-use crate::plan::file::{Fold, FoldKind, PlanV1, SimulatedPlanStepV1, SqlActionV1};
+use crate::plan::file::SqlActionV1;
+use crate::plan::model::{Fold, FoldKind, PlanDocument, ScriptStep};
 use crate::plan::planner::Plan;
 use crate::plan::planner::rehearsal::conditions::MAX_REDO_TIME;
 use crate::plan::planner::series::{self, Turn, Work};
@@ -14,7 +15,7 @@ use crate::text::line::{GROUP, Line};
 use crate::text::phrases::display_duration;
 use crate::text::tsql_blocks;
 
-pub(super) fn find(plan: &Plan, steps: &[SimulatedPlanStepV1]) -> Vec<Fold> {
+pub(super) fn find(plan: &Plan, steps: &[ScriptStep]) -> Vec<Fold> {
     // A group stands out if anything about its steps differs but the server that they run on.
     let looks = |turn: &Turn| {
         Vec::from_iter(steps[turn.steps.clone()].iter().map(|step| {
@@ -48,7 +49,7 @@ pub(super) fn find(plan: &Plan, steps: &[SimulatedPlanStepV1]) -> Vec<Fold> {
     folds
 }
 
-fn is_repeated_by(step: &SimulatedPlanStepV1, next: &SimulatedPlanStepV1) -> bool {
+fn is_repeated_by(step: &ScriptStep, next: &ScriptStep) -> bool {
     let ([one], [other]) = (&step.changes[..], &next.changes[..]) else { return false };
     step.title == next.title
         && !one.sql.is_empty()
@@ -56,7 +57,7 @@ fn is_repeated_by(step: &SimulatedPlanStepV1, next: &SimulatedPlanStepV1) -> boo
         && [step, next].iter().all(|step| step.simulated && step.interrupts.is_empty())
 }
 
-fn is_one_statement(step: &SimulatedPlanStepV1) -> bool {
+fn is_one_statement(step: &ScriptStep) -> bool {
     step.simulated
         && matches!(&step.changes[0].sql[..], [only] if only.statement.is_some() && only.awaits.is_none())
 }
@@ -114,12 +115,12 @@ pub(crate) fn name_setting(setting: &Setting) -> Line {
 /// One step, or several that are shown as one.
 #[derive(Clone, Copy)]
 pub(crate) struct ShownStep<'a> {
-    pub(crate) steps: &'a [SimulatedPlanStepV1],
+    pub(crate) steps: &'a [ScriptStep],
     pub(crate) fold: Option<&'a Fold>,
     groups: &'a Groups,
 }
 
-impl PlanV1 {
+impl PlanDocument {
     pub(crate) fn shown_steps(&self) -> Vec<ShownStep<'_>> {
         let (mut shown, mut at) = (Vec::new(), 0);
         while at < self.steps.len() {
@@ -133,11 +134,11 @@ impl PlanV1 {
 }
 
 impl<'a> ShownStep<'a> {
-    pub(crate) fn first(self) -> &'a SimulatedPlanStepV1 {
+    pub(crate) fn first(self) -> &'a ScriptStep {
         &self.steps[0]
     }
 
-    pub(crate) fn last(self) -> &'a SimulatedPlanStepV1 {
+    pub(crate) fn last(self) -> &'a ScriptStep {
         &self.steps[self.steps.len() - 1]
     }
 
@@ -190,7 +191,7 @@ impl<'a> ShownStep<'a> {
     }
 
     /// Collects lines of its steps, and says once what they say of each group.
-    pub(crate) fn sentences(self, of: impl Fn(&SimulatedPlanStepV1) -> Vec<Line>) -> Vec<String> {
+    pub(crate) fn sentences(self, of: impl Fn(&ScriptStep) -> Vec<Line>) -> Vec<String> {
         self.groups().fold(self.steps.iter().flat_map(of))
     }
 
@@ -199,9 +200,8 @@ impl<'a> ShownStep<'a> {
         if self.series().is_none() {
             return self.last().failures.clone();
         }
-        let of = |step: &'a SimulatedPlanStepV1| {
-            step.failures.iter().map(move |text| format!("Step {}: {text}", step.id))
-        };
+        let of =
+            |step: &'a ScriptStep| step.failures.iter().map(move |text| format!("Step {}: {text}", step.id));
         of(self.first()).chain(of(self.last())).collect()
     }
 

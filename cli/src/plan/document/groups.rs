@@ -6,7 +6,7 @@ use callboard_validator::change::{GroupOperation, Key, LiveCluster, ReplicaOpera
 
 use super::{join_with_and, setting_changes};
 use crate::plan::commands::sql::replica_servers;
-use crate::plan::file::WarningWeight;
+use crate::plan::model::WarningWeight;
 use crate::plan::planner::Plan;
 use crate::plan::planner::databases::is_newer_than_primary;
 use crate::plan::planner::gate::reasons::GroupWarning;

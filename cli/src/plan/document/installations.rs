@@ -12,7 +12,7 @@ use callboard_validator::change::{LiveCluster, Repair, Setting, Value};
 use callboard_validator::words::names::same_name;
 
 use super::setting_changes;
-use crate::plan::file::installations::{RepairedPartner, SqlInstallation, WatchedWorkload, WorkloadKind};
+use crate::plan::model::installations::{RepairedPartner, SqlInstallation, WatchedWorkload, WorkloadKind};
 use crate::plan::planner::Plan;
 use crate::plan::planner::recheck::partners::automatic_nodes;
 use crate::plan::planner::step::{PlanStep, SettingChange};

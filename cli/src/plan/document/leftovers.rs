@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use callboard_validator::change::{Key, LiveCluster};
 use callboard_validator::settings::edits::Edit;
 
-use crate::plan::file::{LeftOutV1, PlanV1};
+use crate::plan::file::LeftOutV1;
 use crate::plan::planner::Plan;
 use crate::plan::planner::leftovers::is_misplaced;
 use crate::text::count_with_noun;
@@ -95,12 +95,5 @@ impl LeftOutV1 {
     /// Returns a sentence for each setting that the plan leaves out.
     pub(crate) fn to_lines(&self) -> Vec<String> {
         self.settings.iter().map(|edit| format!("Left out, and not rehearsed: {edit}.")).collect()
-    }
-}
-
-impl PlanV1 {
-    /// Returns the remaining manual work without the settings that are left out, which texts show in another place.
-    pub(crate) fn follow_ups(&self) -> &[String] {
-        &self.not_included[..self.not_included.len() - self.left_out.settings.len()]
     }
 }

@@ -12,7 +12,7 @@ use callboard_validator::words::names::same_name;
 
 use super::groups::added_replicas;
 use super::setting_changes;
-use crate::plan::file::routine::{Handover, PrimaryWork};
+use crate::plan::model::safeguards::{Handover, PrimaryWork};
 use crate::plan::planner::Plan;
 use crate::plan::planner::databases::{DatabaseUpgrade, is_newer_than_primary};
 use crate::plan::planner::rehearsal::conditions::roles_owned_by;

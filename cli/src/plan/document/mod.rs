@@ -1,4 +1,4 @@
-//! Converts a simulated change plan to the JSON format `plan/1`.
+//! Gives a rehearsed plan its words and commands, as a [`PlanDocument`].
 
 mod dr_test;
 mod facts;
@@ -43,9 +43,9 @@ pub(crate) use self::recheck::RecheckTexts;
 use super::commands;
 use super::export_age::readings;
 use crate::plan::file::{
-    ClusterIdentityV1, PlanInputsV1, PlanInterruptionV1, PlanOutageV1, PlanSafetyGateV1, PlanTraitsV1,
-    PlanV1, PlanWarningV1, PowerShellEngineV1, SimulatedPlanStepV1, SsisChangeV1,
+    ClusterIdentityV1, PlanInputsV1, PlanInterruptionV1, PlanOutageV1, PlanTraitsV1, SsisChangeV1,
 };
+use crate::plan::model::{Interruption, PlanDocument, PlanReason, ScriptStep, WeightedWarning};
 use crate::plan::planner::rehearsal::conditions::roles_owned_by;
 use crate::plan::planner::step::{Lifecycle, SettingChange, owning_object};
 use crate::plan::planner::workloads::WorkloadOutage;
@@ -65,17 +65,17 @@ fn setting_changes(plan: &Plan) -> impl Iterator<Item = &SettingChange> {
 
 /// Returns the first reason why a plan may not run, as a sentence.
 pub(crate) fn describe_first_blocker(plan: &Plan, wording: Wording) -> Option<String> {
-    let gate = reasons::safety_gate_to_json(&plan.safety_gate, None, &Objectives::of(plan, wording), wording);
-    gate.reasons.into_iter().next().map(|reason| reason.text)
+    let gate = reasons::describe_gate(&plan.safety_gate, None, &Objectives::of(plan, wording), wording);
+    gate.reasons().next().map(PlanReason::text)
 }
 
-impl PlanV1 {
-    /// Builds the JSON plan. Its hashes are empty until [`PlanV1::compute_hashes`] is called.
-    pub(crate) fn from_plan(plan: &Arc<Plan>, origin: PlanInputsV1, wording: Wording) -> PlanV1 {
+impl PlanDocument {
+    /// Builds the document. Its hashes are empty until [`PlanDocument::compute_hashes`] is called.
+    pub(crate) fn from_plan(plan: &Arc<Plan>, origin: PlanInputsV1, wording: Wording) -> PlanDocument {
         let objectives = Objectives::of(plan, wording);
         let cluster =
             |key| plan.initial_cluster.description().text_value("", key).unwrap_or_default().to_owned();
-        let mut steps = steps::steps_to_json(plan, &origin, &objectives);
+        let mut steps = steps::script_steps(plan, &origin, &objectives);
         package_checks::add_to_steps(&mut steps, plan);
         let sql = sql::sql_to_json(plan, &steps);
         let reads_sql = sql.as_ref().is_some_and(|sql| !sql.instances.is_empty());
@@ -84,7 +84,7 @@ impl PlanV1 {
             PlanKind::DrTest(test) => dr_test::exclusions(plan, test),
             PlanKind::Change | PlanKind::Patch => Vec::new(),
         };
-        warnings.extend(reasons::warnings_to_json(gate, &objectives));
+        warnings.extend(reasons::describe_warnings(gate, &objectives));
         let ssis = origin.ssis.as_ref().filter(|_| !plan.steps.is_empty());
         if let Some(ssis) = ssis {
             ssis.reword_shared_name(&mut warnings);
@@ -93,19 +93,16 @@ impl PlanV1 {
             plan,
             [manual_follow_ups(plan), ssis.map_or_default(SsisChangeV1::follow_ups)].concat(),
         );
-        let left_out = leftovers::to_json(plan);
 
-        PlanV1 {
-            schema: "plan/1",
-            version: env!("CARGO_PKG_VERSION"),
+        PlanDocument {
             hash: String::new(),
             answer_hash: String::new(),
             may_lack_record: false,
+            has_unapproved_sql: false,
             title: ssis.map_or_else(|| plan_title(plan, &origin), SsisChangeV1::title),
             lineage: ClusterIdentityV1 { cluster: cluster(Key::ClusterName), id: cluster(Key::ClusterId) },
-            engine: PowerShellEngineV1 { name: "windows-powershell", at_least: "4.0" },
-            gate: reasons::safety_gate_to_json(gate, origin.overridden.clone(), &objectives, wording),
-            interruptions: interruptions_to_json(plan, &steps),
+            gate: reasons::describe_gate(gate, origin.overridden.clone(), &objectives, wording),
+            interruptions: list_interruptions(plan, &steps),
             warnings,
             held_log: gate.held_log.as_ref().map(side_effects::describe_held_log),
             older_errors: gate.preexisting_errors.iter().map(reasons::finding_to_warning).collect(),
@@ -126,12 +123,11 @@ impl PlanV1 {
                 .iter()
                 .flat_map(|lost| procedure::describe_checkpoint_order_effects(plan, lost))
                 .collect(),
-            not_included: [follow_ups, left_out.to_lines()].concat(),
-            left_out,
+            follow_ups,
+            left_out: leftovers::to_json(plan),
             after_rollback: packages::after_rollback(plan),
             canceled_packages: packages::describe_cancellation(plan),
             phases: procedure::assign_ssis_procedure_phases(plan, &mut steps),
-            now: "No step is done.".to_owned(),
             not_on: setting_changes(plan).filter_map(migration::leaving_node).cloned().collect(),
             needs: facts::preconditions(plan, &origin)
                 .into_iter()
@@ -168,7 +164,7 @@ impl PlanV1 {
         let others = self.untimed_interruptions();
         let mut lines = self
             .groups
-            .fold(self.interruptions.iter().map(PlanInterruptionV1::to_line).chain(others.map(Line::from)));
+            .fold(self.interruptions.iter().map(Interruption::to_line).chain(others.map(Line::from)));
 
         let left_out = self.left_out.to_lines();
         if lines.is_empty() && self.steps.iter().any(|step| !step.interrupts.is_empty()) {
@@ -206,13 +202,7 @@ impl PlanV1 {
     }
 }
 
-impl PlanSafetyGateV1 {
-    pub(crate) fn reason_texts(&self) -> impl Iterator<Item = &String> {
-        self.reasons.iter().map(|reason| &reason.text)
-    }
-}
-
-impl PlanInterruptionV1 {
+impl Interruption {
     fn to_line(&self) -> Line {
         let duration = self.describe_duration(rough_duration);
         let is_timed = !self.for_good && !self.waits_for_person;
@@ -251,18 +241,12 @@ impl PlanInterruptionV1 {
     }
 }
 
-impl PlanV1 {
+impl PlanDocument {
     /// Returns the warnings, the heaviest first.
-    pub(crate) fn warnings_by_weight(&self) -> Vec<&PlanWarningV1> {
+    pub(crate) fn warnings_by_weight(&self) -> Vec<&WeightedWarning> {
         let mut all: Vec<_> = self.warnings.iter().collect();
         all.sort_by_key(|one| one.weight);
         all
-    }
-}
-
-impl PlanWarningV1 {
-    pub(crate) fn to_line(&self) -> Line {
-        self.reason.to_line().between(&self.rule.map_or_default(|rule| format!("{rule}: ")), "")
     }
 }
 
@@ -362,7 +346,7 @@ fn count_changes(plan: &Plan) -> String {
     if parts.is_empty() { String::new() } else { format!(" ({})", parts.join("; ")) }
 }
 
-fn interruptions_to_json(plan: &Plan, steps: &[SimulatedPlanStepV1]) -> Vec<PlanInterruptionV1> {
+fn list_interruptions(plan: &Plan, steps: &[ScriptStep]) -> Vec<Interruption> {
     let mut by_name: BTreeMap<&String, Vec<&WorkloadOutage>> = BTreeMap::new();
     for outage in plan.noticed_outages() {
         by_name.entry(&outage.name).or_default().push(outage);
@@ -383,31 +367,33 @@ fn interruptions_to_json(plan: &Plan, steps: &[SimulatedPlanStepV1]) -> Vec<Plan
         matches!(kind, Ok(ResourceKind::SqlServer { .. } | ResourceKind::AvailabilityGroup))
             || plan.workloads.new_groups.contains(name)
     };
-    let mut all: Vec<PlanInterruptionV1> = by_name
+    let mut all: Vec<Interruption> = by_name
         .into_iter()
-        .map(|(name, outages)| PlanInterruptionV1 {
-            of: name.clone(),
+        .map(|(name, outages)| Interruption {
             has_databases: has_databases(name),
-            closed_port: outages.iter().find_map(|outage| outage.closed_port),
+            waits_for_updates: outages.iter().any(|outage| outage.time_per_step.keys().any(is_update)),
             waits_for_copy: outages
                 .iter()
                 .flat_map(|outage| outage.time_per_step.keys())
                 .any(|id| steps[id - 1].copies_packages),
-            seconds: seconds_rounded_up(Millis(outages.iter().map(|outage| outage.total_time().0).sum())),
-            from_step: outages[0].first_step(),
-            to_step: outages[outages.len() - 1].last_step(),
-            for_good: outages.iter().any(|outage| outage.is_permanent),
-            waits_for_person: outages.iter().any(waits),
-            waits_for_updates: outages.iter().any(|outage| outage.time_per_step.keys().any(is_update)),
-            outages: outages
-                .iter()
-                .map(|outage| PlanOutageV1 {
-                    from_step: outage.first_step(),
-                    to_step: outage.last_step(),
-                    seconds: seconds_rounded_up(outage.total_time()),
-                    open_ended: waits(outage),
-                })
-                .collect(),
+            stored: PlanInterruptionV1 {
+                of: name.clone(),
+                closed_port: outages.iter().find_map(|outage| outage.closed_port),
+                seconds: seconds_rounded_up(Millis(outages.iter().map(|outage| outage.total_time().0).sum())),
+                from_step: outages[0].first_step(),
+                to_step: outages[outages.len() - 1].last_step(),
+                for_good: outages.iter().any(|outage| outage.is_permanent),
+                waits_for_person: outages.iter().any(waits),
+                outages: outages
+                    .iter()
+                    .map(|outage| PlanOutageV1 {
+                        from_step: outage.first_step(),
+                        to_step: outage.last_step(),
+                        seconds: seconds_rounded_up(outage.total_time()),
+                        open_ended: waits(outage),
+                    })
+                    .collect(),
+            },
         })
         .collect();
     // The cluster's own name and address sort last, because clients rarely use them.

@@ -5,26 +5,27 @@ use callboard_validator::change::{LiveCluster, Setting, Value};
 
 use super::procedure;
 use crate::plan::commands::packages::call_with_folders;
-use crate::plan::file::{PowerShellArgument, PowerShellCall, ScriptConditionV1, SimulatedPlanStepV1};
+use crate::plan::file::{PowerShellArgument, PowerShellCall};
+use crate::plan::model::{ScriptCondition, ScriptStep};
 use crate::plan::planner::Plan;
 use crate::plan::planner::step::SettingChange;
 
 /// Returns the checks with which every run begins.
-pub(super) fn at_start(plan: &Plan) -> Vec<ScriptConditionV1> {
+pub(super) fn at_start(plan: &Plan) -> Vec<ScriptCondition> {
     let first_stop = changes(plan).find(|(_, change)| stops_ssis(change)).map(|(at, _)| at);
     let obstacles = copies(plan).filter(|(_, moved)| moved.is_scripted).filter_map(|(at, moved)| {
         let read = call_with_folders("Read-CopyObstacle", moved, plan)?
             .with_argument("CopyStep", step_number(at))
             .with_argument("StopStep", step_number(first_stop.map_or(at, |stop| stop.min(at))));
         let mut check = condition(format!("Obstacles to the copy to {}", moved.to), "none", read);
-        check.lines.task = Some(format!("Check that nothing blocks the copy to {}.", moved.to).into());
+        check.task = Some(format!("Check that nothing blocks the copy to {}.", moved.to).into());
         Some(check)
     });
     obstacles.collect()
 }
 
 /// Adds the checks that the packages are in their new folder before SSIS starts.
-pub(super) fn add_to_steps(steps: &mut [SimulatedPlanStepV1], plan: &Plan) {
+pub(super) fn add_to_steps(steps: &mut [ScriptStep], plan: &Plan) {
     let starts = || changes(plan).filter(|(_, change)| starts_ssis(change));
     for moved in &plan.store_moves {
         let arrival =
@@ -49,8 +50,8 @@ pub(super) fn add_to_steps(steps: &mut [SimulatedPlanStepV1], plan: &Plan) {
     }
 }
 
-fn condition(what: String, is: &str, read: PowerShellCall) -> ScriptConditionV1 {
-    ScriptConditionV1::new(what, is.to_owned(), read, None)
+fn condition(what: String, is: &str, read: PowerShellCall) -> ScriptCondition {
+    ScriptCondition::new(what, is.to_owned(), read, None)
 }
 
 fn step_number(index: usize) -> PowerShellArgument {

@@ -4,7 +4,8 @@
 use callboard_validator::change::{LiveCluster, Setting, Value, Volume};
 use callboard_validator::words::names::same_name;
 
-use crate::plan::file::{ProcedurePhaseV1, SimulatedPlanStepV1};
+use crate::plan::file::ProcedurePhaseV1;
+use crate::plan::model::ScriptStep;
 use crate::plan::planner::Plan;
 use crate::plan::planner::order::checkpoints::OverwrittenRegistryEdit;
 use crate::plan::planner::step::SettingChange;
@@ -96,13 +97,10 @@ fn procedure_step_numbers(change: &SettingChange, ssis: &str) -> &'static [&'sta
 
 /// Returns the status of each phase of Microsoft's procedure for clustering SSIS, and sets `phase` and
 /// `documented` in the plan's steps.
-pub(super) fn assign_ssis_procedure_phases(
-    plan: &Plan,
-    steps: &mut [SimulatedPlanStepV1],
-) -> Vec<ProcedurePhaseV1> {
+pub(super) fn assign_ssis_procedure_phases(plan: &Plan, steps: &mut [ScriptStep]) -> Vec<ProcedurePhaseV1> {
     let Some(ssis) = created_ssis_resource(plan) else { return Vec::new() };
     for (step, rehearsed) in steps.iter_mut().zip(&plan.steps) {
-        step.documented = rehearsed
+        step.stored.documented = rehearsed
             .step
             .changes
             .iter()
@@ -111,7 +109,7 @@ pub(super) fn assign_ssis_procedure_phases(
             .find(|found| !found.is_empty())
             .unwrap_or_default()
             .to_vec();
-        step.phase = SSIS_PROCEDURE_PHASES
+        step.stored.phase = SSIS_PROCEDURE_PHASES
             .iter()
             .find(|(_, all)| step.documented.iter().any(|number| all.contains(number)))
             .map(|(name, _)| *name);

@@ -3,7 +3,7 @@
 use callboard_sim::model::flaw::TakeoverCondition;
 
 use super::{Objectives, Wording, join_with_and, reasons};
-use crate::plan::file::SafetyCheckProblemV1;
+use crate::plan::model::PlanReason;
 use crate::plan::planner::Plan;
 use crate::plan::planner::gate::reasons::DecidingFact;
 use crate::plan::planner::recheck::{Recheck, UncheckedCause, UncheckedTarget};
@@ -13,9 +13,9 @@ use crate::text::line::{GROUP, Line};
 /// The results of a [`Recheck`] in words.
 #[derive(Default)]
 pub(crate) struct RecheckTexts {
-    pub(crate) blockers: Vec<SafetyCheckProblemV1>,
+    pub(crate) blockers: Vec<PlanReason>,
     /// The warnings, and the doubts if the plan is stopped.
-    pub(crate) warnings: Vec<SafetyCheckProblemV1>,
+    pub(crate) warnings: Vec<PlanReason>,
     /// Phrases that follow "not checked".
     pub(crate) unchecked: Vec<String>,
     /// Like `unchecked`, for the facts that a complete export would have.
@@ -25,10 +25,10 @@ pub(crate) struct RecheckTexts {
 impl RecheckTexts {
     pub(crate) fn of(recheck: &Recheck, plan: &Plan, wording: Wording) -> RecheckTexts {
         let objectives = Objectives::of(plan, wording);
-        let warnings = reasons::warnings_to_json(&recheck.news, &objectives);
+        let warnings = reasons::describe_warnings(&recheck.news, &objectives);
         let warnings = (recheck.news.deciding_facts.iter().map(describe_deciding_fact))
             .chain(warnings.into_iter().map(|warning| warning.reason));
-        let blockers = reasons::safety_gate_to_json(&recheck.news, None, &objectives, wording).reasons;
+        let checks = reasons::describe_gate(&recheck.news, None, &objectives, wording);
         let groups = Groups::of(plan.initial_cluster.estate());
         let describe_all = |is_unread: bool| {
             groups.fold(
@@ -36,15 +36,15 @@ impl RecheckTexts {
             )
         };
         RecheckTexts {
-            blockers: SafetyCheckProblemV1::fold(&blockers, &groups),
-            warnings: SafetyCheckProblemV1::fold(&Vec::from_iter(warnings), &groups),
+            blockers: PlanReason::fold(checks.reasons(), &groups),
+            warnings: PlanReason::fold(&Vec::from_iter(warnings), &groups),
             unchecked: describe_all(false),
             unread: describe_all(true),
         }
     }
 }
 
-fn describe_deciding_fact(DecidingFact { object, key }: &DecidingFact) -> SafetyCheckProblemV1 {
+fn describe_deciding_fact(DecidingFact { object, key }: &DecidingFact) -> PlanReason {
     let text = Line::sentence(
         object,
         format!("The export lacks `{key}` of {GROUP}, which decides whether a move succeeds."),

@@ -8,13 +8,13 @@ use callboard_validator::change::{NewServer, Setting, Software};
 use super::migration::find_handover;
 use super::reasons::{plan_wide_safety_problem, safety_problem_at_step};
 use super::{join_with_and, setting_changes};
-use crate::plan::file::{SafetyCheckProblemV1, WarningWeight};
+use crate::plan::model::{PlanReason, WarningWeight};
 use crate::plan::planner::Plan;
 use crate::plan::planner::databases::DatabaseUpgrade;
 use crate::plan::planner::differences::releases::ReleaseObstacle;
 use crate::plan::planner::gate::releases::{Period, ReleaseWarning};
 
-pub(super) fn describe_obstacle(obstacle: ReleaseObstacle) -> SafetyCheckProblemV1 {
+pub(super) fn describe_obstacle(obstacle: ReleaseObstacle) -> PlanReason {
     let text = match obstacle {
         ReleaseObstacle::Windows { from, to } => {
             let why = match from.rolls_to() {
@@ -46,7 +46,7 @@ fn supported_releases(windows: WindowsVersion) -> String {
     format!("SQL Server {oldest} to {newest}")
 }
 
-pub(super) fn describe_unsupported(windows: WindowsVersion, sql: SqlVersion) -> SafetyCheckProblemV1 {
+pub(super) fn describe_unsupported(windows: WindowsVersion, sql: SqlVersion) -> PlanReason {
     let text = format!(
         "Microsoft does not support SQL Server {sql} on Windows Server {windows}, only {}. Change \
          `sql-server` or `windows-server` in the desired estate.",
@@ -55,7 +55,7 @@ pub(super) fn describe_unsupported(windows: WindowsVersion, sql: SqlVersion) -> 
     plan_wide_safety_problem("release-not-supported", &[], text)
 }
 
-pub(super) fn describe_unknown_release(windows: WindowsVersion) -> SafetyCheckProblemV1 {
+pub(super) fn describe_unknown_release(windows: WindowsVersion) -> PlanReason {
     let text = format!(
         "Windows Server {windows} supports only {}, and your SQL Server version was not collected. \
          Set `sql-server`.",
@@ -87,7 +87,7 @@ fn describe_period(Period { from, until }: Period) -> String {
     )
 }
 
-pub(super) fn describe_warning(warning: &ReleaseWarning) -> SafetyCheckProblemV1 {
+pub(super) fn describe_warning(warning: &ReleaseWarning) -> PlanReason {
     match warning {
         ReleaseWarning::DatabasesUpgraded { step, upgrade: DatabaseUpgrade { resource, from, to } } => {
             let text = format!(

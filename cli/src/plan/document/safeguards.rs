@@ -7,9 +7,10 @@ use callboard_validator::change::{Kind, LiveCluster, Setting, Value};
 
 use super::{installations, migration, setting_changes, sql};
 use crate::plan::commands::targets::describe_target;
-use crate::plan::file::routine::{Routine, Voters, WarningConditions};
-use crate::plan::file::{
-    GuardedMove, LazySafeguards, PlacementHazard, PlanSafeguards, PlanV1, Safeguards, StepSafeguards,
+use crate::plan::model::PlanDocument;
+use crate::plan::model::safeguards::{
+    GuardedMove, LazySafeguards, PlacementHazard, PlanSafeguards, Safeguards, StepSafeguards, Voters,
+    WarningConditions,
 };
 use crate::plan::commands::file_paths::last_check;
 use crate::plan::planner::health::{HealthyReplica, HealthyState, healthy_replicas};
@@ -20,7 +21,7 @@ use crate::plan::planner::rehearsal::directed::{DirectedStep, Move};
 use crate::plan::planner::rehearsal::placement::{
     Hazard, find_hazards, follows_its_instance, keeps_targets, stands_alone,
 };
-use crate::plan::planner::rehearsal::routine::{RoutineStep, routine_of};
+use crate::plan::planner::rehearsal::routine::{Routine, RoutineStep, routine_of};
 use crate::plan::planner::rehearsal::targets::Target;
 use crate::plan::planner::step::{Lifecycle, SettingChange, owning_object};
 use crate::plan::planner::{Plan, SimulatedStep};
@@ -144,7 +145,7 @@ fn direct(rehearsed: &SimulatedStep, is_undo: bool) -> DirectedStep<'_> {
 }
 
 fn label_and_node(replica: &HealthyReplica) -> (String, String) {
-    (sql::health_condition(replica).what, replica.node.clone())
+    (sql::health_condition(replica).what.to_string(), replica.node.clone())
 }
 
 fn warning_results(rehearsed: &SimulatedStep, routine: &Routine, initial: &LiveCluster) -> WarningConditions {
@@ -271,7 +272,7 @@ fn describe_ailment(ailment: &Ailment, rehearsed_owner: &str) -> String {
     }
 }
 
-impl PlanV1 {
+impl PlanDocument {
     /// Returns a sentence for each kind of fault that the script does not see before a move.
     pub(crate) fn blind_spot_lines(&self) -> Vec<String> {
         let describe = |why| match why {

@@ -2,12 +2,12 @@
 
 use std::collections::BTreeSet;
 
-use callboard_sim::impact::SideEffect;
+use callboard_sim::impact::{Gap, SideEffect};
 use callboard_sim::model::flaw::FlawKind;
 
 use super::join_with_and;
 use super::reasons::safety_problem_at_step;
-use crate::plan::file::{SafetyCheckProblemV1, WarningWeight};
+use crate::plan::model::{PlanReason, ReasonParts, WarningWeight};
 use crate::plan::planner::Plan;
 use crate::plan::planner::gate::held_logs::{ShortLog, StepHeldLog};
 use crate::plan::planner::gate::reasons::PlanWarning;
@@ -36,40 +36,41 @@ pub(super) fn weight(one: &StepSideEffect) -> WarningWeight {
     }
 }
 
-pub(super) fn describe(one: &StepSideEffect) -> SafetyCheckProblemV1 {
+pub(super) fn describe(one: &StepSideEffect) -> PlanReason {
     let StepSideEffect { group, primary, effect, unused, step, until } = one;
     let clause = side_effects::describe(effect, GROUP, primary, unused);
-    let (mut text, steps) = match until {
-        _ if weight(one) == WarningWeight::Note => (to_sentence(&clause), None),
-        None => (format!("From {STEPS} on, {clause}."), Some(Steps::single(*step))),
-        Some(until) if until == step => (format!("During {STEPS}, {clause}."), Some(Steps::single(*step))),
-        Some(until) => (format!("{STEPS}, {clause}."), Some(Steps::period(*step, *until))),
+    let (lead, steps) = match until {
+        None => (format!("From {STEPS} on"), Steps::single(*step)),
+        Some(until) if until == step => (format!("During {STEPS}"), Steps::single(*step)),
+        Some(until) => (STEPS.to_owned(), Steps::period(*step, *until)),
     };
-    let mut lacking = None;
-    if let SideEffect::NotWorking(gaps) = effect {
-        let advice = match gaps.iter().find(|gap| gap.cdc_job().is_none()) {
-            Some(first) => format!(" First {}.", Cure::of(first).step),
-            None => {
-                let commands: Vec<String> = gaps.iter().filter_map(|gap| Cure::of(gap).command).collect();
-                format!(" That can be fixed only after the failover, on {primary}: {}", commands.join("; "))
-            }
-        };
-        text += &advice;
-        let [_, reason] = side_effects::describe_effect_and_gaps(GROUP, primary, gaps);
-        lacking = Some((
-            primary.clone(),
+    let to_line = |words: &str| Line::sentence(group, format!("{lead}, {words}")).with_steps([steps]);
+
+    let (line, parts) = match effect {
+        SideEffect::NotWorking(gaps) => {
+            let advice = advise_on_gaps(gaps, primary);
+            let [effect, mut why] =
+                side_effects::describe_effect_and_gaps(GROUP, &display_host(primary), gaps);
             if gaps.iter().all(|gap| gap.cdc_job().is_some()) {
-                format!("{reason}.{advice}")
-            } else {
-                reason
-            },
-        ));
+                why = format!("{why}. {advice}");
+            }
+            let parts = ReasonParts::Gaps { effect: to_line(&effect), server: primary.clone(), why };
+            (to_line(&format!("{clause}. {advice}")), parts)
+        }
+        _ if weight(one) == WarningWeight::Note => {
+            (Line::sentence(group, to_sentence(&clause)), ReasonParts::Whole)
+        }
+        _ => (to_line(&format!("{clause}.")), ReasonParts::Whole),
+    };
+    PlanReason { parts, ..safety_problem_at_step(*step, side_effects::keyword(effect), &[group], line) }
+}
+
+fn advise_on_gaps(gaps: &[Gap], primary: &str) -> String {
+    if let Some(first) = gaps.iter().find(|gap| gap.cdc_job().is_none()) {
+        return format!("First {}.", Cure::of(first).step);
     }
-    let line = Line::sentence(group, text).with_steps(steps);
-    SafetyCheckProblemV1 {
-        gaps: lacking,
-        ..safety_problem_at_step(*step, side_effects::keyword(effect), &[group], line)
-    }
+    let commands: Vec<String> = gaps.iter().filter_map(|gap| Cure::of(gap).command).collect();
+    format!("That can be fixed only after the failover, on {primary}: {}", commands.join("; "))
 }
 
 /// Names the first clients that cannot reach their group after step `id`, in sentences that each begin with a space.
@@ -92,9 +93,7 @@ pub(super) fn describe_clients_cut_off(plan: &Plan, id: usize) -> String {
     }
 }
 
-pub(super) fn describe_short_log(
-    ShortLog { steps, primaries, headroom, .. }: &ShortLog,
-) -> SafetyCheckProblemV1 {
+pub(super) fn describe_short_log(ShortLog { steps, primaries, headroom, .. }: &ShortLog) -> PlanReason {
     let steps = BTreeSet::from_iter(steps.iter().copied());
     let text = format!(
         "While a replica gets no data in {} {}, {}. That is {}. First {}.",

@@ -11,9 +11,9 @@ use callboard_validator::words::names::{folded, same_name};
 use super::seconds_rounded_up;
 use crate::plan::commands::rights::SqlRight;
 use crate::plan::file::{
-    PlanChangeV1, PlanSqlV1, PowerShellArgument, PowerShellCall, ScriptConditionV1, SimulatedPlanStepV1,
-    SqlFactV1, SqlGroupV1, SqlInstanceV1, SqlRightV1,
+    PlanSqlV1, PowerShellArgument, PowerShellCall, SqlFactV1, SqlGroupV1, SqlInstanceV1, SqlRightV1,
 };
+use crate::plan::model::{ScriptChange, ScriptCondition, ScriptStep};
 use crate::plan::planner::Plan;
 use crate::plan::planner::health::{HealthyReplica, HealthyState, InstanceHost, healthy_replicas};
 use crate::plan::planner::rehearsal::conditions::StepCondition;
@@ -21,7 +21,7 @@ use crate::text::line::{GROUP, Line};
 use crate::text::tsql;
 
 /// Returns the instances and groups of a plan; `None` if it neither reads nor changes SQL Server.
-pub(super) fn sql_to_json(plan: &Plan, steps: &[SimulatedPlanStepV1]) -> Option<PlanSqlV1> {
+pub(super) fn sql_to_json(plan: &Plan, steps: &[ScriptStep]) -> Option<PlanSqlV1> {
     let changes = || steps.iter().flat_map(|step| &step.changes);
     let actions = || changes().flat_map(|change| change.sql.iter().chain(&change.undo_sql));
     let seeded: BTreeSet<&str> = actions().filter_map(|one| one.starts_seeding.as_deref()).collect();
@@ -52,12 +52,12 @@ pub(super) fn sql_to_json(plan: &Plan, steps: &[SimulatedPlanStepV1]) -> Option<
             instance_to_json(plan, name, needed.collect())
         })
         .collect();
-    is_needed.then_some(PlanSqlV1 { instances, groups, is_unapproved: false })
+    is_needed.then_some(PlanSqlV1 { instances, groups })
 }
 
 /// Returns the rights that the statements need, by folded instance name, each with whether an undo needs it.
 fn rights_by_instance<'a>(
-    changes: impl Iterator<Item = &'a PlanChangeV1>,
+    changes: impl Iterator<Item = &'a ScriptChange>,
 ) -> BTreeMap<String, BTreeMap<SqlRight, bool>> {
     let mut all: BTreeMap<String, BTreeMap<SqlRight, bool>> = BTreeMap::new();
     for change in changes {
@@ -121,7 +121,7 @@ fn watched_groups(plan: &Plan) -> BTreeSet<&str> {
 }
 
 /// Returns the conditions that the groups which a plan disturbs are as healthy as in `cluster`.
-pub(super) fn health_conditions(plan: &Plan, cluster: &LiveCluster) -> Vec<ScriptConditionV1> {
+pub(super) fn health_conditions(plan: &Plan, cluster: &LiveCluster) -> Vec<ScriptCondition> {
     let condition =
         |one| if plan.is_fix { health_after_any_failover(plan, &one) } else { health_condition(&one) };
     watched_replicas(plan, cluster).map(condition).collect()
@@ -133,7 +133,7 @@ fn watched_replicas(plan: &Plan, cluster: &LiveCluster) -> impl Iterator<Item = 
 }
 
 /// Like [`health_condition`], but any replica may be the primary of a group that the plan does not move.
-pub(super) fn health_after_any_failover(plan: &Plan, replica: &HealthyReplica) -> ScriptConditionV1 {
+pub(super) fn health_after_any_failover(plan: &Plan, replica: &HealthyReplica) -> ScriptCondition {
     let role = plan.initial_cluster.description().role_of(&replica.group);
     let mut condition = health_condition(replica);
     if !plan.changed_settings.iter().any(|one| matches!(one, Setting::Owner(moved) if same_name(moved, role)))
@@ -144,7 +144,7 @@ pub(super) fn health_after_any_failover(plan: &Plan, replica: &HealthyReplica) -
 }
 
 /// Returns what must hold after a rollback. An endpoint that stops again ends the connections that it still had.
-pub(super) fn undo_proofs(plan: &Plan) -> Vec<ScriptConditionV1> {
+pub(super) fn undo_proofs(plan: &Plan) -> Vec<ScriptCondition> {
     let starts_endpoint = |setting: &Setting| matches!(setting, Setting::Repair(repair) if matches!(**repair, Repair::StartEndpoint { .. }));
     if plan.changed_settings.iter().any(starts_endpoint) {
         Vec::new()
@@ -155,7 +155,7 @@ pub(super) fn undo_proofs(plan: &Plan) -> Vec<ScriptConditionV1> {
     }
 }
 
-pub(super) fn health_condition(replica: &HealthyReplica) -> ScriptConditionV1 {
+pub(super) fn health_condition(replica: &HealthyReplica) -> ScriptCondition {
     let HealthyReplica { group, name, state, node, host } = replica;
     let read = PowerShellCall::new("Read-Replica")
         .with_text("Group", group)
@@ -172,11 +172,11 @@ pub(super) fn health_condition(replica: &HealthyReplica) -> ScriptConditionV1 {
         InstanceHost::Resource { name, .. } => read.with_text("Resource", name),
     };
     let what = Line::sentence(group, format!("State of the replica {name} of {GROUP}"));
-    ScriptConditionV1::new(what, state.name().to_owned(), read, Some(Line::sentence(group, ask)))
+    ScriptCondition::new(what, state.name().to_owned(), read, Some(Line::sentence(group, ask)))
 }
 
 /// Returns the condition that the target of a failover has little log left to redo. Clients wait for that.
-pub(super) fn redo_condition(group: &str, replica: &str, limit: Millis) -> ScriptConditionV1 {
+pub(super) fn redo_condition(group: &str, replica: &str, limit: Millis) -> ScriptCondition {
     let seconds = seconds_rounded_up(limit);
     let what = Line::sentence(group, format!("Redo queue of the replica {replica} of {GROUP}"));
     let read =
@@ -186,10 +186,10 @@ pub(super) fn redo_condition(group: &str, replica: &str, limit: Millis) -> Scrip
         "Wait until redo_queue_size / redo_rate on {replica} is at most {seconds} s for each database of {GROUP}: \
          after the failover, clients wait that long."
     );
-    ScriptConditionV1::new(what, "short".to_owned(), read, Some(Line::sentence(group, ask)))
+    ScriptCondition::new(what, "short".to_owned(), read, Some(Line::sentence(group, ask)))
 }
 
-pub(super) fn commit_condition(node: &str, primary: &str, limits: &[(String, u8)]) -> ScriptConditionV1 {
+pub(super) fn commit_condition(node: &str, primary: &str, limits: &[(String, u8)]) -> ScriptCondition {
     let groups = limits.iter().map(|(group, _)| group.clone()).collect();
     let numbers = limits.iter().map(|(_, limit)| PowerShellArgument::Number((*limit).into())).collect();
     let read = PowerShellCall::new("Read-CommitBlock")
@@ -197,10 +197,10 @@ pub(super) fn commit_condition(node: &str, primary: &str, limits: &[(String, u8)
         .with_argument("Groups", PowerShellArgument::from_texts(groups))
         .with_argument("Limits", PowerShellArgument::List(numbers));
     let what = format!("AGs on {primary} that cannot commit without {node}");
-    ScriptConditionV1::new(what, SqlFactV1::NONE.to_owned(), read, None)
+    ScriptCondition::new(what, SqlFactV1::NONE.to_owned(), read, None)
 }
 
-pub(super) fn unlisted_health_condition(group: &str, node: &str) -> ScriptConditionV1 {
+pub(super) fn unlisted_health_condition(group: &str, node: &str) -> ScriptCondition {
     let ask = format!(
         "Check that SQL Server runs on {node}, if it has a replica of {group}. Wait until every database is \
          SYNCHRONIZED there, or SYNCHRONIZING if the replica is asynchronous."
@@ -208,7 +208,7 @@ pub(super) fn unlisted_health_condition(group: &str, node: &str) -> ScriptCondit
     unreadable_condition(format!("State of the replicas of {group}"), "healthy", ask)
 }
 
-pub(super) fn unlisted_target_condition(group: &str, node: &str) -> ScriptConditionV1 {
+pub(super) fn unlisted_target_condition(group: &str, node: &str) -> ScriptCondition {
     let ask = format!(
         "Check that the replica of {group} on {node} is SYNCHRONIZED, has a short redo queue, and runs the same \
          major version of SQL Server as the primary."
@@ -216,7 +216,7 @@ pub(super) fn unlisted_target_condition(group: &str, node: &str) -> ScriptCondit
     unreadable_condition(format!("State of the replica of {group} on {node}"), "ready for a failover", ask)
 }
 
-pub(super) fn no_replica_condition(group: &str, node: &str) -> ScriptConditionV1 {
+pub(super) fn no_replica_condition(group: &str, node: &str) -> ScriptCondition {
     let ask = format!(
         "If {group} has a replica on {node}, remove it. Run on the primary, in master, with the name of its \
          instance: {};",
@@ -226,7 +226,7 @@ pub(super) fn no_replica_condition(group: &str, node: &str) -> ScriptConditionV1
 }
 
 /// Returns a condition that only a person can check, because the estate names no instance to ask.
-fn unreadable_condition(what: String, is: &str, ask: String) -> ScriptConditionV1 {
+fn unreadable_condition(what: String, is: &str, ask: String) -> ScriptCondition {
     let read = PowerShellCall::new("Read-Sql");
-    ScriptConditionV1::new(what, is.to_owned(), read, Some(ask.into()))
+    ScriptCondition::new(what, is.to_owned(), read, Some(ask.into()))
 }

@@ -4,9 +4,11 @@ use callboard_validator::change::ClusterDescription;
 use callboard_validator::change::ssis::{Layout, Setup};
 
 use crate::plan::file::checkup::ProblemV1;
-use crate::plan::file::{PlanInputsV1, PlanWarningV1, SsisChangeV1};
+use crate::plan::file::{PlanInputsV1, SsisChangeV1};
+use crate::plan::model::WeightedWarning;
 use crate::plan::planner::Plan;
 use crate::text::count_with_noun;
+use crate::text::line::Line;
 
 const SHARED_NAME_RULE: &str = "SSIS027";
 
@@ -66,13 +68,12 @@ impl SsisChangeV1 {
     }
 
     /// The plan itself chose to share the network name, so its warning names the options that choose otherwise.
-    pub(super) fn reword_shared_name(&self, warnings: &mut [PlanWarningV1]) {
+    pub(super) fn reword_shared_name(&self, warnings: &mut [WeightedWarning]) {
         for warning in warnings.iter_mut().filter(|one| one.rule == Some(SHARED_NAME_RULE)) {
-            warning.reason.line = None;
-            warning.reason.text = format!(
+            warning.reason.line = Line::from(format!(
                 "SSIS will use the name {}. For one of its own, add --ssis-name and --ssis-address.",
                 self.server
-            );
+            ));
         }
     }
 

@@ -1,4 +1,4 @@
-//! Converts the simulated steps of a change plan to the JSON format `plan/1`.
+//! Gives the simulated steps of a change plan their words and commands.
 
 use std::collections::BTreeMap;
 
@@ -13,8 +13,9 @@ use super::{Objectives, facts, join_with_and, procedure, reasons, seconds_rounde
 use crate::plan::commands::guide::Guide;
 use crate::plan::commands::{self, SettingTransition, by_hand, sql};
 use crate::plan::file::{
-    ManualInstructionsV1, PlanChangeV1, PlanInputsV1, PowerShellCall, SideEffectV1, SimulatedPlanStepV1,
+    ManualInstructionsV1, PlanChangeV1, PlanInputsV1, PowerShellCall, SideEffectV1, StepOutlineV1,
 };
+use crate::plan::model::{ScriptChange, ScriptStep};
 use crate::plan::planner::rehearsal::checks::Checks;
 use crate::plan::planner::rehearsal::conditions::StepCondition;
 use crate::plan::planner::rehearsal::failures::{FailureResult, Recovery};
@@ -22,14 +23,10 @@ use crate::plan::planner::step::{Lifecycle, PlanStep, SettingChange, owning_obje
 use crate::plan::planner::{Plan, SimulatedStep};
 use crate::text::phrases::{display_duration, singular_or_plural};
 
-pub(super) fn steps_to_json(
-    plan: &Plan,
-    origin: &PlanInputsV1,
-    objectives: &Objectives,
-) -> Vec<SimulatedPlanStepV1> {
+pub(super) fn script_steps(plan: &Plan, origin: &PlanInputsV1, objectives: &Objectives) -> Vec<ScriptStep> {
     (1..)
         .zip(&plan.steps)
-        .map(|(id, rehearsed)| step_to_json(id, rehearsed, plan, origin, objectives))
+        .map(|(id, rehearsed)| script_step(id, rehearsed, plan, origin, objectives))
         .collect()
 }
 
@@ -44,16 +41,16 @@ fn to_setting_transition(change: &SettingChange) -> SettingTransition<'_> {
     }
 }
 
-fn step_to_json(
+fn script_step(
     id: usize,
     SimulatedStep { step, checks, failures, conditions }: &SimulatedStep,
     plan: &Plan,
     origin: &PlanInputsV1,
     objectives: &Objectives,
-) -> SimulatedPlanStepV1 {
-    let changes: Vec<PlanChangeV1> =
-        step.changes.iter().map(|change| change_to_json(change, step, plan, origin)).collect();
-    let needs_person = |call: fn(&PlanChangeV1) -> &Option<PowerShellCall>| {
+) -> ScriptStep {
+    let changes: Vec<ScriptChange> =
+        step.changes.iter().map(|change| script_change(change, step, plan, origin)).collect();
+    let needs_person = |call: fn(&ScriptChange) -> &Option<PowerShellCall>| {
         changes.iter().flat_map(call).any(|call| call.manual_instruction().is_some())
     };
     let main =
@@ -107,7 +104,7 @@ fn step_to_json(
         failures.results.iter().map(|one| describe_failure(one, &noticed(&one.outage_times), nothing));
     let results = Vec::from_iter(results.chain(undone));
     let facts = |all: &[StepCondition]| {
-        Vec::from_iter(all.iter().map(|one| facts::condition_to_json(one, plan, origin)))
+        Vec::from_iter(all.iter().map(|one| facts::script_condition(one, plan, origin)))
     };
     let (undo_summary, is_undo_manual) = if no_way_back.is_some() {
         ("no rollback".to_owned(), false)
@@ -116,7 +113,8 @@ fn step_to_json(
     } else {
         (undo_summary(main, step, plan, origin), needs_person(|change| &change.undo))
     };
-    SimulatedPlanStepV1 {
+    let downtime = interrupted.values().copied().max().filter(|_| is_timed);
+    let stored = StepOutlineV1 {
         id,
         title: match (&main.setting, &origin.update) {
             (Setting::Update(node), Some(update)) => format!("Install {update} on {node} and restart"),
@@ -134,11 +132,8 @@ fn step_to_json(
             (false, true) => "not simulated".to_owned(),
             (false, false) => format!("{}; the rest is not simulated", describe(&interrupted)),
         },
-        downtime: interrupted.values().copied().max().filter(|_| is_timed),
         interrupts: interrupted.into_keys().chain(disconnected).collect(),
         undo: format!("{undo_summary}{}", if is_undo_manual { ", by hand" } else { "" }),
-        undo_summary,
-        undo_interrupts,
         now: describe_state_after_step(id, plan),
         risk: Guide::of_change(&to_setting_transition(
             step.changes
@@ -160,15 +155,22 @@ fn step_to_json(
             .flat_map(|loss| loss.things)
             .collect(),
         stays_done: failures.is_undo_useless || plan.is_on_way_back(id),
-        is_on_way_back: plan.is_on_way_back(id),
         point_of_no_return: step.point_of_no_return.is_some(),
         open_ended: step.is_open_ended(),
+    };
+
+    ScriptStep {
+        stored,
+        downtime,
+        undo_summary,
+        undo_interrupts,
+        is_on_way_back: plan.is_on_way_back(id),
         copies_packages: step.copies_packages(),
         requires: facts(&conditions.preconditions),
         undo_requires: facts(&conditions.undo_preconditions),
         results: facts::update_confirmation(step, origin)
             .into_iter()
-            .chain(conditions.postconditions.iter().map(|one| facts::result_to_json(one, plan, origin)))
+            .chain(conditions.postconditions.iter().map(|one| facts::script_result(one, plan, origin)))
             .collect(),
         changes,
     }
@@ -301,12 +303,12 @@ fn undo_summary(main: &SettingChange, step: &PlanStep, plan: &Plan, origin: &Pla
     }
 }
 
-fn change_to_json(
+fn script_change(
     change: &SettingChange,
     step: &PlanStep,
     plan: &Plan,
     origin: &PlanInputsV1,
-) -> PlanChangeV1 {
+) -> ScriptChange {
     let (setting, is_simulated) = (&change.setting, step.is_simulated);
     let is_readable = |setting: &Setting| !commands::needs_confirmation(setting, plan);
     let (from, to) = match is_readable(setting) {
@@ -356,10 +358,8 @@ fn change_to_json(
         (change.lifecycle != Lifecycle::Created && *from != Value::Unknown && !changes_nothing)
             .then(|| commands(undo_transition))
             .unzip();
-    let json = PlanChangeV1 {
+    let stored = PlanChangeV1 {
         what: setting.to_string(),
-        values: Vec::new(),
-        label: name_setting(setting),
         from: (change.lifecycle != Lifecycle::Created).then(|| from.to_string()),
         to: (change.lifecycle != Lifecycle::Removed).then(|| to.to_string()),
         read: commands::read_setting_call(setting, plan, origin),
@@ -374,9 +374,6 @@ fn change_to_json(
             })
             .collect(),
         sensitive: matches!(setting, Setting::Property(_, property) if property.may_hold_password()),
-        removal: commands::server_objects::removal_of_copy(setting),
-        leeway: plan.leeway(change),
-        pins_default: change.pins_default(),
         sql: if make.is_some() { sql } else { Vec::new() },
         undo_sql: if undo.is_some() { undo_sql } else { Vec::new() },
         make,
@@ -384,5 +381,15 @@ fn change_to_json(
         by_hand,
         undo_by_hand,
     };
-    PlanChangeV1 { values: values::describe(&json, setting), ..json }
+
+    let values = values::describe(&stored, setting);
+    ScriptChange {
+        label: name_setting(setting),
+        is_secret: values::is_secret(&stored, setting, &values),
+        values,
+        removal: commands::server_objects::removal_of_copy(setting),
+        leeway: plan.leeway(change),
+        pins_default: change.pins_default(),
+        stored,
+    }
 }

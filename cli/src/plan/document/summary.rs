@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use callboard_sim::model::time::Millis;
 
 use super::join_with_and;
-use crate::plan::file::{PlanV1, SimulatedPlanStepV1};
+use crate::plan::model::{PlanDocument, ScriptStep};
 use crate::text::phrases::{display_duration, singular_or_plural, to_sentence};
 
 const UNDO: &str = r".\apply.ps1 -Undo";
@@ -19,9 +19,9 @@ pub(crate) fn describe_steps(ids: &[usize]) -> String {
     format!("{} {}", singular_or_plural(ids.len(), "step", "steps"), join_with_and(runs))
 }
 
-impl PlanV1 {
+impl PlanDocument {
     /// Names the steps that `filter` accepts; `None` if there are none.
-    pub(crate) fn steps_where(&self, filter: impl Fn(&SimulatedPlanStepV1) -> bool) -> Option<String> {
+    pub(crate) fn steps_where(&self, filter: impl Fn(&ScriptStep) -> bool) -> Option<String> {
         let ids: Vec<usize> = self.steps.iter().filter(|step| filter(step)).map(|step| step.id).collect();
         (!ids.is_empty()).then(|| describe_steps(&ids))
     }
@@ -34,7 +34,7 @@ impl PlanV1 {
             let replicas = if self.sql.is_some() { ", plus resynchronization" } else { "" };
             return format!("allow for {count} {work}{replicas} (not estimated)");
         }
-        let is_timed = SimulatedPlanStepV1::is_timed;
+        let is_timed = ScriptStep::is_timed;
         let seconds: u64 = self.steps.iter().filter(|step| is_timed(step)).map(|step| step.seconds).sum();
         let untimed = self.steps_where(|step| !is_timed(step) || step.is_manual());
         let time = format!("about {}", display_duration(Millis::seconds(seconds)));
@@ -61,7 +61,7 @@ impl PlanV1 {
     }
 
     /// Returns true if a step comes before any point of no return.
-    pub(crate) fn is_before_point_of_no_return(&self, step: &SimulatedPlanStepV1) -> bool {
+    pub(crate) fn is_before_point_of_no_return(&self, step: &ScriptStep) -> bool {
         self.steps[..step.id].iter().all(|one| !one.point_of_no_return)
     }
 
@@ -87,9 +87,8 @@ impl PlanV1 {
                 .iter()
                 .map(|(why, ids)| format!("There is no rollback for {}: {why}.", describe_steps(ids))),
         );
-        let is_undone = |step: &SimulatedPlanStepV1| {
-            step.undo_obstacle().is_none() && self.is_before_point_of_no_return(step)
-        };
+        let is_undone =
+            |step: &ScriptStep| step.undo_obstacle().is_none() && self.is_before_point_of_no_return(step);
         let loses_something = self.steps.iter().any(|step| is_undone(step) && !step.not_restored.is_empty());
         if self.steps.iter().any(is_undone) {
             let extent = if loses_something {
@@ -111,7 +110,7 @@ Some(first) => lines.insert(0, format!("Before step {first}, {extent}: {UNDO}. A
                 step.not_restored.join("; ")
             ));
         }
-        let asks = |step: &SimulatedPlanStepV1, only_sql: bool| {
+        let asks = |step: &ScriptStep, only_sql: bool| {
             let tasks = step
                 .changes
                 .iter()

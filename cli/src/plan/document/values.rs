@@ -4,7 +4,8 @@ use std::fmt;
 
 use callboard_validator::change::{Setting, Value, describe_icacls_rights};
 
-use crate::plan::file::{PlanChangeV1, PlanV1, SettingChangeV1};
+use crate::plan::file::{PlanChangeV1, SettingChangeV1};
+use crate::plan::model::{PlanDocument, ScriptChange};
 
 const HIDDEN: &str = "not shown";
 /// A registry value whose name or text has one of these words is treated like a command line.
@@ -37,6 +38,12 @@ pub(super) fn describe(change: &PlanChangeV1, setting: &Setting) -> Vec<SettingC
     Vec::from_iter((!is_passing).then(|| SettingChangeV1 { what: change.what.clone(), from, to }))
 }
 
+/// Returns true if a change may hold a password, or if [`describe`] has hidden one of its `values`.
+pub(super) fn is_secret(change: &PlanChangeV1, setting: &Setting, values: &[SettingChangeV1]) -> bool {
+    let has_value = values.iter().any(|value| value.from.is_some() || value.to.is_some());
+    change.sensitive || has_value && looks_secret(change, setting)
+}
+
 fn looks_secret(change: &PlanChangeV1, setting: &Setting) -> bool {
     let Setting::RegistryValue { name, .. } = setting else { return false };
     change.from.iter().chain(&change.to).chain([name]).any(|text| has_sign_of_secret(text))
@@ -61,20 +68,14 @@ impl SettingChangeV1 {
     }
 }
 
-impl PlanV1 {
+impl PlanDocument {
     /// Whether a step sets or restores a value that may hold a password.
     pub(crate) fn changes_secret(&self) -> bool {
-        self.steps.iter().flat_map(|step| &step.changes).any(PlanChangeV1::is_secret)
+        self.steps.iter().flat_map(|step| &step.changes).any(|change| change.is_secret)
     }
 }
 
-impl PlanChangeV1 {
-    /// Returns true if neither its values nor its commands belong in a summary or a log.
-    pub(crate) fn is_secret(&self) -> bool {
-        self.sensitive
-            || self.values.iter().flat_map(|one| [&one.from, &one.to]).flatten().any(|one| one == HIDDEN)
-    }
-
+impl ScriptChange {
     pub(crate) fn to_line(&self) -> String {
         self.describe(false)
     }
@@ -83,7 +84,7 @@ impl PlanChangeV1 {
     pub(crate) fn describe(&self, is_undo: bool) -> String {
         let what = &self.what;
         match &self.values[..] {
-            _ if self.is_secret() => format!("{what}: {HIDDEN}"),
+            _ if self.is_secret => format!("{what}: {HIDDEN}"),
             [] if is_undo => format!("{what}: rolled back"),
             [] => format!("{what}: {}", self.to.as_deref().unwrap_or("none")),
             // A setting of an object that the step creates or removes has only one value.

@@ -1,12 +1,10 @@
-//! `plan/1`: the stored plan, from which the script and the checklist are generated and which `gate` checks.
+//! `plan/1`: the plan as it is stored and approved. These types hold only what the file holds, and their doc comments
+//! become the descriptions in its JSON Schema.
 
 pub(crate) mod accepted;
 mod call;
 pub(crate) mod checkup;
 pub(crate) mod decisions;
-pub(crate) mod installations;
-pub(crate) mod routine;
-mod safeguards;
 mod scenario;
 mod sql;
 mod step;
@@ -17,19 +15,12 @@ use std::collections::BTreeMap;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::text::like_groups::Groups;
-use crate::text::line::Line;
-
 pub(crate) use self::call::{PowerShellArgument, PowerShellCall};
-pub(crate) use self::safeguards::{
-    GuardedMove, LazySafeguards, MoveKind, MoveTarget, PlacementHazard, PlanSafeguards, Safeguards,
-    StepSafeguards, TargetCheck,
-};
-pub(crate) use self::scenario::{Baseline, EmbeddedScenarioV1, PlanScenarioV1, ScenarioResultV1};
+pub(crate) use self::scenario::{EmbeddedScenarioV1, PlanScenarioV1};
 pub(crate) use self::sql::{PlanSqlV1, SqlActionV1, SqlFactV1, SqlGroupV1, SqlInstanceV1, SqlRightV1};
 pub(crate) use self::step::{
-    DocumentationLinkV1, Leeway, ManualInstructionsV1, PlanChangeV1, SettingChangeV1, SideEffectV1,
-    SimulatedPlanStepV1,
+    DocumentationLinkV1, ManualInstructionsV1, PlanChangeV1, SettingChangeV1, SideEffectV1,
+    SimulatedPlanStepV1, StepOutlineV1,
 };
 pub(crate) use self::traits::PlanTraitsV1;
 
@@ -47,9 +38,6 @@ pub(crate) struct PlanV1 {
     /// callboard 0.1.2.
     #[schemars(default)]
     pub(crate) answer_hash: String,
-    /// Whether a script that does not record its own changes may have run this stored fix plan.
-    #[serde(skip)]
-    pub(crate) may_lack_record: bool,
     pub(crate) title: String,
     pub(crate) lineage: ClusterIdentityV1,
     pub(crate) engine: PowerShellEngineV1,
@@ -57,9 +45,6 @@ pub(crate) struct PlanV1 {
     pub(crate) interruptions: Vec<PlanInterruptionV1>,
     /// Problems that the plan introduces, but that do not prevent it from being run.
     pub(crate) warnings: Vec<PlanWarningV1>,
-    /// The sentences on a log that grows during a step, unless a warning has them. The answer says the same.
-    #[serde(skip)]
-    pub(crate) held_log: Option<String>,
     /// Errors of the current estate that the plan does not fix.
     pub(crate) older_errors: Vec<PlanWarningV1>,
     /// Alternative step orders that were simulated, with their results.
@@ -72,12 +57,6 @@ pub(crate) struct PlanV1 {
     /// The differences between the estates that no step removes. Missing if there are none.
     #[serde(default, skip_serializing_if = "LeftOutV1::is_empty")]
     pub(crate) left_out: LeftOutV1,
-    /// The manual work that follows a rollback.
-    #[serde(skip)]
-    pub(crate) after_rollback: Vec<String>,
-    /// The warning that a step cancels the SSIS packages that are running.
-    #[serde(skip)]
-    pub(crate) canceled_packages: Option<String>,
     /// The four tasks of Microsoft's procedure for clustering SSIS, if the plan makes SSIS a cluster
     /// resource.
     pub(crate) phases: Vec<ProcedurePhaseV1>,
@@ -100,50 +79,10 @@ pub(crate) struct PlanV1 {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(crate) scenarios: Vec<PlanScenarioV1>,
     pub(crate) origin: PlanInputsV1,
-    /// What the change is for, as sentences.
-    #[serde(skip)]
-    pub(crate) purpose: Vec<String>,
-    /// The day of the oldest reading in the current estate.
-    #[serde(skip)]
-    pub(crate) read_on: Option<String>,
-    /// Whether it restarts SSIS outside the cluster, which `interruptions` does not cover.
-    #[serde(skip)]
-    pub(crate) restarts_ssis: bool,
-    /// Whether it sets up SSIS in any layout, which a person has to finish.
-    #[serde(skip)]
-    pub(crate) sets_up_ssis: bool,
-    /// The names of the settings of the nodes that were paused or down, and may be up when the plan runs.
-    #[serde(skip)]
-    pub(crate) may_be_up: Vec<String>,
-    #[serde(skip)]
-    pub(crate) safeguards: LazySafeguards,
-    /// The steps that people are shown as one.
-    #[serde(skip)]
-    pub(crate) folds: Vec<Fold>,
-    /// The names of the cluster's availability groups.
-    #[serde(skip)]
-    pub(crate) groups: Groups,
-}
-
-/// Consecutive steps that do the same to several availability groups.
-pub(crate) struct Fold {
-    /// Their positions in the plan.
-    pub(crate) steps: std::ops::Range<usize>,
-    pub(crate) groups: Vec<String>,
-    pub(crate) title: String,
-    pub(crate) kind: FoldKind,
-}
-
-#[derive(Clone, Copy, PartialEq)]
-pub(crate) enum FoldKind {
-    Failovers,
-    Modes,
-    /// Each group needs the same statements on its instance, so doing the first step does them all.
-    Repeats,
 }
 
 /// The identity of the cluster that a plan is for. A field is empty if the estate does not state it.
-#[derive(Serialize, Deserialize, JsonSchema)]
+#[derive(Clone, Serialize, Deserialize, JsonSchema)]
 #[schemars(rename = "LineageV1")]
 pub(crate) struct ClusterIdentityV1 {
     pub(crate) cluster: String,
@@ -182,7 +121,7 @@ pub(crate) struct PlanSafetyGateV1 {
 }
 
 /// A problem that the simulation of a plan found, which blocks the plan or causes a warning.
-#[derive(Clone, Serialize, JsonSchema)]
+#[derive(Serialize, JsonSchema)]
 #[schemars(rename = "GateReasonV1")]
 pub(crate) struct SafetyCheckProblemV1 {
     /// The kind of problem that blocks the plan or causes a warning, such as `unread`, `step-refused`,
@@ -195,31 +134,10 @@ pub(crate) struct SafetyCheckProblemV1 {
     #[schemars(default)]
     pub(crate) objects: Vec<String>,
     pub(crate) text: String,
-    /// The two parts of a `text` that ends in a command: the introduction and the command.
-    #[serde(skip)]
-    pub(crate) instruction: Option<(String, crate::json::parts::CommandV1)>,
-    /// The parts of a `text` that has the words of `what-if`: the problem, and then its causes.
-    #[serde(skip)]
-    pub(crate) clauses: Vec<String>,
-    /// Whether `text` says only what `what-if` says of the same move.
-    #[serde(skip)]
-    pub(crate) repeats_what_if: bool,
-    /// A replica that lacks server objects, and the end of `text` that says which.
-    #[serde(skip)]
-    pub(crate) gaps: Option<(String, String)>,
-    /// The part of `text` that says why an instance would not start. The fix follows it.
-    #[serde(skip)]
-    pub(crate) start_flaw: Option<String>,
-    /// Whether `text` says which further failure the cluster would not survive during a step.
-    #[serde(skip)]
-    pub(crate) is_reduced_redundancy: bool,
-    /// `text`, if it can be said of many groups at once.
-    #[serde(skip)]
-    pub(crate) line: Option<Line>,
 }
 
 /// A resource or service that the plan takes offline.
-#[derive(Serialize, JsonSchema)]
+#[derive(Clone, Serialize, JsonSchema)]
 #[schemars(rename = "InterruptionV1")]
 pub(crate) struct PlanInterruptionV1 {
     /// The name of the resource or service that goes offline.
@@ -232,15 +150,6 @@ pub(crate) struct PlanInterruptionV1 {
     pub(crate) for_good: bool,
     /// Whether an outage lasts as long as an update or a person's work, so that `seconds` is no prediction.
     pub(crate) waits_for_person: bool,
-    /// Whether that work is an update or an upgrade.
-    #[serde(skip)]
-    pub(crate) waits_for_updates: bool,
-    /// Whether databases must recover before clients can use it again.
-    #[serde(skip)]
-    pub(crate) has_databases: bool,
-    /// Whether it also lasts while the script copies packages.
-    #[serde(skip)]
-    pub(crate) waits_for_copy: bool,
     /// The port that a listener or instance gives up. It stays online, but clients that use this port cannot connect.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) closed_port: Option<u16>,
@@ -250,7 +159,7 @@ pub(crate) struct PlanInterruptionV1 {
 }
 
 /// One continuous outage of a resource or service during a plan.
-#[derive(Serialize, JsonSchema)]
+#[derive(Clone, Serialize, JsonSchema)]
 #[schemars(rename = "OutageV1")]
 pub(crate) struct PlanOutageV1 {
     pub(crate) from_step: usize,
@@ -266,28 +175,8 @@ pub(crate) struct PlanOutageV1 {
 pub(crate) struct PlanWarningV1 {
     /// The code of the validation rule, if the warning comes from one.
     pub(crate) rule: Option<&'static str>,
-    #[serde(skip)]
-    pub(crate) weight: WarningWeight,
-    /// Whether the warning is still true when the plan has ended.
-    #[serde(skip)]
-    pub(crate) lasts: bool,
     #[serde(flatten)]
     pub(crate) reason: SafetyCheckProblemV1,
-}
-
-/// The weight of a warning, heaviest first. The short answer has room for only a few.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum WarningWeight {
-    /// Something stops working, without a further failure.
-    Harm,
-    /// The verdict is unknown because of it.
-    Doubt,
-    /// One failure costs more than today, also after the plan.
-    LastingRisk,
-    /// During the plan, one failure stops the cluster or puts data at risk.
-    GraveRisk,
-    Caution,
-    Note,
 }
 
 /// A precondition or postcondition that the plan's PowerShell script checks on the real cluster.
@@ -307,41 +196,10 @@ pub(crate) struct ScriptConditionV1 {
     /// if it cannot connect.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) ask: Option<String>,
-    #[serde(skip)]
-    pub(crate) lines: ConditionLines,
-}
-
-/// What the checklist needs of a condition to list it with others.
-pub(crate) struct ConditionLines {
-    pub(crate) what: Line,
-    pub(crate) ask: Option<Line>,
-    /// The words for a box to tick, where the condition's name and value would not read as a task.
-    pub(crate) task: Option<Line>,
-    /// The resource that must be online, if that is the condition.
-    pub(crate) online_resource: Option<String>,
-}
-
-impl ScriptConditionV1 {
-    pub(crate) fn new(
-        what: impl Into<Line>,
-        is: String,
-        read: PowerShellCall,
-        ask: Option<Line>,
-    ) -> ScriptConditionV1 {
-        let lines = ConditionLines { task: None, what: what.into(), ask, online_resource: None };
-        ScriptConditionV1 {
-            what: lines.what.to_string(),
-            is,
-            read,
-            only_at_start: false,
-            ask: lines.ask.as_ref().map(Line::to_string),
-            lines,
-        }
-    }
 }
 
 /// One task of Microsoft's procedure for clustering SSIS, with the plan's progress on it.
-#[derive(Serialize, JsonSchema)]
+#[derive(Clone, Serialize, JsonSchema)]
 #[schemars(rename = "PhaseV1")]
 pub(crate) struct ProcedurePhaseV1 {
     pub(crate) name: &'static str,
@@ -383,8 +241,7 @@ pub(crate) struct PlanInputsV1 {
     /// The scenarios that must pass on the cluster as the plan leaves it.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(crate) scenarios: Vec<EmbeddedScenarioV1>,
-    #[serde(flatten, skip_deserializing)]
-    #[schemars(!skip_deserializing)]
+    #[serde(flatten)]
     pub(crate) traits: PlanTraitsV1,
     /// What `--change ssis` has set up in the desired estate. Missing in every other plan.
     #[serde(default, skip_serializing_if = "Option::is_none")]

@@ -1,11 +1,12 @@
 //! The scenarios that a plan carries, and their results.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::EmbeddedEstateV1;
+use crate::plan::planner::scenarios::ScenarioResult;
 
 /// A scenario from `--scenarios`.
 #[derive(Clone, Serialize, Deserialize, JsonSchema)]
@@ -23,42 +24,28 @@ pub(crate) struct EmbeddedScenarioV1 {
 }
 
 /// The result of a scenario on the cluster as the plan leaves it.
-#[derive(Clone, Default, Serialize, JsonSchema)]
+#[derive(Serialize, JsonSchema)]
 pub(crate) struct PlanScenarioV1 {
     pub(crate) path: String,
     /// The title of the scenario; its path if it cannot be read.
     pub(crate) title: String,
-    pub(crate) result: ScenarioResultV1,
+    #[serde(with = "ScenarioResultV1")]
+    pub(crate) result: ScenarioResult,
     /// The result on the cluster before the change.
-    pub(crate) today: ScenarioResultV1,
+    #[serde(with = "ScenarioResultV1")]
+    pub(crate) today: ScenarioResult,
     /// The first unmet expectation or error, and then its cause.
     pub(crate) reasons: Vec<String>,
     /// The warnings about the test itself, such as an expectation that hides an outage.
     pub(crate) warnings: Vec<String>,
     /// The facts that were not checked. They fail no scenario.
     pub(crate) not_checked: Vec<String>,
-    /// The unmet expectations, which are all that an override accepts.
-    #[serde(skip)]
-    pub(crate) unmet: Vec<String>,
-    #[serde(skip)]
-    pub(crate) baseline: Baseline,
 }
 
-/// The conditions at the start of a plan, against which every later run of a scenario is judged.
-#[derive(Clone, Default)]
-pub(crate) struct Baseline {
-    pub(crate) owners: BTreeMap<String, String>,
-    /// The listeners that must work, each with its role: before the change, and after it.
-    pub(crate) listeners: [BTreeMap<String, String>; 2],
-    /// The objects of the steps that fail even then; `None` until the scenario has run there.
-    pub(crate) failed_steps: Option<BTreeSet<String>>,
-    /// The failure of the scenario, if one of its roles is down then.
-    pub(crate) outage: Option<String>,
-}
-
-#[derive(Clone, Copy, Default, PartialEq, Eq, Serialize, JsonSchema)]
-#[serde(rename_all = "kebab-case")]
-pub(crate) enum ScenarioResultV1 {
+#[derive(Serialize, JsonSchema)]
+#[serde(remote = "ScenarioResult", rename_all = "kebab-case")]
+#[schemars(rename = "ScenarioResultV1")]
+enum ScenarioResultV1 {
     /// Every expectation is met.
     Pass,
     /// An expectation is not met. It blocks the plan, unless `--override` accepts that.
@@ -68,18 +55,7 @@ pub(crate) enum ScenarioResultV1 {
     /// The scenario cannot run on this cluster. It blocks the plan, even with `--override`.
     Error,
     /// The plan cannot be carried out, so there is no cluster to run the scenario on.
-    #[default]
     NotRun,
     /// The scenario expects nothing. It neither blocks the plan nor counts as passed.
     Untested,
-}
-
-impl ScenarioResultV1 {
-    pub(crate) fn allows_plan(self, is_overridden: bool) -> bool {
-        match self {
-            ScenarioResultV1::Pass | ScenarioResultV1::Untested => true,
-            ScenarioResultV1::Fail | ScenarioResultV1::Unknown => is_overridden,
-            ScenarioResultV1::Error | ScenarioResultV1::NotRun => false,
-        }
-    }
 }

@@ -4,19 +4,16 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 /// The instances and availability groups that the script of a plan reads or changes.
-#[derive(Serialize, JsonSchema)]
+#[derive(Clone, Serialize, JsonSchema)]
 pub(crate) struct PlanSqlV1 {
     /// The instances whose connections the script tries before its first change.
     pub(crate) instances: Vec<SqlInstanceV1>,
     /// The availability groups whose replicas the script waits for.
     pub(crate) groups: Vec<SqlGroupV1>,
-    /// Whether the approved file lacks the statements, because it is from before the script could run any.
-    #[serde(skip)]
-    pub(crate) is_unapproved: bool,
 }
 
 /// An instance of SQL Server that the script connects to.
-#[derive(Serialize, JsonSchema)]
+#[derive(Clone, Serialize, JsonSchema)]
 pub(crate) struct SqlInstanceV1 {
     pub(crate) name: String,
     /// Whether it is a failover cluster instance, whose name may have an address in each subnet.
@@ -29,7 +26,7 @@ pub(crate) struct SqlInstanceV1 {
 }
 
 /// A permission or a role that a statement needs. A member of sysadmin has all of them.
-#[derive(Serialize, JsonSchema)]
+#[derive(Clone, Serialize, JsonSchema)]
 pub(crate) struct SqlRightV1 {
     pub(crate) name: String,
     /// Gives 1 if the login has it, and NULL if it is a right in a database that cannot be opened yet.
@@ -39,7 +36,7 @@ pub(crate) struct SqlRightV1 {
 }
 
 /// An availability group, with the query that shows the health of its replicas.
-#[derive(Serialize, JsonSchema)]
+#[derive(Clone, Serialize, JsonSchema)]
 pub(crate) struct SqlGroupV1 {
     pub(crate) name: String,
     /// The instances that have a replica at any point of the plan.

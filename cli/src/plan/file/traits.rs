@@ -4,9 +4,9 @@
 use std::ops::Not;
 
 use schemars::JsonSchema;
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 
-#[derive(Clone, Default, Serialize, JsonSchema)]
+#[derive(Clone, Default, Serialize, Deserialize, JsonSchema)]
 pub(crate) struct PlanTraitsV1 {
     /// The plan is a rolling patch.
     #[serde(default, skip_serializing_if = "Not::not")]

@@ -11,7 +11,8 @@
 //!
 //! All stages share `workloads`, `step`, `health`, `databases`, `services`, `addresses`, `seeding`,
 //! `cloud`, `protection` and `dr_test`. `verdict`, `position` (with `repaired` and `open_work`) and `recheck` read
-//! the finished [`Plan`]. `leftovers` finds the edits that no step makes.
+//! the finished [`Plan`]. `leftovers` finds the edits that no step makes, and `scenarios` holds the results of the
+//! user's own tests.
 //!
 //! With a fresh export, `position` finds how far a plan has come, and `repaired` tells repairs from drift.
 //! `unseen_work` finds the work that no export shows, and `recheck` repeats the last two stages.
@@ -35,6 +36,7 @@ pub(crate) mod protection;
 pub(crate) mod recheck;
 pub(crate) mod rehearsal;
 pub(crate) mod repaired;
+pub(crate) mod scenarios;
 pub(crate) mod seeding;
 pub(crate) mod series;
 pub(crate) mod services;

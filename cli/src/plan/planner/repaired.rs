@@ -18,7 +18,6 @@ use super::recheck::faults::observe;
 use super::step::{SettingChange, run_until_stable};
 use crate::analysis::checkup::Fix;
 use crate::analysis::checkup::causes::{Observation, State, Weight, compare};
-use crate::plan::file::Leeway;
 
 /// The limit on calls of `try_old_value` that examine the cluster, because each examination is costly.
 const MAX_TRIALS: usize = 24;
@@ -88,6 +87,14 @@ impl Plan {
             _ => None,
         }
     }
+}
+
+/// The values that repair a fault as well as the planned one does.
+#[derive(Clone, Copy)]
+pub(crate) enum Leeway {
+    AtLeast(i64),
+    /// Any list that has the planned names.
+    MoreNames,
 }
 
 impl Leeway {

@@ -1,7 +1,7 @@
 //! Lays out the summary of a change as the comment at the top of its script.
 
 use super::{RELEASE, has_progress_file, progress_file_name};
-use crate::plan::file::PlanV1;
+use crate::plan::model::{PlanDocument, PlanReason};
 use crate::plan::summary::{Action, ChangeSummary, StepSummary};
 use crate::text::count_with_noun;
 use crate::text::powershell::escape_block_comment;
@@ -25,7 +25,7 @@ struct Header {
     is_dense: bool,
 }
 
-pub(super) fn render(plan: &PlanV1, summary: &ChangeSummary<'_>, detail: Detail) -> String {
+pub(super) fn render(plan: &PlanDocument, summary: &ChangeSummary<'_>, detail: Detail) -> String {
     let mut lines = Header::lay_out(plan, summary, detail, false);
     if plan.steps.len() == 1 && lines.len() > MAX_SHORT_LINES {
         lines = Header::lay_out(plan, summary, detail, true);
@@ -34,7 +34,12 @@ pub(super) fn render(plan: &PlanV1, summary: &ChangeSummary<'_>, detail: Detail)
 }
 
 impl Header {
-    fn lay_out(plan: &PlanV1, summary: &ChangeSummary<'_>, detail: Detail, is_dense: bool) -> Vec<String> {
+    fn lay_out(
+        plan: &PlanDocument,
+        summary: &ChangeSummary<'_>,
+        detail: Detail,
+        is_dense: bool,
+    ) -> Vec<String> {
         let title = match plan.lineage.cluster.as_str() {
             "" => plan.title.clone(),
             cluster => format!("Cluster {cluster}: {}", plan.title),
@@ -43,7 +48,12 @@ impl Header {
             ["<#", ".SYNOPSIS", &escape_block_comment(&title), ".DESCRIPTION"].map(str::to_owned).into();
         let mut header = Header { lines, is_dense };
         header.prose("CAUTION", plan.origin.placeholder_notice());
-        header.prose("OVERRIDE", plan.safety_override_notice().iter().chain(&plan.gate.objections));
+        header.prose(
+            "OVERRIDE",
+            plan.safety_override_notice()
+                .into_iter()
+                .chain(plan.gate.objections.iter().map(PlanReason::text)),
+        );
         header.prose("WHY", summary.purpose);
         header.prose("DOWNTIME", &summary.downtime);
         // A single step shows its own rollback, and takes as long as its command.
@@ -153,11 +163,11 @@ fn instructions(action: &Action) -> Vec<String> {
     lines
 }
 
-fn describe_switches(plan: &PlanV1) -> Vec<String> {
+fn describe_switches(plan: &PlanDocument) -> Vec<String> {
     let changes = plan.steps.iter().flat_map(|step| &step.changes);
     let has_sql =
         changes.flat_map(|one| one.sql.iter().chain(&one.undo_sql)).any(|one| one.statement.is_some());
-    let runs_sql = has_sql && plan.sql.as_ref().is_some_and(|sql| !sql.is_unapproved);
+    let runs_sql = has_sql && !plan.has_unapproved_sql;
     let sql = if runs_sql { " -RunSql" } else { "" };
     let make = match (has_sql, runs_sql) {
         (_, true) => "make the change; without -RunSql, it prints the T-SQL for you to run",
@@ -193,7 +203,7 @@ fn describe_switches(plan: &PlanV1) -> Vec<String> {
     lines
 }
 
-fn describe_files(plan: &PlanV1) -> String {
+fn describe_files(plan: &PlanDocument) -> String {
     let log = format!("Beside this file: apply-{:.12}.log", plan.hash);
     if has_progress_file(plan) {
         format!("{log}, and {}, which later runs need.", progress_file_name(&plan.hash))

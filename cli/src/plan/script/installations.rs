@@ -1,10 +1,10 @@
 //! Renders the workloads of a plan, and the instances whose versions its script compares.
 
 use super::{flag, list_literal, table_list, text_entries};
-use crate::plan::file::PlanV1;
-use crate::plan::file::installations::{RepairedPartner, WorkloadKind};
+use crate::plan::model::PlanDocument;
+use crate::plan::model::installations::{RepairedPartner, WorkloadKind};
 
-pub(super) fn plan_entries(plan: &PlanV1) -> impl Iterator<Item = String> {
+pub(super) fn plan_entries(plan: &PlanDocument) -> impl Iterator<Item = String> {
     let workloads = plan.safeguards.workloads.iter().map(|one| {
         text_entries([("Role", Some(&one.role)), ("Resource", Some(&one.resource))])
             + &flag(one.kind != WorkloadKind::Other, "HasDatabases")

@@ -13,11 +13,11 @@ use self::unused::{UsedFunctions, without_dead_lines};
 use super::commands::SET_SHARE_WITNESS_COMMAND;
 use super::commands::sql::read_call;
 use super::summary::ChangeSummary;
-use crate::plan::file::routine::{Routine, WarningConditions};
-use crate::plan::file::{
-    Leeway, ManualInstructionsV1, PlanChangeV1, PlanSqlV1, PlanV1, PowerShellCall, ScriptConditionV1,
-    SimulatedPlanStepV1, SqlActionV1, SqlFactV1,
-};
+use crate::plan::file::{ManualInstructionsV1, PlanSqlV1, PowerShellCall, SqlActionV1, SqlFactV1};
+use crate::plan::model::safeguards::WarningConditions;
+use crate::plan::model::{PlanDocument, ScriptChange, ScriptCondition, ScriptStep};
+use crate::plan::planner::rehearsal::routine::Routine;
+use crate::plan::planner::repaired::Leeway;
 use crate::text::powershell::{escape_comment, string_literal_for_script};
 use crate::text::sha256;
 
@@ -90,7 +90,7 @@ const OPTIONAL_FUNCTIONS: &[&str] = &[
 ];
 const ANSIBLE_TASK: &str = include_str!("../../../powershell/apply/ansible.yml");
 
-pub(crate) fn render_script(plan: &PlanV1) -> String {
+pub(crate) fn render_script(plan: &PlanDocument) -> String {
     let summary = ChangeSummary::of(plan);
     let body = render_body(plan, &summary);
     let with_header = |detail, body: &str| -> String {
@@ -136,17 +136,17 @@ fn without_inner_comments(body: &str) -> String {
 
 /// Returns whether only its size keeps a script from running in Configuration Manager. A plan with T-SQL or
 /// manual steps is not meant to run there.
-pub(crate) fn outgrows_configuration_manager(plan: &PlanV1, script: &str) -> bool {
+pub(crate) fn outgrows_configuration_manager(plan: &PlanDocument, script: &str) -> bool {
     script.len() >= SIZE_LIMIT && !has_work(plan) && !plan.steps.iter().any(|step| step.is_manual())
 }
 
 /// Returns the SHA-256 of the unsigned script.
-pub(crate) fn script_checksum(plan: &PlanV1) -> String {
+pub(crate) fn script_checksum(plan: &PlanDocument) -> String {
     sha256(render_script(plan).as_bytes())
 }
 
 /// Renders everything below the header: the plan, and the functions that it needs.
-fn render_body(plan: &PlanV1, summary: &ChangeSummary<'_>) -> String {
+fn render_body(plan: &PlanDocument, summary: &ChangeSummary<'_>) -> String {
     let data = plan_to_powershell(plan, summary).join("\n");
     let mut parts = parts_for_kind_of(plan);
     let templates =
@@ -187,7 +187,7 @@ pub(crate) fn test_end_in(progress: &str) -> Option<&str> {
 }
 
 /// Returns the parts of the script that the runner calls for this kind of plan.
-fn parts_for_kind_of(plan: &PlanV1) -> Vec<&'static str> {
+fn parts_for_kind_of(plan: &PlanDocument) -> Vec<&'static str> {
     let is_fix = plan.origin.problems.is_some();
     let mut parts = Vec::from_iter(has_progress_file(plan).then_some(PROGRESS_FUNCTIONS));
     if has_work(plan) {
@@ -205,12 +205,12 @@ fn parts_for_kind_of(plan: &PlanV1) -> Vec<&'static str> {
     parts
 }
 
-fn has_progress_file(plan: &PlanV1) -> bool {
+fn has_progress_file(plan: &PlanDocument) -> bool {
     has_way_out(plan) || plan.origin.problems.is_some()
 }
 
 /// Returns whether a run can stop with a node paused, a role moved, or work in SQL Server or by a person half done.
-fn has_way_out(plan: &PlanV1) -> bool {
+fn has_way_out(plan: &PlanDocument) -> bool {
     let safeguards = &plan.safeguards;
     let restarts = plan.steps.iter().flat_map(|step| &step.changes).any(|change| change.read.reads_update());
     let replaces_node = !safeguards.new_nodes.is_empty() && !safeguards.old_nodes.is_empty();
@@ -219,7 +219,7 @@ fn has_way_out(plan: &PlanV1) -> bool {
 }
 
 /// Returns whether a step moves or restarts a role with databases.
-fn moves_databases(plan: &PlanV1) -> bool {
+fn moves_databases(plan: &PlanDocument) -> bool {
     let safeguards = &plan.safeguards;
     let mut targets =
         safeguards.steps.iter().flat_map(|step| &step.forward.moves).flat_map(|one| &one.targets);
@@ -227,31 +227,31 @@ fn moves_databases(plan: &PlanV1) -> bool {
 }
 
 /// Returns whether a run of the plan can stop half done. Otherwise its script needs no code for that, and is shorter.
-fn has_stages(plan: &PlanV1) -> bool {
+fn has_stages(plan: &PlanDocument) -> bool {
     let is_simple = matches!(&plan.steps[..], [only] if only.changes.len() == 1 && only.undo_obstacle().is_none() && only.not_restored.is_empty());
     !is_simple || !plan.not_on.is_empty() || has_way_out(plan)
 }
 
-fn is_resumable(change: &PlanChangeV1) -> bool {
+fn is_resumable(change: &ScriptChange) -> bool {
     change.make.as_ref().is_some_and(|call| call.command == SET_SHARE_WITNESS_COMMAND)
 }
 
-fn has_work(plan: &PlanV1) -> bool {
+fn has_work(plan: &PlanDocument) -> bool {
     plan.sql.is_some()
         || plan.steps.iter().any(|step| signoff(step).is_some() || step.changes.iter().any(is_work))
 }
 
 /// Returns what the operator must confirm, once, before a step counts as done.
-fn signoff(step: &SimulatedPlanStepV1) -> Option<&str> {
-    step.results.iter().find(|fact| fact.read.is_confirmation())?.ask.as_deref()
+fn signoff(step: &ScriptStep) -> Option<String> {
+    step.results.iter().find(|fact| fact.read.is_confirmation())?.ask.as_ref().map(ToString::to_string)
 }
 
 /// Returns true for a change that is made in SQL Server, or that only a person can confirm.
-fn is_work(change: &PlanChangeV1) -> bool {
+fn is_work(change: &ScriptChange) -> bool {
     change.read.is_confirmation() || !change.sql.is_empty() || !change.undo_sql.is_empty()
 }
 
-pub(crate) fn render_ansible_task(plan: &PlanV1) -> String {
+pub(crate) fn render_ansible_task(plan: &PlanDocument) -> String {
     let comments = [plan.title.clone(), format!("Plan {}", plan.hash)]
         .into_iter()
         .chain(plan.safety_override_notice())
@@ -259,7 +259,7 @@ pub(crate) fn render_ansible_task(plan: &PlanV1) -> String {
     comments.map(|line| format!("# {}\n", escape_comment(&line))).chain([ANSIBLE_TASK.to_owned()]).collect()
 }
 
-fn plan_to_powershell(plan: &PlanV1, summary: &ChangeSummary<'_>) -> Vec<String> {
+fn plan_to_powershell(plan: &PlanDocument, summary: &ChangeSummary<'_>) -> Vec<String> {
     let mut lines = vec!["$Plan = @{".to_owned()];
     let texts = [
         ("Id", &plan.hash),
@@ -285,7 +285,7 @@ fn plan_to_powershell(plan: &PlanV1, summary: &ChangeSummary<'_>) -> Vec<String>
     let guards = || plan.safeguards.steps.iter().flat_map(|step| [&step.forward, &step.undo]);
     lines.extend(guards().any(|one| !one.moves.is_empty()).then(|| "    HasMoves  = $true".to_owned()));
     lines.extend(guards().any(|one| !one.hazards.is_empty()).then(|| "    HasHazards = $true".to_owned()));
-    let has_secrets = plan.steps.iter().flat_map(|step| &step.changes).any(PlanChangeV1::is_secret);
+    let has_secrets = plan.steps.iter().flat_map(|step| &step.changes).any(|change| change.is_secret);
     lines.extend(has_secrets.then(|| "    HasSecrets = $true".to_owned()));
     let is_dr_test = plan.origin.dr_test.is_some();
     lines.extend(is_dr_test.then(|| "    IsDrTest  = $true".to_owned()));
@@ -295,6 +295,7 @@ fn plan_to_powershell(plan: &PlanV1, summary: &ChangeSummary<'_>) -> Vec<String>
     if !plan.may_be_up.is_empty() {
         lines.push(format!("    MayBeUp   = {}", list_literal(&plan.may_be_up)));
     }
+    lines.extend(plan.has_unapproved_sql.then(|| "    NoRunSql  = $true".to_owned()));
     lines.extend(plan.sql.iter().flat_map(sql_to_powershell));
     lines.extend(safeguards::targets_to_powershell(&plan.safeguards.targets));
     lines.extend(has_stages(plan).then(|| "    HasStages = $true".to_owned()));
@@ -350,8 +351,7 @@ fn flag(is_set: bool, key: &str) -> String {
 }
 
 fn sql_to_powershell(sql: &PlanSqlV1) -> Vec<String> {
-    let mut lines = Vec::from_iter(sql.is_unapproved.then(|| "    NoRunSql  = $true".to_owned()));
-    lines.push("    Instances = @(".to_owned());
+    let mut lines = vec!["    Instances = @(".to_owned()];
     for one in &sql.instances {
         let flags = flag(one.clustered, "Clustered") + &flag(one.runs_at_start, "RunsAtStart");
         let rights = one.rights.iter().map(|right| {
@@ -374,19 +374,21 @@ fn sql_to_powershell(sql: &PlanSqlV1) -> Vec<String> {
     lines
 }
 
-fn condition_to_powershell(fact: &ScriptConditionV1, warnings: &WarningConditions) -> String {
+fn condition_to_powershell(fact: &ScriptCondition, warnings: &WarningConditions) -> String {
+    let what = fact.what.to_string();
+    let ask = fact.ask.as_ref().map(ToString::to_string);
     let warning = warnings
-        .get(&fact.what)
+        .get(&what)
         .map(|node| format!("; WarnsOnly = $true; Node = {}", string_literal_for_script(node)));
     format!(
         "        @{{ {}; Read = {{ {} }}{} }}",
-        text_entries([("What", Some(&fact.what)), ("Is", Some(&fact.is)), ("Ask", fact.ask.as_ref())]),
+        text_entries([("What", Some(&what)), ("Is", Some(&fact.is)), ("Ask", ask.as_ref())]),
         fact.read,
         flag(fact.only_at_start, "OnlyAtStart") + &warning.unwrap_or_default()
     )
 }
 
-fn step_to_powershell(step: &SimulatedPlanStepV1, plan: &PlanV1) -> Vec<String> {
+fn step_to_powershell(step: &ScriptStep, plan: &PlanDocument) -> Vec<String> {
     let is_dr_test = plan.origin.dr_test.is_some();
     let is_guarded = !plan.safeguards.targets.is_empty();
     let is_fix = plan.origin.problems.is_some();
@@ -411,7 +413,7 @@ fn step_to_powershell(step: &SimulatedPlanStepV1, plan: &PlanV1) -> Vec<String> 
             .into_iter()
             // In the failback of a DR test, -Undo finishes the plan.
             .chain(step.undo_obstacle().filter(|_| !step.is_on_way_back).map(|why| ("NoWayBack", why)))
-            .chain(signoff(step).map(|ask| ("Signoff", ask)))
+            .chain(signoff(step).as_deref().map(|ask| ("Signoff", ask)))
             .map(|(key, text)| format!("        {key} = {}", string_literal_for_script(text))),
     );
     if !step.not_restored.is_empty() {
@@ -447,7 +449,7 @@ fn step_to_powershell(step: &SimulatedPlanStepV1, plan: &PlanV1) -> Vec<String> 
 }
 
 /// With `prints_undo`, the script may have to tell a person how to reverse the change.
-fn change_to_powershell(change: &PlanChangeV1, prints_undo: bool) -> String {
+fn change_to_powershell(change: &ScriptChange, prints_undo: bool) -> String {
     let mut lines = vec![
         text_entries([("What", Some(&change.what))]),
         text_entries([("From", change.from.as_ref()), ("To", change.to.as_ref())]),
@@ -468,7 +470,7 @@ fn change_to_powershell(change: &PlanChangeV1, prints_undo: bool) -> String {
     if is_resumable(change) {
         lines.push("Resumable = $true".to_owned());
     }
-    let by_hand = change.undo_by_hand.as_ref().filter(|_| prints_undo && !change.is_secret());
+    let by_hand = change.undo_by_hand.as_ref().filter(|_| prints_undo && !change.is_secret);
     let command = by_hand.and_then(|one| one.command.as_ref());
     let commands = text_entries([("UndoByHand", command), ("Removal", change.removal.as_ref())]);
     lines.extend((!commands.is_empty()).then_some(commands));
@@ -486,7 +488,7 @@ fn change_to_powershell(change: &PlanChangeV1, prints_undo: bool) -> String {
 }
 
 /// Renders what the console, the log and the result say of a change, unless its raw values say the same.
-fn display_entries(change: &PlanChangeV1) -> Vec<String> {
+fn display_entries(change: &ScriptChange) -> Vec<String> {
     let mut entries = Vec::new();
     for (key, is_undo, from, to) in
         [("Shows", false, &change.from, &change.to), ("UndoShows", true, &change.to, &change.from)]
@@ -497,7 +499,7 @@ fn display_entries(change: &PlanChangeV1) -> Vec<String> {
             entries.push(text_entries([(key, Some(&shown))]));
         }
     }
-    entries.extend(change.is_secret().then(|| "IsSecret = $true".to_owned()));
+    entries.extend(change.is_secret.then(|| "IsSecret = $true".to_owned()));
     entries.extend(change.read.reads_update().then(|| "Restarts = $true".to_owned()));
     entries
 }
@@ -556,7 +558,7 @@ fn action_entries(action: &SqlActionV1) -> String {
 }
 
 /// Renders each setting of SQL Server that a change touches, with the values that it and its undo leave.
-fn effect_entries(change: &PlanChangeV1) -> Vec<String> {
+fn effect_entries(change: &ScriptChange) -> Vec<String> {
     fn left_by<'a>(actions: &'a [SqlActionV1], fact: &SqlFactV1) -> Option<&'a String> {
         actions
             .iter()

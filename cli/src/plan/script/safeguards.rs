@@ -1,10 +1,12 @@
 //! Renders the targets and voters of a plan, and the kinds, moves and hazards of its steps.
 
 use super::{flag, list_literal, table_list, text_entries};
-use crate::plan::file::routine::{Handover, PrimaryWork, Routine};
-use crate::plan::file::{
-    GuardedMove, MoveKind, MoveTarget, PlacementHazard, PlanSafeguards, PlanV1, StepSafeguards,
+use crate::plan::model::PlanDocument;
+use crate::plan::model::safeguards::{
+    GuardedMove, Handover, MoveTarget, PlacementHazard, PlanSafeguards, PrimaryWork, StepSafeguards,
 };
+use crate::plan::planner::rehearsal::directed::MoveKind;
+use crate::plan::planner::rehearsal::routine::Routine;
 
 pub(super) fn targets_to_powershell(targets: &[MoveTarget]) -> Vec<String> {
     if targets.is_empty() {
@@ -33,7 +35,7 @@ pub(super) fn targets_to_powershell(targets: &[MoveTarget]) -> Vec<String> {
 }
 
 /// Renders the flags of `$Plan` that bring the checks of new replicas, builds, downtime, partners and resumed nodes into a script.
-pub(super) fn check_flags(plan: &PlanV1) -> impl Iterator<Item = String> {
+pub(super) fn check_flags(plan: &PlanDocument) -> impl Iterator<Item = String> {
     let PlanSafeguards { steps, installations, .. } = &*plan.safeguards;
     let names_update =
         plan.steps.iter().flat_map(|step| &step.changes).any(|one| one.read.reads_named_update());

@@ -9,30 +9,33 @@ use super::{
     describe_failure_event, describe_port_use, plan_wide_safety_problem, safety_problem_at_step,
     windows_release_name,
 };
-use crate::json::parts::CommandV1;
 use crate::plan::commands::guide::{Guide, REPLICA_QUERY};
 use crate::plan::document::{Objectives, Wording, join_with_and, releases, takeover};
-use crate::plan::file::SafetyCheckProblemV1;
+use crate::plan::model::PlanReason;
 use crate::plan::planner::gate::reasons::{HardPlanBlocker, OverridableBlocker};
 use crate::plan::planner::rehearsal::end_state::{BadOwner, ProblemAfterMove};
 use crate::text::line::{GROUP, LIKEWISE, Line};
 use crate::text::phrases::{quote_argument, singular_or_plural};
 
-pub(super) fn describe_unread_setting(setting: &Setting) -> SafetyCheckProblemV1 {
+pub(super) fn describe_unread_setting(setting: &Setting) -> PlanReason {
     let subject =
         if setting.key() == Some(Key::Replicas) { "The replicas".to_owned() } else { setting.to_string() };
-    let (advice, command) = match Guide::of_unread(setting).read {
-        read if read == REPLICA_QUERY => (
-            "Get the replica query, and import its result",
-            CommandV1::callboard("import --query -o replicas.sql"),
-        ),
-        read => ("Look up the value, and add it to the current estate file", CommandV1::on_server(read)),
+    let reason = |advice| {
+        plan_wide_safety_problem(
+            "unread",
+            &[&setting.to_string()],
+            format!("{subject}: not collected. {advice}"),
+        )
     };
-    let text = format!("{subject}: not collected. {advice}");
-    plan_wide_safety_problem("unread", &[&setting.to_string()], text).with_command(command)
+    match Guide::of_unread(setting).read {
+        read if read == REPLICA_QUERY => {
+            reason("Get the replica query, and import its result").with_replica_query()
+        }
+        read => reason("Look up the value, and add it to the current estate file").with_command(read, false),
+    }
 }
 
-pub(super) fn describe_hard_blocker(obstacle: &HardPlanBlocker, wording: Wording) -> SafetyCheckProblemV1 {
+pub(super) fn describe_hard_blocker(obstacle: &HardPlanBlocker, wording: Wording) -> PlanReason {
     match obstacle {
         HardPlanBlocker::MoveRefused { title, harm } => takeover::describe_refusal(title, harm, wording),
         HardPlanBlocker::StepRefused { title, why } => plan_wide_safety_problem(
@@ -128,7 +131,7 @@ fn describe_overridable_blocker(
     objection: &OverridableBlocker,
     objectives: &Objectives,
     wording: Wording,
-) -> SafetyCheckProblemV1 {
+) -> PlanReason {
     match objection {
         OverridableBlocker::ResourceCannotComeOnline { role, node, resource } => plan_wide_safety_problem(
             "cannot-be-online",
@@ -310,7 +313,7 @@ pub(super) fn describe_overridable_blockers(
     blockers: &[OverridableBlocker],
     objectives: &Objectives,
     wording: Wording,
-) -> Vec<SafetyCheckProblemV1> {
+) -> Vec<PlanReason> {
     let mut all = Vec::new();
     let mut first_step = None;
     let mut groups = BTreeSet::new();
@@ -333,7 +336,7 @@ pub(super) fn describe_overridable_blockers(
     all
 }
 
-fn describe_basic_replacement(step: usize, groups: BTreeSet<&String>) -> SafetyCheckProblemV1 {
+fn describe_basic_replacement(step: usize, groups: BTreeSet<&String>) -> PlanReason {
     let text = format!(
         "{} {} no secondary while a new one is seeded, in any order of steps, because a basic AG has at most two replicas. \
          If the primary is lost meanwhile, only backups remain. Take backups before each removal, and accept this with \

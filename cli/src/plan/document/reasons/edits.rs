@@ -1,18 +1,18 @@
 //! Describes what a plan would take away too early, and the manual steps that would not work.
 
 use super::plan_wide_safety_problem as problem;
-use crate::plan::file::SafetyCheckProblemV1;
+use crate::plan::model::PlanReason;
 use crate::plan::planner::gate::edits::{EditBlocker, EditWarning};
 use crate::text::phrases::name_few;
 
 const STORE_LOST: &str = "package-store-lost";
 
-impl SafetyCheckProblemV1 {
+impl PlanReason {
     pub(crate) fn is_about_lost_store(&self) -> bool {
         self.kind == STORE_LOST
     }
 
-    pub(crate) fn of_lost_store(store: &String) -> SafetyCheckProblemV1 {
+    pub(crate) fn of_lost_store(store: &String) -> PlanReason {
         problem(
             STORE_LOST,
             &[store],
@@ -21,7 +21,7 @@ impl SafetyCheckProblemV1 {
     }
 }
 
-pub(super) fn describe_blocker(blocker: &EditBlocker) -> SafetyCheckProblemV1 {
+pub(super) fn describe_blocker(blocker: &EditBlocker) -> PlanReason {
     let list = |names: &[String]| name_few(names.to_vec(), "and");
     match blocker {
         EditBlocker::AccountStillUsed { account, users } => problem(
@@ -51,9 +51,9 @@ pub(super) fn describe_blocker(blocker: &EditBlocker) -> SafetyCheckProblemV1 {
     }
 }
 
-pub(super) fn describe_warning(warning: &EditWarning) -> SafetyCheckProblemV1 {
+pub(super) fn describe_warning(warning: &EditWarning) -> PlanReason {
     let (object, text) = match warning {
-        EditWarning::StoreLost(store) => return SafetyCheckProblemV1::of_lost_store(store),
+        EditWarning::StoreLost(store) => return PlanReason::of_lost_store(store),
         EditWarning::ProtectedServiceAccount { account, users } => (
             account,
             format!(

@@ -11,62 +11,57 @@ mod warnings;
 use self::blockers::{describe_hard_blocker, describe_overridable_blockers, describe_unread_setting};
 use self::uncertainties::describe_uncertainty;
 use self::warnings::{describe_plan_warning, lasts, warning_weight};
-use crate::text::like_groups::Groups;
 use crate::text::line::{LIKEWISE, Line};
 use callboard_sim::model::version::WindowsVersion;
 use callboard_validator::finding::{Finding, Severity};
 use callboard_validator::rule::Implication;
 
 use super::{Objectives, Wording};
-use crate::json::parts::CommandV1;
-use crate::plan::file::{
-    PlanSafetyGateV1, PlanScenarioV1, PlanWarningV1, SafetyCheckProblemV1, ScenarioResultV1, WarningWeight,
-};
+use crate::plan::model::{PlanReason, ReasonParts, SafetyChecks, WarningWeight, WeightedWarning};
 use crate::plan::planner::cloud::PortUse;
 use crate::plan::planner::gate::SafetyGate;
 use crate::plan::planner::rehearsal::failures::FailureEvent;
+use crate::plan::planner::scenarios::{ScenarioResult, ScenarioRun};
 use crate::text::phrases::to_sentence;
 
-pub(super) fn safety_gate_to_json(
+pub(super) fn describe_gate(
     gate: &SafetyGate,
     overridden: Option<String>,
     objectives: &Objectives,
     wording: Wording,
-) -> PlanSafetyGateV1 {
-    let unread: Vec<SafetyCheckProblemV1> =
+) -> SafetyChecks {
+    let unread: Vec<PlanReason> =
         gate.settings_with_unknown_value.iter().map(describe_unread_setting).collect();
-    let mut obstacles: Vec<SafetyCheckProblemV1> =
+    let mut obstacles: Vec<PlanReason> =
         gate.hard_blockers.iter().map(|one| describe_hard_blocker(one, wording)).collect();
-    let mut objections: Vec<SafetyCheckProblemV1> =
+    let mut objections: Vec<PlanReason> =
         describe_overridable_blockers(&gate.overridable_blockers, objectives, wording);
     // The user's own tests come first, because an answer has room for only a few reasons.
     for scenario in gate.scenarios.iter().rev() {
         match scenario.result {
-            ScenarioResultV1::Fail | ScenarioResultV1::Unknown => objections.insert(0, scenario.to_blocker()),
-            ScenarioResultV1::Error => obstacles.insert(0, scenario.to_blocker()),
-            ScenarioResultV1::Pass | ScenarioResultV1::Untested | ScenarioResultV1::NotRun => {}
+            ScenarioResult::Fail | ScenarioResult::Unknown => objections.insert(0, scenario.to_blocker()),
+            ScenarioResult::Error => obstacles.insert(0, scenario.to_blocker()),
+            ScenarioResult::Pass | ScenarioResult::Untested | ScenarioResult::NotRun => {}
         }
     }
-    let texts = |reasons: &[SafetyCheckProblemV1]| reasons.iter().map(|reason| reason.text.clone()).collect();
-    PlanSafetyGateV1 {
+    SafetyChecks {
         open: gate.allows_plan_to_run(overridden.is_some()),
-        unread: texts(&unread),
-        obstacles: texts(&obstacles),
-        objections: texts(&objections),
-        reasons: [unread, obstacles, objections].into_iter().flatten().collect(),
+        unread,
+        obstacles,
+        objections,
         overridden,
     }
 }
 
-pub(super) fn warnings_to_json(gate: &SafetyGate, objectives: &Objectives) -> Vec<PlanWarningV1> {
-    let warning = |weight, lasts, reason| PlanWarningV1 { rule: None, weight, lasts, reason };
+pub(super) fn describe_warnings(gate: &SafetyGate, objectives: &Objectives) -> Vec<WeightedWarning> {
+    let warning = |weight, lasts, reason| WeightedWarning { rule: None, weight, lasts, reason };
     let doubts =
         gate.uncertainties.iter().map(|one| warning(WarningWeight::Doubt, false, describe_uncertainty(one)));
     let cautions = gate
         .warnings
         .iter()
         .map(|one| warning(warning_weight(one), lasts(one), describe_plan_warning(one, objectives)));
-    let of_scenarios = gate.scenarios.iter().flat_map(PlanScenarioV1::to_warnings);
+    let of_scenarios = gate.scenarios.iter().flat_map(ScenarioRun::to_warnings);
     doubts
         .chain(of_scenarios)
         .chain(cautions)
@@ -97,8 +92,8 @@ fn finding_weight(finding: &Finding) -> WarningWeight {
     }
 }
 
-pub(super) fn finding_to_warning(finding: &Finding) -> PlanWarningV1 {
-    PlanWarningV1 {
+pub(super) fn finding_to_warning(finding: &Finding) -> WeightedWarning {
+    WeightedWarning {
         rule: Some(finding.code),
         weight: finding_weight(finding),
         lasts: true,
@@ -125,41 +120,27 @@ pub(super) fn plan_wide_safety_problem(
     kind: &'static str,
     objects: &[&String],
     text: impl Into<Line>,
-) -> SafetyCheckProblemV1 {
-    let line: Line = text.into();
-    SafetyCheckProblemV1 {
+) -> PlanReason {
+    PlanReason {
         kind,
         step: None,
         objects: objects.iter().map(|name| (*name).clone()).collect(),
-        text: line.to_string(),
-        line: line.has_object().then_some(line),
-        instruction: None,
-        clauses: Vec::new(),
-        repeats_what_if: false,
-        gaps: None,
-        start_flaw: None,
-        is_reduced_redundancy: false,
+        line: text.into(),
+        parts: ReasonParts::Whole,
     }
 }
 
-impl SafetyCheckProblemV1 {
-    pub(crate) fn to_line(&self) -> Line {
-        self.line.clone().unwrap_or_else(|| self.text.clone().into())
-    }
-
-    /// Returns the reasons as people are shown them: once for all groups of which they say the same.
-    pub(crate) fn fold(all: &[SafetyCheckProblemV1], groups: &Groups) -> Vec<SafetyCheckProblemV1> {
-        let folded = groups.fold_with_positions(&Vec::from_iter(all.iter().map(Self::to_line)));
-        folded
-            .into_iter()
-            .map(|(at, text)| SafetyCheckProblemV1 { text, line: None, ..all[at].clone() })
-            .collect()
+impl PlanReason {
+    /// Ends the text with the command that writes the replica query.
+    fn with_replica_query(self) -> PlanReason {
+        self.with_command("callboard import --query -o replicas.sql".to_owned(), true)
     }
 
     /// Ends the text with a command, which an answer shows on a line of its own.
-    fn with_command(self, command: CommandV1) -> SafetyCheckProblemV1 {
-        let text = format!("{}: {}", self.text, command.text);
-        SafetyCheckProblemV1 { text, instruction: Some((self.text, command)), ..self }
+    fn with_command(self, command: String, is_callboard: bool) -> PlanReason {
+        let lead = self.text();
+        let line = format!("{lead}: {command}").into();
+        PlanReason { line, parts: ReasonParts::Instruction { lead, command, is_callboard }, ..self }
     }
 }
 
@@ -168,8 +149,8 @@ pub(super) fn safety_problem_at_step(
     kind: &'static str,
     objects: &[&String],
     text: impl Into<Line>,
-) -> SafetyCheckProblemV1 {
-    SafetyCheckProblemV1 { step: Some(step), ..plan_wide_safety_problem(kind, objects, text) }
+) -> PlanReason {
+    PlanReason { step: Some(step), ..plan_wide_safety_problem(kind, objects, text) }
 }
 
 fn windows_release_name(version: WindowsVersion) -> &'static str {

@@ -2,12 +2,12 @@
 
 use super::safety_problem_at_step;
 use crate::analysis::readers::{LostReaders, ReaderLoss};
-use crate::plan::file::{PlanWarningV1, WarningWeight};
+use crate::plan::model::{WarningWeight, WeightedWarning};
 use crate::plan::planner::gate::SafetyGate;
 use crate::text::phrases::{join_list, singular_or_plural};
 
 /// Returns one warning for all steps that do the same to the same readers.
-pub(super) fn warnings(gate: &SafetyGate) -> Vec<PlanWarningV1> {
+pub(super) fn warnings(gate: &SafetyGate) -> Vec<WeightedWarning> {
     let mut all: Vec<(&LostReaders, Vec<usize>)> = Vec::new();
     for (number, of_step) in (1..).zip(&gate.lost_readers) {
         for lost in of_step {
@@ -21,7 +21,7 @@ pub(super) fn warnings(gate: &SafetyGate) -> Vec<PlanWarningV1> {
     all.iter().map(|(lost, steps)| to_warning(lost, steps)).collect()
 }
 
-fn to_warning(lost: &LostReaders, steps: &[usize]) -> PlanWarningV1 {
+fn to_warning(lost: &LostReaders, steps: &[usize]) -> WeightedWarning {
     let (when, lasts) = match lost.loss {
         ReaderLoss::Disconnected => ("In", false),
         ReaderLoss::NoData => ("After", false),
@@ -35,7 +35,7 @@ fn to_warning(lost: &LostReaders, steps: &[usize]) -> PlanWarningV1 {
     );
 
     let reason = safety_problem_at_step(steps[0], "readers-interrupted", &[&lost.server], text);
-    PlanWarningV1 { rule: None, weight: WarningWeight::Harm, lasts, reason }
+    WeightedWarning { rule: None, weight: WarningWeight::Harm, lasts, reason }
 }
 
 /// Names the readers that a step certainly interrupts.

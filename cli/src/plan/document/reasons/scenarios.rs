@@ -3,30 +3,29 @@
 use std::collections::BTreeSet;
 
 use super::plan_wide_safety_problem;
-use crate::plan::file::{
-    PlanScenarioV1, PlanV1, PlanWarningV1, SafetyCheckProblemV1, ScenarioResultV1, WarningWeight,
-};
+use crate::plan::model::{PlanDocument, PlanReason, ReasonParts, WarningWeight, WeightedWarning};
+use crate::plan::planner::scenarios::{ScenarioResult, ScenarioRun};
 use crate::text::phrases::{to_sentence, truncate_chars};
 
-impl ScenarioResultV1 {
+impl ScenarioResult {
     fn to_predicate(self) -> &'static str {
         match self {
-            ScenarioResultV1::Pass => "passes",
-            ScenarioResultV1::Fail => "fails",
-            ScenarioResultV1::Unknown => "has an unknown result",
-            ScenarioResultV1::Error => "cannot run",
-            ScenarioResultV1::NotRun => "was not run",
-            ScenarioResultV1::Untested => "tests nothing",
+            ScenarioResult::Pass => "passes",
+            ScenarioResult::Fail => "fails",
+            ScenarioResult::Unknown => "has an unknown result",
+            ScenarioResult::Error => "cannot run",
+            ScenarioResult::NotRun => "was not run",
+            ScenarioResult::Untested => "tests nothing",
         }
     }
 }
 
-impl PlanScenarioV1 {
+impl ScenarioRun {
     fn describe_results(&self) -> String {
         let too = match self.today {
             today if today != self.result => "",
-            ScenarioResultV1::Error | ScenarioResultV1::NotRun | ScenarioResultV1::Untested => " either",
-            ScenarioResultV1::Pass | ScenarioResultV1::Fail | ScenarioResultV1::Unknown => " too",
+            ScenarioResult::Error | ScenarioResult::NotRun | ScenarioResult::Untested => " either",
+            ScenarioResult::Pass | ScenarioResult::Fail | ScenarioResult::Unknown => " too",
         };
         format!(
             "{} after the change; it {} today{too}",
@@ -36,16 +35,17 @@ impl PlanScenarioV1 {
     }
 
     /// Returns the reason against a plan for a scenario that does not pass.
-    pub(crate) fn to_blocker(&self) -> SafetyCheckProblemV1 {
-        let kind = if self.result == ScenarioResultV1::Error { "scenario-error" } else { "scenario" };
+    pub(crate) fn to_blocker(&self) -> PlanReason {
+        let kind = if self.result == ScenarioResult::Error { "scenario-error" } else { "scenario" };
         let problem = format!("scenario `{}` {}", truncate_chars(&self.title, 160), self.describe_results());
         let text = format!("{} {}.", to_sentence(&problem), self.reasons.join("; "));
         let clauses = [problem].into_iter().chain(self.reasons.iter().cloned()).collect();
-        SafetyCheckProblemV1 { clauses, ..plan_wide_safety_problem(kind, &[&self.path], text) }
+        let parts = ReasonParts::Clauses { clauses, repeats_what_if: false };
+        PlanReason { parts, ..plan_wide_safety_problem(kind, &[&self.path], text) }
     }
 
-    pub(super) fn to_warnings(&self) -> impl Iterator<Item = PlanWarningV1> {
-        self.warnings.iter().map(|text| PlanWarningV1 {
+    pub(super) fn to_warnings(&self) -> impl Iterator<Item = WeightedWarning> {
+        self.warnings.iter().map(|text| WeightedWarning {
             rule: None,
             weight: WarningWeight::Caution,
             lasts: true,
@@ -54,7 +54,7 @@ impl PlanScenarioV1 {
     }
 }
 
-impl PlanV1 {
+impl PlanDocument {
     /// Returns a sentence for each scenario, and one for each fact that they did not check.
     pub(crate) fn scenario_lines(&self) -> Vec<String> {
         let results = self

@@ -3,13 +3,12 @@
 use callboard_validator::change::CloudNeed;
 
 use super::{plan_wide_safety_problem, safety_problem_at_step};
-use crate::json::parts::CommandV1;
 use crate::plan::document::{join_with_and, releases, takeover};
-use crate::plan::file::SafetyCheckProblemV1;
+use crate::plan::model::PlanReason;
 use crate::plan::planner::gate::reasons::PlanUncertainty;
 use crate::text::line::{GROUP, LIKEWISE, Line};
 
-pub(super) fn describe_uncertainty(uncertainty: &PlanUncertainty) -> SafetyCheckProblemV1 {
+pub(super) fn describe_uncertainty(uncertainty: &PlanUncertainty) -> PlanReason {
     match uncertainty {
         PlanUncertainty::RandomPlacement { step, roles } => safety_problem_at_step(
             *step,
@@ -97,7 +96,7 @@ pub(super) fn describe_uncertainty(uncertainty: &PlanUncertainty) -> SafetyCheck
                  result"
             ),
         )
-        .with_command(CommandV1::callboard("import --query -o replicas.sql")),
+        .with_replica_query(),
         PlanUncertainty::CloudStep { step, needs } => {
             let of = if needs.iter().any(CloudNeed::is_of_load_balancer) {
                 "load balancer"

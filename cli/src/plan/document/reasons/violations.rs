@@ -1,11 +1,11 @@
 //! Describes a step that does not suit the state before it, and how to split the change.
 
 use super::safety_problem_at_step as problem;
-use crate::plan::file::SafetyCheckProblemV1;
+use crate::plan::model::PlanReason;
 use crate::plan::planner::rehearsal::violations::{CopyOrigin, Violation, ViolationKind, WritableCopy};
 use crate::text::phrases::{name_few, singular_or_plural};
 
-pub(super) fn describe(Violation { step, kind }: &Violation) -> SafetyCheckProblemV1 {
+pub(super) fn describe(Violation { step, kind }: &Violation) -> PlanReason {
     match kind {
         ViolationKind::AutomaticUpgrade { group, replica, release } => {
             let text = format!(

@@ -4,7 +4,7 @@ use callboard_sim::decisions::availability::listener::OFFLINE_ADDRESS_TIMEOUT;
 
 use super::{plan_wide_safety_problem, safety_problem_at_step, windows_release_name};
 use crate::plan::document::{Objectives, groups, join_with_and, releases};
-use crate::plan::file::{SafetyCheckProblemV1, WarningWeight};
+use crate::plan::model::{PlanReason, WarningWeight};
 use crate::plan::planner::gate::edits::EditWarning;
 use crate::plan::planner::gate::reasons::{DnsWait, GroupWarning, PlanWarning, WhyNotReady};
 use crate::plan::planner::rehearsal::violations::ViolationKind;
@@ -151,7 +151,7 @@ fn describe_dns_wait(wait: DnsWait) -> String {
     }
 }
 
-pub(super) fn describe_plan_warning(caution: &PlanWarning, objectives: &Objectives) -> SafetyCheckProblemV1 {
+pub(super) fn describe_plan_warning(caution: &PlanWarning, objectives: &Objectives) -> PlanReason {
     match caution {
         PlanWarning::Violation(violation) => super::violations::describe(violation),
         PlanWarning::Edit(warning) => super::edits::describe_warning(warning),
@@ -162,7 +162,7 @@ pub(super) fn describe_plan_warning(caution: &PlanWarning, objectives: &Objectiv
             let (kind, _, template) = groups::describe_warning(GROUP, warning);
             let text = Line::sentence(group, template);
             let step = if let GroupWarning::Seeding { step, .. } = warning { Some(*step) } else { None };
-            SafetyCheckProblemV1 { step, ..plan_wide_safety_problem(kind, &[group], text) }
+            PlanReason { step, ..plan_wide_safety_problem(kind, &[group], text) }
         }
         PlanWarning::PromiseNotKept(promise) => plan_wide_safety_problem(
             "promise-not-kept",
@@ -225,10 +225,7 @@ pub(super) fn describe_plan_warning(caution: &PlanWarning, objectives: &Objectiv
             let cost = describe_failure_impact(*stops_cluster, roles);
             let loss = if *can_lose_data { ", and a forced failover could lose data" } else { "" };
             let text = format!("{when}, {cost} if {parts} fails{loss}.");
-            SafetyCheckProblemV1 {
-                is_reduced_redundancy: true,
-                ..safety_problem_at_step(*step, "must-not-fail", &Vec::from_iter(nodes), text)
-            }
+            safety_problem_at_step(*step, PlanReason::REDUCED_REDUNDANCY, &Vec::from_iter(nodes), text)
         }
         PlanWarning::PossibleNodeOverload { step, node } => safety_problem_at_step(
             *step,

@@ -36,10 +36,10 @@ use super::rehearsal::Rehearsal;
 use super::rehearsal::checks::Checks;
 use super::rehearsal::end_state::{BadOwner, ProblemAfterMove};
 use super::rehearsal::failures::{FailureEvent, StepFailures};
+use super::scenarios::ScenarioRun;
 use super::step::PlanStep;
 use super::workloads::WorkloadIndex;
 use crate::analysis::readers::LostReaders;
-use crate::plan::file::PlanScenarioV1;
 
 /// The results of a change plan's safety checks: reasons to refuse the plan, and warnings about it. The gate
 /// is open if none of them blocks the plan.
@@ -66,7 +66,7 @@ pub(crate) struct SafetyGate {
     pub(crate) kept_promise_count: usize,
     pub(crate) unproven_promises: BTreeSet<String>,
     /// The results of `--scenarios`, which `scenarios::guard` adds to the finished plan.
-    pub(crate) scenarios: Vec<PlanScenarioV1>,
+    pub(crate) scenarios: Vec<ScenarioRun>,
 }
 
 fn is_unacknowledged_error(finding: &Finding) -> bool {

@@ -7,7 +7,6 @@ use callboard_validator::words::names::same_name;
 use super::conditions::{StepCondition, StepConditions, moves_roles_away};
 use super::failures::StepFailures;
 use super::targets::Target;
-use crate::plan::file::MoveKind;
 use crate::plan::planner::services::is_sql_instance;
 use crate::plan::planner::step::{Lifecycle, PlanStep, SettingChange};
 
@@ -24,6 +23,16 @@ pub(crate) struct DirectedStep<'a> {
 pub(crate) struct Move {
     pub(crate) kind: MoveKind,
     pub(crate) targets: Vec<Target>,
+}
+
+/// Says which targets of a move count when the script runs.
+pub(crate) enum MoveKind {
+    /// The role goes to its one target.
+    Direct,
+    /// The roles that this node owns go to any of their targets.
+    Drain(String),
+    /// The role starts again on the target where it is.
+    Restart,
 }
 
 impl<'a> DirectedStep<'a> {

@@ -9,10 +9,38 @@ use callboard_validator::words::names::same_name;
 
 use super::conditions::StepCondition;
 use super::directed::DirectedStep;
-use crate::plan::file::routine::{ReplicaMode, Routine};
 use crate::plan::planner::health::{HealthyReplica, HealthyState, InstanceHost};
 use crate::plan::planner::services::availability_group_name;
 use crate::plan::planner::step::{Lifecycle, PlanStep};
+
+/// A step that only pauses, updates or resumes a node, sets the mode of a replica, or moves a role.
+pub(crate) enum Routine {
+    Drain {
+        node: String,
+    },
+    /// An update, or an upgrade of Windows or SQL Server.
+    Update {
+        node: String,
+    },
+    Resume {
+        node: String,
+    },
+    Mode(ReplicaMode),
+    Move {
+        role: String,
+        group: Option<String>,
+    },
+}
+
+/// The replica whose failover or commit mode a step sets.
+pub(crate) struct ReplicaMode {
+    pub(crate) role: String,
+    pub(crate) group: String,
+    pub(crate) server: String,
+    pub(crate) node: String,
+    /// Whether the group already had an automatic secondary with a newer version when the plan was approved.
+    pub(crate) accepts_newer_version: bool,
+}
 
 /// Returns what a step does, if that is routine. `initial` is the cluster before the plan.
 pub(crate) fn routine_of(step: &PlanStep, initial: &LiveCluster) -> Option<Routine> {

@@ -2,10 +2,13 @@
 //! is no part of the stored plan or of its hash.
 
 use std::cell::LazyCell;
+use std::collections::BTreeMap;
 
-use super::{PowerShellCall, SimulatedPlanStepV1};
-use crate::plan::file::installations::{RepairedPartner, SqlInstallation, WatchedWorkload};
-use crate::plan::file::routine::{Handover, PrimaryWork, Routine, Voters, WarningConditions};
+use super::ScriptStep;
+use super::installations::{RepairedPartner, SqlInstallation, WatchedWorkload};
+use crate::plan::file::PowerShellCall;
+use crate::plan::planner::rehearsal::directed::MoveKind;
+use crate::plan::planner::rehearsal::routine::Routine;
 use crate::text::line::Line;
 
 /// Finding the safeguards takes two more rehearsals for each node, so it waits until somebody reads them.
@@ -35,7 +38,7 @@ pub(crate) struct PlanSafeguards {
 }
 
 impl PlanSafeguards {
-    pub(crate) fn of(&self, step: &SimulatedPlanStepV1) -> &StepSafeguards {
+    pub(crate) fn of(&self, step: &ScriptStep) -> &StepSafeguards {
         &self.steps[step.id - 1]
     }
 
@@ -78,16 +81,6 @@ pub(crate) struct Safeguards {
     pub(crate) warning_preconditions: WarningConditions,
 }
 
-/// Says which targets of a move count when the script runs.
-pub(crate) enum MoveKind {
-    /// The role goes to its one target.
-    Direct,
-    /// The roles that this node owns go to any of their targets.
-    Drain(String),
-    /// The role starts again on the target where it is.
-    Restart,
-}
-
 pub(crate) struct GuardedMove {
     pub(crate) kind: MoveKind,
     pub(crate) targets: Vec<usize>,
@@ -125,4 +118,36 @@ pub(crate) struct StepSafeguards {
     pub(crate) stands_alone: bool,
     /// Whether a later move can be checked before this step.
     pub(crate) keeps_targets: bool,
+}
+
+/// The conditions that only cause a warning, by their label, each with the node that the condition is about.
+pub(crate) type WarningConditions = BTreeMap<String, String>;
+
+/// The nodes and the witness that work throughout a plan, or for as long as they are in the cluster.
+pub(crate) struct Voters {
+    pub(crate) nodes: Vec<String>,
+    pub(crate) witness: Option<String>,
+}
+
+/// The two nodes that run the script of a plan which replaces every node.
+pub(crate) struct Handover {
+    pub(crate) first: String,
+    pub(crate) second: String,
+    /// The first step that must run on a new node.
+    pub(crate) step: usize,
+}
+
+/// A step that can run, and be rolled back, on another primary than the planned one.
+pub(crate) struct PrimaryWork {
+    pub(crate) role: String,
+    pub(crate) group: String,
+    pub(crate) primary: String,
+    /// The replica that must be a secondary for the step.
+    pub(crate) secondary: Option<String>,
+    /// Whether the step adds that replica.
+    pub(crate) is_new: bool,
+    /// Whether the step only sets an option of a replica, which no commit depends on.
+    pub(crate) is_option: bool,
+    /// The database that the step adds. Only the rollback of such a step can run elsewhere.
+    pub(crate) database: Option<String>,
 }

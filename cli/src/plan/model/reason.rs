@@ -1,0 +1,156 @@
+//! The reasons against a plan and its warnings, in words that keep their parts.
+
+use callboard_validator::change::{Key, Setting};
+
+use crate::text::like_groups::Groups;
+use crate::text::line::Line;
+
+/// The result of the safety checks, which decide whether a plan may run.
+pub(crate) struct SafetyChecks {
+    pub(crate) open: bool,
+    /// The current settings that the estate lacks. No override accepts them.
+    pub(crate) unread: Vec<PlanReason>,
+    /// The reasons why the script would not reach the desired estate. No override accepts them.
+    pub(crate) obstacles: Vec<PlanReason>,
+    /// The harmful effects, which `--override` can accept.
+    pub(crate) objections: Vec<PlanReason>,
+    /// The reason that was given with `--override`.
+    pub(crate) overridden: Option<String>,
+}
+
+impl SafetyChecks {
+    /// Iterates over all reasons against the plan.
+    pub(crate) fn reasons(&self) -> impl Iterator<Item = &PlanReason> {
+        self.unread.iter().chain(&self.obstacles).chain(&self.objections)
+    }
+}
+
+/// A problem that the rehearsal found, which blocks the plan or causes a warning.
+#[derive(Clone)]
+pub(crate) struct PlanReason {
+    /// The keyword by which a stored plan knows the reason, together with `objects`.
+    pub(crate) kind: &'static str,
+    pub(crate) step: Option<usize>,
+    /// The affected roles, nodes, resources or settings.
+    pub(crate) objects: Vec<String>,
+    /// The whole reason, as sentences.
+    pub(crate) line: Line,
+    pub(crate) parts: ReasonParts,
+}
+
+/// The parts of a reason that an answer can show apart.
+#[derive(Clone)]
+pub(crate) enum ReasonParts {
+    /// The reason is shown only as a whole.
+    Whole,
+    /// The reason ends in a command.
+    Instruction { lead: String, command: String, is_callboard: bool },
+    Clauses {
+        /// The problem, and then its causes.
+        clauses: Vec<String>,
+        /// Whether they say only what `what-if` says of the same move.
+        repeats_what_if: bool,
+    },
+    /// A node is not ready for a role.
+    Unready {
+        /// What happens, without `start_flaw`.
+        effect: Line,
+        /// Why an instance would not start.
+        start_flaw: Option<String>,
+        fix: String,
+        /// The words that add another way to `fix`; empty if there is none.
+        alternative: String,
+    },
+    /// A group does not work on a replica that lacks server objects.
+    Gaps { effect: Line, server: String, why: String },
+}
+
+impl PlanReason {
+    /// The kind of a warning that names the further failure which the cluster would not survive during a step.
+    pub(in crate::plan) const REDUCED_REDUNDANCY: &str = "must-not-fail";
+
+    pub(crate) fn text(&self) -> String {
+        self.line.to_string()
+    }
+
+    pub(crate) fn is_about_scenario(&self) -> bool {
+        self.kind.starts_with("scenario")
+    }
+
+    pub(crate) fn is_about_unread_replicas(&self) -> bool {
+        self.kind == "unread" && self.objects == [Setting::from_key("", Key::Replicas).to_string()]
+    }
+
+    pub(crate) fn is_about_reduced_redundancy(&self) -> bool {
+        self.kind == Self::REDUCED_REDUNDANCY
+    }
+
+    pub(crate) fn repeats_what_if(&self) -> bool {
+        matches!(self.parts, ReasonParts::Clauses { repeats_what_if: true, .. })
+    }
+
+    /// Returns the reasons as people are shown them: once for all groups of which they say the same.
+    pub(crate) fn fold<'a>(
+        all: impl IntoIterator<Item = &'a PlanReason>,
+        groups: &Groups,
+    ) -> Vec<PlanReason> {
+        let all = Vec::from_iter(all);
+        let texts = groups.fold_with_positions(&Vec::from_iter(all.iter().map(|reason| reason.line.clone())));
+        let effects =
+            groups.fold_with_positions(&Vec::from_iter(all.iter().map(|reason| reason.effect_line())));
+
+        let mut folded = Vec::new();
+        for ((at, text), (_, folded_effect)) in texts.into_iter().zip(effects) {
+            let mut reason = PlanReason { line: text.into(), ..all[at].clone() };
+            if let ReasonParts::Unready { effect, .. } | ReasonParts::Gaps { effect, .. } = &mut reason.parts
+            {
+                *effect = folded_effect.into();
+            }
+            folded.push(reason);
+        }
+        folded
+    }
+
+    /// Returns what happens, as a line that is folded with the same groups as the whole reason.
+    fn effect_line(&self) -> Line {
+        match &self.parts {
+            ReasonParts::Unready { effect, .. } | ReasonParts::Gaps { effect, .. } => {
+                effect.as_part_of(&self.line)
+            }
+            ReasonParts::Whole | ReasonParts::Instruction { .. } | ReasonParts::Clauses { .. } => {
+                self.line.clone()
+            }
+        }
+    }
+}
+
+/// A problem that does not block the plan.
+pub(crate) struct WeightedWarning {
+    /// The code of the validation rule, if the warning comes from one.
+    pub(crate) rule: Option<&'static str>,
+    pub(crate) weight: WarningWeight,
+    /// Whether the warning is still true when the plan has ended.
+    pub(crate) lasts: bool,
+    pub(crate) reason: PlanReason,
+}
+
+impl WeightedWarning {
+    pub(crate) fn to_line(&self) -> Line {
+        self.reason.line.between(&self.rule.map_or_default(|rule| format!("{rule}: ")), "")
+    }
+}
+
+/// The weight of a warning, heaviest first. The short answer has room for only a few.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum WarningWeight {
+    /// Something stops working, without a further failure.
+    Harm,
+    /// The verdict is unknown because of it.
+    Doubt,
+    /// One failure costs more than today, also after the plan.
+    LastingRisk,
+    /// During the plan, one failure stops the cluster or puts data at risk.
+    GraveRisk,
+    Caution,
+    Note,
+}
