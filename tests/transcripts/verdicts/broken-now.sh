@@ -75,3 +75,9 @@ callboard plan stopped.toml two-primaries.toml | labelled Verdict
 #> Cause        SQL Server is stopped on N2
 #> NOT READY  blocked by a safety check; do not run this plan
 #> READY  leaves out 1 setting; 1 step, no outage from the steps, takes about 6 s, can be rolled back; however, role Crm is already offline
+
+## The time until a log is full counts from the reading of its primary
+sales_with_log 950 REPLICATION
+sed -i 's/log-reuse-waits/read-at = "2027-01-01T06:00:00Z", &/' sales.toml
+callboard report sales.toml | labelled Problem
+#> Problem      broken now: the log of Orders on N1 is nearly full and cannot be truncated (50 MB left, or about 30 min of writes, counted from 2027-01-01T06:00:00Z)

@@ -7,6 +7,7 @@ use callboard_sim::model::estate::Estate;
 use callboard_sim::verdict::diagnosis::Defect;
 
 use crate::text::phrases::{display_host, join_list, quoted_name};
+use crate::text::printable;
 
 const CATCH_UP: &str = "let the secondaries catch up, and take a log backup";
 
@@ -38,7 +39,8 @@ pub(super) fn advise(primary: &Replica, log: &FullLog) -> String {
 }
 
 pub(super) fn summarize_held(primary: &Replica, held: &NearlyFullLog) -> String {
-    let time = held.describe_time_left().map(|time| format!(", or {time} of writes"));
+    let start = primary.read_at.as_ref().map_or_default(|time| format!(", counted from {}", printable(time)));
+    let time = held.describe_time_left().map(|time| format!(", or {time} of writes{start}"));
     format!(
         "the log of {} on {} is nearly full and cannot be truncated ({} left{})",
         display_host(&held.log.database),
