@@ -59,7 +59,10 @@ pub(crate) struct AnswerV1 {
     /// The answer as the terminal and the pages show it. The file of `plan -o` does not have it.
     #[serde(default, skip_serializing_if = "PartsV1::is_empty")]
     pub parts: PartsV1,
-    /// The same with its details and with every list in full, for `-v`.
+    /// The titles of a plan's steps, for `CALLBOARD_SENTENCES`.
+    #[serde(skip)]
+    pub step_titles: Vec<String>,
+    /// The `parts` with their details and with every list in full, for `-v`.
     #[serde(skip)]
     pub detailed: PartsV1,
 }
@@ -155,6 +158,9 @@ pub(crate) struct TableV1 {
     /// All rows, for `-v`; empty if none was left out, or if they were not kept.
     #[serde(skip)]
     pub all_rows: Vec<Vec<String>>,
+    /// The positions of the rows that go first if the table must be cut, in ascending order.
+    #[serde(skip)]
+    pub harmless_rows: Vec<usize>,
 }
 
 impl TableV1 {
@@ -163,7 +169,8 @@ impl TableV1 {
         let more = rows.len().saturating_sub(most);
         let all_rows = if more > 0 { rows.clone() } else { Vec::new() };
         rows.truncate(most);
-        TableV1 { columns: columns.iter().map(|&column| column.to_owned()).collect(), rows, more, all_rows }
+        let columns = columns.iter().map(|&column| column.to_owned()).collect();
+        TableV1 { columns, rows, more, all_rows, harmless_rows: Vec::new() }
     }
 
     /// Puts back the rows that were left out.

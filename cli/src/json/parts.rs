@@ -73,6 +73,9 @@ pub(crate) struct LineV1 {
     /// Whether the line only adds to the one above it.
     #[serde(skip)]
     pub is_remark: bool,
+    /// Whether the line is one of the numbered steps of a fix.
+    #[serde(skip)]
+    pub is_step: bool,
 }
 
 /// One of the numbered steps of a line.
@@ -186,17 +189,9 @@ impl LabelV1 {
 }
 
 impl PartsV1 {
-    /// The texts of `next` that only point at a line above. JSON has them, and the terminal leaves them out.
-    pub(crate) const SEE_FIX: &str = "start with the first fix above, then check again";
-    pub(crate) const SEE_RECOVERY: &str = "if this happens, follow the recovery above";
-    pub(crate) const SEE_TASK: &str = "start with the first task above";
-
-    /// The texts of `next` if no step is known, without and with `-v`.
-    pub(crate) const SEE_VERBOSE: &str = "read the details with -v";
-    pub(crate) const SEE_DETAILS: &str = "read the details";
-
+    /// Returns false if `next` only points at a line above. JSON has it then, and the terminal leaves it out.
     pub(crate) fn has_next_step(&self) -> bool {
-        ![Self::SEE_FIX, Self::SEE_RECOVERY, Self::SEE_TASK].contains(&self.next.text.as_str())
+        !self.next.is_remark
     }
 
     /// Returns true for the parts of an answer that has only sentences.

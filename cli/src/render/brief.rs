@@ -2,9 +2,9 @@
 
 use std::io;
 
-use super::answer::{print_advice, print_answer_sentences, print_footer, print_table};
+use super::answer::list_sentences;
 use super::layout::LayoutWriter;
-use super::parts::{SentencePrinter, print_lines};
+use super::parts::print_lines;
 use crate::answer::Headline;
 use crate::io::Io;
 use crate::json::answer::{AnswerV1, Verdict};
@@ -22,7 +22,9 @@ pub(crate) fn print_brief(answer: &AnswerV1, io: &mut Io<'_>) -> io::Result<()> 
 }
 
 pub(crate) fn to_text(answer: &AnswerV1, prefers_sentences: bool) -> io::Result<String> {
-    let text = if prefers_sentences { in_sentences(answer)? } else { in_lines(answer)? };
+    let verdict = answer.verdict.map_or_default(|verdict| format!("{}: ", verdict.name()));
+    let text = verdict + &if prefers_sentences { in_sentences(answer) } else { in_lines(answer)? };
+
     let mut longest = MAX_CHARACTERS;
     loop {
         let lines = text.lines().take(MAX_LINES);
@@ -38,46 +40,25 @@ fn fits(text: &str) -> bool {
     text.lines().count() <= MAX_LINES && text.chars().count() <= MAX_CHARACTERS
 }
 
-/// Returns the verdict of an answer, if it has one, and then what `print` prints.
-fn after_verdict(answer: &AnswerV1, print: SentencePrinter<'_>) -> io::Result<String> {
-    let mut text = answer.verdict.map_or_default(|verdict| format!("{}: ", verdict.name())).into_bytes();
-    print(&mut LayoutWriter::without_wrapping(&mut text))?;
-    Ok(String::from_utf8_lossy(&text).into_owned())
-}
-
 fn in_lines(answer: &AnswerV1) -> io::Result<String> {
     // The verdict in front already says what the word of line 1 does.
     let headline = answer.headline().filter(|_| answer.verdict.is_none()).unwrap_or(&answer.parts.clause);
-    after_verdict(answer, &|layout| {
-        // The clause after "YES, IF" begins with the condition.
-        let lead = if answer.verdict == Some(Verdict::YesIf)
-            && answer.parts.word == Headline::of_verdict(Verdict::YesIf).word
-        {
-            "if "
-        } else {
-            ""
-        };
-        writeln!(layout.out, "{lead}{}", printable(headline))?;
-        let next = answer.parts.has_next_step().then_some(&answer.parts.next);
-        print_lines(reasons(&answer.parts).into_iter().chain(next), layout)
-    })
+    // The clause after "YES, IF" begins with the condition.
+    let is_condition = answer.verdict == Some(Verdict::YesIf)
+        && answer.parts.word == Headline::of_verdict(Verdict::YesIf).word;
+    let lead = if is_condition { "if " } else { "" };
+
+    let mut text = format!("{lead}{}\n", printable(headline)).into_bytes();
+    let next = answer.parts.has_next_step().then_some(&answer.parts.next);
+    print_lines(
+        reasons(&answer.parts).into_iter().chain(next),
+        &mut LayoutWriter::without_wrapping(&mut text),
+    )?;
+    Ok(String::from_utf8_lossy(&text).into_owned())
 }
 
-/// Returns all sentences, with as many rows of the table as fit.
-fn in_sentences(answer: &AnswerV1) -> io::Result<String> {
-    let mut rows = answer.table.rows.len();
-    loop {
-        let text = after_verdict(answer, &|layout| {
-            print_answer_sentences(answer, layout)?;
-            print_table(&answer.table, rows, layout)?;
-            print_advice(answer, layout)?;
-            print_footer(answer, &[], layout)
-        })?;
-        if rows == 0 || fits(&text) {
-            return Ok(text);
-        }
-        rows -= 1;
-    }
+fn in_sentences(answer: &AnswerV1) -> String {
+    Vec::from_iter(list_sentences(answer).iter().map(|sentence| printable(sentence))).join("\n")
 }
 
 /// Returns the lines that explain the verdict, those about data and downtime, and the advice that the next

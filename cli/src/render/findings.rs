@@ -9,8 +9,8 @@ use callboard_validator::finding::{Finding, Report, Severity};
 use callboard_validator::rules::by_code;
 use callboard_validator::source::{Place, Source};
 
+use super::answer::list_sentences;
 use super::fitting::with_fitting_fixes;
-use super::layout::LayoutWriter;
 use super::parts::{Detail, as_shown};
 use super::said::Said;
 use crate::answer::findings::{self as short, sorted_findings};
@@ -37,14 +37,7 @@ pub(crate) fn print_findings(answer: &AnswerV1, detail: Detail, io: &mut Io<'_>)
     } else {
         detail.parts_of(answer).clone()
     };
-    super::parts::print_answer(&parts, &|layout| print_sentences(answer, layout), detail, io)
-}
-
-/// Prints the sentences without the table, which has the same findings.
-fn print_sentences(answer: &AnswerV1, layout: &mut LayoutWriter<'_>) -> io::Result<()> {
-    super::answer::print_answer_sentences(answer, layout)?;
-    super::answer::print_advice(answer, layout)?;
-    super::answer::print_footer(answer, &[], layout)
+    super::parts::print_answer(&parts, &list_sentences(answer), detail, io)
 }
 
 pub(crate) fn print_section(

@@ -4,7 +4,7 @@ use unicode_width::UnicodeWidthStr;
 
 use super::layout::LayoutWriter;
 use super::parts::{Detail, print_parts};
-use crate::json::parts::{BlockV1, LabelV1, LineV1, PartsV1};
+use crate::json::parts::{BlockV1, LabelV1, PartsV1};
 
 /// The size of the default console of Windows.
 const COLUMNS: usize = 120;
@@ -24,13 +24,10 @@ pub(crate) fn fits_console(parts: &PartsV1) -> bool {
 
 /// Whether an answer fits without its numbered steps and its scripts, which nobody has to see at once.
 fn fits_without_steps(parts: &PartsV1) -> bool {
-    let is_step = |line: &LineV1| {
-        line.is_remark && line.text.split_once(". ").is_some_and(|(number, _)| number.parse::<u8>().is_ok())
-    };
     let mut rest = parts.clone();
     for block in &mut rest.blocks {
         let BlockV1::Lines { lines } = block else { continue };
-        lines.retain(|line| !is_step(line));
+        lines.retain(|line| !line.is_step);
         for line in lines {
             line.steps.clear();
             line.commands.retain(|command| command.is_callboard);
@@ -52,15 +49,11 @@ fn fit(parts: &PartsV1, cut: impl Fn(&mut PartsV1) -> Option<()>) -> PartsV1 {
 }
 
 /// Cuts the closing table, the harmless rows first. `subject` says what its rows are.
-pub(crate) fn with_fitting_table(
-    parts: &PartsV1,
-    subject: &str,
-    is_harmless: fn(&[String]) -> bool,
-) -> PartsV1 {
+pub(crate) fn with_fitting_table(parts: &PartsV1, subject: &str) -> PartsV1 {
     fit(parts, |shorter| {
         let BlockV1::Table { table } = shorter.blocks.last_mut()? else { return None };
         if table.rows.len() > 1 {
-            let harmless = table.rows.iter().rposition(|row| is_harmless(row));
+            let harmless = table.harmless_rows.pop();
             table.rows.remove(harmless.unwrap_or(table.rows.len() - 1));
             table.more += 1;
         } else {
@@ -73,7 +66,6 @@ pub(crate) fn with_fitting_table(
 
 /// Cuts the fixes of the last warnings of `validate`.
 pub(crate) fn with_fitting_fixes(parts: &PartsV1) -> PartsV1 {
-    const NOTICE: &str = " The fixes of the last warnings are left out.";
     fit(parts, |shorter| {
         let BlockV1::Lines { lines } = shorter.blocks.first_mut()? else { return None };
         let end = lines.iter().rposition(|line| line.label.is_fix())?;
@@ -84,9 +76,7 @@ pub(crate) fn with_fitting_fixes(parts: &PartsV1) -> PartsV1 {
         owners.all(|line| line.label == LabelV1::Warning || line.label == LabelV1::Caution).then_some(())?;
         lines.drain(start..=end);
 
-        if !shorter.closing.ends_with(NOTICE) {
-            shorter.closing += NOTICE;
-        }
+        shorter.closing = format!("{} The fixes of the last warnings are left out.", parts.closing);
         Some(())
     })
 }

@@ -3,12 +3,9 @@
 
 use std::io::{self, Write};
 
-use super::answer::{print_advice, print_answer_sentences, print_footer, print_table};
-use super::layout::LayoutWriter;
 use super::said::Said;
 use crate::answer::chains::described::DescribedChain;
 use crate::answer::phrases::wording::format_access_verdict;
-use crate::json::answer::{AnswerV1, TableV1};
 use crate::json::hops::{
     DoubleHopConditionsV1, DoubleHopVerdictV1, HopsV1, PackageStoreRequestV1, ProtocolExchangeV1, RemedyV1,
 };
@@ -20,27 +17,8 @@ pub(crate) const SECTION_NAMES: &[&str] = &["chains", "fixes", "exchanges", "con
 
 /// The `--show` sections that have content for an estate without call chains.
 pub(crate) const SSIS_SECTIONS: &[&str] = SECTION_NAMES.split_at(2).1;
-/// The `--show` sections that have content for an estate without SSIS.
-pub(crate) const CALL_CHAIN_SECTIONS: &[&str] = SECTION_NAMES.split_at(3).0;
 
 const NOT_SIMULATED_NOTE: &str = "not simulated: SID filtering and unreachable domain controllers (chains:T-10), Kerberos ticket lifetimes (delegation:D-66)";
-
-/// Prints the sentences of an answer that has two tables: its own about chains, and one about package stores.
-pub(crate) fn print_with_stores(
-    answer: &AnswerV1,
-    stores: &TableV1,
-    sections: &[&str],
-    layout: &mut LayoutWriter<'_>,
-) -> io::Result<()> {
-    print_answer_sentences(answer, layout)?;
-    print_advice(answer, layout)?;
-    for table in [&answer.table, stores].into_iter().filter(|table| !table.rows.is_empty()) {
-        writeln!(layout.out)?;
-        print_table(table, table.rows.len(), layout)?;
-    }
-    writeln!(layout.out)?;
-    print_footer(answer, sections, layout)
-}
 
 pub(crate) fn print_section(
     hops: &HopsV1,

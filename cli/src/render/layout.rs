@@ -20,28 +20,20 @@ pub(crate) struct LayoutWriter<'a> {
     pub(crate) out: &'a mut dyn Write,
     terminal_width: Option<usize>,
     use_color: bool,
-    /// Whether lists are printed to their ends.
-    pub(super) is_complete: bool,
 }
 
 impl<'a> LayoutWriter<'a> {
     pub(crate) fn for_standard_output(io: &'a mut Io<'_>) -> Self {
-        LayoutWriter { out: io.out, terminal_width: io.width, use_color: io.colour, is_complete: false }
+        LayoutWriter { out: io.out, terminal_width: io.width, use_color: io.colour }
     }
 
     pub(crate) fn without_wrapping(out: &'a mut dyn Write) -> Self {
-        LayoutWriter { out, terminal_width: None, use_color: false, is_complete: false }
+        LayoutWriter { out, terminal_width: None, use_color: false }
     }
 
     /// Creates a writer without colors for a terminal of this width.
     pub(super) fn with_width(out: &'a mut dyn Write, columns: usize) -> Self {
         LayoutWriter { terminal_width: Some(columns), ..Self::without_wrapping(out) }
-    }
-
-    /// Creates a writer for `-v`, which cuts no list short. It does not wrap, because sentences have commands
-    /// in them.
-    pub(super) fn in_full(out: &'a mut dyn Write) -> Self {
-        LayoutWriter { is_complete: true, ..LayoutWriter::without_wrapping(out) }
     }
 
     pub(super) fn style_if_colored(&self, style: Style) -> Style {
@@ -179,8 +171,7 @@ mod tests {
         );
         let shown = |width, color| {
             let mut out = Vec::new();
-            let mut layout =
-                LayoutWriter { out: &mut out, terminal_width: width, use_color: color, is_complete: false };
+            let mut layout = LayoutWriter { out: &mut out, terminal_width: width, use_color: color };
             layout.print_table(&table).unwrap();
             layout.print_paragraph("To do: ", Style::new().bold(), "make another node an owner").unwrap();
             String::from_utf8(out).unwrap()

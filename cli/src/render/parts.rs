@@ -19,9 +19,6 @@ const LABEL_WIDTH: usize = 9;
 /// The further indent of a command, and of the rest of a wrapped line.
 const INDENT: usize = 2;
 
-/// A function that prints an answer in whole sentences.
-pub(crate) type SentencePrinter<'a> = &'a dyn Fn(&mut LayoutWriter<'_>) -> io::Result<()>;
-
 /// How much of an answer was asked for.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Detail {
@@ -45,15 +42,12 @@ impl Detail {
 /// Prints an answer to standard output: its parts, or its sentences for those who prefer them.
 pub(crate) fn print_answer(
     parts: &PartsV1,
-    sentences: SentencePrinter<'_>,
+    sentences: &[String],
     detail: Detail,
     io: &mut Io<'_>,
 ) -> io::Result<()> {
     if io.prefers_sentences {
-        return sentences(&mut match detail {
-            Detail::Verbose => LayoutWriter::in_full(io.out),
-            Detail::Only | Detail::Short => LayoutWriter::for_standard_output(io),
-        });
+        return sentences.iter().try_for_each(|sentence| writeln!(io.out, "{}", printable(sentence)));
     }
 
     let parts = &as_shown(parts, io);

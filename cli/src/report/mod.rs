@@ -27,7 +27,7 @@ mod lanes;
 mod paths;
 pub(crate) mod plan;
 mod recoveries;
-pub(crate) mod recovery_table;
+mod recovery_table;
 mod replay;
 mod roles;
 pub(crate) mod runs;

@@ -23,15 +23,6 @@ use crate::text::phrases::{join_list, name_few, quoted_name, rough_duration, who
 
 type Row<'a> = FailureRow<'a, FailureTimelineV1>;
 
-const AUTOMATIC: &str = "automatic";
-const NO_LOSS: &str = "none";
-const LOG_FULL: &str = "log full";
-
-/// Whether a row of the table shows a failure that heals by itself, and costs no data.
-pub(crate) fn is_harmless(row: &[String]) -> bool {
-    matches!(row, [_, recovery, downtime, data] if recovery == AUTOMATIC && !downtime.contains(LOG_FULL) && data == NO_LOSS)
-}
-
 /// `estate` is the model of the sweep.
 pub(super) fn draw(exam: &Exam, estate: &Estate, rows: &[Row<'_>], outlook: &Outlook) -> TableV1 {
     let cells = |row: &Row<'_>| {
@@ -43,7 +34,16 @@ pub(super) fn draw(exam: &Exam, estate: &Estate, rows: &[Row<'_>], outlook: &Out
         ]
     };
     let columns = ["FAILURE", "RECOVERY", "DOWNTIME (RTO)", "DATA LOSS (RPO)"];
-    TableV1::of(&columns, rows.iter().map(cells).collect(), usize::MAX)
+    let harmless_rows = (0..rows.len()).filter(|at| is_harmless(exam, estate, &rows[*at], outlook)).collect();
+    TableV1 { harmless_rows, ..TableV1::of(&columns, rows.iter().map(cells).collect(), usize::MAX) }
+}
+
+/// Whether a failure heals by itself, fills no log, and costs no data.
+fn is_harmless(exam: &Exam, estate: &Estate, row: &Row<'_>, outlook: &Outlook) -> bool {
+    row.recovery == RecoveryMode::Automatic
+        && row.left_offline.iter().all(|role| estate.groups[*role].is_available_storage)
+        && describe_short_log(&exam.estate, row, outlook).is_none()
+        && matches!(row.data, DataRisk::OfFailover(DataLoss::None))
 }
 
 fn describe_failures(exam: &Exam, estate: &Estate, row: &Row<'_>) -> String {
@@ -75,7 +75,7 @@ fn describe_failures(exam: &Exam, estate: &Estate, row: &Row<'_>) -> String {
 
 fn describe_recovery(estate: &Estate, recovery: RecoveryMode) -> String {
     match recovery {
-        RecoveryMode::Automatic => AUTOMATIC.to_owned(),
+        RecoveryMode::Automatic => "automatic".to_owned(),
         RecoveryMode::AtRetry => "automatic, on retry".to_owned(),
         RecoveryMode::Unknown => "unknown".to_owned(),
         RecoveryMode::ManualByChance => "may be manual".to_owned(),
@@ -121,12 +121,12 @@ fn describe_short_log(estate: &Estate, row: &Row<'_>, outlook: &Outlook) -> Opti
     let held = outlook.short_without(estate, lost).filter(|_| row.recovery == RecoveryMode::Automatic)?;
     let headroom = held.headroom.as_ref()?;
     let whose = if row.losses.len() > 1 { format!(" without {}", name_absent(held)) } else { String::new() };
-    Some(format!("; {LOG_FULL} in {}{whose}", headroom.describe_time(headroom.time()?)))
+    Some(format!("; log full in {}{whose}", headroom.describe_time(headroom.time()?)))
 }
 
 fn describe_data(risk: DataRisk) -> String {
     match risk {
-        DataRisk::OfFailover(DataLoss::None) => NO_LOSS.to_owned(),
+        DataRisk::OfFailover(DataLoss::None) => "none".to_owned(),
         DataRisk::OfFailover(DataLoss::Unknown) => "unknown".to_owned(),
         DataRisk::OfFailover(DataLoss::Possible { estimate: Some(lag) }) if lag > Millis::ZERO => {
             format!("about {}", whole_duration(lag))

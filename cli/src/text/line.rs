@@ -5,7 +5,7 @@ use std::fmt;
 
 use callboard_validator::finding::Finding;
 
-use super::like_groups::{Groups, MIN_FOLDED_GROUPS, SomeGroups};
+use super::like_groups::{Class, Groups, MIN_FOLDED_GROUPS, SomeGroups};
 use super::phrases::{capitalize, quoted_name};
 
 /// The placeholder for the group in a template. No name has control characters.
@@ -150,18 +150,26 @@ pub(crate) fn likeness_of(finding: &Finding) -> String {
     format!("{:?}", (finding.code, finding.severity, causes, &finding.help))
 }
 
+impl Class<'_> {
+    /// Words its members as one text. `lines` has a line for each item that was classified.
+    pub(crate) fn word(&self, lines: &[Line]) -> String {
+        let alike = Vec::from_iter(self.members.iter().map(|at| &lines[*at]));
+        alike[0].fill(&alike, self.groups.as_ref())
+    }
+}
+
 impl Groups {
-    /// Words the lines that differ only in their group and their steps as one. Returns each text with the position
-    /// of a line that it stands for.
-    pub(crate) fn fold_with_positions(&self, lines: &[Line]) -> Vec<(usize, String)> {
+    /// Joins the lines that differ only in their group and their steps.
+    pub(crate) fn classify_lines<'a>(&'a self, lines: &'a [Line]) -> Vec<Class<'a>> {
         let keys = lines
             .iter()
             .map(|line| Some((line.object.as_deref()?, line.likeness.as_ref().unwrap_or(&line.template))));
-        let classes = self.classify(MIN_FOLDED_GROUPS, keys).into_iter();
-        Vec::from_iter(classes.map(|class| {
-            let alike = Vec::from_iter(class.members.iter().map(|at| &lines[*at]));
-            (class.members[0], alike[0].fill(&alike, class.groups.as_ref()))
-        }))
+        self.classify(MIN_FOLDED_GROUPS, keys)
+    }
+
+    /// Words like lines as one. Returns each text with the position of a line that it stands for.
+    pub(crate) fn fold_with_positions(&self, lines: &[Line]) -> Vec<(usize, String)> {
+        self.classify_lines(lines).iter().map(|class| (class.members[0], class.word(lines))).collect()
     }
 
     /// Like [`Self::fold_with_positions`], and says nothing twice.

@@ -34,15 +34,6 @@ pub(crate) fn spans(mut text: &str) -> impl Iterator<Item = Span<'_>> {
     })
 }
 
-/// Returns a text of the same length in bytes, in which a search finds no punctuation of a name or a command.
-pub(crate) fn mask_names(text: &str) -> String {
-    let mask = |span| match span {
-        Span::Plain(text) => text.to_owned(),
-        Span::Quoted(name) | Span::Code(name) => "_".repeat(name.len()),
-    };
-    spans(text).map(mask).collect()
-}
-
 /// Wraps text to a width for the first line and one for the others. It keeps together what stands in
 /// backticks, a name in quotes, and a number with its unit.
 pub(crate) fn wrapped_around_spans(text: &str, widths: [usize; 2]) -> Vec<String> {

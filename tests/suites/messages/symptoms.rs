@@ -111,12 +111,7 @@ fn a_fault_is_the_cause_of_its_own_symptoms_only() {
     let cut_off = format!("{SOUND}synchronization-state = \"NOT SYNCHRONIZING\"\n");
     let powerless = SOUND.replace(", \"VIEW SERVER STATE\"", "");
     for (estate, own, cause, other) in [
-        (
-            &manual,
-            "the AG did not fail over",
-            "set to manual failover; likewise for DB2",
-            "the log keeps growing",
-        ),
+        (&manual, "the AG did not fail over", "set to manual failover", "the log keeps growing"),
         (
             &cut_off,
             "the log keeps growing",

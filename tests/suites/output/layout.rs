@@ -112,7 +112,7 @@ fn assert_verbose_says_everything_once(case: &Case) {
     });
     let answer = verbose.split("# If a cause is intended").next().unwrap();
     for (_, text) in statements.filter_map(|line| line.split_once("  ")) {
-        let first = text.trim().split("; likewise for ").next().unwrap();
+        let first = text.trim().split(" Likewise for ").next().unwrap();
         let [with, without] = [answer, &short].map(|all| all.matches(first).count());
         assert_eq!(with, without, "{}: {text}\n{verbose}", case.question);
     }

@@ -75,7 +75,7 @@ callboard what-if sites.toml lose Main | labelled Recover Try
 two_sites
 to_do what-if sites.toml lose Main then start A2
 #> Recover  bring A1 back; AG1 is then online with no data loss (simulated)
-#> Or       as a last resort, follow these steps, with the same result (simulated):
+#> Or       as a last resort, follow these steps; AG1 is then online with no data loss (simulated):
 #>          1 prevent split brain: make sure A1 is down and clients cannot reach it (not simulated)
 #>          2 force quorum on A2; run on A2:
 #>              Stop-Service ClusSvc; Start-ClusterNode -Name 'A2' -FixQuorum

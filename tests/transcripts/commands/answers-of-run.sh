@@ -17,7 +17,9 @@ END
 callboard run wrong.toml | without_basis
 #> FAIL  N1 is Up at the end; 6 of 6 expectations not met in `All is down`
 #>
-#> Problem  N1 should be Down at the end, but is Up (wrong.toml:3); likewise for N2 and N3
+#> Problem  N1 should be Down at the end, but is Up (wrong.toml:3)
+#>          N2 should be Down at the end, but is Up (wrong.toml:3)
+#>          N3 should be Down at the end, but is Up (wrong.toml:3)
 #>          G should be Failed at the end, but is Online on N1 (wrong.toml:3)
 #>          App should be Failed at the end, but is Online on N1 (wrong.toml:3)
 #>          Cluster Group should be Failed at the end, but is Online on N1 (wrong.toml:3)

@@ -79,7 +79,8 @@ group = [{ name = 'Shop' }]
 resource = [{ name = 'Data', type = 'Physical Disk', group = 'Shop' }]
 END
 callboard what-if estate.toml lose N5 then patch N1 N2 N3 N4 | labelled Risk
-#> Risk     while N1 and N5 are unavailable, the whole cluster would stop if N2, N3 or N4 failed; likewise for N2 in place of N1
+#> Risk     while N1 and N5 are unavailable, the whole cluster would stop if N2, N3 or N4 failed
+#>          while N2 and N5 are unavailable, the whole cluster would stop if N1, N3 or N4 failed
 #>          while N3 and N5 are unavailable, the whole cluster would stop if N1, N2 or N4 failed
 #>          1 more (--show risks)
 

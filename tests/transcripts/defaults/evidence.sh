@@ -7,7 +7,8 @@ gate complete.json | labelled Verdict Exit
 gate login-refused.json | labelled Verdict Problem Next Exit
 #> No go. The export lacks facts that a remaining move needs.
 #> Problem  it is unknown whether Sales still has its data on N2: the export lacks its replicas
-#>          it is unknown what state N1 is in today: it could not be read; likewise for N2
+#>          it is unknown what state N1 is in today: it could not be read
+#>          it is unknown what state N2 is in today: it could not be read
 #> Next     collect again with an account that can read every node and instance; to go on without these facts, add --unchecked
 #> [exit 2]
 callboard apply plan.json --current login-refused.json | labelled Verdict Exit
@@ -23,7 +24,8 @@ plan_patch
 mkdir both; cp complete.json both; sed 's/2027-01-05T11:2/2027-01-05T11:3/g' login-refused.json > both/later.json
 gate complete.json -o verdict.txt > /dev/null; gate both -o verdict.txt | labelled Verdict Problem Exit; head -1 verdict.txt
 #> No go. The export lacks facts that a remaining move needs.
-#> Problem  it is unknown what state N1 is in today: it could not be read; likewise for N2
+#> Problem  it is unknown what state N1 is in today: it could not be read
+#>          it is unknown what state N2 is in today: it could not be read
 #> [exit 2]
 #> No go. The export lacks facts that a remaining move needs.
 

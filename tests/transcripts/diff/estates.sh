@@ -42,7 +42,8 @@ callboard diff a.toml b.toml | without_basis
 #> Change   resource Agent: restart-action = 1 -> 0
 #>          resource Backup disk: restart-action = 1 -> 0
 #>          resource SQL: online-time = 10s -> 40s
-#> Warning  new in b.toml: the cluster never restarts "Backup disk" after a failure, because its RestartAction is 0 (CLU081); likewise for Agent
+#> Warning  new in b.toml: the cluster never restarts "Backup disk" after a failure, because its RestartAction is 0 (CLU081)
+#>          new in b.toml: the cluster never restarts Agent after a failure, because its RestartAction is 0 (CLU081)
 #>
 #>        WHAT           BEFORE          AFTER           WHEN
 #> worse  Agent          Online on N1    Failed on N1    the resource DLL of SQL hangs, and 4 other cases

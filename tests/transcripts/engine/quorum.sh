@@ -210,5 +210,6 @@ callboard what-if ten.toml lose $(seq -f N%g 10) then start N1 N2 N3 N4 N5 | lab
 #> Unknown  which node has lost its vote; the cluster picks one at random, and shows it as DynamicWeight 0
 #> Caution  whether the whole cluster stops depends on which node holds the vote; this answer shows the worst case
 #> Problem  the whole cluster stops
-#>          N1 does not join the cluster, because its Cluster service is waiting for quorum; likewise for N2
+#>          N1 does not join the cluster, because its Cluster service is waiting for quorum
+#>          N2 does not join the cluster, because its Cluster service is waiting for quorum
 #>          3 more (-v)

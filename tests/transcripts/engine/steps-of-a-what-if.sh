@@ -33,7 +33,8 @@ resource = [
 END
 callboard what-if estate.toml lose N1 then offline Prices then online Audit | grep -i 'cpu\|memory'
 #> Impact   N2 is overloaded: Orders, Prices and Counts need 12 cpu, and its capacity is 8
-#>          N1 is overloaded: Cache needs 80 memory, and its capacity is 64; likewise for N2
+#>          N1 is overloaded: Cache needs 80 memory, and its capacity is 64
+#>          N2 is overloaded: Cache needs 80 memory, and its capacity is 64
 
 ## Two outages of a role that touch are one
 cat > estate.toml <<'END'

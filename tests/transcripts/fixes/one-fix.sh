@@ -27,8 +27,8 @@ callboard what-if e.toml lose N1 | labelled Fix Try Recover Or
 #> Fix      grant NT AUTHORITY\SYSTEM its permissions on N2
 #>          with this fix, Sales recovers automatically in about 25 s (simulated)
 #> Recover  bring N1 back; Sales is then online with no data loss (simulated)
-#> Or       follow these steps, with the same result (simulated):
-#>          1 make the fix above; run on N2:
+#> Or       follow these steps; Sales is then online with no data loss (simulated):
+#>          1 grant NT AUTHORITY\SYSTEM its permissions on N2; run on N2:
 #>              GRANT ALTER ANY AVAILABILITY GROUP, VIEW SERVER STATE TO [NT AUTHORITY\SYSTEM] -- If Windows is not English, use the name that SUSER_SNAME(0x010100000000000512000000) gives.
 #>          2 fail over Sales to N2; run on N2:
 #>              ALTER AVAILABILITY GROUP [Sales] FAILOVER

@@ -109,7 +109,8 @@ Registered ServicePrincipalNames for CN=Doe\, Max,OU=Staff,DC=corp,DC=example:
 END
 callboard import nodes.csv setspn.txt | labelled Verdict Warning Note Assumed Skipped
 #> IMPORTED, WITH GAPS  a cluster: 1 node and 2 accounts
-#> Note     assumed: the logon name of `Doe, Jo` is the same as its common name (CN), which is all that the file has. If not, import `setspn -L LOGON-NAME` with its command line; likewise for `Doe, Max`
+#> Note     assumed: the logon name of `Doe, Jo` is the same as its common name (CN), which is all that the file has. If not, import `setspn -L LOGON-NAME` with its command line
+#>          assumed: the logon name of `Doe, Max` is the same as its common name (CN), which is all that the file has. If not, import `setspn -L LOGON-NAME` with its command line
 
 ## Of more than 500 accounts, those of the cluster and of SQL Server stay, and those that delegate
 cat > n1.json <<'END'

@@ -30,7 +30,8 @@ callboard report respelled --fail-on unknown | grep -E '^UNKNOWN|last_commit|^\[
 respelled '01\/05\/\1 \4:\5:\6'
 sed -i -E 's/[0-9]{4}-[0-9]{2}-[0-9]{2}T([0-9:]{8})Z/01\/05\/2027 \1/' respelled/*
 callboard import respelled -o prod | labelled Warning
-#> Warning  respelled/n1.txt:2: `last_commit` was not read, because its day and month could be swapped; import the file as it was first written, with whole columns; likewise for `read_at`
+#> Warning  respelled/n1.txt:2: `last_commit` was not read, because its day and month could be swapped; import the file as it was first written, with whole columns
+#>          respelled/n1.txt:2: `read_at` was not read, because its day and month could be swapped; import the file as it was first written, with whole columns
 #>          respelled/n1.txt:42: `fact_detail` of WAS_READ was not read, because its day and month could be swapped; import the file as it was first written, with whole columns
 
 ## Each number column is read with grouping and decimals, and is named if it is damaged
@@ -75,7 +76,8 @@ callboard import roles.json | labelled Warning
 #> Warning  roles.json:1: `Priority` was not read, because a number in it is damaged; import the file as it was first written, with whole columns
 read_node '01/05/2027 11:00:00' 0,5 1.8E+04
 #> Warning  n1.json:1: `Time` was not read, because its day and month could be swapped; import the file as it was first written, with whole columns
-#>          n1.json:2: `BuildNumber` was not read, because a number in it is damaged; import the file as it was first written, with whole columns; likewise for `NodeWeight`
+#>          n1.json:2: `BuildNumber` was not read, because a number in it is damaged; import the file as it was first written, with whole columns
+#>          n1.json:2: `NodeWeight` was not read, because a number in it is damaged; import the file as it was first written, with whole columns
 
 ## A keyword that is damaged is named, and not taken for the default
 respelled '\1-\2-\3T\4:\5:\6'

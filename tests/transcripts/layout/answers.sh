@@ -16,7 +16,8 @@ callboard what-if shipped:two-data-centers patch
 #>
 #> Data         no committed data is lost
 #> Outage       Orders is offline for about 10 s, N1 -> N2
-#> Risk         while N2 is unavailable, a forced failover could lose data if N1 failed; likewise for N1 in place of N2
+#> Risk         while N2 is unavailable, a forced failover could lose data if N1 failed
+#>              while N1 is unavailable, a forced failover could lose data if N2 failed
 #>              automatic failover is off during patching: if the primary fails, Orders stays offline until you act
 #> Steps        1 set N1 and N2 to manual failover
 #>              2 drain, patch, restart and resume N3, then N2
@@ -115,7 +116,7 @@ callboard report shipped:replica-pair
 callboard plan shipped:contoso --change patch | sed '/^# /,/^$/d'
 #> NOT READY  blocked by a safety check; do not run this plan
 #>
-#> Problem  In step 6, "Import service" comes online on SQL2 with a wrong configuration.
+#> Problem  In step 6, Import service comes online on SQL2 with a wrong configuration.
 #> Cause    "Import service" has no registry checkpoint for its configuration path, so each node can load a different file (SSIS010)
 #>          the configuration path on SQL2 is "C:\Program Files\Microsoft SQL Server\150\DTS\Binn\MsDtsSrvr.ini.xml", but on SQL1 it is "S:\SSIS\MsDtsSrvr.ini.xml" (SSIS018)
 #> Fix      add a registry checkpoint to Import service for `SOFTWARE\Microsoft\Microsoft SQL Server\150\SSIS\ServiceConfigFile`
@@ -124,8 +125,8 @@ callboard plan shipped:contoso --change patch | sed '/^# /,/^$/d'
 #>          "Finance SQL Server" is offline twice, for about 50 s in total
 #>          "Documents file server" is offline for about 15 s
 #>          "Orders availability group" is offline for about 10 s
-#> Risk     While SQL1 is paused or down, Documents, Finance and Orders could stop working if SQL2 fails, and a forced failover could lose data; likewise for SQL2 in place of SQL1.
-#> Warning  From step 1 to step 14, "Orders availability group" has no automatic failover.
+#> Risk     While SQL1 is paused or down, Documents, Finance and Orders could stop working if SQL2 fails, and a forced failover could lose data. Likewise for SQL2 in place of SQL1.
+#> Warning  From step 1 to step 14, Orders availability group has no automatic failover.
 #>          A recovery objective is missed, with or without this change: DBA can list packages in msdb within 180s after losing a node.
 #> Note     a failure right after steps 1 to 13 would miss a recovery objective
 #> Rollback steps 4, 6, 7 and 11 cannot be rolled back
@@ -272,3 +273,11 @@ callboard plan shipped:k2-before shipped:k2 | sed -n '/^Next/,$s/^ *callboard /c
 #> WRITTEN  the script is apply.ps1, with checklist.md and ansible.yml beside it
 grep -c '"parts"' plan.json
 #> 0
+
+## Renaming the servers changes only their names
+take scenarios/estates/two-data-centers.toml
+sed 's/N1/ALPHA/g; s/N2/BRAVO/g; s/N3/CHARLIE/g' two-data-centers.toml > named.toml
+callboard plan two-data-centers.toml --change patch | labelled Risk
+#> Risk     While N2 is paused or down, Orders could stop working if N1 fails, and a forced failover could lose data. Likewise for N1 in place of N2.
+callboard plan named.toml --change patch | labelled Risk
+#> Risk     While BRAVO is paused or down, Orders could stop working if ALPHA fails, and a forced failover could lose data. Likewise for ALPHA in place of BRAVO.

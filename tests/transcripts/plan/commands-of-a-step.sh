@@ -30,7 +30,7 @@ take scenarios/estates/ag3.toml
 callboard plan ag3.toml --change patch --update KB1 | without_next | grep -v ^Approve
 #> READY  rolling patch in 9 steps, with an outage, can be rolled back
 #> Outage   AG is offline for about 2 s
-#> Risk     While N2 is paused or down, the whole cluster could stop if N1 or N3 fails; likewise for N3 and N1 in place of N2.
+#> Risk     While N2 is paused or down, the whole cluster could stop if N1 or N3 fails. Likewise for N3 and N1 in place of N2.
 #> To do    Before each drain, check that the replicas are synchronized, and fail availability groups over in SQL Server.
 #>          Role ends up on N2. To move it back, plan with --fail-back.
 #> Time     allow for 3 installations and restarts, plus resynchronization (not estimated)

@@ -43,7 +43,7 @@ sed '/^.directory/,$d' instance.toml > without.toml
 callboard plan instance.toml without.toml | grep 'NOTHING\|omits'
 
 #> NOT READY  blocked by a safety check; do not run this plan
-#> Problem  The desired estate deletes the account "svc-old", which is still used by SQL Server. Keep its table as it is, or leave out all of [directory].
+#> Problem  The desired estate deletes the account svc-old, which is still used by SQL Server. Keep its table as it is, or leave out all of [directory].
 #> [exit 1]
 #> NOTHING TO DO  the cluster has all that the desired estate states
 #> Note     kept, although the desired estate omits it: domain of directory and account svc-old
@@ -52,7 +52,7 @@ take tests/fixtures/edits/instance.toml
 sed 's/name = "svc-old"/&, member-of = ["Protected Users"]/' instance.toml > new.toml
 callboard plan instance.toml new.toml | labelled Warning
 
-#> Warning  "svc-old" would be in Protected Users, where a service cannot log on. That affects the next start of SQL Server.
+#> Warning  svc-old would be in Protected Users, where a service cannot log on. That affects the next start of SQL Server.
 ## Of a retired replica, only what the group needs is copied
 take tests/fixtures/edits/group.toml
 steps() { callboard plan "$@" --show steps | grep -E '^ +[0-9]+\. '; }

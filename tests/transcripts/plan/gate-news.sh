@@ -75,7 +75,8 @@ callboard apply plan.json --current failed-over.toml --format json | grep -c '"a
 #>
 #> Caution      the export would look the same after a mere failover of Sales
 #> Note         the age of the export is unknown: it records no time
-#> Not checked  step 4, which the export cannot show: Update and restart N2; likewise for step 8 (N1)
+#> Not checked  step 4, which the export cannot show: Update and restart N2
+#> Not checked  step 8, which the export cannot show: Update and restart N1
 #>
 #> Next         check on the servers that the updates are installed on N2 and N1; if there was only a failover, fail back, or make a new plan from this export
 #> 0

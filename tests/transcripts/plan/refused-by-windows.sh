@@ -5,7 +5,7 @@ core_estate > now.toml
 sed '/"Cluster Name", type/d' now.toml > without.toml
 callboard plan now.toml without.toml --override 'in a hurry' | labelled Verdict Problem
 #> NOT READY  blocked by a safety check; do not run this plan
-#> Problem  "Cluster Name" is a core resource, which Windows does not remove (error 5026). Keep it in the desired estate. To rename it, add --rename 'Cluster Name=NEW'.
+#> Problem  Cluster Name is a core resource, which Windows does not remove (error 5026). Keep it in the desired estate. To rename it, add --rename 'Cluster Name=NEW'.
 sed 's/"Cluster Name"/"CLU2"/; s/"CLU1"/"CLU2"/' now.toml > renamed.toml
 callboard plan now.toml renamed.toml | labelled Verdict
 #> NOT READY  blocked by a safety check; do not run this plan

@@ -103,7 +103,7 @@ for stored in removes-cluster-name depends-on-witness loses-packages empty-conta
     callboard apply $stored.json | labelled Problem Exit | grep -vE 'first difference|this version has|^           '
     callboard plan $stored.json | labelled Verdict
 done
-#>          "Cluster Name" is a core resource, which Windows does not remove (error 5026). Keep it in the desired estate. To rename it, add --rename 'Cluster Name=NEW'.
+#>          Cluster Name is a core resource, which Windows does not remove (error 5026). Keep it in the desired estate. To rename it, add --rename 'Cluster Name=NEW'.
 #> [exit 3]
 #> NOT READY  blocked by a safety check; do not run this plan
 #>          Windows allows no dependency on or of the witness (error 5069). Remove the dependency between Monitor and Witness from the desired estate.
@@ -143,5 +143,5 @@ callboard plan e.toml --change patch --format json | grep '"now"' | grep -o 'lis
 ## A blocked patch states its cause and its fix once.
 callboard plan shipped:second-node --change patch | labelled Problem Cause
 #> Problem  Ledger would not start again on SQL2 (step 4).
-#>          The plan leaves "SQL Server" offline.
+#>          The plan leaves SQL Server offline.
 #> Cause    "SQL Server" does not start on SQL2: the tempdb folder "T:\TempDB" is missing on SQL2

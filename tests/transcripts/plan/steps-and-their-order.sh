@@ -124,7 +124,7 @@ callboard plan now.toml --change patch --since 2026-03-14T20:00Z | without_next 
 #> Problem  broken now: server N4 is down
 #> Try      find out why N4 is down, and start it
 #> Outage   Disk is offline for about 4 s
-#> Risk     While N2 is paused or down, the whole cluster could stop if N1 or N3 fails; likewise for N3 and N1 in place of N2.
+#> Risk     While N2 is paused or down, the whole cluster could stop if N1 or N3 fails. Likewise for N3 and N1 in place of N2.
 #> To do    Update N4 yourself: it is down.
 #>          G ends up on N2. To move it back, plan with --fail-back.
 #> Rollback steps 2, 5 and 8 cannot be rolled back

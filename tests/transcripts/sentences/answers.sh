@@ -4,17 +4,9 @@ callboard what-if shipped:two-data-centers lose Main
 #> The whole cluster stops: role "Orders" stays offline until you act.
 #> Cause: the cluster has no quorum.
 #> A failover to N3 can lose data in Billing and Orders: it is asynchronous, and was about 4 s behind when measured.
-#> To do: Bring N1 back; "Orders" is then online with no data loss (simulated).
-#>        Or: as a last resort, follow these steps; "Orders" is then online, but committed data can be lost (simulated). For the failback steps, add --show recovery. (1) Prevent split brain: make sure N1 and N2 are down and clients cannot reach them (not simulated). (2) Force quorum on N3; run on N3: `Stop-Service ClusSvc; Start-ClusterNode -Name 'N3' -FixQuorum`. (3) Force a failover of "Orders" to N3; run on N3: `ALTER AVAILABILITY GROUP [Orders AG] FORCE_FAILOVER_ALLOW_DATA_LOSS`. (4) Remove the vote from N1 and N2 (not simulated); run on N3: `(Get-ClusterNode -Name 'N1').NodeWeight = 0; (Get-ClusterNode -Name 'N2').NodeWeight = 0`.
-#>
-#>    0 s  site "Main" loses power (N1 and N2 together)
-#>   20 s  N3 loses contact with N1
-#>   20 s  N3 loses contact with N2
-#> 20.6 s  N3 loses quorum
-#> 20.6 s  role "Orders" stays offline: the cluster has no quorum
-#>
-#> More: -v, or --show before,timeline,after,recovery,risks,limits
-#> Simulated from shipped:estates/two-data-centers.toml; your cluster was not touched. Assumed: 3 values.
+#> Bring N1 back; "Orders" is then online with no data loss (simulated).
+#> Or: as a last resort, follow these steps; "Orders" is then online, but committed data can be lost (simulated). For the failback steps, add --show recovery. (1) Prevent split brain: make sure N1 and N2 are down and clients cannot reach them (not simulated). (2) Force quorum on N3; run on N3: `Stop-Service ClusSvc; Start-ClusterNode -Name 'N3' -FixQuorum`. (3) Force a failover of "Orders" to N3; run on N3: `ALTER AVAILABILITY GROUP [Orders AG] FORCE_FAILOVER_ALLOW_DATA_LOSS`. (4) Remove the vote from N1 and N2 (not simulated); run on N3: `(Get-ClusterNode -Name 'N1').NodeWeight = 0; (Get-ClusterNode -Name 'N2').NodeWeight = 0`.
+#> Simulated from shipped:estates/two-data-centers.toml; your cluster was not touched.
 
 ## So has a report
 callboard report shipped:m2 -o report.html
@@ -22,14 +14,8 @@ callboard report shipped:m2 -o report.html
 #> The whole cluster can stop if N1 or N2 fails.
 #> Cause: too few votes are left for quorum, and there is no witness.
 #> No failover after a single failure loses committed data.
-#> To do: Manual step: add a file share or cloud witness outside the cluster's servers and sites. The cluster then keeps quorum (simulated).
+#> Manual step: add a file share or cloud witness outside the cluster's servers and sites. The cluster then keeps quorum (simulated).
 #> Unknown: which node has lost its vote; the cluster picks one at random, and shows it as DynamicWeight 0; run this on any node: Get-ClusterNode | Format-Table Name, DynamicWeight
-#>
-#> FAILURE                                            RECOVERY       DOWNTIME (RTO)   DATA LOSS (RPO)
-#> any one server is lost                             may be manual  until you act    none
-#> the network of N1 fails, or 3 similar failures     unknown        unknown          none
-#> network "Cluster Network 1" fails, or "App" fails  automatic      up to about 2 s  none
-#>
 #> Simulated from shipped:estates/m2.toml; your cluster was not touched.
 #> Wrote report.html; open it in a browser.
 
@@ -58,19 +44,15 @@ callboard plan m2w.toml --change patch --update KB1 -o plan.json | tee answer
 #> Risk: While N1 is paused or down, the whole cluster could stop if N2 or the witness fails.
 #> Time: allow for 2 installations and restarts (not estimated).
 #> Hash to approve: dd6694d093eee01f8cd50f95d9c8109a451de0177f9637d41e8fbcef63db2fda
-#> To do: Write the script and the checklist: callboard apply plan.json --backend script
-#>        G ends up on N2. To move it back, plan with --fail-back.
-#>
-#> STEP                             WHO     INTERRUPTS  UNDO
-#> 1 Drain N2                       script  -           resume it
-#> 2 Install KB1 on N2 and restart  person  -           uninstall KB1, by hand
-#> 3 Resume N2                      script  -           drain it again
-#> 4 Drain N1                       script  App (2 s)   resume it
-#> 5 Install KB1 on N1 and restart  person  -           uninstall KB1, by hand
-#> 6 Resume N1                      script  -           drain it again
-#>
-#> More: -v, or --show steps,failures,order,gate,limits
-#> Simulated: each step, its failures and its rollback; your cluster was not touched. Assumed: 1 value.
+#> Write the script and the checklist: callboard apply plan.json --backend script
+#> G ends up on N2. To move it back, plan with --fail-back.
+#> Step 1: Drain N2
+#> Step 2: Install KB1 on N2 and restart
+#> Step 3: Resume N2
+#> Step 4: Drain N1
+#> Step 5: Install KB1 on N1 and restart
+#> Step 6: Resume N1
+#> Simulated: each step, its failures and its rollback; your cluster was not touched.
 #> Wrote plan.json.
 callboard gate plan.json --approved "$(sed -n 's/^Hash to approve: //p' answer)" --current m2w.toml
 #> Go. The export matches the plan; next is step 1 of 6: Drain N2.
@@ -87,13 +69,8 @@ callboard import nodes.csv --windows-server 2019
 #> Imported, with gaps: a cluster: 2 nodes.
 #> Warning: nodes.csv:3: node `N2` is Down
 #> Wrote: imported/estate.toml and 1 more file
-#> To do: See whether it would survive a failure: callboard report imported/estate.toml
+#> See whether it would survive a failure: callboard report imported/estate.toml
 #> Unknown: some settings of the cluster, the quorum settings, the nodes, the networks, the resources and 4 more, at least in part (`checkpoint`, `cross-subnet-threshold`, `directory`, `network`, `node-weight` and 4 more); run the collector on any node and import its output: callboard import --collector -o collect.ps1; .\collect.ps1
-#>
-#> FILE       READ AS
-#> nodes.csv  CSV
-#>
-#> More: -v, or --show files,findings,not-understood
 #> Only files were read; your cluster was not touched.
 #> Wrote imported/estate.toml and imported/last-import.state.
 
@@ -106,18 +83,12 @@ callboard hop shipped:iis-to-sql-server
 #> Assumed: WEB1$ has no constrained delegation list; check: (Get-ADComputer -Identity 'WEB1' -Properties msDS-AllowedToDelegateTo).'msDS-AllowedToDelegateTo'
 #> Assumed: "Shop" impersonates its callers; check on WEB1: Get-WebConfiguration system.web/identity "IIS:\Sites\$(Read-Host Site)" | Format-List PSPath, Location, imp*, user*
 #> Assumed: CONTOSO\svc-sql has the SPNs of "Orders".
-#> To do: After these steps, Anna connects as CONTOSO\anna (simulated). (1) Check that "Shop" runs as WEB1$; if not, set `account` in your file and run hop again: `$account = Read-Host -Prompt 'Account, without its domain'`. (2) In AD, allow WEB1$ to delegate to MSSQLSvc/DB1.contoso.example:1433 (constrained delegation), using the ActiveDirectory module: `Set-ADComputer -Identity $account -Add @{ 'msDS-AllowedToDelegateTo' = 'MSSQLSvc/DB1.contoso.example:1433' }`. (3) Purge the Kerberos tickets on WEB1: `klist purge -li 0x3e7`. (4) Restart the application pool of "Shop" on WEB1 (this interrupts its users). (5) Purge the Kerberos tickets on WS1: `klist purge`.
-#>        Or: in AD, let CONTOSO\svc-sql accept delegation from WEB1$ (resource-based). Then Anna connects as CONTOSO\anna. The delegating account can then impersonate any user to every service of the target account.
-#>        Or: on WEB1, configure "Shop" to call "Orders" with its own account, and give that account access. Then Anna connects as CONTOSO\WEB1$.
-#>        Hand the fix to a domain administrator.
-#>        This is an example; copy it, and put in your own names: callboard example iis-to-sql-server -o my.toml
-#>
-#> HOP  FROM          TO             ASKS FOR                           OVER      ARRIVES AS
-#> 1    Anna on WS1   Shop on WEB1   HTTP/WEB1.contoso.example          Kerberos  CONTOSO\anna
-#> 2    Shop on WEB1  Orders on DB1  MSSQLSvc/DB1.contoso.example:1433  NTLM      ANONYMOUS LOGON
-#>
-#> More: -v, or --show chains,fixes,exchanges
-#> Simulated from shipped:estates/double-hop/iis-to-sql-server.toml; nothing was changed. Assumed: 19 values.
+#> After these steps, Anna connects as CONTOSO\anna (simulated). (1) Check that "Shop" runs as WEB1$; if not, set `account` in your file and run hop again: `$account = Read-Host -Prompt 'Account, without its domain'`. (2) In AD, allow WEB1$ to delegate to MSSQLSvc/DB1.contoso.example:1433 (constrained delegation), using the ActiveDirectory module: `Set-ADComputer -Identity $account -Add @{ 'msDS-AllowedToDelegateTo' = 'MSSQLSvc/DB1.contoso.example:1433' }`. (3) Purge the Kerberos tickets on WEB1: `klist purge -li 0x3e7`. (4) Restart the application pool of "Shop" on WEB1 (this interrupts its users). (5) Purge the Kerberos tickets on WS1: `klist purge`.
+#> Or: in AD, let CONTOSO\svc-sql accept delegation from WEB1$ (resource-based). Then Anna connects as CONTOSO\anna. The delegating account can then impersonate any user to every service of the target account.
+#> Or: on WEB1, configure "Shop" to call "Orders" with its own account, and give that account access. Then Anna connects as CONTOSO\WEB1$.
+#> Hand the fix to a domain administrator.
+#> This is an example; copy it, and put in your own names: callboard example iis-to-sql-server -o my.toml
+#> Simulated from shipped:estates/double-hop/iis-to-sql-server.toml; nothing was changed.
 
 ## The other commands begin with a sentence too
 callboard run shipped:s02-different-group-failover | head -n 2
@@ -128,9 +99,9 @@ callboard sweep shipped:m2w --only nodes | head -n 1
 callboard diff shipped:m2 shipped:m2w | head -n 1
 #> Partly worse: "App" would end up Offline on N1 if network "Cluster Network 1" fails.
 callboard explain shipped:logs | head -n 1
-#> lease-expired: The lease between SQL Server and the cluster expired on N1. Role "Sales" failed over from N1 to N2 and was down for at least 9 s.
+#> 3 failovers: 2 planned, 1 unplanned: lease timeout on N1 at 2026-03-10 14:02:10.
 callboard explain event 1135 | head -n 1
-#> event 1135 · a node was removed from cluster membership
+#> KNOWN  event 1135 · a node was removed from cluster membership
 
 ## An empty variable asks for nothing
 CALLBOARD_SENTENCES=
@@ -144,13 +115,8 @@ callboard what-if shipped:k2d lose N2 --format brief
 #> SSIS runs on N1 with P:\SSIS\MsDtsSrvr.ini.xml, as intended.
 #> Packages in msdb from C1: denied (double hop), as before.
 #> Risk: until N2 is back, the whole cluster would stop if N1 or the witness failed.
-#>    0 s  N2 loses power
-#>    5 s  N1 loses contact with N2
-#> 11.6 s  N1 wins the witness and keeps quorum
-#> 11.6 s  N1 takes over role "ISG"
-#> 26.6 s  "SSIS" is online
-#> To do: Bring N2 back; this failure needs no other manual recovery.
-#> Simulated from shipped:estates/k2d.toml; your cluster was not touched. Assumed: 1 value.
+#> Bring N2 back; this failure needs no other manual recovery.
+#> Simulated from shipped:estates/k2d.toml; your cluster was not touched.
 
 ## A brief answer has at most 2,000 characters: the ends of long sentences give way
 brief() {
@@ -163,11 +129,10 @@ brief 1848
 brief 1849
 #> 1989 characters, 0 cut
 
-## A brief answer gives up rows until it has 30 lines
+## A brief answer ends after 30 lines
 printf "windows-server = '2019'\nnode = [{ name = 'N1' }]\n" > now.toml
 printf "[[group]]\nname = 'R%s'\npriority = 1000\n" $(seq 26) >> now.toml
 sed 's/1000/3000/' now.toml > desired.toml
 callboard plan now.toml desired.toml --format brief > answer
-wc -l < answer; grep 'more row' answer
+wc -l < answer
 #> 30
-#> ... and 4 more rows (-v)

@@ -28,7 +28,8 @@ without_resource
 problems Fix Try
 #> BROKEN NOW  CLU1 has 1 active problem
 #> Problem      broken now: SSIS on NODE1 does not serve the packages in msdb of SALESSQL
-#> Cause        SSIS on NODE1 runs outside the cluster, and can read "P:\SSIS\MsDtsSrvr.ini.xml" only while NODE1 owns Disk (SSIS012); likewise for NODE2
+#> Cause        SSIS on NODE1 runs outside the cluster, and can read "P:\SSIS\MsDtsSrvr.ini.xml" only while NODE1 owns Disk (SSIS012)
+#>              SSIS on NODE2 runs outside the cluster, and can read "P:\SSIS\MsDtsSrvr.ini.xml" only while NODE2 owns Disk (SSIS012)
 #> Try          copy the file to a local disk of every node, set the ServiceConfigFile entry to that copy, then restart the SSIS service; `plan` with `--change ssis --ssis not-clustered` has the steps
 
 ## Unclustered SSIS whose entry names a missing file is a problem
@@ -37,7 +38,8 @@ sed -i 's/P:/C:/' node.reg
 edit '/^registry/a file = []'
 problems
 #> FIX NEEDED  CLU1 has 1 problem
-#> Problem      the ServiceConfigFile entry on NODE1 names the missing file "C:\SSIS\MsDtsSrvr.ini.xml", so SSIS uses its defaults (event 272) (SSIS017); likewise for NODE2
+#> Problem      the ServiceConfigFile entry on NODE1 names the missing file "C:\SSIS\MsDtsSrvr.ini.xml", so SSIS uses its defaults (event 272) (SSIS017)
+#>              the ServiceConfigFile entry on NODE2 names the missing file "C:\SSIS\MsDtsSrvr.ini.xml", so SSIS uses its defaults (event 272) (SSIS017)
 
 ## Unclustered SSIS that is disabled on the active node is broken now
 without_resource

@@ -10,7 +10,8 @@ change.group = [
 ]
 END
 #> Warning  CLU006 s.toml:4: role `G` has the hour 24 in its failback window, which is not from 0 to 23
-#> Warning  CLU006 s.toml:5: role `H` allows failback, which has no effect because it has no preferred owners; likewise for `I`
+#> Warning  CLU006 s.toml:5: role `H` allows failback, which has no effect because it has no preferred owners
+#>          CLU006 s.toml:6: role `I` allows failback, which has no effect because it has no preferred owners
 
 ## A failback window with the hour 24 is no window, so the role fails back at once
 scenario shipped:n3 <<'END'
@@ -208,7 +209,10 @@ with_checkpoint_of() {
 }
 # The checkpoint of another role does not help.
 with_checkpoint_of Witness
-#> Warning  CLU029 s.toml:3: the registry value `(Default)` differs between `N1` and `N2`, and no checkpoint of `App` covers it; likewise for `Code`, `Key` and `Pin`
+#> Warning  CLU029 s.toml:3: the registry value `(Default)` differs between `N1` and `N2`, and no checkpoint of `App` covers it
+#>          CLU029 s.toml:3: the registry value `Code` differs between `N1` and `N2`, and no checkpoint of `App` covers it
+#>          CLU029 s.toml:3: the registry value `Key` differs between `N1` and `N2`, and no checkpoint of `App` covers it
+#>          CLU029 s.toml:3: the registry value `Pin` differs between `N1` and `N2`, and no checkpoint of `App` covers it
 #>          CLU029 s.toml:3: the registry value `Port` is 80 on `N1` but 81 on `N2`, and no checkpoint of `App` covers it
 with_checkpoint_of App
 #> NO ERRORS
@@ -323,5 +327,6 @@ checkpoint = [
 END
 callboard validate k.toml | grep -o 'CLU0\(19\|25\) *k.toml:[0-9]*'
 #> CLU019 k.toml:7
+#> CLU019 k.toml:9
 #> CLU025 k.toml:8
 #> CLU025 k.toml:9

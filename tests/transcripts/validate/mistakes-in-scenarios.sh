@@ -84,7 +84,7 @@ END
 #> Error    SYN003 s.toml:7: `one-way` does not fit this cut
 #> Try      with `between`, `one-way` means that only the first side stops hearing the second
 #> Error    SYN003 s.toml:8: `both-ways` does not fit this cut
-#> Try      the same as above
+#> Try      with `between`, `one-way` means that only the first side stops hearing the second
 #> Error    SYN003 s.toml:9: `between` names 3 sides
 #> Try      name two sides: `between = ["N1", ["N2", "N3"]]`
 #> Error    SYN006 s.toml:10: no node or site is named `West`

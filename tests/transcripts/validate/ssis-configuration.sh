@@ -32,7 +32,7 @@ check SSIS015 shipped:k2 "change.resource = [$OWN_FILE, { name = 'Backup IP', ty
 #> Error    SSIS015 c.xml:4: `ServerName` `192.0.2.11` leads to `Backup IP`, where no SQL Server listens; expected `SQLV1`
 #> Try      set `ServerName` to `SQLV1`, then restart the SSIS resource
 #> Warning  SSIS015 c.xml:3: `ServerName` `192.0.2.10` is the IP address of SQL Server, not its name; expected `SQLV1`
-#> Try      the same as above
+#> Try      set `ServerName` to `SQLV1`, then restart the SSIS resource
 
 ## UseNetworkName helps a dot only if the name is that of SQL Server
 configuration c.xml server=.
@@ -62,7 +62,8 @@ change.node = [
 ]
 change.resource = [{ name = 'DWH', type = 'SQL Server', group = 'SQLG', virtual-server-name = 'SQLV2', instance-name = 'DWH' }]
 END
-#> Error    SSIS015 c.xml:3: SSIS cannot reach msdb: in its configuration file, `ServerName` `.\DWH` points to `N1`, which has no stand-alone instance `MSSQL$DWH`; likewise for `N2`
+#> Error    SSIS015 c.xml:3: SSIS cannot reach msdb: in its configuration file, `ServerName` `.\DWH` points to `N1`, which has no stand-alone instance `MSSQL$DWH`
+#>          SSIS015 c.xml:3: SSIS cannot reach msdb: in its configuration file, `ServerName` `.\DWH` points to `N2`, which has no stand-alone instance `MSSQL$DWH`
 #> Try      set `ServerName` to `SQLV2\DWH`, then restart the SSIS service
 #> Error    SSIS015 c.xml:4: SSIS cannot reach msdb: in its configuration file, `ServerName` `.\TEST` points to `N1`, which has no stand-alone instance `MSSQL$TEST`
 #> Try      replace this folder with one for each instance, with its network name, then restart the SSIS service
@@ -82,7 +83,8 @@ findings s.toml --only SSIS002 --show skipped
 ## Outside the cluster, an empty entry and other values leave SSIS with the file that setup installed
 registry n1.reg "$SSIS_KEY" '"Log"="S:\\Logs\\ssis.log"' "$ENTRY" '@=""'
 check SSIS012,SSIS015 shipped:k2-before "change.node = [{ name = 'N1', registry = 'n1.reg' }]" | grep -vE '^(Fix|Try)'
-#> Error    SSIS015 shipped:k2/shipped-default.ini.xml: SSIS cannot reach msdb: in its configuration file, `ServerName` `.` points to `N1`, which has no stand-alone instance `MSSQLSERVER`; likewise for `N2`
+#> Error    SSIS015 shipped:k2/shipped-default.ini.xml: SSIS cannot reach msdb: in its configuration file, `ServerName` `.` points to `N1`, which has no stand-alone instance `MSSQLSERVER`
+#>          SSIS015 shipped:k2/shipped-default.ini.xml: SSIS cannot reach msdb: in its configuration file, `ServerName` `.` points to `N2`, which has no stand-alone instance `MSSQLSERVER`
 
 ## A wrong store path beside a right one is only a warning
 configuration c.xml server=SQLV1 'store=S:\Packages' 'store=S:Packages' 'store="S:\Packages"' 'store= ' 'store=\\?\UNC\FS1\ssis' 'store=C:\ClusterStorage'
@@ -227,7 +229,7 @@ check SYN shipped:k2 "change.ssis.intended = { configuration-file = 'C:\a.xml', 
 #> Error    SYN003 s.toml:3: `C:\a.xml` is not on shared storage, so each node has its own
 #> Try      use a path on a clustered disk or a share
 #> Error    SYN003 s.toml:3: `C:\Packages` is not on shared storage, so each node has its own
-#> Try      the same as above
+#> Try      use a path on a clustered disk or a share
 #> Error    SYN006 s.toml:3: no SQL Server failover cluster instance is named `SQLV2`
 #> Try      did you mean `SQLV1`?
 

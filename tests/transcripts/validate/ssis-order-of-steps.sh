@@ -54,7 +54,8 @@ check SSIS015,SSIS017 shipped:k2 "$OWN_EXPORTS" "$(steps "$put")"
 check SSIS015,SSIS017 shipped:k2 "$(steps "$put")"
 #> NO ERRORS
 check SSIS015,SSIS017 shipped:k2 "$(steps "do = 'file-edit', target = 'S:\SSIS\MsDtsSrvr.ini.xml'")"
-#> Error    SSIS017 shipped:k2/n1.reg: the ServiceConfigFile entry on `N1` names the missing file `S:\SSIS\MsDtsSrvr.ini.xml`, so SSIS uses its defaults (event 272); likewise for `N2` (shipped:k2/n2.reg:6)
+#> Error    SSIS017 shipped:k2/n1.reg: the ServiceConfigFile entry on `N1` names the missing file `S:\SSIS\MsDtsSrvr.ini.xml`, so SSIS uses its defaults (event 272)
+#>          SSIS017 shipped:k2/n2.reg: the ServiceConfigFile entry on `N2` names the missing file `S:\SSIS\MsDtsSrvr.ini.xml`, so SSIS uses its defaults (event 272)
 #> Try      put the file on a shared disk of the role; then, with SSIS offline, remove its checkpoint, set the entry to the full path of the shared file on every node, add a checkpoint, and bring SSIS online
 #> Unknown  whether the cluster passes 1 more rule (--show skipped)
 #>          to collect it, run the collector on any node and import its output:

@@ -7,7 +7,7 @@ check SSIS012 shipped:k2 "$OWN_EXPORTS"
 #> Error    SSIS012 n2.reg:3: the configuration file `\\n2.contoso.example\ssis\MsDtsSrvr.ini.xml` is on a node's share, which is lost when that node fails
 #> Try      copy the file to a shared disk of the role; then, with SSIS offline, remove its checkpoint, set the entry to `S:\SSIS\MsDtsSrvr.ini.xml` on every node, add a checkpoint, and bring SSIS online
 #> Warning  SSIS012 n1.reg:3: the configuration file `\\FS1\ssis\MsDtsSrvr.ini.xml` is on a file share, which the cluster does not monitor
-#> Try      the same as above
+#> Try      copy the file to a shared disk of the role; then, with SSIS offline, remove its checkpoint, set the entry to `S:\SSIS\MsDtsSrvr.ini.xml` on every node, add a checkpoint, and bring SSIS online
 
 ## Rules that need the release of SQL Server say that they were skipped without it
 scenario shipped:k2 "change.unset = ['sql-server']" "change.resource = [{ name = 'SSIS', service-name = 'MsDtsSvc' }]" \
@@ -95,8 +95,9 @@ labels SSIS017
 ## An entry that names a listed folder is not a file, although its name has a dot
 entry n1.reg 'S:\SSIS.2016'
 cp n1.reg n2.reg
-check SSIS017 shipped:k2 "$OWN_EXPORTS" "change.resource = [{ name = 'Disk S', folder = [{ path = 'S:\SSIS.2016' }] }]" | head -2
-#> Error    SSIS017 n1.reg:3: the ServiceConfigFile entry on `N1` names a folder, not a file: `S:\SSIS.2016`; likewise for `N2` (n2.reg:3)
+check SSIS017 shipped:k2 "$OWN_EXPORTS" "change.resource = [{ name = 'Disk S', folder = [{ path = 'S:\SSIS.2016' }] }]" | head -3
+#> Error    SSIS017 n1.reg:3: the ServiceConfigFile entry on `N1` names a folder, not a file: `S:\SSIS.2016`
+#>          SSIS017 n2.reg:3: the ServiceConfigFile entry on `N2` names a folder, not a file: `S:\SSIS.2016`
 #> Try      with SSIS offline, remove its checkpoint, set the entry to `S:\SSIS\MsDtsSrvr.ini.xml` on every node, add a checkpoint, and bring SSIS online
 
 ## A file is called missing only where the estate shows what the volume holds

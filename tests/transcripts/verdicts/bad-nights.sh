@@ -219,7 +219,8 @@ callboard explain 'the AG did not fail over' shipped:clustered-replica | labelle
 take scenarios/estates/two-data-centers.toml
 sed -i 's/^sql-server = .*/sql-server = "2014"/' two-data-centers.toml
 callboard explain 'no automatic failover to N3' two-data-centers.toml | labelled Cause Fix Try
-#> Cause        replica SQLV1 of Sales is set to manual failover; likewise for N3
+#> Cause        replica SQLV1 of Sales is set to manual failover
+#>              replica N3 of Sales is set to manual failover
 #> Try          fail over to a synchronized secondary yourself; this cannot be automatic, because a failover cluster instance can have only manual failover
 #> Cause        replica N3 of Orders is set to manual failover, and is asynchronous
 #> Try          fail over to a synchronized secondary yourself; this cannot be automatic, because this release of SQL Server allows no more replicas in that mode

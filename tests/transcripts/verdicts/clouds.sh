@@ -65,5 +65,5 @@ callboard plan replica-pair.toml --change patch | labelled Verdict Problem
 sed -i 's/^address = .*/&\nprobe-port = 59999/' replica-pair.toml
 callboard plan replica-pair.toml --change patch | head -n 1
 #> NOT READY  blocked by a safety check; do not run this plan
-#> Problem  The plan leaves "Sales AG" offline.
+#> Problem  The plan leaves Sales AG offline.
 #> READY  rolling patch in 11 steps, with an outage, no full rollback

@@ -34,7 +34,7 @@ verdict estate.toml shutdown A3
 ## A plan warns of the site as well
 two_sites
 callboard plan estate.toml --change patch | labelled Risk
-#> Risk     While A2 is paused or down, the whole cluster could stop if site Far or the link between the sites or subnets fails; likewise for A3 and A1.
+#> Risk     While A2 is paused or down, the whole cluster could stop if site Far or the link between the sites or subnets fails. Likewise for A3 and A1 in place of A2.
 
 ## And of a change after which the other site decides
 two_sites
@@ -77,7 +77,7 @@ verdict estate.toml service-kill MSSQLSERVER node=N3 | grep ' if .* failed'
 
 ## A plan with many warnings shows the risk to data before a promise that is broken today as well
 callboard plan shipped:contoso --change patch | labelled Risk Warning Data Note
-#> Risk     While SQL1 is paused or down, Documents, Finance and Orders could stop working if SQL2 fails, and a forced failover could lose data; likewise for SQL2 in place of SQL1.
-#> Warning  From step 1 to step 14, "Orders availability group" has no automatic failover.
+#> Risk     While SQL1 is paused or down, Documents, Finance and Orders could stop working if SQL2 fails, and a forced failover could lose data. Likewise for SQL2 in place of SQL1.
+#> Warning  From step 1 to step 14, Orders availability group has no automatic failover.
 #>          A recovery objective is missed, with or without this change: DBA can list packages in msdb within 180s after losing a node.
 #> Note     a failure right after steps 1 to 13 would miss a recovery objective

@@ -184,8 +184,12 @@ pub(crate) fn add_acknowledged(answer: &mut Answer, checkup: &Checkup) {
     if !advice.is_empty() {
         let objects = BTreeSet::from_iter(advice.iter().map(|finding| quoted_name(&finding.object)));
         let clause =
-            format!("{} about {} (-v)", count_with_noun(advice.len(), "warning"), join_list(objects, "and"));
-        answer.add(Statement::verbatim(LabelV1::Accepted, clause).with_details(advice_lines));
+            format!("{} about {}", count_with_noun(advice.len(), "warning"), join_list(objects, "and"));
+        answer.add(
+            Statement::verbatim(LabelV1::Accepted, clause)
+                .with_details(advice_lines)
+                .pointing_to_details(true),
+        );
     }
 }
 

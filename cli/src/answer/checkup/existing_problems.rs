@@ -13,9 +13,9 @@ use callboard_validator::finding::Report;
 
 use super::naming::Naming;
 use super::{MAX_LISTED, defects, outages};
-use crate::answer::phrases::wording::format_role;
+use crate::answer::phrases::wording::{format_resource, format_role};
 use crate::answer::phrases::{unknown, validation};
-use crate::answer::{Answer, Prominence, Statement};
+use crate::answer::{Answer, Prominence, Statement, Subject};
 use crate::json::parts::LabelV1;
 use crate::text::phrases::{display_host, to_sentence};
 use crate::text::side_effects::describe_effect_and_gaps;
@@ -29,12 +29,29 @@ fn noticed_by_clients<'a>(estate: &'a Estate, all: &'a [Defect]) -> impl Iterato
 
 /// Warns of the defects that clients notice before anything fails.
 pub(crate) fn warn_of_defects(answer: &mut Answer, estate: &Estate, all: &[Defect]) {
-    let clauses = outages::describe_defects(estate, &Vec::from_iter(noticed_by_clients(estate, all)));
-    answer.state_first(
-        MAX_LISTED,
-        LabelV1::Warning,
-        clauses.iter().map(|clause| format!("already broken: {clause}")),
-    );
+    let warn = |clause| Statement::new(LabelV1::Warning, format!("already broken: {clause}"));
+    let mut warnings = Vec::new();
+    let mut unexplained = Vec::new();
+    for defect in noticed_by_clients(estate, all) {
+        match refer_to_cause(answer, estate, defect) {
+            Some(brief) => {
+                warnings.push(warn(defects::summarize(&Naming::own(estate), defect)).briefly(brief))
+            }
+            None => unexplained.push(defect),
+        }
+    }
+
+    warnings.splice(..0, outages::describe_defects(estate, &unexplained).into_iter().map(warn));
+    answer.add_first(MAX_LISTED, warnings.into_iter().map(|warning| vec![warning]).collect());
+}
+
+/// Returns the short warning about a wrong configuration whose cause the answer already states.
+fn refer_to_cause(answer: &Answer, estate: &Estate, defect: &Defect) -> Option<String> {
+    let Defect::WrongConfiguration(service, _) = *defect else { return None };
+    let name = format_resource(estate, service);
+    let is_explained = answer.is_about(&Subject::Configuration(estate.resources[service].name.clone()));
+    is_explained
+        .then(|| format!("already broken: {name} runs with the wrong configuration, from the cause above"))
 }
 
 /// Returns the words that end line 1 of an answer about all roles; empty if none of them has an outage.

@@ -3,9 +3,9 @@
 use callboard_sim::verdict::diagnosis::Defect;
 
 use super::described::DescribedProblem;
+use super::statements::ALSO;
 use super::{fold_problems, join_problem, ssis, statements};
 use crate::analysis::checkup::{Checkup, Problem, Symptom};
-use crate::answer::model::ALSO;
 use crate::json::checkup::{FoldedProblemsV1, ProblemV1};
 
 #[derive(Debug)]

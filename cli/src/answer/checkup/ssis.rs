@@ -6,9 +6,9 @@ use callboard_validator::rule::{Implication, RuleEffect};
 
 use super::described::DescribedProblem;
 use super::naming::Naming;
+use super::statements::ALSO;
 use super::{describe_problem, join_problem, mistakes, statements};
 use crate::analysis::checkup::{Checkup, Exam, Problem, Remedy, Symptom};
-use crate::answer::model::ALSO;
 use crate::answer::{Answer, Statement, Subject};
 use crate::json::checkup::ProblemV1;
 use crate::json::parts::LabelV1;

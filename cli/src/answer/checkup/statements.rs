@@ -15,6 +15,8 @@ use crate::json::parts::{CommandV1, LabelV1};
 use crate::text::phrases::quote_argument;
 
 pub(super) const BROKEN_NOW: &str = "broken now: ";
+/// The word that introduces a further cause.
+pub(super) const ALSO: &str = "also: ";
 
 const MAX_SSIS_MISTAKES: usize = 8;
 const MAX_STEPS_IN_ONE_LINE: usize = 2;
@@ -224,8 +226,8 @@ pub(super) fn steps(lead: &str, one: &DescribedProblem) -> Statement {
         return stored_advice(&one.json);
     }
     let statement = if one.is_ssis_remedy && one.json.fix.len() > MAX_STEPS_IN_ONE_LINE {
-        let numbered = (1..).zip(&one.json.fix).map(|(number, step)| format!("{number}. {step}"));
-        Statement::new(LabelV1::Try, format!("{lead}correct SSIS in this order")).with_remarks(numbered)
+        Statement::new(LabelV1::Try, format!("{lead}correct SSIS in this order"))
+            .with_sequence(one.json.fix.clone())
     } else {
         Statement::new(LabelV1::Try, format!("{lead}{}", one.json.fix.join("; then ")))
     };

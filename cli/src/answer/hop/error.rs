@@ -345,15 +345,16 @@ fn add_causes(answer: &mut Answer, causes: &[DescribedCause], shows_checks: bool
         [_] => "the only one that fits",
         _ => "most likely first",
     };
-    let rest = if shown < causes.len() && !is_settled {
-        format!("; {} more (-v)", causes.len() - shown)
-    } else {
-        String::new()
-    };
+    let has_rest = shown < causes.len() && !is_settled;
+    let rest = if has_rest { format!("; {} more", causes.len() - shown) } else { String::new() };
     let steps = causes[..shown]
         .iter()
         .map(|cause| if shows_checks { check(cause) } else { StepV1::new(&cause.json.text, []) });
-    let mut group = vec![Statement::new(LabelV1::Cause, format!("{lead}{rest}")).with_steps(steps)];
+    let mut group = vec![
+        Statement::new(LabelV1::Cause, format!("{lead}{rest}"))
+            .with_steps(steps)
+            .pointing_to_details(has_rest),
+    ];
     for (number, cause) in
         (1..).zip(&causes[..shown]).filter(|(_, cause)| !shows_checks && !cause.json.command.is_empty())
     {

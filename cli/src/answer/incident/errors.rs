@@ -159,7 +159,7 @@ pub(crate) fn routine_clause(logs: &DescribedLogs, errors: &LogErrors) -> Option
         };
         format!("{name} ({}, last at {})", count_with_noun(error.count, "time"), time_or_line(error.last))
     };
-    let rest = (routine.len() > MAX_ROUTINE).then(|| format!("{} more (-v)", routine.len() - MAX_ROUTINE));
+    let rest = (routine.len() > MAX_ROUTINE).then(|| format!("{} more", routine.len() - MAX_ROUTINE));
     let list = Vec::from_iter(routine.iter().take(MAX_ROUTINE).map(describe).chain(rest)).join("; ");
     (!routine.is_empty()).then(|| format!("often routine: {list}"))
 }

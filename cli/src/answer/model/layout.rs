@@ -4,7 +4,7 @@ use callboard_sim::verdict::SettingInfluence;
 
 use super::fetch::{self, Errand};
 use super::headline::{Headline, Joint};
-use super::{Priority, Prominence, Statement, Unknown, like_lines, repeated_causes, repeated_clauses};
+use super::{Priority, Prominence, Statement, Unknown, repeated_causes, repeated_fixes};
 use crate::json::advice::{AdviceKindV1, AdviceV1};
 use crate::json::answer::TableV1;
 use crate::json::parts::{BlockV1, LabelV1, LineV1, PartsV1, StepV1, ToneV1};
@@ -30,7 +30,7 @@ impl Layout<'_> {
     pub(super) fn draw(mut self) -> PartsV1 {
         self.keep(|statement| statement.weight.has_line());
         let omitted = repeated_causes::remove(&mut self.groups);
-        like_lines::join(&mut self.groups);
+        repeated_fixes::share(&mut self.groups);
         repeated_causes::cite(&mut self.groups, &omitted);
 
         let (deciding, minor) = self.unknown.split_at(self.count_deciding_facts());
@@ -39,8 +39,7 @@ impl Layout<'_> {
         }
 
         self.add_errands(fetch::errands(deciding.to_vec()));
-        repeated_clauses::remove(&mut self.groups, self.headline.clause());
-        let next = self.take_next_step();
+        let next = self.take_next_step("read the details with -v");
         self.into_parts(next)
     }
 
@@ -49,7 +48,7 @@ impl Layout<'_> {
         self.keep(|statement| !matches!(statement.weight, Prominence::Count | Prominence::SentenceOnly));
         repeated_causes::move_reason_to_cause(&mut self.groups);
         self.add_errands(fetch::detailed_errands(self.unknown.to_vec()));
-        let mut next = self.take_next_step();
+        let mut next = self.take_next_step("read the details");
 
         for statement in self.groups.iter_mut().flatten() {
             if statement.label == LabelV1::Next && statement.to_line() == next {
@@ -58,14 +57,8 @@ impl Layout<'_> {
                 statement.label = LabelV1::ToDo;
             }
             statement.remarks.append(&mut statement.details);
-            if let Some(clause) = statement.clause.strip_suffix(" (-v)") {
-                statement.clause = clause.to_owned();
-            }
         }
         self.overview.iter_mut().chain(&mut self.tables).for_each(TableV1::expand);
-        if next.text == PartsV1::SEE_VERBOSE {
-            PartsV1::SEE_DETAILS.clone_into(&mut next.text);
-        }
         self.into_parts(next)
     }
 
@@ -120,8 +113,9 @@ impl Layout<'_> {
         sort(&mut self.groups, self.headline.tone);
     }
 
-    /// Chooses the next step. Advice that becomes the next step loses its own line.
-    fn take_next_step(&mut self) -> LineV1 {
+    /// Chooses the next step. Advice that becomes the next step loses its own line. `last_resort` is the step
+    /// after bad news for which none is known.
+    fn take_next_step(&mut self, last_resort: &str) -> LineV1 {
         let has_unknown = self.groups.iter().any(|group| group[0].label == LabelV1::Unknown);
         let shows =
             |label| self.groups.iter().flatten().any(|one| one.label == label && one.weight.has_line());
@@ -140,29 +134,40 @@ impl Layout<'_> {
                 Some(((claim, statement.claim != Some(claim)), statement))
             })
         });
-        let pointer = match candidates.min_by_key(|(claim, _)| *claim) {
-            Some((_, best)) => match best.label {
-                _ if best.advice.as_ref().is_some_and(|one| one.kind == AdviceKindV1::Recovery)
-                    && best.label != LabelV1::Or =>
-                {
-                    PartsV1::SEE_RECOVERY
-                }
-                LabelV1::Fix | LabelV1::Try => PartsV1::SEE_FIX,
-                _ if !best.remarks.is_empty() => PartsV1::SEE_TASK,
-                _ => {
-                    best.label = LabelV1::Next;
-                    return best.to_line();
-                }
-            },
+        if let Some((_, best)) = candidates.min_by_key(|(claim, _)| *claim) {
+            return make_next_step(best);
+        }
+
+        let clause = if self.headline.tone >= ToneV1::Unknown {
             // That callboard knows no step must not read as if all were well.
-            None if self.headline.tone >= ToneV1::Unknown => PartsV1::SEE_VERBOSE,
-            None if has_unknown => "check what is unknown above",
-            None if has_problem => "review the problems above",
-            None if has_warning => "review the warnings above",
-            None => "nothing to do",
+            last_resort
+        } else if has_unknown {
+            "check what is unknown above"
+        } else if has_problem {
+            "review the problems above"
+        } else if has_warning {
+            "review the warnings above"
+        } else {
+            "nothing to do"
         };
-        Statement::new(LabelV1::Next, pointer).to_line()
+        Statement::new(LabelV1::Next, clause).to_line()
     }
+}
+
+/// Moves advice to the place of the next step. A recovery, a fix or a long task stays, and the next step points to it.
+fn make_next_step(best: &mut Statement) -> LineV1 {
+    let is_recovery = best.advice.as_ref().is_some_and(|one| one.kind == AdviceKindV1::Recovery);
+    let pointer = if is_recovery && best.label != LabelV1::Or {
+        "if this happens, follow the recovery above"
+    } else if best.label.is_fix() {
+        "start with the first fix above, then check again"
+    } else if !best.remarks.is_empty() {
+        "start with the first task above"
+    } else {
+        best.label = LabelV1::Next;
+        return best.to_line();
+    };
+    LineV1 { is_remark: true, ..Statement::new(LabelV1::Next, pointer).to_line() }
 }
 
 /// Sorts groups by their first statements. Equal ones keep the order in which they came.
@@ -206,7 +211,8 @@ impl Statement {
             is_remark: true,
             ..LineV1::default()
         };
-        [self.to_line()].into_iter().chain(self.remarks.iter().map(remark)).collect()
+        let sequence = self.numbered_sequence().map(|step| LineV1 { is_step: true, ..remark(&step) });
+        [self.to_line()].into_iter().chain(sequence).chain(self.remarks.iter().map(remark)).collect()
     }
 
     fn to_line(&self) -> LineV1 {
@@ -215,6 +221,7 @@ impl Statement {
             label: self.label,
             text: self.shown(&self.cited_clause()),
             is_remark: false,
+            is_step: false,
             commands: self.commands.clone(),
             steps: self.steps.iter().map(step).collect(),
         }

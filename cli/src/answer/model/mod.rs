@@ -2,17 +2,13 @@
 //!
 //! [`Answer::finish`] draws the labelled lines (`layout`), the whole sentences (`sentence`) and the advice in
 //! JSON from that list, so they cannot disagree. Only the lines of the short answer leave out what repeats
-//! (`repeated_causes`, `like_lines`, `repeated_clauses`).
+//! (`repeated_causes`). They go by causes and subjects: a clause may repeat, but a cause may not.
 
 pub(crate) mod fetch;
 mod headline;
 mod layout;
-mod like_lines;
-mod repeated_advice;
 mod repeated_causes;
-mod repeated_clauses;
 mod repeated_fixes;
-mod repeated_reasons;
 mod sentence;
 mod statement;
 #[cfg(test)]
@@ -28,7 +24,6 @@ use self::fetch::Source;
 pub(crate) use self::headline::Headline;
 pub(crate) use self::layout::unquote;
 use self::layout::{Group, Layout};
-pub(crate) use self::like_lines::ALSO;
 pub(crate) use self::statement::{
     Citation, Halves, Mention, Priority, Prominence, SIDE_EFFECT, Statement, Subject,
 };
@@ -64,6 +59,7 @@ pub(crate) struct Answer {
     pub(super) listeners: Vec<ListenerV1>,
     pub(super) risks: Vec<RiskV1>,
     pub(super) by_coin_toss: bool,
+    pub(super) step_titles: Vec<String>,
 }
 
 impl Answer {
@@ -342,6 +338,7 @@ impl Answer {
             unknown: self.unknown.iter().map(Unknown::to_text).collect(),
             assumed: self.assumed,
             basis: self.basis,
+            step_titles: self.step_titles,
             detailed: layout.clone().draw_in_detail(),
             parts: layout.draw(),
         }

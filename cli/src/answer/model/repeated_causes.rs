@@ -44,6 +44,7 @@ pub(super) fn remove(groups: &mut Vec<Group>) -> Vec<OmittedFinding> {
         });
     }
     move_reason_to_cause(groups);
+    remove_explained_reasons(groups);
 
     // A run finds some causes by itself, in the words that the problem has too.
     let of_problems = groups.iter().flatten().filter(|statement| statement.mention != Mention::None);
@@ -54,7 +55,6 @@ pub(super) fn remove(groups: &mut Vec<Group>) -> Vec<OmittedFinding> {
     });
 
     groups.iter_mut().flatten().for_each(Statement::shorten);
-    refer_to_fixes(groups);
     omitted
 }
 
@@ -94,16 +94,17 @@ pub(super) fn move_reason_to_cause(groups: &mut [Group]) {
     }
 }
 
-/// Shortens the step of a recovery that makes the only fix above it. The step keeps its place and its command.
-fn refer_to_fixes(groups: &mut [Group]) {
-    let fixes = groups.iter().flatten().filter(|one| one.label.is_fix());
-    let [Statement { fixes, .. }] = Vec::from_iter(fixes)[..] else { return };
-    let [fix] = &fixes.clone()[..] else { return };
+/// Leaves only the effect of each problem whose reason has a line as a cause.
+fn remove_explained_reasons(groups: &mut [Group]) {
+    let causes = groups.iter().flatten().filter(|one| one.label == LabelV1::Cause);
+    let explained = BTreeSet::from_iter(causes.flat_map(described_causes).cloned());
 
-    let below = groups.iter_mut().flatten().skip_while(|one| !one.label.is_fix());
-    for step in below.flat_map(|statement| &mut statement.steps) {
-        if let Some(rest) = step.text.strip_prefix(fix.as_str()) {
-            step.text = format!("make the fix above{rest}");
+    for problem in groups.iter_mut().flatten() {
+        if let Some(halves) = &problem.halves
+            && !halves.causes.is_empty()
+            && halves.causes.is_subset(&explained)
+        {
+            problem.clause.clone_from(&halves.effect);
         }
     }
 }

@@ -39,3 +39,22 @@ fn has_fix_of_problem(group: &Group) -> bool {
     let is_simulated = |one: &Statement| one.advice.as_ref().is_some_and(|advice| advice.simulated);
     group.iter().any(|one| one.label.is_fix() && (group.len() > 1 || is_simulated(one)))
 }
+
+/// Lets neighboring findings share their fix, or the note that none is known. It then follows the last of them.
+pub(super) fn share(groups: &mut [Group]) {
+    for at in 1..groups.len() {
+        let ([.., earlier], [later, ..]) = groups.split_at_mut(at) else { continue };
+        if have_same_fix(earlier, later) {
+            earlier.pop();
+        }
+    }
+}
+
+/// Each error in the syntax of a file keeps its fix, because the reader corrects them one by one.
+fn have_same_fix(one: &Group, other: &Group) -> bool {
+    let ([finding, fix], [other_finding, other_fix]) = (&one[..], &other[..]) else { return false };
+    finding.citation.as_ref().is_some_and(|citation| !citation.code.starts_with("SYN"))
+        && finding.label == other_finding.label
+        && (fix.label.is_fix() || fix.label == LabelV1::Note)
+        && fix == other_fix
+}

@@ -15,8 +15,8 @@ impl Statement {
             None => capitalize(&self.clause),
         };
         let opening = if self.is_marked_untried { opening + NOT_SIMULATED } else { opening };
-        let further = self.remarks.iter().chain(&self.details);
-        let further: Vec<String> = further.map(|clause| to_sentence(clause)).collect();
+        let further = self.numbered_sequence().chain(self.remarks.iter().chain(&self.details).cloned());
+        let further: Vec<String> = further.map(|clause| to_sentence(&clause)).collect();
         if further.is_empty() && self.steps.is_empty() && (self.is_verbatim || !self.commands.is_empty()) {
             return with_commands(&opening, &self.commands);
         }

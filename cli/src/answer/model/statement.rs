@@ -110,6 +110,8 @@ pub(crate) struct Statement {
     pub(super) subject: Subject,
     pub(super) weight: Prominence,
     pub(super) clause: String,
+    /// The steps of a fix that are too many for its clause. They share its commands, and precede its remarks.
+    pub(super) sequence: Vec<String>,
     pub(super) remarks: Vec<String>,
     pub(super) details: Vec<String>,
     pub(super) commands: Vec<CommandV1>,
@@ -133,6 +135,8 @@ pub(crate) struct Statement {
     pub(super) citation: Option<Citation>,
     /// The words for the short answer, if they are fewer than those of the clause.
     pub(super) brief: Option<String>,
+    /// Whether the short answer says that `-v` has more.
+    pub(super) points_to_details: bool,
 }
 
 /// The causes that a statement is made from, and what it says of them.
@@ -190,6 +194,8 @@ pub(crate) struct Halves {
     pub(crate) effect: String,
     pub(crate) reason: String,
     pub(crate) subject: Subject,
+    /// The wrong facts that the reason names; empty if it says more than that.
+    pub(crate) causes: BTreeSet<CauseId>,
 }
 
 impl Statement {
@@ -258,10 +264,19 @@ impl Statement {
         Statement { brief: brief.into(), ..self }
     }
 
+    /// Ends the line in the short answer with "(-v)".
+    pub(crate) fn pointing_to_details(self, points_to_details: bool) -> Statement {
+        Statement { points_to_details, ..self }
+    }
+
+    /// Gives it the words of the short answer.
     pub(super) fn shorten(&mut self) {
         if let Some(brief) = self.brief.take() {
             self.clause = brief;
             self.is_verbatim = false;
+        }
+        if self.points_to_details {
+            self.clause += " (-v)";
         }
     }
 
@@ -274,16 +289,16 @@ impl Statement {
     }
 
     /// Iterates over the clause and the remarks.
-    pub(super) fn texts(&self) -> impl Iterator<Item = &String> {
-        [&self.clause].into_iter().chain(&self.remarks)
-    }
-
     pub(super) fn texts_mut(&mut self) -> impl Iterator<Item = &mut String> {
         [&mut self.clause].into_iter().chain(&mut self.remarks)
     }
 
-    pub(super) fn is_one_line(&self) -> bool {
-        self.remarks.is_empty() && self.commands.is_empty()
+    pub(crate) fn with_sequence(self, sequence: Vec<String>) -> Statement {
+        Statement { sequence, ..self }
+    }
+
+    pub(super) fn numbered_sequence(&self) -> impl Iterator<Item = String> {
+        (1..).zip(&self.sequence).map(|(number, step)| format!("{number}. {step}"))
     }
 
     pub(crate) fn with_halves(self, halves: Option<Halves>) -> Statement {

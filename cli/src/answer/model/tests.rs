@@ -96,99 +96,22 @@ fn an_unknown_fact_is_recognized_in_other_words() {
 }
 
 #[test]
-fn an_explanation_is_left_out_only_after_the_same_fact_about_another_name() {
-    let warning = |fact: &str| {
-        Statement::new(LabelV1::Warning, format!("{fact}, so no role can fail over to it (CLU039)"))
-    };
-    let answer = answer_of([
-        warning("N1 is paused").introduced_by("broken now: "),
-        warning("N2 is paused"),
-        warning("N3 is in quarantine"),
-    ]);
-
-    assert_eq!(
-        lines(&answer)[..3],
-        [
-            "Warning|broken now: N1 is paused, so no role can fail over to it (CLU039)",
-            "Warning|N2 is paused (CLU039)",
-            "Warning|N3 is in quarantine, so no role can fail over to it (CLU039)"
-        ]
-    );
-    assert_eq!(answer.sentences.iter().filter(|one| one.contains("no role can fail over")).count(), 3);
-}
-
-#[test]
-fn like_causes_in_one_line_are_joined() {
-    let cause = |node| format!(r#"ServerName "a; b" points to {node}, which has no such instance"#);
-    let text = format!("existing problem: {}", ["N1", "N2", "N3"].map(cause).join("; "));
-    let answer = answer_of([Statement::new(LabelV1::Warning, text)]);
-
-    assert_eq!(
-        lines(&answer)[0],
-        format!("Warning|existing problem: {}; likewise for N2 and N3", cause("N1"))
-    );
-}
-
-#[test]
-fn a_warning_refers_to_a_cause_that_is_printed_above_it() {
-    let cause = "its configuration file points to a different server or folder";
-    let answer = answer_of([
-        Statement::new(LabelV1::Cause, cause),
-        Statement::new(LabelV1::Warning, format!("broken now: SSIS has the wrong configuration: {cause}")),
-    ]);
-
-    assert_eq!(
-        lines(&answer)[1],
-        "Warning|broken now: SSIS has the wrong configuration, from the cause above"
-    );
-    assert_eq!(answer.sentences.iter().filter(|one| one.contains(cause)).count(), 2);
-}
-
-#[test]
-fn only_a_warning_in_the_words_of_a_fixed_problem_loses_its_line() {
-    let answer = answer_of([
-        Statement::new(LabelV1::Cures, "N1 has no registry entry for the file (SSIS018)"),
-        Statement::verbatim(LabelV1::Warning, "`N1` has no registry entry for the file. (SSIS018)"),
-        Statement::verbatim(LabelV1::Warning, "`N2` has another registry entry for the file. (SSIS018)"),
-    ]);
-
-    assert_eq!(
-        lines(&answer)[..2],
-        [
-            "Fixes|N1 has no registry entry for the file (SSIS018)",
-            "Warning|`N2` has another registry entry for the file. (SSIS018)"
-        ]
-    );
-}
-
-#[test]
-fn one_error_in_the_files_of_two_nodes_has_one_line_with_both_places() {
-    let error = |file: &str| {
-        Statement::verbatim(LabelV1::Error, "the package folder does not exist on the shared disk")
-            .citing(Citation { code: "RULE", place: Some(format!("{file}:5")) })
+fn neighboring_findings_share_their_fix() {
+    let finding = |file: &str| {
+        let error = Statement::verbatim(LabelV1::Error, "the folder does not exist")
+            .citing(Citation { code: "RULE", place: Some(format!("{file}:5")) });
+        vec![error, Statement::verbatim(LabelV1::Try, "create it")]
     };
     let mut answer = Answer::new(Headline::of_verdict(Verdict::No).saying("there are errors"));
-    answer.add_group(vec![error("N1.xml"), Statement::verbatim(LabelV1::Fix, "create it")]);
-    answer.add(error("N2.xml"));
+    answer.add_group(finding("N1.xml"));
+    answer.add_group(finding("N2.xml"));
 
     assert_eq!(
-        lines(&answer.finish())[..2],
+        lines(&answer.finish())[..3],
         [
-            "Error|RULE N1.xml:5: the package folder does not exist on the shared disk; likewise for N2.xml:5",
+            "Error|RULE N1.xml:5: the folder does not exist",
+            "Error|RULE N2.xml:5: the folder does not exist",
             "Try|create it"
         ]
     );
-}
-
-#[test]
-fn a_message_that_ends_two_cautions_is_printed_once() {
-    let caution = |server| {
-        Statement::new(
-            LabelV1::Caution,
-            format!("{server} was not read: the server was not found or was not accessible"),
-        )
-    };
-    let answer = answer_of([caution("the instance"), caution("its Agent")]);
-
-    assert_eq!(lines(&answer)[1], "Caution|its Agent was not read, for the same reason");
 }

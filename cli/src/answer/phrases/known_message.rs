@@ -79,16 +79,20 @@ pub(crate) fn last_resort(found: &MessageSearchResult, label: LabelV1) -> Vec<St
 
 /// States what was not recognized.
 pub(crate) fn doubts(found: &MessageSearchResult) -> Vec<Statement> {
+    let caution = |clause| Statement::new(LabelV1::Caution, clause);
     let about_match = match found.quality {
         MatchQuality::Close => Some(
-            "your text is shortened, translated or worded differently; compare it with the known text (-v)",
+            caution(
+                "your text is shortened, translated or worded differently; compare it with the known text",
+            )
+            .pointing_to_details(true),
         ),
-        MatchQuality::InnerOnly => Some(
+        MatchQuality::InnerOnly => Some(caution(
             "only this Windows error was recognized, not the message around it, so the advice is general",
-        ),
+        )),
         _ => None,
     };
-    let mut doubts = Vec::from_iter(about_match.map(|clause| Statement::new(LabelV1::Caution, clause)));
+    let mut doubts = Vec::from_iter(about_match);
     if let Some(inner) = found.unknown_inner() {
         let clause = format!(
             "the inner error, which has the cause, is not in callboard's list: {}",

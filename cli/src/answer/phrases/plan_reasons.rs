@@ -2,8 +2,10 @@
 
 use std::collections::BTreeSet;
 
+use callboard_sim::impact::cause::CauseId;
+
+use crate::answer::checkup::DescribedProblem;
 use crate::answer::{Halves, Statement, Subject};
-use crate::json::checkup::ProblemV1;
 use crate::json::parts::{CommandV1, LabelV1};
 use crate::plan::model::{PlanDocument, PlanReason, ReasonParts};
 use crate::plan::planner::scenarios::{ScenarioResult, ScenarioRun};
@@ -12,22 +14,23 @@ use crate::text::line::{GROUP, Line};
 use crate::text::phrases::{quote_argument, rough_duration, singular_or_plural};
 
 /// States a reason against a plan. A cause gets a line of its own, unless one of the `listed` problems has it.
-pub(crate) fn state_blocker(reason: &PlanReason, listed: &[&ProblemV1]) -> Vec<Statement> {
+pub(crate) fn state_blocker(reason: &PlanReason, listed: &[&DescribedProblem]) -> Vec<Statement> {
     let statement = match &reason.parts {
         ReasonParts::Clauses { clauses, .. } if let [problem, causes @ ..] = &clauses[..] => {
             let causes = causes.iter().map(|cause| Statement::new(LabelV1::Cause, cause));
             return [Statement::new(LabelV1::Problem, problem)].into_iter().chain(causes).collect();
         }
-        ReasonParts::Unready { effect, start_flaw: Some(flaw), .. } if lists_cause(listed, flaw) => {
-            Statement::verbatim(LabelV1::Problem, format!("{effect}."))
+        ReasonParts::Unready { effect, causes } if are_listed(causes, listed) => {
+            Statement::verbatim(LabelV1::Problem, reason.text()).briefly(effect.to_string())
         }
-        ReasonParts::Unready { effect, start_flaw: None, fix, alternative } if lists_fix(listed, fix) => {
-            let brief = format!("{effect}. Make the fix below{alternative}.");
-            Statement::verbatim(LabelV1::Problem, reason.text()).briefly(brief)
-        }
-        ReasonParts::Gaps { effect, server, why } => {
+        ReasonParts::Gaps { effect, server, why, causes } => {
             let subject = Subject::Gaps(server.clone());
-            let halves = Halves { effect: effect.to_string(), reason: why.clone(), subject };
+            let halves = Halves {
+                effect: effect.to_string(),
+                reason: why.clone(),
+                subject,
+                causes: causes.iter().cloned().collect(),
+            };
             state_reason(LabelV1::Problem, reason).with_halves(Some(halves))
         }
         _ => state_reason(LabelV1::Problem, reason),
@@ -35,12 +38,9 @@ pub(crate) fn state_blocker(reason: &PlanReason, listed: &[&ProblemV1]) -> Vec<S
     vec![statement]
 }
 
-fn lists_cause(problems: &[&ProblemV1], cause: &str) -> bool {
-    problems.iter().flat_map(|problem| &problem.cause).any(|listed| listed.ends_with(cause))
-}
-
-fn lists_fix(problems: &[&ProblemV1], fix: &String) -> bool {
-    problems.iter().any(|problem| problem.fix.first() == Some(fix))
+fn are_listed(causes: &[CauseId], problems: &[&DescribedProblem]) -> bool {
+    let is_listed = |cause| problems.iter().any(|problem| problem.origin.causes.contains(cause));
+    !causes.is_empty() && causes.iter().all(is_listed)
 }
 
 /// States a reason in the words of the plan file, with its command as data.
@@ -54,18 +54,8 @@ pub(crate) fn state_reason(label: LabelV1, reason: &PlanReason) -> Statement {
         ReasonParts::Clauses { clauses, .. } if reason.is_about_scenario() && clauses.len() > 1 => {
             Statement::new(label, &clauses[0]).with_remarks(clauses[1..].iter().cloned())
         }
-        _ => Statement::verbatim(label, reason.text()).briefly(quote_first_object(reason)),
+        _ => Statement::verbatim(label, reason.text()),
     }
-}
-
-/// Returns the text with its first object in quotes, as the short answer writes names.
-fn quote_first_object(reason: &PlanReason) -> Option<String> {
-    let name = reason.objects.first().filter(|_| !reason.is_about_lost_store())?;
-    let text = reason.text();
-    let (before, after) = text.split_once(name.as_str())?;
-    let is_whole = (before.is_empty() || before.ends_with(' ')) && after.starts_with([' ', ',', '.']);
-    let is_quoted = before.matches(['"', '`']).count() % 2 == 1;
-    (is_whole && !is_quoted && !name.contains('"')).then(|| format!("{before}\"{name}\"{after}"))
 }
 
 /// Returns the command that writes the script of the plan in `file`, beside it or into `folder`.

@@ -2,6 +2,7 @@
 
 mod headline;
 pub(crate) mod protection;
+mod redundancy;
 mod steps;
 mod waits;
 
@@ -275,20 +276,20 @@ fn add_warnings(answer: &mut Answer, plan: &Plan, document: &PlanDocument) {
     let texts = document
         .groups
         .fold_with_positions(&Vec::from_iter(warnings.iter().map(|one| one.reason.line.clone())));
-    let mirrored_risks = describe_mirrored_risks(plan);
+    let joint_risks = redundancy::join(plan, &warnings);
     let mut stated = Vec::new();
     for (at, text) in texts {
-        let statement = state_warning(warnings[at], text);
-        if mirrored_risks.is_some() && warnings[at].reason.is_about_reduced_redundancy() {
-            // JSON and `-v` keep the sentence for each node.
-            answer.add(statement.weighing(Prominence::Verbose));
-        } else {
-            stated.push(vec![statement]);
-        }
+        let warning = state_warning(warnings[at], text);
+        let Some(joint) = joint_risks.iter().find(|joint| joint.members.contains(&at)) else {
+            stated.push(vec![warning]);
+            continue;
+        };
+
+        // JSON and `-v` keep the sentence for each node.
+        answer.add(warning.weighing(Prominence::Verbose));
+        answer.add(Statement::verbatim(LabelV1::Risk, &joint.text).weighing(Prominence::Count));
     }
-    if let Some(both) = mirrored_risks {
-        answer.add(Statement::new(LabelV1::Risk, both).weighing(Prominence::Count));
-    }
+
     stated.dedup();
     if stated.len() > MAX_WARNINGS + 1 {
         answer.add_all(state_not_compared(plan));
@@ -317,36 +318,6 @@ fn state_not_compared(plan: &Plan) -> Option<Statement> {
     let kinds = Vec::from_iter(kinds);
     (!kinds.is_empty()).then(|| {
         Statement::new(LabelV1::NotChecked, describe_not_compared(&kinds)).weighing(Prominence::Count)
-    })
-}
-
-/// Words the risks of a two-node cluster in one clause, if each node in turn depends on the other and the witness.
-fn describe_mirrored_risks(plan: &Plan) -> Option<String> {
-    let risks = plan.safety_gate.warnings.iter().filter_map(|warning| {
-        let PlanWarning::ReducedRedundancy {
-            unavailable_nodes,
-            nodes,
-            needs_witness,
-            sites,
-            needs_link,
-            stops_cluster,
-            can_lose_data,
-            ..
-        } = warning
-        else {
-            return None;
-        };
-        let is_plain =
-            *needs_witness && *stops_cluster && !needs_link && sites.is_empty() && nodes.len() == 1;
-        Some(is_plain.then_some((unavailable_nodes, nodes, *can_lose_data)))
-    });
-    let [Some((away, needed, can_lose_data)), Some(second)] = Vec::from_iter(risks)[..] else { return None };
-
-    let loss = if can_lose_data { "; a forced failover could then lose data" } else { "" };
-    (second == (needed, away, can_lose_data)).then(|| {
-        format!(
-            "while {} or {} is paused or down, losing the other node or the witness can stop the cluster{loss}", away.min(needed)[0], away.max(needed)[0]
-        )
     })
 }
 

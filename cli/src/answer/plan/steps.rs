@@ -45,6 +45,7 @@ pub(super) fn add_tables(answer: &mut Answer, plan: &Plan, document: &PlanDocume
         shown.extend(wait_row(&before).into_iter().chain([joint_row(alike, plan)]).chain(wait_row(&after)));
         awaited.extend(before.into_iter().chain(after));
     }
+    answer.step_titles = document.steps.iter().map(|step| step.title.clone()).collect();
     answer.table = TableV1::of(&["STEP", "WHO", "INTERRUPTS", "UNDO"], in_json, MAX_LISTED_STEPS);
     let shown = TableV1::of(&["#", "STEP", "HOW", "INTERRUPTS", "ROLLBACK"], shown, MAX_LISTED_STEPS);
     // Nobody may run the steps of a blocked plan, so they are left to `-v`.

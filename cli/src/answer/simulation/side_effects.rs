@@ -1,5 +1,6 @@
 //! What a run costs availability groups besides their outages: what stays behind, readers, backups, the log.
 
+use callboard_sim::impact::cause::CauseId;
 use callboard_sim::impact::headroom::HeldLog;
 use callboard_sim::impact::readiness::Objection;
 use callboard_sim::impact::shared_objects::other_users;
@@ -44,9 +45,10 @@ fn list_not_working(estate: &Estate, effects: &RunEffects) -> Vec<(String, Optio
         let SideEffect::NotWorking(gaps) = &one.effect else { continue };
         let role = format!("role {}", quoted_group_name(estate, one.availability_group));
         let [effect, reason] = describe_effect_and_gaps(&role, &display_host(&one.primary), gaps);
+        let causes = gaps.iter().map(CauseId::from_gap).collect();
         all.push((
             format!("{effect}: {reason}"),
-            Some(Halves { effect, reason, subject: Subject::Gaps(one.primary.clone()) }),
+            Some(Halves { effect, reason, subject: Subject::Gaps(one.primary.clone()), causes }),
         ));
     }
     all

@@ -23,7 +23,6 @@ use crate::json::write_json;
 use crate::plan::checklist::stored::render_stored_checklist;
 use crate::plan::model::{ScriptChange, ScriptStep};
 use crate::render;
-use crate::render::layout::LayoutWriter;
 use crate::render::parts::Detail;
 use crate::text::{printable, printable_lines};
 
@@ -122,8 +121,7 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         (Format::Text, Some(answer)) => {
             let parts = answer.to_parts(&stored.document);
             render::parts::announce_verdict(&parts, io)?;
-            let sentences =
-                |layout: &mut LayoutWriter<'_>| writeln!(layout.out, "{}", printable_lines(&result.message));
+            let sentences = Vec::from_iter(result.message.lines().map(str::to_owned));
             render::parts::print_answer(&parts, &sentences, Detail::Only, io)?;
             if let Some(checklist) = checklist {
                 writeln!(io.out, "\n{}", checklist.trim_end())?;

@@ -15,9 +15,8 @@ use crate::io::Io;
 use crate::json::parts::LabelV1;
 use crate::plan::script::render_script;
 use crate::plan::script::verify::{self, Mismatch};
-use crate::render::layout::LayoutWriter;
 use crate::render::parts::Detail;
-use crate::text::{printable, printable_lines, sha256};
+use crate::text::{printable_lines, sha256};
 use crate::{inputs, render};
 
 /// Tell a pipeline whether an approved plan may run
@@ -122,12 +121,9 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
                 .with(remarks)
                 .with(stored.describe_cautions());
             let parts = answer.to_parts(&stored.document);
-            let mut lines = answer.sentences();
-            lines.extend(stored.document.safety_override_notice());
-            let sentences = |layout: &mut LayoutWriter<'_>| {
-                write!(layout.out, "Go. ")?;
-                lines.iter().try_for_each(|line| writeln!(layout.out, "{}", printable(line)))
-            };
+            let mut sentences = answer.sentences();
+            sentences[0].insert_str(0, "Go. ");
+            sentences.extend(stored.document.safety_override_notice());
             render::parts::print_answer(&parts, &sentences, Detail::Only, io)?;
             Ok(Exit::Ok)
         }

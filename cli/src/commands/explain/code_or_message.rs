@@ -220,16 +220,14 @@ fn print_messages_and_incidents(
                 || cluster.is_some()
                 || matches!(found.quality, MatchQuality::None | MatchQuality::Topic) =>
         {
-            let sentences =
-                |layout: &mut LayoutWriter<'_>| render::answer::print_answer(&answer, &[], layout);
+            let sentences = render::answer::list_sentences(&answer);
             let detail = if args.verbose { Detail::Verbose } else { Detail::Only };
             render::parts::print_answer(detail.parts_of(&answer), &sentences, detail, io)?;
         }
         Format::Text => {
-            let in_full =
-                |layout: &mut LayoutWriter<'_>| render::message::print_search_result(&text, &found, layout);
+            let sentences = render::answer::list_sentences(&answer);
             let detail = Detail::of(args.verbose);
-            render::parts::print_answer(detail.parts_of(&answer), &in_full, detail, io)?;
+            render::parts::print_answer(detail.parts_of(&answer), &sentences, detail, io)?;
             if args.verbose && !io.prefers_sentences {
                 let layout = &mut LayoutWriter::without_wrapping(io.out);
                 render::message::print_details(&text, &found, &Said::of(&answer.detailed), layout)?;

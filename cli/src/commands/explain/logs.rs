@@ -24,7 +24,6 @@ use crate::json::write_json;
 use crate::notices::NoticeKind;
 use crate::reference::complaints::{Collection, Complaint, terms_of};
 use crate::reference::messages::find::{LoggedMessage, MatchQuality, MessageSearchResult, search_messages};
-use crate::render::incident::IncidentPrinter;
 use crate::render::layout::LayoutWriter;
 use crate::render::parts::Detail;
 use crate::render::said::Said;
@@ -134,32 +133,18 @@ pub(super) fn print_logs(
         }
         ExplainFormat::Text if args.verbose && !io.prefers_sentences => {
             let parts = describe(&logs, tables, &focus, reply.as_ref(), RowLimits::NONE).detailed;
-            render::parts::print_answer(&parts, &|_| Ok(()), Detail::Verbose, io)?;
+            render::parts::print_answer(&parts, &[], Detail::Verbose, io)?;
 
             let layout = &mut LayoutWriter::without_wrapping(io.out);
             let shown = (focus.opening == Opening::Incidents).then_some(logs.lead);
-            IncidentPrinter { is_verbose: true, tables }.print_details(&logs, shown, layout)?;
+            render::incident::print_details(&logs, tables, shown, layout)?;
             if let Some(LoggedMessage { text, found }) = &focus.known {
                 render::message::print_details(text, found, &Said::of(&parts), layout)?;
             }
         }
         ExplainFormat::Text => {
-            let in_full = |layout: &mut LayoutWriter<'_>| {
-                IncidentPrinter { is_verbose: args.verbose, tables }.print_log_analysis(
-                    &logs,
-                    &errors.open,
-                    &answer,
-                    layout,
-                )?;
-                if args.verbose && !errors.known.is_empty() {
-                    writeln!(layout.out)?;
-                    layout.print_table(&errors::table(errors.known.iter(), tables))?;
-                }
-                let Some(LoggedMessage { text, found }) = &focus.known else { return Ok(()) };
-                writeln!(layout.out, "\nKnown messages in these lines:\n")?;
-                render::message::print_search_result(text, found, layout)
-            };
-            render::parts::print_answer(&answer.parts, &in_full, Detail::of(args.verbose), io)?;
+            let sentences = render::answer::list_sentences(&answer);
+            render::parts::print_answer(&answer.parts, &sentences, Detail::of(args.verbose), io)?;
         }
         ExplainFormat::Json => {
             let found = focus.message(&logs).map_or(&found, |error| &error.found);

@@ -41,8 +41,7 @@ use crate::json::chains::ChainV1;
 use crate::json::hops::{HopsV1, PackageStoreRequestV1};
 use crate::json::parts::LabelV1;
 use crate::reference::messages::logon::recognize_for_ssis;
-use crate::render::hops::{CALL_CHAIN_SECTIONS, SECTION_NAMES, SSIS_SECTIONS};
-use crate::render::layout::LayoutWriter;
+use crate::render::hops::{SECTION_NAMES, SSIS_SECTIONS};
 use crate::report::hop::{Simulated, render_page};
 use crate::text::phrases::quote_argument;
 use crate::{inputs, render};
@@ -476,7 +475,8 @@ fn write_hop_results(
     answers: (Option<Answer>, Option<Answer>),
     io: &mut Io<'_>,
 ) -> Result<(), Error> {
-    let said = args.view.said(&join_answers(answers.clone()).finish());
+    let answer = join_answers(answers).finish();
+    let said = args.view.said(&answer);
     let section: render::SectionPrinter<'_> =
         &|name, out| render::hops::print_section(hops, simulated.described, &said, name, out);
     let format = match args.format {
@@ -485,32 +485,12 @@ fn write_hop_results(
         HopsFormat::Brief => AnswerFormat::Brief,
         HopsFormat::Mermaid => return write_sequence_diagram(hops, name, io),
         HopsFormat::Html => {
-            let parts = join_answers(answers).finish().parts;
-            render::parts::announce_verdict(&parts, io)?;
-            return Ok(io.out.write_all(render_page(&parts, simulated).as_bytes())?);
+            render::parts::announce_verdict(&answer.parts, io)?;
+            return Ok(io.out.write_all(render_page(&answer.parts, simulated).as_bytes())?);
         }
     };
-    match answers {
-        (Some(chains), stores) if format == AnswerFormat::Text && args.error.is_none() => {
-            let store_table = stores.as_ref().map_or_default(|stores| stores.table.clone());
-            let offered = args.view.sections_to_suggest(if stores.is_some() {
-                SECTION_NAMES
-            } else {
-                CALL_CHAIN_SECTIONS
-            });
-            let answer = join_answers((Some(chains), stores)).finish();
-            let sentences = |layout: &mut LayoutWriter<'_>| {
-                render::hops::print_with_stores(&answer, &store_table, offered, layout)
-            };
-            render::parts::announce_verdict(&answer.parts, io)?;
-            args.view.print(&answer, &sentences, io)?;
-            args.view.write_sections(SECTION_NAMES, section, io)
-        }
-        answers => {
-            let sections = if hops.chains.is_empty() { SSIS_SECTIONS } else { SECTION_NAMES };
-            args.view.write_answer(format, &join_answers(answers).finish(), || hops, (sections, section), io)
-        }
-    }
+    let sections = if hops.chains.is_empty() { SSIS_SECTIONS } else { SECTION_NAMES };
+    args.view.write_answer(format, &answer, || hops, (sections, section), io)
 }
 
 fn join_answers((chains, stores): (Option<Answer>, Option<Answer>)) -> Answer {

@@ -28,7 +28,6 @@ use crate::exit::Exit;
 use crate::io::Io;
 use crate::json::parts::{CommandV1, LabelV1, ToneV1};
 use crate::render;
-use crate::render::layout::LayoutWriter;
 use crate::render::parts::Detail;
 use crate::text::phrases::quote_argument;
 
@@ -150,6 +149,6 @@ fn print_answer(draft: Draft, purpose: &str, next: CommandV1, io: &mut Io<'_>) -
     answer.add(Statement::next(Priority::Proceed, purpose).with_commands([next]));
     answer.basis = "Made from your answers; nothing was read from your servers.".to_owned();
     let answer = answer.finish();
-    let sentences = |layout: &mut LayoutWriter<'_>| render::answer::print_answer(&answer, &[], layout);
+    let sentences = render::answer::list_sentences(&answer);
     Ok(render::parts::print_answer(&answer.parts, &sentences, Detail::Only, io)?)
 }

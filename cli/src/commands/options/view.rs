@@ -9,7 +9,8 @@ use crate::io::Io;
 use crate::json::answer::{AnswerV1, WithAnswer};
 use crate::json::write_json;
 use crate::reference::citations::strip_source_ids;
-use crate::render::parts::{self, Detail, SentencePrinter};
+use crate::render::answer::list_sentences;
+use crate::render::parts::{self, Detail};
 use crate::render::said::Said;
 use crate::render::{self, SectionPrinter};
 
@@ -86,21 +87,11 @@ impl VerbosityOptions {
             AnswerFormat::Json => write_json(&WithAnswer { answer: Some(answer), result: result() }, io.out),
             AnswerFormat::Brief => Ok(render::brief::print_brief(answer, io)?),
             AnswerFormat::Text => {
-                let suggested = self.sections_to_suggest(names);
-                self.print(answer, &|layout| render::answer::print_answer(answer, suggested, layout), io)?;
+                let detail = self.detail();
+                parts::print_answer(detail.parts_of(answer), &list_sentences(answer), detail, io)?;
                 self.write_sections(names, section, io)
             }
         }
-    }
-
-    /// Prints an answer as text, without its sections.
-    pub(crate) fn print(
-        &self,
-        answer: &AnswerV1,
-        sentences: SentencePrinter<'_>,
-        io: &mut Io<'_>,
-    ) -> Result<(), Error> {
-        Ok(parts::print_answer(self.detail().parts_of(answer), sentences, self.detail(), io)?)
     }
 
     /// Returns what the sections leave out. A section that was asked for by name is whole.
@@ -110,12 +101,6 @@ impl VerbosityOptions {
 
     pub(crate) fn detail(&self) -> Detail {
         Detail::of(self.verbose)
-    }
-
-    /// Returns the names of the output sections to suggest for `--show` below an answer; none if `-v` or
-    /// `--show` was given.
-    pub(crate) fn sections_to_suggest<'a>(&self, names: &'a [&'a str]) -> &'a [&'a str] {
-        if self.verbose || !self.show.is_empty() { &[] } else { names }
     }
 
     /// Returns true if `-v` or `--show` asks for this section of the output.

@@ -18,7 +18,6 @@ use crate::inputs;
 use crate::io::Io;
 use crate::json::redact::RedactionSummaryV1;
 use crate::render;
-use crate::render::layout::LayoutWriter;
 use crate::render::parts::Detail;
 use destination::RedactionPaths;
 
@@ -80,7 +79,7 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     super::options::output_name::note_written(&[destination.copy_folder, destination.name_mapping_file], io)?;
     let answer = answer::redact::redaction_answer(&result, lookup::find(&name, io).as_deref());
     if args.format == AnswerFormat::Text {
-        let sentences = |layout: &mut LayoutWriter<'_>| render::answer::print_answer(&answer, &[], layout);
+        let sentences = render::answer::list_sentences(&answer);
         render::parts::print_answer(&answer.parts, &sentences, Detail::Only, io)?;
     } else {
         VerbosityOptions::default().write_answer(

@@ -43,7 +43,7 @@ use crate::report::estate::EstateReportV1;
 use crate::report::fleet::row::Row;
 use crate::report::fleet::since;
 use crate::report::plan::PlanReportV1;
-use crate::report::{ReportV1, html, recovery_table};
+use crate::report::{ReportV1, html};
 use crate::text::phrases::join_list;
 use crate::workers;
 
@@ -289,20 +289,11 @@ fn write_report(
     let detail = Detail::of(args.verbose);
     let is_cut = !args.verbose && fleet.is_none() && report.plan.is_none() && !io.prefers_sentences;
     let parts = if is_cut {
-        render::fitting::with_fitting_table(
-            &render::parts::as_shown(&answer.parts, io),
-            "failures",
-            recovery_table::is_harmless,
-        )
+        render::fitting::with_fitting_table(&render::parts::as_shown(&answer.parts, io), "failures")
     } else {
         detail.parts_of(answer).clone()
     };
-    render::parts::print_answer(
-        &parts,
-        &|layout| render::answer::print_answer(answer, &[], layout),
-        detail,
-        io,
-    )?;
+    render::parts::print_answer(&parts, &render::answer::list_sentences(answer), detail, io)?;
     if args.show.is_some() {
         render::recovery::print_recoveries(&answer.advice, io.out)?;
     }

@@ -6,13 +6,13 @@ use std::sync::Arc;
 use callboard_validator::change::{Kind, LiveCluster, Setting, Value};
 
 use super::{installations, migration, setting_changes, sql};
+use crate::plan::commands::file_paths::last_check;
 use crate::plan::commands::targets::describe_target;
 use crate::plan::model::PlanDocument;
 use crate::plan::model::safeguards::{
     GuardedMove, LazySafeguards, PlacementHazard, PlanSafeguards, Safeguards, StepSafeguards, Voters,
     WarningConditions,
 };
-use crate::plan::commands::file_paths::last_check;
 use crate::plan::planner::health::{HealthyReplica, HealthyState, healthy_replicas};
 use crate::plan::planner::rehearsal::ailments::Ailment;
 use crate::plan::planner::rehearsal::conditions::StepCondition;

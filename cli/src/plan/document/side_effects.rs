@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use callboard_sim::impact::cause::CauseId;
 use callboard_sim::impact::{Gap, SideEffect};
 use callboard_sim::model::flaw::FlawKind;
 
@@ -54,7 +55,10 @@ pub(super) fn describe(one: &StepSideEffect) -> PlanReason {
             if gaps.iter().all(|gap| gap.cdc_job().is_some()) {
                 why = format!("{why}. {advice}");
             }
-            let parts = ReasonParts::Gaps { effect: to_line(&effect), server: primary.clone(), why };
+            // Only this text says that a CDC job must wait for the failover.
+            let has_other_gap = gaps.iter().any(|gap| gap.cdc_job().is_none());
+            let causes = gaps.iter().filter(|_| has_other_gap).map(CauseId::from_gap).collect();
+            let parts = ReasonParts::Gaps { effect: to_line(&effect), server: primary.clone(), why, causes };
             (to_line(&format!("{clause}. {advice}")), parts)
         }
         _ if weight(one) == WarningWeight::Note => {

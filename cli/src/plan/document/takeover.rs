@@ -32,8 +32,11 @@ pub(super) fn describe_target(target: &UnreadyTarget) -> PlanReason {
     let to_line = |template| Line::sentence(role, template).with_steps([Steps::single(*step)]);
     let why = start_flaw.as_ref().map_or_default(|flaw| format!(": {flaw}"));
     let line = to_line(format!("{effect}{why}. To fix it, {fix}{alternative}."));
+    let pointer =
+        if start_flaw.is_some() { String::new() } else { format!(" Make the fix below{alternative}.") };
+    let causes = met.objection.causes(estate, met.role, met.node);
     PlanReason {
-        parts: ReasonParts::Unready { effect: to_line(effect), start_flaw, fix, alternative },
+        parts: ReasonParts::Unready { effect: to_line(format!("{effect}.{pointer}")), causes },
         ..safety_problem_at_step(*step, met.objection.meaning().keyword, &[role, node], line)
     }
 }

@@ -1,6 +1,7 @@
 //! The reasons against a plan and its warnings, in words that keep their parts.
 
-use callboard_validator::change::{Key, Setting};
+use callboard_sim::impact::cause::CauseId;
+use callboard_validator::change::Key;
 
 use crate::text::like_groups::Groups;
 use crate::text::line::Line;
@@ -36,6 +37,8 @@ pub(crate) struct PlanReason {
     /// The whole reason, as sentences.
     pub(crate) line: Line,
     pub(crate) parts: ReasonParts,
+    /// The key that the plan needs, and that was not collected.
+    pub(crate) unread_key: Option<Key>,
 }
 
 /// The parts of a reason that an answer can show apart.
@@ -53,16 +56,12 @@ pub(crate) enum ReasonParts {
     },
     /// A node is not ready for a role.
     Unready {
-        /// What happens, without `start_flaw`.
+        /// What is left to say if a problem of the cluster states the `causes`, and their fix.
         effect: Line,
-        /// Why an instance would not start.
-        start_flaw: Option<String>,
-        fix: String,
-        /// The words that add another way to `fix`; empty if there is none.
-        alternative: String,
+        causes: Vec<CauseId>,
     },
     /// A group does not work on a replica that lacks server objects.
-    Gaps { effect: Line, server: String, why: String },
+    Gaps { effect: Line, server: String, why: String, causes: Vec<CauseId> },
 }
 
 impl PlanReason {
@@ -78,7 +77,7 @@ impl PlanReason {
     }
 
     pub(crate) fn is_about_unread_replicas(&self) -> bool {
-        self.kind == "unread" && self.objects == [Setting::from_key("", Key::Replicas).to_string()]
+        self.unread_key == Some(Key::Replicas)
     }
 
     pub(crate) fn is_about_reduced_redundancy(&self) -> bool {
@@ -95,20 +94,28 @@ impl PlanReason {
         groups: &Groups,
     ) -> Vec<PlanReason> {
         let all = Vec::from_iter(all);
-        let texts = groups.fold_with_positions(&Vec::from_iter(all.iter().map(|reason| reason.line.clone())));
-        let effects =
-            groups.fold_with_positions(&Vec::from_iter(all.iter().map(|reason| reason.effect_line())));
+        let lines = Vec::from_iter(all.iter().map(|reason| reason.line.clone()));
+        let effects = Vec::from_iter(all.iter().map(|reason| reason.effect_line()));
 
         let mut folded = Vec::new();
-        for ((at, text), (_, folded_effect)) in texts.into_iter().zip(effects) {
-            let mut reason = PlanReason { line: text.into(), ..all[at].clone() };
-            if let ReasonParts::Unready { effect, .. } | ReasonParts::Gaps { effect, .. } = &mut reason.parts
+        for class in groups.classify_lines(&lines) {
+            let mut reason = PlanReason { line: class.word(&lines).into(), ..all[class.members[0]].clone() };
+            if let ReasonParts::Unready { effect, causes } | ReasonParts::Gaps { effect, causes, .. } =
+                &mut reason.parts
             {
-                *effect = folded_effect.into();
+                *effect = class.word(&effects).into();
+                *causes = class.members.iter().flat_map(|at| all[*at].causes()).cloned().collect();
             }
             folded.push(reason);
         }
         folded
+    }
+
+    fn causes(&self) -> &[CauseId] {
+        match &self.parts {
+            ReasonParts::Unready { causes, .. } | ReasonParts::Gaps { causes, .. } => causes,
+            ReasonParts::Whole | ReasonParts::Instruction { .. } | ReasonParts::Clauses { .. } => &[],
+        }
     }
 
     /// Returns what happens, as a line that is folded with the same groups as the whole reason.

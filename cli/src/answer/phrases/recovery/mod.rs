@@ -88,15 +88,8 @@ fn describe_way(estate: &Estate, recovery: &Recovery, at: usize, pointer: &str) 
     let is_listed = has_commands || way.reunion.is_some();
     let action = if is_listed { "follow these steps".to_owned() } else { describe_steps(estate, &way.path) };
 
-    // A loss of data is always spelled out.
-    let first = (at == 1 && !way.loses_data).then(|| describe_outcome(estate, recovery, &recovery.ways[0]));
-    let rest = first.and_then(|first| outcome.strip_prefix(&first));
-    let rest = rest.filter(|rest| rest.is_empty() || rest.starts_with(';'));
-    let brief = rest.map(|rest| format!("{lead}{action}, with the same result (simulated){rest}"));
-
     let mut statement =
-        Statement::proved(Proved::by_recovery(way), label, format!("{lead}{action}; {outcome}"))
-            .briefly(brief);
+        Statement::proved(Proved::by_recovery(way), label, format!("{lead}{action}; {outcome}"));
     if is_listed {
         statement = statement.with_steps(steps).advising(fixes);
     }

@@ -27,12 +27,13 @@ pub(super) fn describe_unread_setting(setting: &Setting) -> PlanReason {
             format!("{subject}: not collected. {advice}"),
         )
     };
-    match Guide::of_unread(setting).read {
+    let reason = match Guide::of_unread(setting).read {
         read if read == REPLICA_QUERY => {
             reason("Get the replica query, and import its result").with_replica_query()
         }
         read => reason("Look up the value, and add it to the current estate file").with_command(read, false),
-    }
+    };
+    PlanReason { unread_key: setting.key(), ..reason }
 }
 
 pub(super) fn describe_hard_blocker(obstacle: &HardPlanBlocker, wording: Wording) -> PlanReason {

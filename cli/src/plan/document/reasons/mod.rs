@@ -127,6 +127,7 @@ pub(super) fn plan_wide_safety_problem(
         objects: objects.iter().map(|name| (*name).clone()).collect(),
         line: text.into(),
         parts: ReasonParts::Whole,
+        unread_key: None,
     }
 }
 
