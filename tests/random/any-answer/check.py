@@ -18,7 +18,8 @@ import history  # noqa: E402
 import nights  # noqa: E402
 import runs  # noqa: E402
 from export import Export  # noqa: E402
-from printed import Miss, Printed, judge_counts, judge_repetition, judge_size  # noqa: E402
+from printed import Miss, Printed, judge_causes, judge_codes, judge_counts, judge_size  # noqa: E402
+from renaming import Renaming  # noqa: E402
 from seeds import Json, NoAnswer, Outcome, check_seeds  # noqa: E402
 
 
@@ -101,13 +102,20 @@ def judge(program: Path, case: Case, folder: Path) -> Iterator[Miss]:
     # A report also has the problems that show only once the others are fixed.
     report: Json = json.loads(start(program, folder, ["report", case.file, "--format", "json"]))
 
-    for words in list_questions(case, folder):
+    questions = list_questions(case, folder)
+    renaming = Renaming(case.node)
+    renamed = folder / "renamed"
+    renaming.copy(folder, renamed)
+
+    for words in questions:
         text = start(program, folder, words)
         with (folder / "answers.txt").open("a", encoding="utf-8") as log:
             log.write(f"$ callboard {' '.join(words)}\n{text}\n")
 
         printed = Printed(words[0], text)
-        misses = list(judge_repetition(printed, validation["findings"]))
+        misses = list(judge_codes(printed, validation["findings"]))
+        misses += judge_causes(printed, list_problems(report), validation["findings"])
+        misses += renaming.judge(text, start(program, renamed, [renaming.apply(word) for word in words]))
         counted = list_problems(report if words[0] == "report" else validation)
         if words[0] in ("validate", "report"):
             misses += judge_counts(printed, counted, validation["findings"])

@@ -10,12 +10,14 @@ from functools import cached_property
 from seeds import Json
 
 COLUMNS, ROWS = 120, 30
-CLAUSE_WORDS = 8
 LABEL = re.compile(r"([A-Z][a-z]+(?: [a-z]+)?) +(.*)")
 # An error that a plan introduces is another finding than those of today.
 RULE_CODE = re.compile(r"(?<!acknowledge )(?<!introduces the error )\b(?:SSIS|CLU|DEL|SYN|EXP)\d{3}\b")
 TABLE_HEADER = re.compile(r"(#|[A-Z]{2,}( [A-Z]+)*)  ")
+CITATION = re.compile(r" \([A-Z]{3,4}\d{3}[^()]*\)$")
 NUMBERED_STEP = re.compile(r"\d+\.? ")
+STATING = ("Problem", "Cause", "Error", "Warning", "Caution", "Fixes")
+"""The labels of the lines that say what is wrong."""
 
 Miss = tuple[str, str]
 """A law, and how it is broken."""
@@ -71,28 +73,28 @@ def is_closing(row: str) -> bool:
     return row.endswith("More: -v")
 
 
-def list_clauses(text: str) -> Iterator[str]:
-    """Splits a line at its punctuation. A name, a path or a command in quotes is one word."""
-    text = re.sub(r'`[^`]*`|"[^"]*"', lambda name: re.sub(r"\W", "", name[0]), text)
-    for clause in re.split(r"[;:,.](?: |$)|[()]", text):
-        words = re.sub(r"^(and|or|so|but|then|because) ", "", clause.strip().lower()).split()
-        if len(words) >= CLAUSE_WORDS:
-            yield " ".join(words)
-
-
-def judge_repetition(printed: Printed, findings: list[Json]) -> Iterator[Miss]:
+def judge_codes(printed: Printed, findings: list[Json]) -> Iterator[Miss]:
     for code, count in Counter(RULE_CODE.findall("\n".join(printed.prose))).items():
         # A finding's `object` can be a file, in which each wrong folder is an object of its own.
         objects = {(one["object"], one["message"]) for one in findings if one["rule"] == code}
         if count > max(len(objects), 1):
             yield "a-code", f"prints {code} {count} times, for {len(objects)} findings"
 
-    # A reader follows only one of two recoveries, so each has all its steps.
-    other_way = [text for text in printed.under("Or") if NUMBERED_STEP.match(text)]
-    prose = Counter(printed.prose) - Counter(other_way)
-    for clause, count in Counter(clause for text in prose.elements() for clause in list_clauses(text)).items():
-        if count > 1:
-            yield "b-clause", f"prints {count} times: {clause}"
+
+def without_quotes(text: str) -> str:
+    return re.sub('["`]', "", text)
+
+
+def judge_causes(printed: Printed, problems: list[Json], findings: list[Json]) -> Iterator[Miss]:
+    """A line states the cause of a problem if it ends with it. Two causes, as in two files, can have the same words."""
+    lines = [without_quotes(CITATION.sub("", line)) for label in STATING for line in printed.under(label)]
+    causes = Counter(without_quotes(CITATION.sub("", one.get("cause") or one["summary"])) for one in problems)
+    messages = Counter(without_quotes(one["message"]) for one in findings)
+
+    for cause, problem_count in causes.items():
+        count = sum(line.removesuffix(".").endswith(cause) for line in lines)
+        if count > max(problem_count, messages[cause]):
+            yield "b-cause", f"states {count} times: {cause}"
 
 
 def count_hidden(lines: list[str]) -> int:
