@@ -2,7 +2,6 @@
 
 pub mod decode;
 pub(crate) mod exact_list;
-mod fast_path;
 pub mod field;
 pub(crate) mod json;
 pub mod misspelled;

@@ -1,13 +1,10 @@
 //! A syntax tree for TOML in which every key and value has a source location.
 
-#[cfg(test)]
-mod tests;
-
 use std::ops::Range;
 
 use toml::de::{DeTable, DeValue};
 
-use super::{Complaint, Complaints, fast_path, mistakes};
+use super::{Complaint, Complaints, mistakes};
 use crate::source::limits::truncate_at_char_boundary;
 use crate::source::{Located, Place, SourceId};
 
@@ -104,14 +101,7 @@ impl Tree {
 /// Parses a TOML file. Returns the parts that could be parsed, and the syntax errors.
 pub fn parse(source: SourceId, text: &str) -> (Tree, Vec<Complaint>) {
     let mut values = NodeFactory::new(source);
-    let text = if fast_path::has_huge_chunk(text) { truncate_after_error_limit(text) } else { text };
-    let table = match fast_path::parse_in_chunks(text, fast_path::CHUNK_SIZE, &mut values) {
-        Some(table) => table,
-        None => {
-            values = NodeFactory::new(source);
-            parse_with_recovery(text, &mut values)
-        }
-    };
+    let table = parse_with_recovery(text, &mut values);
     let place = Place::new(source, 0..0);
     (Tree { place, node: Node::Table(table) }, values.complaints.into_list())
 }
@@ -150,8 +140,7 @@ fn parse_with_recovery(text: &str, values: &mut NodeFactory) -> Table {
 fn truncate_after_error_limit(text: &str) -> &str {
     let errors = |text: &str| DeTable::parse_recoverable(text).1.len();
     let (mut start, mut suspected) = (0, 0);
-    while let Some(end) = (start + fast_path::CHUNK_SIZE..text.len()).find(|end| text.is_char_boundary(*end))
-    {
+    while let Some(end) = (start + CHUNK_SIZE..text.len()).find(|end| text.is_char_boundary(*end)) {
         suspected += errors(&text[start..end]);
         // A chunk that starts inside a value has spurious errors. Parsing from the start of the file confirms
         // them, and happens rarely enough to keep the cost linear.
@@ -166,6 +155,7 @@ fn truncate_after_error_limit(text: &str) -> &str {
     text
 }
 
+const CHUNK_SIZE: usize = 32 * 1024;
 const MAX_SYNTAX_ERRORS: usize = 50;
 /// The maximum length of a string value in bytes. Names, paths and lesson texts are far shorter.
 const MAX_STRING_LEN: usize = 8_192;
@@ -175,7 +165,7 @@ fn join_lines(message: &str) -> String {
 }
 
 /// Converts parsed values to tree nodes, and reports oversized strings and numbers.
-pub(super) struct NodeFactory {
+struct NodeFactory {
     source: SourceId,
     /// The offset of the parsed text in its file.
     text_offset: usize,
@@ -187,12 +177,12 @@ impl NodeFactory {
         NodeFactory { source, text_offset: 0, complaints: Complaints::default() }
     }
 
-    pub(super) fn place(&self, span: Range<usize>) -> Place {
+    fn place(&self, span: Range<usize>) -> Place {
         Place::new(self.source, self.text_offset + span.start..self.text_offset + span.end)
     }
 
     /// Returns a parsed string, truncated and reported if it exceeds the length limit.
-    pub(super) fn limit_string(&mut self, mut text: String, place: Place) -> String {
+    fn limit_string(&mut self, mut text: String, place: Place) -> String {
         if text.len() > MAX_STRING_LEN {
             let message = format!("this text has {} bytes; the limit is {MAX_STRING_LEN}", text.len());
             self.complaints.push("SYN003", place, || (message, None));
@@ -202,16 +192,12 @@ impl NodeFactory {
         text
     }
 
-    pub(super) fn parse_integer(&mut self, digits: &str, radix: u32, place: Place) -> Node {
+    fn parse_integer(&mut self, digits: &str, radix: u32, place: Place) -> Node {
         Node::Integer(i64::from_str_radix(digits, radix).unwrap_or_else(|_| {
             let message = || format!("the number `{digits}` is too large");
             self.complaints.push("SYN003", place, || (message(), None));
             0
         }))
-    }
-
-    pub(super) fn parse_float(digits: &str) -> Node {
-        Node::Float(digits.parse().unwrap_or(f64::NAN))
     }
 
     fn convert_table(&mut self, table: DeTable<'_>) -> Table {
@@ -233,7 +219,7 @@ impl NodeFactory {
             DeValue::String(text) => Node::String(self.limit_string(text.into_owned(), place)),
             DeValue::Boolean(value) => Node::Boolean(value),
             DeValue::Datetime(moment) => Node::String(moment.to_string()),
-            DeValue::Float(number) => NodeFactory::parse_float(number.as_str()),
+            DeValue::Float(number) => Node::Float(number.as_str().parse().unwrap_or(f64::NAN)),
             DeValue::Integer(number) => self.parse_integer(number.as_str(), number.radix(), place),
             DeValue::Array(items) => Node::Array(
                 items
@@ -247,5 +233,44 @@ impl NodeFactory {
             DeValue::Table(table) => Node::Table(self.convert_table(table)),
         };
         Tree { place, node }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::source::Sources;
+
+    fn parse_text(text: &str) -> (Tree, Vec<Complaint>) {
+        let mut sources = Sources::default();
+        let source = sources.add("x.toml", text);
+        parse(source, text)
+    }
+
+    #[test]
+    fn keys_keep_the_order_and_the_places_of_the_file() {
+        let text = "b = 1\na = \"x\"\n[[c]]\nd = true\n";
+        let (tree, complaints) = parse_text(text);
+        assert_eq!(complaints, []);
+        let Node::Table(entries) = &tree.node else { panic!("a file is a table") };
+        let keys: Vec<_> = entries.iter().map(|(key, _)| key.value.as_str()).collect();
+        assert_eq!(keys, ["b", "a", "c"]);
+        assert_eq!(&text[entries[1].1.place.span()], "\"x\"");
+    }
+
+    #[test]
+    fn a_syntax_error_has_a_place_and_the_rest_is_still_read() {
+        let (tree, complaints) = parse_text("a = \nb = 2\n");
+        assert_eq!(complaints.len(), 1);
+        assert_eq!(complaints[0].code, "SYN001");
+        assert!(tree.get("b").is_some());
+    }
+
+    #[test]
+    fn unbounded_nesting_is_rejected() {
+        let (_, complaints) = parse_text(&"[".repeat(2_000_000));
+        assert!(!complaints.is_empty());
+        let (_, complaints) = parse_text(&format!("a = {}", "[".repeat(2_000_000)));
+        assert!(!complaints.is_empty());
     }
 }
