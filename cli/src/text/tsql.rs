@@ -3,7 +3,7 @@
 use callboard_sim::model::availability_group::SystemPermission;
 use callboard_sim::model::replica_health::LoginFault;
 
-pub(crate) use callboard_validator::tsql::{LOCAL_SYSTEM_LOGIN, LOCAL_SYSTEM_SID};
+pub(crate) use callboard_validator::words::accounts::{LOCAL_SYSTEM_LOGIN, LOCAL_SYSTEM_SID};
 
 use super::printable;
 

@@ -3,7 +3,7 @@
 use callboard_tests::answers::output_on_one_line;
 use callboard_tests::changes::{TestFolder, estate};
 use callboard_tests::replica_results::{REVOKED, Results};
-use callboard_validator::tsql::LOCAL_SYSTEM_SID;
+use callboard_validator::words::accounts::LOCAL_SYSTEM_SID;
 use serde_json::json;
 
 #[test]

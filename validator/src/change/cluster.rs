@@ -20,6 +20,7 @@ use super::object::{ObjectMetadata, UnsimulatedState, list_items, list_items_mut
 use super::registry::{Registry, RegistryData};
 use super::server_objects::DeferredLogins;
 use super::setting::{Setting, Value};
+use super::unread::is_search_record;
 
 use crate::document::keys::{ChangedBy, Key};
 use crate::finding::Severity;
@@ -286,7 +287,7 @@ impl LiveCluster {
             let source = &source.estate_table;
             for key in kind
                 .keys_changed_by(ChangedBy::Nobody)
-                .filter(|key| !key.is_search_record() && (!source[*key].is_null() || *key == Key::Ssis))
+                .filter(|key| !is_search_record(*key) && (!source[*key].is_null() || *key == Key::Ssis))
             {
                 next.set_value(name, key, source[key].clone());
             }

@@ -6,6 +6,7 @@ use callboard_sim::model::service::engine_service_name;
 
 use super::description::{ClusterDescription, Kind};
 use super::object::{list_items, text_or_empty};
+use super::unread::is_search_record;
 use crate::document::keys::{ChangedBy, Key};
 use crate::survey::server_names::split_server_name;
 use crate::words::names::{DEFAULT_INSTANCE, same_name};
@@ -51,7 +52,7 @@ impl ClusterDescription {
             let is_about_source = matches!(key, Key::FromAnswers | Key::OnlyAvailabilityGroups | Key::ReadAt);
             key.row().changed_by == ChangedBy::Nobody
                 && !is_about_source
-                && !key.is_search_record()
+                && !is_search_record(key)
                 && !self.has_explicit_value(name, key)
         })
     }

@@ -5,16 +5,10 @@ use callboard_sim::model::version::SqlVersion;
 use super::cluster::{LiveCluster, Refusal};
 use crate::document::keys::Key;
 use crate::words::keywords::same_word;
-use crate::words::names::same_name;
+use crate::words::names::{contained_database_names, same_name};
 
 /// The first release that creates a contained group with manual seeding.
 const SEEDS_MANUALLY_SINCE: SqlVersion = SqlVersion::Sql2025;
-
-/// Returns the names that SQL Server gives the master and msdb of a contained group.
-#[doc(hidden)]
-pub fn contained_database_names(group: &str) -> [String; 2] {
-    ["master", "msdb"].map(|name| format!("{group}_{name}"))
-}
 
 #[doc(hidden)]
 impl LiveCluster {

@@ -57,7 +57,6 @@ pub use adapters::{Adapter, AdapterSubnet};
 pub use cloud::{CloudNeed, CloudTask};
 pub use cluster::{LiveCluster, Refusal};
 #[doc(hidden)]
-pub use contained::contained_database_names;
 pub use description::{AVAILABLE_STORAGE, CORE_ROLE, ClusterDescription, Kind};
 pub use estate_files::ESTATE_FILE;
 #[doc(hidden)]

@@ -9,11 +9,9 @@ use crate::survey::keys::CONFIGURATION_VALUE;
 use crate::survey::paths::{canonical, file_name};
 use crate::words::names::same_name;
 
-impl Key {
-    /// Whether the key says what one export has looked for, which is true of no other estate.
-    pub(super) fn is_search_record(self) -> bool {
-        matches!(self, Key::NodeLookedFor | Key::DiskLookedFor | Key::LookedForValues)
-    }
+/// Whether a key says what one export has looked for, which is true of no other estate.
+pub(super) fn is_search_record(key: Key) -> bool {
+    matches!(key, Key::NodeLookedFor | Key::DiskLookedFor | Key::LookedForValues)
 }
 
 #[doc(hidden)]

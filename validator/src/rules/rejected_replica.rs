@@ -9,7 +9,7 @@ use crate::survey::replicas::{InstanceRef, ReplicaFacts};
 use crate::survey::unknown::EstateTableRef;
 use crate::survey::{ResourceType, Survey};
 use crate::syntax::field::Field;
-use crate::tsql::OptionName;
+use crate::words::group_options::OptionName;
 
 pub(super) static RULE: Rule = rule! {
     code: "CLU047",

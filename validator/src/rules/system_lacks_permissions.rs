@@ -7,7 +7,7 @@ use callboard_sim::model::availability_group::SystemPermission;
 use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::Survey;
-use crate::tsql::{LOCAL_SYSTEM_LOGIN, LOCAL_SYSTEM_SID};
+use crate::words::accounts::{LOCAL_SYSTEM_LOGIN, LOCAL_SYSTEM_SID};
 
 pub(super) static RULE: Rule = rule! {
     code: "CLU043",

@@ -25,15 +25,12 @@ use std::fmt;
 
 pub use query::{Catalog, Query, ServerError, Table};
 pub use statement::{
-    Control, GroupAction, GroupDefinition, HadrAction, ListenerAddress, ListenerDefinition, OptionName,
-    OptionValue, ReplicaDefinition, Setting, Statement,
+    Control, GroupAction, GroupDefinition, HadrAction, ListenerAddress, ListenerDefinition, OptionValue,
+    ReplicaDefinition, Setting, Statement,
 };
 pub use value::Value;
 
-/// The login of the cluster in English. Each language of Windows has its own name for it.
-pub const LOCAL_SYSTEM_LOGIN: &str = r"NT AUTHORITY\SYSTEM";
-/// The SID of that login as a literal, which is the same in every language.
-pub const LOCAL_SYSTEM_SID: &str = "0x010100000000000512000000";
+pub use crate::words::group_options::OptionName;
 
 /// The size of the largest script that is read.
 pub const MAX_SCRIPT_BYTES: usize = 4 << 20;

@@ -2,9 +2,9 @@
 
 use callboard_sim::model::availability_group::{AvailabilityMode, FailoverMode};
 use callboard_sim::model::time::Millis;
-use callboard_sim::model::version::SqlVersion;
 
 use super::query::Query;
+use crate::words::group_options::OptionName;
 
 /// A statement of T-SQL.
 #[derive(Debug, Clone, PartialEq)]
@@ -109,12 +109,12 @@ pub struct ReplicaDefinition {
 impl ReplicaDefinition {
     /// Returns `AVAILABILITY_MODE`; `None` if it is absent or `CONFIGURATION_ONLY`.
     pub fn availability_mode(&self) -> Option<AvailabilityMode> {
-        OptionName::AvailabilityMode.value_in(&self.options)?.one_of(AvailabilityMode::NAMED)
+        Setting::value_of(OptionName::AvailabilityMode, &self.options)?.one_of(AvailabilityMode::NAMED)
     }
 
     /// Returns `FAILOVER_MODE`; `None` if it is absent or `EXTERNAL`.
     pub fn failover_mode(&self) -> Option<FailoverMode> {
-        OptionName::FailoverMode.value_in(&self.options)?.one_of(FailoverMode::NAMED)
+        Setting::value_of(OptionName::FailoverMode, &self.options)?.one_of(FailoverMode::NAMED)
     }
 }
 
@@ -205,87 +205,9 @@ impl OptionValue {
     }
 }
 
-/// The list of options in which an option stands.
-#[derive(Debug, Clone, Copy, PartialEq)]
-pub(super) enum Scope {
-    Group,
-    Replica,
-    PrimaryRole,
-    SecondaryRole,
-}
-
-/// The values that an option takes.
-#[derive(Debug, Clone, Copy)]
-pub(super) enum Form {
-    Flag,
-    Words(&'static [&'static str]),
-    Number(i64, i64),
-    Text,
-    Routes,
-}
-
-const MAX_INT: i64 = i32::MAX as i64;
-
-/// Defines the options: `Variant scope "KEYWORD" form, first release;`.
-macro_rules! options {
-    ($($variant:ident $scope:ident $keyword:literal $form:expr, $since:ident;)*) => {
-        /// An option of a group or a replica.
-        #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-        #[non_exhaustive]
-        pub enum OptionName {
-            $(#[doc = concat!("`", $keyword, "`.")] $variant,)*
-        }
-
-        pub(super) const OPTIONS: &[(OptionName, Scope, &str, Form, SqlVersion)] = {
-            use Form::{Flag, Number, Routes, Text, Words};
-            &[$((OptionName::$variant, Scope::$scope, $keyword, $form, SqlVersion::$since)),*]
-        };
-    };
-}
-
-options! {
-    AutomatedBackupPreference Group "AUTOMATED_BACKUP_PREFERENCE"
-        Words(&["PRIMARY", "SECONDARY_ONLY", "SECONDARY", "NONE"]), Sql2012;
-    FailureConditionLevel Group "FAILURE_CONDITION_LEVEL" Number(1, 5), Sql2012;
-    HealthCheckTimeout Group "HEALTH_CHECK_TIMEOUT" Number(15_000, u32::MAX as i64), Sql2012;
-    DbFailover Group "DB_FAILOVER" Words(&["OFF", "ON"]), Sql2016;
-    DtcSupport Group "DTC_SUPPORT" Words(&["NONE", "PER_DB"]), Sql2016;
-    RequiredSynchronizedSecondaries Group "REQUIRED_SYNCHRONIZED_SECONDARIES_TO_COMMIT" Number(0, 8), Sql2017;
-    ClusterType Group "CLUSTER_TYPE" Words(&["WSFC", "NONE", "EXTERNAL"]), Sql2017;
-    Basic Group "BASIC" Flag, Sql2016;
-    Distributed Group "DISTRIBUTED" Flag, Sql2016;
-    Contained Group "CONTAINED" Flag, Sql2022;
-    ReuseSystemDatabases Group "REUSE_SYSTEM_DATABASES" Flag, Sql2022;
-    AutoseedingSystemDatabases Group "AUTOSEEDING_SYSTEM_DATABASES" Flag, Sql2022;
-    ClusterConnectionOptions Group "CLUSTER_CONNECTION_OPTIONS" Text, Sql2025;
-    EndpointUrl Replica "ENDPOINT_URL" Text, Sql2012;
-    ListenerUrl Replica "LISTENER_URL" Text, Sql2016;
-    AvailabilityMode Replica "AVAILABILITY_MODE"
-        Words(&["ASYNCHRONOUS_COMMIT", "SYNCHRONOUS_COMMIT", "CONFIGURATION_ONLY"]), Sql2012;
-    FailoverMode Replica "FAILOVER_MODE" Words(&["AUTOMATIC", "MANUAL", "EXTERNAL"]), Sql2012;
-    SeedingMode Replica "SEEDING_MODE" Words(&["AUTOMATIC", "MANUAL"]), Sql2016;
-    BackupPriority Replica "BACKUP_PRIORITY" Number(0, 100), Sql2012;
-    SessionTimeout Replica "SESSION_TIMEOUT" Number(5, MAX_INT), Sql2012;
-    SecondaryConnections SecondaryRole "ALLOW_CONNECTIONS" Words(&["NO", "READ_ONLY", "ALL"]), Sql2012;
-    ReadOnlyRoutingUrl SecondaryRole "READ_ONLY_ROUTING_URL" Text, Sql2012;
-    PrimaryConnections PrimaryRole "ALLOW_CONNECTIONS" Words(&["ALL", "READ_WRITE"]), Sql2012;
-    ReadOnlyRoutingList PrimaryRole "READ_ONLY_ROUTING_LIST" Routes, Sql2012;
-    ReadWriteRoutingUrl PrimaryRole "READ_WRITE_ROUTING_URL" Text, Sql2019;
-}
-
-impl OptionName {
-    /// Returns the keyword of the option in T-SQL.
-    pub fn keyword(self) -> &'static str {
-        OPTIONS[self as usize].2
-    }
-
-    /// Returns the first release of SQL Server that has the option.
-    pub fn since(self) -> SqlVersion {
-        OPTIONS[self as usize].4
-    }
-
-    /// Returns the value of the option in a list of settings.
-    pub fn value_in(self, settings: &[Setting]) -> Option<&OptionValue> {
-        settings.iter().find(|setting| setting.name == self).map(|setting| &setting.value)
+impl Setting {
+    /// Returns the value of an option in a list of settings.
+    pub fn value_of(option: OptionName, settings: &[Setting]) -> Option<&OptionValue> {
+        settings.iter().find(|setting| setting.name == option).map(|setting| &setting.value)
     }
 }

@@ -6,6 +6,11 @@ use super::keywords::{Synonyms, canonical_keyword, find_keyword};
 use super::lists;
 use super::names::{same_name, strip_prefix_ignore_case};
 
+/// The login of the cluster in English. Each language of Windows has its own name for it.
+pub const LOCAL_SYSTEM_LOGIN: &str = r"NT AUTHORITY\SYSTEM";
+/// The SID of that login as a literal, which is the same in every language.
+pub const LOCAL_SYSTEM_SID: &str = "0x010100000000000512000000";
+
 const EVERYONE: &str = "Everyone";
 const AUTHENTICATED_USERS: &str = r"NT AUTHORITY\Authenticated Users";
 const BUILTIN_USERS_GROUP: &str = r"BUILTIN\Users";

@@ -4,6 +4,7 @@
 
 pub mod accounts;
 pub(crate) mod dependencies;
+pub mod group_options;
 pub mod keywords;
 pub mod lists;
 pub mod names;

@@ -10,6 +10,11 @@ pub fn folded(name: &str) -> String {
     spelling::folded(name)
 }
 
+/// Returns the names that SQL Server gives the master and msdb of a contained group.
+pub fn contained_database_names(group: &str) -> [String; 2] {
+    ["master", "msdb"].map(|name| format!("{group}_{name}"))
+}
+
 /// Whether two names are equal, ignoring case (as Windows does) and surrounding whitespace.
 pub fn same_name(a: &str, b: &str) -> bool {
     spelling::same_name(a, b)

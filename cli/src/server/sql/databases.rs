@@ -4,8 +4,9 @@
 //! exist, unless a statement has shown otherwise.
 
 use callboard_sim::model::availability_group::ReplicaRole;
-use callboard_validator::change::{GroupOperation, Key, Repair, contained_database_names};
-use callboard_validator::tsql::{GroupDefinition, HadrAction, OptionName, ServerError, errors};
+use callboard_validator::change::{GroupOperation, Key, Repair};
+use callboard_validator::tsql::{GroupDefinition, HadrAction, OptionName, ServerError, Setting, errors};
+use callboard_validator::words::names::contained_database_names;
 use callboard_validator::words::names::{folded, same_name};
 
 use super::state::{CopyState, Database, Member};
@@ -117,7 +118,7 @@ impl Session<'_> {
 
     /// Returns the master and msdb that a new contained group takes over from a dropped one of its name.
     pub(super) fn reused_system_databases(&self, group: &GroupDefinition) -> Answer<Vec<String>> {
-        let has = |option: OptionName| option.value_in(&group.options).is_some();
+        let has = |option: OptionName| Setting::value_of(option, &group.options).is_some();
         if !has(OptionName::Contained) {
             return match has(OptionName::ReuseSystemDatabases) {
                 true => refuse(errors::CREATE_FAILED, "only a contained group takes REUSE_SYSTEM_DATABASES"),

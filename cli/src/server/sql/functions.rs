@@ -2,7 +2,8 @@
 
 use callboard_sim::model::availability_group::{ReplicaInstance, ReplicaRole};
 use callboard_sim::model::version::SqlVersion;
-use callboard_validator::tsql::{LOCAL_SYSTEM_SID, ServerError, Value, errors};
+use callboard_validator::tsql::{ServerError, Value, errors};
+use callboard_validator::words::accounts::LOCAL_SYSTEM_SID;
 use callboard_validator::words::names::{DEFAULT_INSTANCE, same_name};
 
 use super::instance::account_on;

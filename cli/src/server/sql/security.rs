@@ -5,7 +5,8 @@ use callboard_sim::model::replica_health::LoginFault;
 use callboard_sim::model::server_object::ServerObjectKind;
 use callboard_sim::model::service::NetworkIdentity;
 use callboard_validator::change::{Key, Repair};
-use callboard_validator::tsql::{LOCAL_SYSTEM_LOGIN, ServerError, errors};
+use callboard_validator::tsql::{ServerError, errors};
+use callboard_validator::words::accounts::LOCAL_SYSTEM_LOGIN;
 use callboard_validator::words::accounts::{Account, built_in_sid};
 use callboard_validator::words::names::{folded, same_name};
 

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use callboard_sim::impact::fix::SUSPENDED_BY_USER;
 use callboard_sim::model::availability_group::SynchronizationState;
 use callboard_sim::model::replica_health::{EndpointFault, LoginFault, ReplicaCheck, UnusableState};
 use callboard_sim::model::server_object::ServerObjectKind;
@@ -11,7 +12,6 @@ use super::fact::{InstanceFact, Subject};
 use super::part::Part;
 use super::permissions::{SystemAccess, may_connect, relies_on_shared_account};
 use super::{Group, Replica, settings};
-use crate::change::SUSPENDED_BY_USER;
 use crate::import::databases::WARNING_PROPERTIES;
 use crate::import::inventory::{Fact, FactValue, Inventory};
 use crate::import::notes::{Note, Notes};

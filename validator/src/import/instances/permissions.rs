@@ -17,7 +17,7 @@ use super::side::is_windows_name;
 use super::{Group, Replica};
 use crate::import::hosts::host_of_server_name;
 use crate::import::inventory::{Fact, FactValue, Inventory};
-use crate::tsql::LOCAL_SYSTEM_SID;
+use crate::words::accounts::LOCAL_SYSTEM_SID;
 use crate::words::names::{folded, same_computer, same_name};
 
 const PUBLIC_SID: &str = "0x02";

@@ -4,9 +4,9 @@ use std::net::{Ipv4Addr, Ipv6Addr};
 
 use super::{Parsed, Parser};
 use crate::tsql::statement::{
-    GroupAction, GroupDefinition, ListenerAddress, ListenerDefinition, OptionName, ReplicaDefinition, Scope,
-    Statement,
+    GroupAction, GroupDefinition, ListenerAddress, ListenerDefinition, ReplicaDefinition, Setting, Statement,
 };
+use crate::words::group_options::{OptionName, Scope};
 
 /// The actions that are only keywords.
 const PLAIN_ACTIONS: [(&str, GroupAction); 5] = [
@@ -90,7 +90,7 @@ impl Parser<'_> {
 
     fn new_replica(&mut self) -> Parsed<ReplicaDefinition> {
         let replica = self.replica()?;
-        let lacks = |name: &OptionName| name.value_in(&replica.options).is_none();
+        let lacks = |name: &OptionName| Setting::value_of(*name, &replica.options).is_none();
         // A replica with CONFIGURATION_ONLY has no failover mode.
         let failover = replica.availability_mode().map(|_| OptionName::FailoverMode);
         match [OptionName::EndpointUrl, OptionName::AvailabilityMode].into_iter().chain(failover).find(lacks)

@@ -1,7 +1,8 @@
 //! The lists of options of a group and of a replica.
 
 use super::{Parsed, Parser};
-use crate::tsql::statement::{Form, OPTIONS, OptionName, OptionValue, Scope, Setting};
+use crate::tsql::statement::{OptionValue, Setting};
+use crate::words::group_options::{Form, OPTIONS, OptionName, Scope};
 
 impl Parser<'_> {
     /// Reads `(OPTION = value, ...)`.

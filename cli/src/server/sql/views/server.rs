@@ -3,7 +3,8 @@
 use callboard_sim::model::replica_health::LoginFault;
 use callboard_sim::model::server_object::ServerObjectKind;
 use callboard_validator::change::Key;
-use callboard_validator::tsql::{LOCAL_SYSTEM_SID, Table, Value};
+use callboard_validator::tsql::{Table, Value};
+use callboard_validator::words::accounts::LOCAL_SYSTEM_SID;
 use callboard_validator::words::names::same_name;
 
 use super::Viewer;
