@@ -3,7 +3,7 @@
 //! An *estate* is a TOML file that describes a cluster. A *scenario* is a TOML file with an estate, a script
 //! of faults and commands, and the expected results.
 //!
-//! Entry points:
+//! This crate has no code. It gathers the five crates below `validator/` under one name. Entry points:
 //!
 //! * [`check::check`] validates an estate, a scenario, an SSIS configuration file or a registry export, and
 //!   returns a [`finding::Report`].
@@ -33,30 +33,10 @@
 //! assert!(report.findings.iter().any(|finding| finding.code == "SYN002"), "the key is misspelled");
 //! ```
 
-pub mod artefact;
-pub mod change;
-pub mod check;
-pub mod document;
-pub mod finding;
-pub mod import;
-pub mod logs;
-pub mod lower;
-pub mod reader;
-pub mod recorded;
-pub mod redact;
-pub mod rules;
-pub mod settings;
-pub mod source;
-pub mod survey;
-pub mod syntax;
-pub mod tsql;
-pub mod words;
-
-pub use check::what_if;
-pub use document::keys;
-pub use finding::suggestion;
-pub use lower::lesson;
-pub use rules::rule;
-pub use source::files;
-pub use survey::script;
-pub use survey::script::{asked, written};
+#[doc(inline)]
+pub use {
+    callboard_change::{self as change, settings},
+    callboard_check::*,
+    callboard_import::{self as import, redact},
+    callboard_logs as logs, callboard_tsql as tsql,
+};

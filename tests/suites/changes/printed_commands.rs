@@ -108,8 +108,9 @@ fn in_sentences(path: &Path) -> Vec<Snippet> {
     }
     let source = fs::read_to_string(path).unwrap().replace("\\\"", "\"");
     // Only here do comments become help texts and schemas.
-    let prints_comments =
-        ["cli/src", "validator/src/document"].iter().any(|folder| path.starts_with(workspace().join(folder)));
+    let prints_comments = ["cli/src", "validator/check/src/document"]
+        .iter()
+        .any(|folder| path.starts_with(workspace().join(folder)));
     let lines = source.lines().filter(|line| prints_comments || !line.trim_start().starts_with("//"));
     let spans = lines.flat_map(|line| line.split('`').skip(1).step_by(2));
     let commands: BTreeSet<&str> = spans.filter(|span| is_command(span)).collect();

@@ -22,7 +22,7 @@ fn disagreements(has: &dyn Fn(&KeyInfo, &str) -> bool, reason: fn(&KeyInfo) -> O
 
 #[test]
 fn the_collector_asks_for_each_row_or_the_row_says_why_not() {
-    let script = read("validator/src/import/collect.ps1");
+    let script = read("validator/import/src/collect.ps1");
     let asks = |row: &KeyInfo, name: &str| {
         row.export_source
             .and_then(part_of)

@@ -49,7 +49,7 @@ fn a_documented_clustering_rule_names_a_page() {
 #[test]
 fn a_rule_page_ends_with_the_sources_of_its_rule() {
     let mut checked = 0;
-    for path in files_below(&workspace().join("validator/src/rules"), &["md"]) {
+    for path in files_below(&workspace().join("validator/check/src/rules"), &["md"]) {
         let name = portable_file_name(path.strip_prefix(workspace()).unwrap());
         let page = read(&name);
         let rule = RULES.iter().find(|rule| page.starts_with(&format!("# {} ", rule.code))).unwrap();

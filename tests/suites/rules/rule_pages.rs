@@ -73,7 +73,7 @@ fn check_page(rule: &Rule) -> Result<(), String> {
 /// The compiler does not see a file that no `mod` names.
 #[test]
 fn every_file_of_a_rule_is_in_the_table() {
-    let folder = workspace().join("validator/src/rules");
+    let folder = workspace().join("validator/check/src/rules");
     let names = fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path());
     let names: BTreeSet<String> =
         names.map(|path| path.file_stem().unwrap().to_str().unwrap().to_owned()).collect();
@@ -85,7 +85,7 @@ fn every_file_of_a_rule_is_in_the_table() {
                 && !["dependency_fix", "mod", "rule", "wording"].contains(&name.as_str())
         })
         .collect();
-    assert!(forgotten.is_empty(), "not in the table of validator/src/rules/mod.rs: {forgotten:?}");
+    assert!(forgotten.is_empty(), "not in the table of validator/check/src/rules/mod.rs: {forgotten:?}");
     let misnamed: Vec<&String> = in_table.difference(&names).collect();
     assert!(misnamed.is_empty(), "no file has the name of the rule: {misnamed:?}");
 }

@@ -1,0 +1,121 @@
+//! Validates one state of a cluster after the other.
+//!
+//! Most of a validation is spent on writing the estate and reading it again. A drain or a move changes only
+//! where and whether things run, so those few keys are set in the document that was read before. Every rule
+//! runs either way.
+
+use std::sync::Arc;
+
+use callboard_check::check;
+use callboard_check::check::reusable::ReusableEstate;
+use callboard_check::document::estate::EstateDocument;
+use callboard_check::document::keys::Key;
+use callboard_check::document::values::Flag;
+use callboard_check::finding::Report;
+use callboard_check::source::{Located, Place};
+use callboard_check::syntax::field::Field;
+use serde_json::Value as Json;
+
+use super::description::{ClusterDescription, Kind};
+use super::estate_files::{WrittenEstate, is_syntax_error};
+use super::object::{list_items, text_or_empty};
+
+/// Gives the findings and the model of [`ClusterDescription::report`]. The report's sources may be those of an
+/// earlier state, so they must not be shown.
+#[derive(Default)]
+#[doc(hidden)]
+pub struct StateValidator {
+    base: Option<Base>,
+}
+
+/// The last description that was validated, with the files of the last one that was written out.
+struct Base {
+    description: Arc<ClusterDescription>,
+    written: WrittenEstate,
+    estate: ReusableEstate,
+}
+
+impl StateValidator {
+    pub fn report(&mut self, description: &Arc<ClusterDescription>) -> Report {
+        if let Some(report) = self.base.as_mut().and_then(|base| base.report_other_state(description)) {
+            return report;
+        }
+        self.base = None;
+        // Whether the copy of a checkpoint is written depends on the registry of the role's owner.
+        if !description.checkpoints.is_empty() {
+            return description.report();
+        }
+        let mut estate = None;
+        let (written, report) = description.write_and_validate(|files, name| {
+            estate = ReusableEstate::read(files, name);
+            estate.as_mut().map_or_else(|| check::estate(files, name), |estate| estate.validate(files))
+        });
+        self.base = estate.map(|estate| Base { description: Arc::clone(description), written, estate });
+        report
+    }
+}
+
+impl Base {
+    /// Returns `None` if `other` must be written out. This base is then of no further use.
+    fn report_other_state(&mut self, other: &Arc<ClusterDescription>) -> Option<Report> {
+        for (kind, old, new) in self.description.tables_changed_in(other)? {
+            let names =
+                [old, new].into_iter().flat_map(|table| table.as_object()).flat_map(|keys| keys.keys());
+            for name in names.filter(|name| old[name.as_str()] != new[name.as_str()]) {
+                let (_, key) = STATE_KEYS.iter().find(|(of, key)| *of == kind && key.name() == name)?;
+                // Reading removes a key that has a value from the unknown ones.
+                if list_items(&new["unknown"]).iter().any(|unknown| unknown == name.as_str()) {
+                    return None;
+                }
+                let object = text_or_empty(&new[kind.name_key()]);
+                set_state(self.estate.document_mut(), object, *key, &new[*key])?;
+            }
+        }
+        self.description = Arc::clone(other);
+        let report = self.estate.validate(&self.written.files);
+        (!report.findings.iter().any(is_syntax_error)).then(|| self.written.complete(report))
+    }
+}
+
+/// The keys that [`LiveCluster::snapshot`](super::LiveCluster::snapshot) sets.
+const STATE_KEYS: [(Kind, Key); 6] = [
+    (Kind::Node, Key::NodeState),
+    (Kind::Node, Key::DynamicWeight),
+    (Kind::Role, Key::OwnerNode),
+    (Kind::Role, Key::RolePersistentState),
+    (Kind::Resource, Key::ResourceState),
+    (Kind::Resource, Key::ResourcePersistentState),
+];
+
+/// Sets or removes one of [`STATE_KEYS`]. Returns `None` if the document lacks the object.
+fn set_state(document: &mut EstateDocument, object: &str, key: Key, value: &Json) -> Option<()> {
+    let text = |value: &Json| value.as_str().map(str::to_owned);
+    let flag = |value: &Json| value.as_u64().filter(|number| *number <= 1).map(|number| Flag(number == 1));
+    let is_named = |name: &Field<String>| name.text() == Some(object);
+    let mut nodes = document.node.iter_mut().filter(|table| is_named(&table.value.name));
+    let mut roles = document.group.iter_mut().filter(|table| is_named(&table.value.name));
+    let mut resources = document.resource.iter_mut().filter(|table| is_named(&table.value.name));
+    match key {
+        Key::NodeState => set_field(nodes.next()?, |node| &mut node.state, value, text),
+        Key::DynamicWeight => set_field(nodes.next()?, |node| &mut node.dynamic_weight, value, flag),
+        Key::OwnerNode => set_field(roles.next()?, |role| &mut role.owner_node, value, text),
+        Key::RolePersistentState => set_field(roles.next()?, |role| &mut role.persistent_state, value, flag),
+        Key::ResourceState => set_field(resources.next()?, |one| &mut one.state, value, text),
+        Key::ResourcePersistentState => {
+            set_field(resources.next()?, |one| &mut one.persistent_state, value, flag)
+        }
+        _ => None,
+    }
+}
+
+fn set_field<D, T>(
+    table: &mut Located<D>,
+    field: fn(&mut D) -> &mut Field<T>,
+    value: &Json,
+    convert: fn(&Json) -> Option<T>,
+) -> Option<()> {
+    let field = field(&mut table.value);
+    let place: Place = field.place().unwrap_or(table.place);
+    *field = if value.is_null() { Field::default() } else { Field::of(Located::new(convert(value)?, place)) };
+    Some(())
+}
