@@ -62,6 +62,9 @@ pub mod json;
 mod analysis;
 mod reference;
 
+// Years of random failures, on all cores.
+mod sampling;
+
 // Utilities that every layer may use.
 mod clock;
 mod cluster_exports;

@@ -5,10 +5,8 @@ use std::collections::BTreeSet;
 use std::sync::LazyLock;
 
 use callboard_validator::files::{BUILT_IN_FILE_PREFIX, FileNameOrigin, Files, OpenFile, resolve};
-use callboard_validator::source::Sources;
 use callboard_validator::source::today::Today;
 use callboard_validator::syntax::nearest::{join_names, nearest};
-use callboard_validator::syntax::tree::{self, Node, Tree};
 
 use crate::disk::read_to_end;
 use crate::text::phrases::to_sentence;
@@ -120,11 +118,6 @@ fn fall_back_to_alias<'a>(name: &str, opened: Result<OpenFile<'a>, String>) -> R
             _ => Err(why),
         }
     })
-}
-
-/// Returns the text of a built-in file; `None` if it does not exist or is not UTF-8.
-pub(crate) fn text(name: &str) -> Option<&'static str> {
-    std::str::from_utf8(built_in_file_bytes(name)?).ok()
 }
 
 fn built_in_file_bytes(name: &str) -> Option<&'static [u8]> {
@@ -464,17 +457,4 @@ pub(crate) fn is_ssis_layout(name: &str) -> bool {
 /// Returns the example that a misspelt name most likely means.
 pub(crate) fn similar_example(name: &str) -> Option<&'static str> {
     nearest(name, examples().iter().map(|example| example.name))
-}
-
-/// Returns the path and the `sources` list of each built-in scenario and lesson that has one.
-pub(crate) fn cited_sources_per_scenario() -> Vec<(String, Vec<String>)> {
-    callboard_scenarios::files().iter().filter_map(read_cited_source_ids).collect()
-}
-
-fn read_cited_source_ids(file: &callboard_scenarios::File) -> Option<(String, Vec<String>)> {
-    let text = std::str::from_utf8(file.bytes).ok().filter(|text| text.contains("\nsources = ["))?;
-    let (tree, _) = tree::parse(Sources::default().add("", text), text);
-    let Some(Tree { node: Node::Array(sources), .. }) = tree.get("sources") else { return None };
-    let sources = sources.iter().filter_map(Tree::text).map(str::to_owned).collect();
-    Some((format!("{LIBRARY_FOLDER}/{}", file.path), sources))
 }

@@ -9,7 +9,7 @@
 //! * `blind_spots` finds the scenarios that prove too little.
 //! * `difference` compares two estates, and `replay` simulates a failover that was found in a log.
 //! * `chains` looks for the causes of a failed chain of calls.
-//! * `lessons`, `sampling` and `sweep` run lessons, samples and sweeps.
+//! * `lessons` and `sweep` run lessons and sweeps.
 //!
 //! # The types that say what is wrong
 //!
@@ -34,7 +34,6 @@
 pub(crate) mod blind_spots;
 pub(crate) mod chains;
 pub(crate) mod checkup;
-pub(crate) mod counter_example;
 pub mod difference;
 pub(crate) mod fault_recoveries;
 pub(crate) mod findings;
@@ -47,7 +46,6 @@ pub(crate) mod readers;
 pub(crate) mod recovery;
 pub(crate) mod replay;
 pub(crate) mod reservations;
-pub(crate) mod sampling;
 pub(crate) mod single_failures;
 pub(crate) mod skipped;
 pub(crate) mod ssis_after_run;

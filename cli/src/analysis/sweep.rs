@@ -18,8 +18,7 @@ use callboard_sim::world::choices::FixedChoices;
 use callboard_sim::{promise, run};
 use callboard_validator::check;
 use callboard_validator::files::Files;
-
-use super::counter_example::FilesWithOverlay;
+use callboard_validator::files::FilesWithOverlay;
 
 /// The inputs and results of one sweep.
 pub(crate) struct SweepResult {

@@ -3,11 +3,11 @@
 use callboard_sim::model::time::Millis;
 
 use super::{Answer, Headline, Statement};
-use crate::analysis::sampling::subject::ParsedAvailabilitySubject;
 use crate::json::answer::{AnswerV1, TableV1};
 use crate::json::parts::{LabelV1, ToneV1};
 use crate::json::sample::{CauseV1, IntervalV1, RareOutageEstimateV1, SampleV1, SingleRunV1};
 use crate::json::shard::SampleParametersV1;
+use crate::sampling::subject::ParsedAvailabilitySubject;
 use crate::text::count_with_noun;
 use crate::text::phrases::{display_duration, join_list, quoted_name};
 

@@ -15,9 +15,6 @@ use callboard_validator::finding::Report;
 use clap::ValueEnum;
 
 use super::read_estate;
-use crate::analysis::sampling::simulate::{self, SamplingOptions};
-use crate::analysis::sampling::subject::resolve_availability_subject;
-use crate::analysis::sampling::{fingerprint, shard_range};
 use crate::answer;
 use crate::commands::options::view::{AnswerOrLinesFormat, VerbosityOptions, set_show_values};
 use crate::error::Error;
@@ -29,6 +26,9 @@ use crate::json::sample::{RareOutageEstimateV1, SampleV1, SingleRunV1};
 use crate::json::shard::{SampleParametersV1, ShardV1, per_mille};
 use crate::json::write_json_line;
 use crate::render;
+use crate::sampling::simulate::{self, SamplingOptions};
+use crate::sampling::subject::resolve_availability_subject;
+use crate::sampling::{fingerprint, shard_range};
 
 /// Maximum number of trace records that `--run` shows.
 const MAX_TRACE_RECORDS: usize = 200_000;

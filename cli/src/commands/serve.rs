@@ -11,7 +11,7 @@ use crate::error::Error;
 use crate::exit::Exit;
 use crate::io::Io;
 use crate::json::write_json_line;
-use crate::server::{CmdletServer, module};
+use crate::server::{CmdletServer, JournalError, module};
 use crate::text::phrases::quote_argument;
 use crate::text::printable;
 
@@ -73,10 +73,16 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
             why: "there is no such file".to_owned(),
         });
     }
-    let mut server = CmdletServer::new(
-        LiveCluster::new(read_editable_estate(estate, io)?, spare)?,
-        args.state.as_deref(),
-    )?;
+    let name_state = |error| {
+        let name = args.state.as_deref().map_or_default(portable_file_name);
+        match error {
+            JournalError::Unreadable(why) => Error::Unreadable { name, why: why.to_string() },
+            JournalError::Unwritable(why) => Error::Unwritable { name, why: why.to_string() },
+        }
+    };
+    let mut server =
+        CmdletServer::new(LiveCluster::new(read_editable_estate(estate, io)?, spare)?, args.state.as_deref())
+            .map_err(name_state)?;
     if let Some(folder) = &args.export {
         let export = server.export();
         write_files_to_folder(
@@ -107,7 +113,9 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
             }
             _ => {
                 write_json_line(
-                    &server.handle_request(&serde_json::from_slice(&line).unwrap_or_default())?,
+                    &server
+                        .handle_request(&serde_json::from_slice(&line).unwrap_or_default())
+                        .map_err(name_state)?,
                     io.out,
                 )?;
             }

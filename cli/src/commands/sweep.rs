@@ -22,7 +22,7 @@ use crate::analysis::checkup::Checkup;
 use crate::analysis::checkup::accepted::Review;
 use crate::analysis::findings::roles_with_unsimulated_problems;
 use crate::analysis::sweep::{SweepResult, steps_that_break_first_promise, sweep_with_other_assumptions};
-use crate::analysis::{counter_example, sweep_recoveries};
+use crate::analysis::sweep_recoveries;
 use crate::answer::simulation::harms::PLAN_WORDING;
 use crate::cluster_exports::unimported;
 use crate::commands::options::view::{AnswerOrLinesFormat, VerbosityOptions, set_show_values};
@@ -32,6 +32,7 @@ use crate::exit::Exit;
 use crate::io::Io;
 use crate::progress::ProgressLine;
 use crate::report::estate::EstateAnalysis;
+use crate::scenarios::counter_example;
 use crate::{answer, inputs, render};
 
 const DEFAULT_MAX_STATES: usize = 1_000_000;

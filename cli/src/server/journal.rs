@@ -11,20 +11,23 @@ use std::path::Path;
 use callboard_validator::change::LiveCluster;
 use serde_json::{Value as Json, json};
 
-use crate::disk::portable_file_name;
-use crate::error::Error;
 use crate::text::sha256;
+
+/// A failure of the file that keeps the state.
+pub(crate) enum JournalError {
+    Unreadable(io::Error),
+    Unwritable(io::Error),
+}
 
 /// The open journal file of `serve`, with one request per line, and the position up to which it has been
 /// replayed.
 pub(super) struct RequestJournal {
     file: File,
-    file_name: String,
     replayed_length: u64,
 }
 
 impl RequestJournal {
-    pub(super) fn open(path: &Path, cluster: &LiveCluster) -> Result<RequestJournal, Error> {
+    pub(super) fn open(path: &Path, cluster: &LiveCluster) -> Result<RequestJournal, JournalError> {
         let estates: Vec<u8> = [cluster.description(), cluster.addable_objects()]
             .iter()
             .flat_map(|estate| estate.files().0.into_values())
@@ -50,23 +53,18 @@ impl RequestJournal {
             }
             Ok(file)
         };
-        let file = open()
-            .map_err(|why| Error::Unreadable { name: portable_file_name(path), why: why.to_string() })?;
         Ok(RequestJournal {
-            file,
-            file_name: portable_file_name(path),
+            file: open().map_err(JournalError::Unreadable)?,
             replayed_length: heading.len() as u64,
         })
     }
 
     /// Appends a request to the journal file, and returns the requests that other processes appended before
     /// it and that were not replayed yet. With `None`, appends nothing and returns all such requests.
-    pub(super) fn append_and_catch_up(&mut self, request: Option<&Json>) -> Result<Vec<Json>, Error> {
+    pub(super) fn append_and_catch_up(&mut self, request: Option<&Json>) -> Result<Vec<Json>, JournalError> {
         // The leading line break ends any partial line that a killed process has left.
         let line = request.map_or_default(|request| format!("\n{request}\n"));
-        let earlier = self
-            .append_line(&line)
-            .map_err(|why| Error::Unwritable { name: self.file_name.clone(), why: why.to_string() })?;
+        let earlier = self.append_line(&line).map_err(JournalError::Unwritable)?;
         Ok(earlier
             .split(|byte| *byte == b'\n')
             .filter_map(|line| serde_json::from_slice(line).ok())

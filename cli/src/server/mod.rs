@@ -36,10 +36,10 @@ use callboard_sim::model::time::Millis;
 use callboard_validator::change::{ClusterDescription, LiveCluster, Refusal};
 use serde_json::{Map, Value as Json, json};
 
+pub(crate) use self::journal::JournalError;
 use self::journal::RequestJournal;
 use self::requests::CmdletRequest;
 use self::sql::{Batch, Settings, SqlState};
-use crate::error::Error;
 
 /// Maximum number of event log entries. The oldest are dropped, as in Windows.
 const MAX_EVENT_LOG_ENTRIES: usize = 20_000;
@@ -63,7 +63,7 @@ fn as_sync(request: &Json) -> Json {
 }
 
 impl CmdletServer {
-    pub(crate) fn new(mut cluster: LiveCluster, state: Option<&Path>) -> Result<CmdletServer, Error> {
+    pub(crate) fn new(mut cluster: LiveCluster, state: Option<&Path>) -> Result<CmdletServer, JournalError> {
         let journal = state.map(|path| RequestJournal::open(path, &cluster)).transpose()?;
         instances::install_on_possible_owners(&mut cluster);
         let mut server = CmdletServer {
@@ -84,7 +84,7 @@ impl CmdletServer {
     }
 
     /// Handles one request. If the cluster refuses it, the response has an `error` field.
-    pub(crate) fn handle_request(&mut self, request: &Json) -> Result<Json, Error> {
+    pub(crate) fn handle_request(&mut self, request: &Json) -> Result<Json, JournalError> {
         let query = (request["do"] == "sql").then(|| Batch::read(CmdletRequest(request)));
         let result = match query.filter(Batch::only_reads) {
             None => self.record_and_execute(request)?,
@@ -102,7 +102,7 @@ impl CmdletServer {
         Ok(answer)
     }
 
-    fn record_and_execute(&mut self, request: &Json) -> Result<Result<Json, Refusal>, Error> {
+    fn record_and_execute(&mut self, request: &Json) -> Result<Result<Json, Refusal>, JournalError> {
         // A `sync` cannot change anything while no event is pending, so it is not written to the journal.
         let is_idle = self.journal.is_some()
             && request["do"] == "sync"
@@ -112,7 +112,7 @@ impl CmdletServer {
     }
 
     /// Appends the request to the journal, and replays the earlier requests of other processes.
-    fn sync_journal(&mut self, request: Option<&Json>) -> Result<(), Error> {
+    fn sync_journal(&mut self, request: Option<&Json>) -> Result<(), JournalError> {
         for earlier in self
             .journal
             .as_mut()

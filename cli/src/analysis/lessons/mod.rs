@@ -11,8 +11,6 @@ use std::fmt;
 use callboard_validator::files::BUILT_IN_FILE_PREFIX;
 use callboard_validator::lesson::{self, Lesson};
 
-use crate::library;
-
 pub use answer::{Answer, LessonMismatch, answer};
 pub use cited::{CitedStatement, find_citation};
 pub(crate) use facts::QuestionSetup;
@@ -54,7 +52,8 @@ pub(crate) fn listed_name(name: &str) -> &str {
 /// Loads the built-in lesson with this name; `None` if there is no such lesson.
 pub fn load_lesson(name: &str) -> Option<Result<Lesson, UnreadableLesson>> {
     let name = names().find(|known| *known == name)?;
-    let text = library::text(&file(name)).unwrap_or_default();
+    let text =
+        str::from_utf8(callboard_scenarios::bytes(&format!("lessons/{name}.toml"))?).unwrap_or_default();
     Some(lesson::read(&file(name), text).map_err(|errors| {
         let why = errors.into_iter().map(|error| error.message).collect();
         UnreadableLesson { name: name.to_owned(), why }

@@ -9,8 +9,8 @@ use callboard_validator::redact::redact;
 
 use super::options::view::{AnswerFormat, VerbosityOptions};
 use super::report_cannot_simulate;
-use crate::analysis::checkup::accepted::lookup;
 use crate::answer;
+use crate::commands::accepted::lookup;
 use crate::disk::portable_file_name;
 use crate::error::Error;
 use crate::exit::Exit;

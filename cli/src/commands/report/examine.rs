@@ -10,9 +10,10 @@ use jiff::Timestamp;
 use jiff::civil::Date;
 
 use super::targets::Target;
-use crate::analysis::checkup::accepted::{Acceptances, find_namesakes, lookup};
+use crate::analysis::checkup::accepted::{Acceptances, find_namesakes};
 use crate::answer::fleet::reasons::{EXPORT, RESULT};
 use crate::cluster_exports::grouping::ClusterExports;
+use crate::commands::accepted::lookup;
 use crate::commands::{read_estate_as_of, sweep};
 use crate::disk::{path_from_portable_name, portable_file_name};
 use crate::error::Error;

@@ -2,8 +2,8 @@
 //! it.
 
 mod advice;
-
 mod page;
+mod scenarios;
 mod statements;
 mod tensions;
 
@@ -13,7 +13,6 @@ use callboard_validator::finding::Grade;
 use callboard_validator::rule::Rule;
 use callboard_validator::rules::RULES;
 
-use crate::library;
 use crate::reference::citations::{self, Citation};
 use crate::reference::fidelity;
 use crate::reference::messages;
@@ -204,7 +203,7 @@ impl EvidenceIndex {
     /// Builds the index from the built-in scenarios and lessons.
     pub fn new() -> Self {
         let mut scenarios: BTreeMap<String, Vec<String>> = BTreeMap::new();
-        for (path, sources) in library::cited_sources_per_scenario() {
+        for (path, sources) in scenarios::cited_sources_per_scenario() {
             for source in sources {
                 scenarios.entry(source).or_default().push(path.clone());
             }

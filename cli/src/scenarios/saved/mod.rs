@@ -7,11 +7,11 @@ use std::path::Path;
 
 use callboard_validator::check::{ScenarioLoadResult, load_scenario_on};
 use callboard_validator::files::Files;
+use callboard_validator::files::FilesWithOverlay;
 use callboard_validator::finding::{Finding, Report};
 use callboard_validator::syntax::tree::Table;
 
 use self::expectations::SavedExpectations;
-use crate::analysis::counter_example::FilesWithOverlay;
 use crate::analysis::findings::is_blocking_finding;
 use crate::analysis::outcome::{Outcome, RunOptions};
 use crate::answer::runs::causes::describe_load_error;

@@ -8,7 +8,7 @@ use callboard_validator::syntax::tree::{Node, Table};
 
 use super::Draft;
 use super::expectations::{DowntimeLimit, SavedExpectations};
-use crate::analysis::counter_example::reference_from;
+use crate::scenarios::counter_example::reference_from;
 use crate::text::phrases::rough_duration;
 
 /// The length above which a list gets a line for each name.

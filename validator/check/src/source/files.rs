@@ -110,6 +110,34 @@ pub fn resolve(base: &str, relative: &str) -> String {
     format!("{library}{root}{}", parts.join("/"))
 }
 
+/// A file reader that also serves one in-memory file, which is not on disk.
+pub struct FilesWithOverlay<'a> {
+    /// The reader for every file other than the in-memory one.
+    pub base_files: &'a dyn Files,
+    /// The name of the in-memory file.
+    pub overlay_name: &'a str,
+    /// The content of the in-memory file.
+    pub overlay_text: &'a str,
+}
+
+impl Files for FilesWithOverlay<'_> {
+    fn read(&self, name: &str) -> Result<Vec<u8>, String> {
+        if name == self.overlay_name {
+            Ok(self.overlay_text.as_bytes().to_vec())
+        } else {
+            self.base_files.read(name)
+        }
+    }
+
+    fn read_named(&self, name: &str) -> Result<Vec<u8>, String> {
+        if name == self.overlay_name { self.read(name) } else { self.base_files.read_named(name) }
+    }
+
+    fn today(&self) -> Option<Today> {
+        self.base_files.today()
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::resolve;

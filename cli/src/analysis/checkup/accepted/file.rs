@@ -75,12 +75,12 @@ impl Level {
 type Mistake = Located<String>;
 
 impl AcceptedFile {
-    pub(super) fn unreadable(name: String, why: &str) -> AcceptedFile {
+    pub(crate) fn unreadable(name: String, why: &str) -> AcceptedFile {
         let mistake = (Location { line: 1, bytes: 0..0 }, format!("the file accepts nothing: {why}"));
         AcceptedFile { name, mistakes: vec![mistake], ..AcceptedFile::default() }
     }
 
-    pub(super) fn parse(name: String, text: String) -> AcceptedFile {
+    pub(crate) fn parse(name: String, text: String) -> AcceptedFile {
         let mut sources = Sources::default();
         let source = sources.add(&name, &text);
         let locate = |place: Place| Location { line: sources.position(place).line, bytes: bytes_of(place) };

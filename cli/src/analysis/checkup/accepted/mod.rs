@@ -1,13 +1,11 @@
 //! The causes that the owner of a cluster has accepted, one by one, in `callboard-accepted.toml`.
 //!
 //! An acceptance takes a cause off the to-do list, and never changes a simulation, so it is applied to a finished
-//! checkup. `lookup` finds the file, and `file` parses it. `listing` lists the causes that an entry can name, and
+//! checkup. `file` parses the file. `listing` lists the causes that an entry can name, and
 //! `review` is the one place that decides which are accepted. `to_do` derives the problems and fixes that remain.
 
 mod file;
 mod listing;
-pub(crate) mod lookup;
-pub(crate) mod misplaced;
 mod review;
 mod to_do;
 

@@ -5,9 +5,8 @@ use std::path::{Component, Path, PathBuf};
 
 use callboard_sim::sweep::counter_example::CounterExample;
 use callboard_validator::check;
-use callboard_validator::files::{BUILT_IN_FILE_PREFIX, Files};
+use callboard_validator::files::{BUILT_IN_FILE_PREFIX, Files, FilesWithOverlay};
 use callboard_validator::finding::Severity;
-use callboard_validator::source::today::Today;
 use callboard_validator::written;
 
 use crate::disk::portable_file_name;
@@ -43,34 +42,6 @@ pub(crate) fn reference_from(path: &Path, file: &str) -> String {
     }
     let relative = relative_path(path.parent().unwrap_or(Path::new("")), Path::new(&file));
     if relative.is_empty() { ".".to_owned() } else { relative }
-}
-
-/// A file reader that also serves one in-memory file, which is not on disk.
-pub(crate) struct FilesWithOverlay<'a> {
-    /// The reader for every file other than the in-memory one.
-    pub(crate) base_files: &'a dyn Files,
-    /// The name of the in-memory file.
-    pub(crate) overlay_name: &'a str,
-    /// The content of the in-memory file.
-    pub(crate) overlay_text: &'a str,
-}
-
-impl Files for FilesWithOverlay<'_> {
-    fn read(&self, name: &str) -> Result<Vec<u8>, String> {
-        if name == self.overlay_name {
-            Ok(self.overlay_text.as_bytes().to_vec())
-        } else {
-            self.base_files.read(name)
-        }
-    }
-
-    fn read_named(&self, name: &str) -> Result<Vec<u8>, String> {
-        if name == self.overlay_name { self.read(name) } else { self.base_files.read_named(name) }
-    }
-
-    fn today(&self) -> Option<Today> {
-        self.base_files.today()
-    }
 }
 
 /// Returns the path of `file` relative to `folder`, or an absolute path if that is not possible.

@@ -1,5 +1,8 @@
 //! Reads `callboard-accepted.toml` for the commands that have no checkup of their own, and says where it does not apply.
 
+pub(super) mod lookup;
+mod misplaced;
+
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 
@@ -8,9 +11,9 @@ use callboard_validator::check;
 use callboard_validator::files::Files;
 use callboard_validator::finding::ACCEPTED_FILE_NAME;
 
+use self::misplaced::Misplacement;
 use crate::analysis::checkup::Checkup;
-use crate::analysis::checkup::accepted::misplaced::{self, Misplacement};
-use crate::analysis::checkup::accepted::{Acceptances, Review, lookup};
+use crate::analysis::checkup::accepted::{Acceptances, Review};
 use crate::answer::checkup::accepted;
 use crate::disk::{canonical_path, portable_file_name};
 use crate::error::Error;
