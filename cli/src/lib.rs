@@ -84,9 +84,10 @@ mod text;
 mod workers;
 
 // The public paths of modules inside private folders.
-pub use analysis::{difference, lessons, outcome};
+pub use analysis::{difference, lessons};
 pub use reference::complaints::audit_symptoms;
 pub use reference::{citations, coverage, fidelity, messages};
+pub use scenarios::outcome;
 
 use callboard_validator::files::Files;
 use commands::hints;

@@ -41,7 +41,6 @@ pub(crate) mod headroom;
 pub mod lessons;
 pub(crate) mod log_errors;
 pub(crate) mod outages;
-pub mod outcome;
 pub(crate) mod readers;
 pub(crate) mod recovery;
 pub(crate) mod replay;

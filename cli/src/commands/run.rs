@@ -3,10 +3,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
-use crate::analysis::outcome::{Outcome, RunOptions, ScenarioImpact};
 use crate::answer;
 use crate::commands::options::view::{AnswerFormat, VerbosityOptions, set_show_values};
 use crate::progress::ProgressLine;
+use crate::scenarios::outcome::{Outcome, RunOptions, ScenarioImpact};
 use callboard_validator::files::FileNameOrigin;
 use callboard_validator::finding::Report;
 use callboard_validator::finding::Severity;

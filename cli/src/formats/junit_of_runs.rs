@@ -4,8 +4,8 @@
 use std::collections::BTreeMap;
 use std::io::{self, Write};
 
-use crate::analysis::outcome::{Outcome, SimulationResult};
 use crate::answer::runs::{list_run_warnings, list_test_warnings};
+use crate::scenarios::outcome::{Outcome, SimulationResult};
 use callboard_sim::judge::Judgement;
 use callboard_sim::run::step_limit;
 use callboard_validator::finding::{Finding, Report, Severity};

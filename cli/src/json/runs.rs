@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use super::availability::DataLossV1;
 use super::overlaps::OwnershipOverlapV1;
-use crate::analysis::outcome::{Outcome, SimulationResult};
+use crate::scenarios::outcome::{Outcome, SimulationResult};
 use callboard_sim::clients::Answer;
 use callboard_sim::impact;
 use callboard_sim::judge::Judgement;

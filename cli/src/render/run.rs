@@ -3,9 +3,9 @@
 
 use std::io::{self, Write};
 
-use crate::analysis::outcome::{Outcome, SimulationResult};
 use crate::answer::phrases::wording;
 use crate::answer::phrases::wording::spell_out_states;
+use crate::scenarios::outcome::{Outcome, SimulationResult};
 use crate::text::phrases::display_duration;
 use callboard_sim::impact;
 use callboard_sim::model::estate::Estate;

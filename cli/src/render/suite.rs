@@ -2,8 +2,8 @@
 
 use std::io;
 
-use crate::analysis::outcome::{Outcome, SimulationResult};
 use crate::answer::runs::count_results;
+use crate::scenarios::outcome::{Outcome, SimulationResult};
 use callboard_validator::finding::Report;
 
 use crate::text::printable;

@@ -7,11 +7,11 @@ use super::drawing::ClusterDrawingV1;
 use super::html::PageTemplate;
 use super::replay::{FailureTimelineV1, WhatIfSimulation};
 use super::{CLUSTER_STYLESHEET, REPLAY_JAVASCRIPT};
-use crate::analysis::outcome::Outcome;
 use crate::answer::phrases::wording::spell_out_states;
 use crate::answer::runs::{scenario_answer, scenario_suite_answer};
 use crate::json::answer::TableV1;
 use crate::json::parts::PartsV1;
+use crate::scenarios::outcome::Outcome;
 
 const TEMPLATE: PageTemplate = PageTemplate {
     template: include_str!("templates/runs.html"),

@@ -12,7 +12,6 @@ use super::files::{EstateResolver, WithEstate, find_scenarios};
 use super::listeners::{Listeners, follow_renames};
 use super::relocation::{OwnEstate, read_start};
 use super::runner::Job;
-use crate::analysis::outcome::Outcome;
 use crate::answer::runs::causes::{
     advise_on_placement, describe_finding, describe_load_error, first_failure,
 };
@@ -22,6 +21,7 @@ use crate::io::Io;
 use crate::plan::file::{EmbeddedEstateV1, EmbeddedScenarioV1, PlanInputsV1};
 use crate::plan::planner::Plan;
 use crate::plan::planner::scenarios::{Baseline, ScenarioResult, ScenarioRun};
+use crate::scenarios::outcome::Outcome;
 
 /// Reads scenarios with the files that they name, so that the plan file stands alone.
 pub(crate) fn embed(

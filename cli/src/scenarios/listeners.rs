@@ -11,7 +11,7 @@ use callboard_sim::world::World;
 use callboard_validator::words::names::same_name;
 
 use super::subjects::tested_roles;
-use crate::analysis::outcome::{LostListener, SimulatedScenario};
+use crate::scenarios::outcome::{LostListener, SimulatedScenario};
 
 /// The role of each listener, by the listener's DNS name. Resource names differ between the kinds of export.
 pub(crate) type Listeners = BTreeMap<String, String>;

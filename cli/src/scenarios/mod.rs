@@ -8,6 +8,7 @@ pub(crate) mod counter_example;
 pub(crate) mod files;
 pub(crate) mod guard;
 pub(crate) mod listeners;
+pub mod outcome;
 pub(crate) mod patch_night;
 pub(crate) mod relocation;
 pub(crate) mod runner;

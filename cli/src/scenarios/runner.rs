@@ -18,13 +18,13 @@ use super::relocation::{Moves, OwnEstate, Placement};
 use super::{listeners, second_run};
 use crate::analysis::blind_spots::find_blind_spots;
 use crate::analysis::checkup::accepted::Review;
-use crate::analysis::outcome::{
-    FaultyEstate, Outcome, OutcomeContext, Relocation, RunOptions, ScenarioImpact, SimulatedScenario,
-    SimulationResult,
-};
 use crate::answer::phrases::failure_causes::explain_failed_action;
 use crate::answer::runs::causes::{RunSummary, describe_downtime, describe_harm_to};
 use crate::answer::runs::caveats::{Caveat, describe_blind_spot, describe_slip};
+use crate::scenarios::outcome::{
+    FaultyEstate, Outcome, OutcomeContext, Relocation, RunOptions, ScenarioImpact, SimulatedScenario,
+    SimulationResult,
+};
 
 impl Outcome {
     /// Reads and simulates a scenario. Returns the validation report as the error if the file cannot be read.

@@ -15,7 +15,7 @@ use callboard_validator::check::LoadedScenario;
 use callboard_validator::check::failed_steps::is_needless;
 
 use super::subjects::tested_roles;
-use crate::analysis::outcome::SimulatedScenario;
+use crate::scenarios::outcome::SimulatedScenario;
 
 /// Replaces the expectations. Times, nodes and bad news hold only for the placement of the `first` run.
 pub(super) fn relax(loaded: &mut LoadedScenario, first: &SimulatedScenario, seed: Option<u64>) {

@@ -13,11 +13,11 @@ use callboard_sim::world::World;
 use callboard_validator::finding::{Finding, Report, Severity};
 
 use super::describe_run;
-use crate::analysis::outcome::{Outcome, Relocation, ScenarioImpact, SimulationResult};
 use crate::analysis::recovery::WaysOut;
 use crate::answer::phrases::wording::spell_out_states;
 use crate::answer::simulation::harms::describe_harm;
 use crate::json::parts::LabelV1;
+use crate::scenarios::outcome::{Outcome, Relocation, ScenarioImpact, SimulationResult};
 use crate::text::count_with_noun;
 
 /// One unmet expectation.

@@ -24,11 +24,11 @@ use super::{Answer, Citation, Headline, Mention, Priority, Prominence, Statement
 use crate::advice::with_proofs;
 use crate::analysis::checkup::Checkup;
 use crate::analysis::checkup::attribution::RunHarms;
-use crate::analysis::outcome::{Outcome, Relocation, ScenarioImpact};
 use crate::analysis::recovery::WaysOut;
 use crate::answer::simulation::harms::PLAN_WORDING;
 use crate::json::answer::TableV1;
 use crate::json::parts::{CommandV1, LabelV1, ToneV1};
+use crate::scenarios::outcome::{Outcome, Relocation, ScenarioImpact};
 use crate::text::count_with_noun;
 use crate::text::phrases::{quote_argument, singular_or_plural, truncate_chars};
 

@@ -1,7 +1,7 @@
 //! `validate --show-harm`: simulates the problem that a rule warns about.
 
-use crate::analysis::outcome::{Outcome, RunOptions};
 use crate::commands::options::view::{AnswerFormat, VerbosityOptions};
+use crate::scenarios::outcome::{Outcome, RunOptions};
 use callboard_validator::rule::{HarmDemonstration, Rule};
 
 use crate::commands::{Format, explain, run};

@@ -13,10 +13,10 @@ use callboard_validator::syntax::tree::Table;
 
 use self::expectations::SavedExpectations;
 use crate::analysis::findings::is_blocking_finding;
-use crate::analysis::outcome::{Outcome, RunOptions};
 use crate::answer::runs::causes::describe_load_error;
 use crate::disk::portable_file_name;
 use crate::error::Error;
+use crate::scenarios::outcome::{Outcome, RunOptions};
 
 /// A what-if that is to be saved at `path`.
 pub(crate) struct Draft<'a> {

@@ -16,8 +16,8 @@ use callboard_validator::check::{self, LoadedScenario, RejectedScenario};
 use callboard_validator::files::MemoryFiles;
 use callboard_validator::finding::{Report, Severity};
 
-use super::checkup::Checkup;
-use super::recovery::WaysOut;
+use crate::analysis::checkup::Checkup;
+use crate::analysis::recovery::WaysOut;
 
 /// The result of validating and simulating one scenario file.
 #[derive(Debug)]
