@@ -19,6 +19,7 @@ pub mod drawn_chains;
 pub mod drawn_changes;
 pub mod estates;
 pub mod faults;
+#[path = "../../validator/check/tests/examples/findings.rs"]
 pub mod findings;
 pub mod flaws;
 pub mod fresh;
@@ -33,6 +34,8 @@ pub mod layouts;
 pub mod logs;
 pub mod manual;
 pub mod many_groups;
+#[path = "../../validator/check/tests/examples/overlay.rs"]
+mod overlay;
 pub mod pages;
 pub mod peers;
 pub mod plans;
@@ -58,7 +61,6 @@ pub mod tsql;
 pub mod twin;
 pub mod weeks;
 
-use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::sync::{Arc, LazyLock};
@@ -66,6 +68,8 @@ use std::sync::{Arc, LazyLock};
 use callboard::disk::DiskFiles;
 use callboard::io::Io;
 use callboard_validator::files::Files;
+
+pub use self::overlay::Overlay;
 
 /// The folder of the workspace.
 pub fn workspace() -> PathBuf {
@@ -139,19 +143,6 @@ fn run_in(folder: &Path, files: impl Files, arguments: &[&str], set_up: impl FnO
     };
     let text = |bytes: Vec<u8>| String::from_utf8(bytes).expect("the program prints UTF-8");
     Said { out: text(out), err: text(err), code }
-}
-
-/// The files of the workspace, with some replaced or added in memory.
-#[derive(Debug, Clone, Default)]
-pub struct Overlay(pub BTreeMap<String, Vec<u8>>);
-
-impl Files for Overlay {
-    fn read(&self, name: &str) -> Result<Vec<u8>, String> {
-        match self.0.get(name) {
-            Some(bytes) => Ok(bytes.clone()),
-            None => std::fs::read(workspace().join(name)).map_err(|error| error.to_string()),
-        }
-    }
 }
 
 /// The program as a file, for whoever has to start it as a process. Cargo builds it by itself only for the tests of its own package.

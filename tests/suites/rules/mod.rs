@@ -6,7 +6,6 @@ mod end_states;
 mod finding_texts;
 mod harm;
 mod predicted_harm;
-mod rule_pages;
 mod selection;
 mod severities;
 mod sick_clusters;

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use callboard_validator::finding::{Report, Severity};
+use callboard_check::finding::{Report, Severity};
 
 /// How often each code is found with a severity or a worse one.
 pub type AtLeast = BTreeMap<(&'static str, Severity), usize>;

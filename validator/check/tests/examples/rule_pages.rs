@@ -9,14 +9,15 @@
 use std::collections::BTreeSet;
 use std::fs;
 
+use callboard_check::check;
+use callboard_check::finding::Severity;
+use callboard_check::rule::{Check, Rule};
+use callboard_check::rules::RULES;
 use callboard_sim::choices::Nominal;
-use callboard_tests::findings::{at_least, more};
-use callboard_tests::pages::{Block, as_scenario, base_of, examples, parts};
-use callboard_tests::{Overlay, workspace};
-use callboard_validator::check;
-use callboard_validator::finding::Severity;
-use callboard_validator::rule::{Check, Rule};
-use callboard_validator::rules::RULES;
+
+use crate::blocks::{Block, as_scenario, base_of, examples, parts};
+use crate::findings::{at_least, more};
+use crate::{Overlay, workspace};
 
 /// The codes an example adds to its base.
 fn added(example: &[Block], code: &str) -> BTreeSet<&'static str> {
