@@ -27,7 +27,7 @@ pub(crate) fn with_proofs(mut checkup: Checkup, wording: Wording, stop: &AtomicB
     for problem in &mut checkup.problems {
         let is_simulated =
             matches!(problem.remedy, Remedy::Change(_) | Remedy::Decision(_) | Remedy::Witness);
-        problem.proof = is_simulated.then_some(Proved(()));
+        problem.proof = is_simulated.then(Proved::by_gate);
     }
     checkup
 }

@@ -166,7 +166,7 @@ impl Proved {
     pub(crate) fn by_layout_plan(plan: &Plan) -> Option<Proved> {
         let end =
             plan.safety_gate.allows_plan_to_run(false).then(|| plan.final_cluster.snapshot().report())?;
-        find_unfit_owner(plan, end.estate.as_deref()?, Route::SsisPlan).is_none().then_some(Proved(()))
+        find_unfit_owner(plan, end.estate.as_deref()?, Route::SsisPlan).is_none().then(Proved::by_gate)
     }
 }
 

@@ -1,11 +1,41 @@
-//! The results of the gate. They lie below `analysis`, so that a problem can hold them.
+//! The results of the gate for advice. They lie below it, so that a problem can hold them.
 
+use callboard_sim::verdict::recovery::Way;
 use callboard_validator::change::ssis::Layout;
 use callboard_validator::finding::{Finding, Severity};
 
-/// The evidence that advice was simulated, and does what it says. Only `advice` can make one.
+use crate::analysis::recovery::{WaysOut, Workaround};
+
+/// The evidence that advice was simulated, and does what it says. Only the gate and the searches can make one.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) struct Proved(pub(super) ());
+pub(crate) struct Proved(());
+
+impl Proved {
+    /// The gate has applied the advice to a copy. `clippy.toml` forbids this call everywhere else.
+    pub(crate) fn by_gate() -> Proved {
+        Proved(())
+    }
+
+    /// Each step of a way was simulated, and the way states what the judge says of its end.
+    pub(crate) fn by_recovery(_: &Way) -> Proved {
+        Proved(())
+    }
+
+    /// The workarounds were simulated together, so a part of them is not known to work.
+    pub(crate) fn by_workaround(
+        ways_out: &WaysOut,
+        workaround: Workaround,
+        shown: &[Workaround],
+    ) -> Option<Proved> {
+        let proven = &ways_out.proven_workarounds;
+        (proven.contains(&workaround) && proven.iter().all(|one| shown.contains(one))).then_some(Proved(()))
+    }
+
+    /// The search of `hop` lists a fix only if the logon then gets through, wherever the roles run.
+    pub(crate) fn by_hop() -> Proved {
+        Proved(())
+    }
+}
 
 /// The reason why a fix that was tried must not be advised.
 #[derive(Debug, Clone)]
@@ -31,14 +61,18 @@ impl Refutation {
     }
 }
 
-/// The options with which `plan --change ssis` ends a problem. Only `advice` can make them.
+/// The options with which `plan --change ssis` ends a problem.
 #[derive(Debug, Clone)]
 pub(crate) struct SsisPlan {
-    pub(super) layout: Layout,
-    pub(super) managers: Option<String>,
+    layout: Layout,
+    managers: Option<String>,
 }
 
 impl SsisPlan {
+    pub(crate) fn new(_: Proved, layout: Layout, managers: Option<String>) -> SsisPlan {
+        SsisPlan { layout, managers }
+    }
+
     pub(crate) fn layout(&self) -> Layout {
         self.layout
     }

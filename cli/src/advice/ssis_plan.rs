@@ -9,7 +9,7 @@ use callboard_validator::finding::Severity;
 use callboard_validator::rule::Implication;
 
 use super::gate::{Gate, Route};
-use super::proof::SsisPlan;
+use super::proof::{Proved, SsisPlan};
 use crate::analysis::checkup::{Checkup, Problem, Remedy, Symptom};
 use crate::analysis::ssis_layout::present_layout;
 
@@ -53,7 +53,7 @@ pub(super) fn offer(checkup: &mut Checkup, stated: &ClusterDescription, gate: &G
         [kept, ended].map(|causes| BTreeSet::from_iter(causes.iter().map(|cause| cause.problem)));
     for at in &ended - &kept {
         let problem = &mut checkup.problems[at];
-        let plan = SsisPlan { layout, managers: managers.clone() };
+        let plan = SsisPlan::new(Proved::by_gate(), layout, managers.clone());
         problem.ssis_plan = is_open_about_ssis(problem).then_some(plan);
     }
     Some(())

@@ -109,7 +109,7 @@ impl<'a> CheckedFile<'a> {
             (finding.suggestion, finding.manual_step) = (Vec::new(), None);
         }
         let files = corrected(report, |_| true);
-        Suggestions { patch: (!files.is_empty()).then_some((Proved(()), files)), refuted }
+        Suggestions { patch: (!files.is_empty()).then_some((Proved::by_gate(), files)), refuted }
     }
 
     /// Tries the fixes of the findings at the `offered` positions, on top of the `settled` ones. `judge` gets the files

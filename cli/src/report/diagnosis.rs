@@ -11,7 +11,7 @@ use serde::Serialize;
 
 use super::design_limits::{self, DesignLimitV1};
 use super::survival::Component;
-use crate::advice::Proved;
+use crate::advice::proof_of_fix_plan;
 use crate::analysis::checkup::{Checkup, Exam};
 use crate::answer::checkup::DescribedProblems;
 use crate::answer::checkup::{self, name_loss};
@@ -83,7 +83,7 @@ impl DiagnosisV1 {
             exposure: describe_exposure(exam).map(|clause| to_sentence(&clause)),
             survival: Vec::from_iter(losses.sentences().chain(reading)).join(" "),
             limits: design_limits::list(checkup, estate, parts),
-            fix_command: Proved::of_fix_plan(&problems).map(|proof| checkup::fix_command(proof, path).text),
+            fix_command: proof_of_fix_plan(&problems).map(|proof| checkup::fix_command(proof, path).text),
             losses,
             problems,
         }

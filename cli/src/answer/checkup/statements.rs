@@ -4,8 +4,8 @@ use callboard_validator::finding::ACCEPT_IT;
 
 use super::described::{DescribedProblem, DescribedProblems, ProblemOrigin};
 use super::{MAX_LISTED, fix_command};
-use crate::advice::Proved;
 use crate::advice::proof::SsisPlan;
+use crate::advice::{Proved, proof_of_fix_plan, proof_of_problem};
 use crate::answer::model::SIDE_EFFECT;
 use crate::answer::phrases::packages::ssis_plan_options;
 use crate::answer::{Answer, Mention, Priority, Prominence, Statement, Subject};
@@ -51,7 +51,7 @@ pub(crate) fn add_problems(answer: &mut Answer, path: &str, problems: &Described
         };
         answer.add_first(MAX_LISTED, list.iter().map(statements).collect());
     }
-    match Proved::of_fix_plan(problems) {
+    match proof_of_fix_plan(problems) {
         Some(proof) if problems.broken_now.iter().all(|one| one.json.is_planned()) => {
             suggest_fix_plan(answer, proof, path);
         }
@@ -215,7 +215,7 @@ pub(super) fn fix(one: &DescribedProblem) -> Statement {
 
 /// Returns the whole advice of a problem as one line. Without steps or a proof, it only says what was tried in vain.
 pub(crate) fn stored_advice(one: &ProblemV1) -> Statement {
-    let proof = Proved::of_problem(one);
+    let proof = proof_of_problem(one);
     let label = if proof.is_none() && one.fix.is_empty() { LabelV1::Note } else { LabelV1::Try };
     Statement::verbatim(label, &one.advice).with_proof(proof)
 }
@@ -232,7 +232,7 @@ pub(super) fn steps(lead: &str, one: &DescribedProblem) -> Statement {
         Statement::new(LabelV1::Try, format!("{lead}{}", one.json.fix.join("; then ")))
     };
     statement
-        .with_proof(Proved::of_problem(&one.json))
+        .with_proof(proof_of_problem(&one.json))
         .advising(one.json.fix.clone())
         .with_commands(one.json.command.iter().map(CommandV1::on_server))
 }

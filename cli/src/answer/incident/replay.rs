@@ -3,7 +3,7 @@
 use callboard_validator::logs::{Change, Incident, Outcome};
 
 use super::described::DescribedIncident;
-use crate::advice::Proved;
+use crate::advice::proof_of_problem;
 use crate::analysis::checkup::Checkup;
 use crate::analysis::replay::{Agreement, ManualReplica, Obstacle, Replay, Replays, Skip};
 use crate::answer::checkup::{describe_problems, fix_command};
@@ -86,7 +86,7 @@ fn add_problem(described: &mut DescribedIncident, problem: &ProblemV1, path: &st
     described.problem = Some(Box::new(problem.clone()));
     // An error in the log is what happened that day, whatever else is wrong with the cluster.
     if described.error.is_none() {
-        described.next = if let Some(proof) = Proved::of_problem(problem).filter(|_| problem.is_planned()) {
+        described.next = if let Some(proof) = proof_of_problem(problem).filter(|_| problem.is_planned()) {
             StepV1::new("plan the fix", [fix_command(proof, path)])
         } else {
             StepV1::new(

@@ -19,7 +19,7 @@ use super::phrases::plan_reasons::{
 use super::phrases::{risks, unknown};
 use super::simulation::harms::PLAN_WORDING;
 use super::{Answer, Priority, Prominence, Statement, checkup};
-use crate::advice::Proved;
+use crate::advice::proof_of_fix_plan;
 use crate::answer::checkup::{DescribedProblem, DescribedProblems};
 use crate::answer::phrases::origin;
 use crate::json::answer::{AnswerV1, InterruptedRoleV1};
@@ -432,7 +432,7 @@ fn add_problems_of_blocked_plan(answer: &mut Answer, remaining: &Remaining) {
         };
         answer.add_first(MAX_LISTED, list.iter().map(state).collect());
     }
-    if let Some(proof) = Proved::of_fix_plan(others).filter(|_| !blocking.has_cure()) {
+    if let Some(proof) = proof_of_fix_plan(others).filter(|_| !blocking.has_cure()) {
         answer.add(
             Statement::to_do("plan a fix for the existing problems")
                 .with_commands([checkup::fix_command(proof, path)]),
