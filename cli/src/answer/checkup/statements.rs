@@ -63,8 +63,8 @@ pub(crate) fn add_problems(answer: &mut Answer, path: &str, problems: &Described
 }
 
 /// Returns the problems that get lines of their own.
-pub(crate) fn list_first(problems: &DescribedProblems) -> Vec<&ProblemV1> {
-    problems.shown().into_iter().flat_map(|list| list.iter().take(MAX_LISTED)).map(|one| &one.json).collect()
+pub(crate) fn list_first(problems: &DescribedProblems) -> Vec<&DescribedProblem> {
+    problems.shown().into_iter().flat_map(|list| list.iter().take(MAX_LISTED)).collect()
 }
 
 /// Gives the command for the plan of `--change ssis`, if that would end one of the problems. `output` is the user's
