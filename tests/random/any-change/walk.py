@@ -288,6 +288,8 @@ class Walk:
         servers = list(self.now.groups[role].synchronous) if role in self.now.groups else []
         if instance := self.now.instances.get(role):
             servers = [instance.network_name, instance.on(instance.owner), *instance.disks]
+        if any(self.old.subnets.get(node) != self.new.subnets.get(node) for node in map(host, servers)):
+            return True
         return any(old.get(key) != new.get(key) for key in old | new if key[0] in (role, *servers, *map(host, servers)))
 
     def follow(self, step: Table) -> None:

@@ -48,6 +48,13 @@ pub(super) fn describe_blocker(blocker: &EditBlocker) -> PlanReason {
                 list(objects)
             ),
         ),
+        EditBlocker::SubnetWithOtherNodes(network) => problem(
+            "subnet-and-nodes",
+            &[network],
+            format!(
+                "{network} gets another subnet and other nodes. Make two plans: one for the nodes, and one for the subnet."
+            ),
+        ),
     }
 }
 

@@ -23,6 +23,8 @@ pub(crate) enum EditBlocker {
     AccountRemoved { account: String, users: Vec<String> },
     /// A replica leaves with the only copy of what its group needs.
     LastCopyLeaves { replica: String, objects: Vec<String> },
+    /// This network gets both another subnet and other nodes.
+    SubnetWithOtherNodes(String),
 }
 
 #[derive(PartialEq)]
@@ -96,6 +98,18 @@ impl SafetyGate {
                 change.cluster_after.description().dns_names().filter(|(_, name)| same_name(name, host))
             {
                 self.uncertainties.retain(|one| !matches!(one, PlanUncertainty::ListenerAccountChanges { role, .. } if same_name(role, moved)));
+            }
+        }
+    }
+
+    /// Names a cause of a refused step: only a network that keeps its nodes can move to another subnet.
+    pub(super) fn check_subnets_with_other_nodes(&mut self, differences: &Differences) {
+        let Differences { current, desired, subnet_moves, .. } = differences;
+        for name in current.description().names(Kind::Network) {
+            let is_changed =
+                current.subnet_of(&name).zip(desired.subnet_of(&name)).is_some_and(|(old, new)| old != new);
+            if is_changed && subnet_moves.iter().all(|one| !same_name(&one.new_network, &name)) {
+                self.block_edit(EditBlocker::SubnetWithOtherNodes(name));
             }
         }
     }

@@ -147,6 +147,9 @@ impl SafetyGate {
         gate.check_replaced_objects(steps);
         gate.check_releases(differences, steps);
         gate.check_subnet_moves(differences, steps);
+        if order.blocked.is_some() {
+            gate.check_subnets_with_other_nodes(differences);
+        }
         gate.check_cloud_steps(steps);
         gate.settle_listener_accounts(steps);
         gate.check_ports(differences);
@@ -332,7 +335,9 @@ impl SafetyGate {
     fn check_end_state(&mut self, differences: &Differences, end: &LiveCluster, workloads: &WorkloadIndex) {
         for (setting, wanted) in differences.changes.iter().chain(&differences.groups.results).cloned() {
             let found = read_setting_even_offline(end, &setting);
-            if !found.is_equivalent_to(&wanted) {
+            if !found.is_equivalent_to(&wanted)
+                && !is_state_of_standby_address(&differences.current, &setting)
+            {
                 self.hard_blockers.push(HardPlanBlocker::DesiredValueNotReached { setting, found, wanted });
             }
         }
@@ -398,4 +403,9 @@ impl SafetyGate {
             }
         }
     }
+}
+
+/// The address of another subnet comes online when its role moves there, whatever the desired estate has kept.
+fn is_state_of_standby_address(cluster: &LiveCluster, setting: &Setting) -> bool {
+    matches!(setting, Setting::State(name) if cluster.resource(name).is_ok_and(|id| cluster.estate().is_standby_address(id)))
 }
