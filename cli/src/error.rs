@@ -2,14 +2,14 @@
 
 use std::{fmt, io};
 
+use callboard_text::phrases::quote_argument;
+use callboard_text::printable;
 use callboard_validator::change::Refusal;
 use callboard_validator::finding::Report;
 use callboard_validator::syntax::nearest::nearest;
 use callboard_validator::what_if::InvalidArgument;
 
 use crate::exit::Exit;
-use crate::text::phrases::quote_argument;
-use crate::text::printable;
 
 /// An error in the command line or the environment that stops a command.
 #[derive(Debug)]

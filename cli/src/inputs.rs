@@ -2,6 +2,8 @@
 
 use std::path::{Path, PathBuf};
 
+use callboard_text::phrases::quote_argument;
+use callboard_text::{count_with_noun, printable};
 use callboard_validator::check;
 use callboard_validator::files::{BUILT_IN_FILE_PREFIX, FileNameOrigin, Files, OpenFile};
 use callboard_validator::import::{self, ESTATE_FILE_NAME, FileCommand};
@@ -19,8 +21,6 @@ use crate::error::Error;
 use crate::io::Io;
 use crate::library::{self, BuiltInFileOrFolder};
 use crate::notices::NoticeKind;
-use crate::text::phrases::quote_argument;
-use crate::text::{count_with_noun, printable};
 
 /// A resolved command-line path. The file names can be passed to [`Io::files`].
 #[derive(Debug, Clone, PartialEq, Eq)]

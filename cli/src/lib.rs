@@ -1,4 +1,4 @@
-//! The `callboard` program as a library: its commands and output formats.
+//! The `callboard` program as a library: its commands, answers, pages and formats. It uses all other crates.
 //!
 //! Start with:
 //!
@@ -33,9 +33,6 @@ use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
 // The subcommands, which parse arguments, run an analysis and choose an output format.
 pub mod commands;
 
-// The simulated cluster that answers PowerShell.
-mod server;
-
 // HTML pages, and the data that they show.
 mod report;
 
@@ -49,18 +46,8 @@ mod scenarios;
 // The short answer of each command.
 mod answer;
 
-// The gate that all advice passes.
-mod advice;
-
-// Change plans: planner, script and check list.
-mod plan;
-
 // The JSON output formats.
 pub mod json;
-
-// Analyses that run the simulator, and built-in reference tables.
-mod analysis;
-mod reference;
 
 // Years of random failures, on all cores.
 mod sampling;
@@ -79,14 +66,12 @@ pub mod notices;
 mod progress;
 mod quotes;
 mod saved_answer;
-mod shortcuts;
-mod text;
 mod workers;
 
 // The public paths of modules inside private folders.
-pub use analysis::{difference, lessons};
-pub use reference::complaints::audit_symptoms;
-pub use reference::{citations, coverage, fidelity, messages};
+pub use callboard_diagnosis::reference::complaints::audit_symptoms;
+pub use callboard_diagnosis::reference::{citations, coverage, fidelity, messages};
+pub use callboard_diagnosis::{difference, lessons};
 pub use scenarios::outcome;
 
 use callboard_validator::files::Files;
@@ -331,7 +316,7 @@ fn print_usage(usage: &clap::Error, arguments: &[OsString], io: &mut Io<'_>) -> 
     // Arguments are escaped, because a shell wildcard can turn any file name into one.
     for argument in arguments.iter().map(|argument| argument.to_string_lossy()) {
         for part in argument.split(['=', ',']) {
-            if let Cow::Owned(shown) = text::printable(part) {
+            if let Cow::Owned(shown) = callboard_text::printable(part) {
                 text = text.replace(part, &shown);
             }
         }

@@ -4,12 +4,12 @@
 use std::collections::BTreeSet;
 use std::sync::LazyLock;
 
+use callboard_text::phrases::to_sentence;
 use callboard_validator::files::{BUILT_IN_FILE_PREFIX, FileNameOrigin, Files, OpenFile, resolve};
 use callboard_validator::source::today::Today;
 use callboard_validator::syntax::nearest::{join_names, nearest};
 
 use crate::disk::read_to_end;
-use crate::text::phrases::to_sentence;
 
 /// The library's folder in the repository. Built-in files can also be named by their path below it.
 const LIBRARY_FOLDER: &str = "scenarios";

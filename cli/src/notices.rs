@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use crate::text::printable;
+use callboard_text::printable;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum NoticeKind {

@@ -21,7 +21,36 @@
 //!
 //! `callboard_validator` reads estates and scenarios from files. `docs/contributing/library.md` has complete
 //! programs. All entry points drive one transition function, [`step::step`]. Nothing here reads a file, a
-//! clock or the environment, and nothing prints.
+//! clock or the environment, and nothing prints. This crate uses no other of callboard.
+//!
+//! # The modules
+//!
+//! Each uses only those below it.
+//!
+//! * `live` runs a simulation without a script, which continues when its estate changes.
+//! * `verdict` decides the verdict over all outcomes, and finds recovery steps, also from an outage that the estate states.
+//! * `trade_off` measures the trade-offs of the SSIS layouts, for `compare`.
+//! * `impact` finds the outages in one run, whether a node can take over, and when a transaction log fills.
+//! * `sweep` tries every sequence of faults.
+//! * `sample` estimates downtime over years of random failures.
+//! * `chain` runs a what-if, and `run` a scenario.
+//! * `engine` simulates the cluster's behavior, in four layers:
+//!   * `operator` carries out commands and injects faults.
+//!   * `membership` handles heartbeats, votes and the witness.
+//!   * `groups` handles the failover, drain and failback of roles.
+//!   * `resources` handles starts, stops, restarts, health checks and checkpoints.
+//! * `judge` checks a scenario's expectations and promises.
+//! * `working` says whether a role works.
+//! * `history` describes the records of a run in words.
+//! * `call_chain` finds who arrives at the end of a chain, why a logon fails, and what fixes it.
+//! * `second_hop` decides whether each client can use each SSIS package store.
+//! * `decisions` has pure functions that say which node gets a role, who has quorum and who can connect.
+//!   * `double_hop` alone decides whether SSIS needs a double hop, also for the validator.
+//! * `world` holds everything that changes in a run.
+//! * `containers` makes a world cheap to copy.
+//! * `model` holds an estate and a scenario as typed data that no run changes.
+//!   * `spelling` compares names, keywords and paths, also for the validator.
+//! * `delegation` simulates Kerberos and NTLM, and knows nothing about clusters.
 
 pub mod call_chain;
 pub mod chain;

@@ -1,6 +1,6 @@
 # Where a run of the change script resumes, for a table of readings and marks. It needs no cluster.
-. "$PSScriptRoot/../../cli/powershell/apply/position.ps1"
-. "$PSScriptRoot/../../cli/powershell/apply/work-position.ps1"
+. "$PSScriptRoot/../../cli/plan/apply/position.ps1"
+. "$PSScriptRoot/../../cli/plan/apply/work-position.ps1"
 
 function New-Effect($What, $From, $To) { @{ What = $What; From = $From; To = $To; Read = { } } }
 

@@ -12,7 +12,7 @@ Assert-Same (Find-Command 'check.state') ''
 
 # The sample plans use each view and function that a plan can ask, with the names of this cluster.
 $queries = & "$env:TESTS/../sql-server/check.ps1" -Instance N1 -Program $env:CALLBOARD_PROGRAM -Verbose 4>&1 | Out-String -Width 9999
-$sources = 'plan/commands/reads.rs', 'plan/commands/rights.rs', 'text/tsql.rs', '../powershell/apply/sql.ps1' | ForEach-Object { [IO.File]::ReadAllText("$env:TESTS/../../cli/src/$_") }
+$sources = 'plan/src/commands/reads.rs', 'plan/src/commands/rights.rs', 'text/src/tsql.rs', 'plan/apply/sql.ps1' | ForEach-Object { [IO.File]::ReadAllText("$env:TESTS/../../cli/$_") }
 $names = [regex]::Matches("$sources", 'sys\.\w+|[A-Z_]{8,}(?=\()').Value | Where-Object { $_ -ne 'SUSER_SNAME' } | Select-Object -Unique
 Assert-Same ($names | Where-Object { -not $queries.Contains($_) }) ''
 Assert-Same ($queries.Contains("N'Orders AG'"), $queries.Contains("N'Sales'")) 'True False'

@@ -2,7 +2,7 @@
 param([Parameter(Mandatory)][string] $Folder)
 
 $ErrorActionPreference = 'Stop'
-. "$PSScriptRoot/../../cli/powershell/apply/progress.ps1"
+. "$PSScriptRoot/../../cli/plan/apply/progress.ps1"
 
 # The position that each file records, by the hash of its plan.
 $positions = @{

@@ -273,7 +273,7 @@ function Test-FinishedWithoutProgressFile {
 # ---- Spellings and sessions that the mock cannot show, as rows of SQL Server ----
 
 function Test-AccountRow {
-    'sql', 'safeguards', 'replica-faults' | ForEach-Object { . "$env:TESTS/../../cli/powershell/apply/$_.ps1" }
+    'sql', 'safeguards', 'replica-faults' | ForEach-Object { . "$env:TESTS/../../cli/plan/apply/$_.ps1" }
     function Find-Source { 'N1', 'N1' }
     function Test-Hidden { $false }
     function Test-ReportingLogin { $false }

@@ -78,6 +78,21 @@ pub fn workspace() -> PathBuf {
     std::path::absolute(folder).expect("the path is not empty")
 }
 
+/// The folders with the source code of the product.
+pub const SOURCE_FOLDERS: [&str; 11] = [
+    "cli/src",
+    "cli/diagnosis/src",
+    "cli/mock/src",
+    "cli/plan/src",
+    "cli/text/src",
+    "sim/src",
+    "validator/change/src",
+    "validator/check/src",
+    "validator/import/src",
+    "validator/logs/src",
+    "validator/tsql/src",
+];
+
 /// Returns the path of an optional tool or sample, in the folder that `CALLBOARD_EXTRAS` names, if that is set.
 pub fn extra(name: &str) -> Option<PathBuf> {
     std::env::var_os("CALLBOARD_EXTRAS").map(|folder| workspace().join(folder).join(name))

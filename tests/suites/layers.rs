@@ -1,4 +1,5 @@
-//! Each folder of a crate calls only those below it: an import that runs upward fails here, with its place.
+//! Each folder of a crate calls only those below it: an import that runs upward fails here, with its place. Cargo
+//! guards the order of the crates.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -56,65 +57,71 @@ const SIM: &[&str] = &[
     "containers",
     "model",
     "delegation",
-    "renamed",
 ];
 
-/// The folders of `validator/src`, from the top down.
-const VALIDATOR: &[&str] = &[
-    "import", "logs", "redact", "change", "settings", "check", "lower", "rules", "survey", "reader",
-    "recorded", "finding", "document", "artefact", "syntax", "source", "tsql", "words",
+/// The folders of `validator/check/src`, from the top down.
+const CHECK: &[&str] = &[
+    "check", "lower", "rules", "survey", "reader", "recorded", "finding", "document", "artefact", "syntax",
+    "source", "words",
 ];
 
 #[test]
-fn nothing_in_validator_calls_a_layer_above() {
-    assert_layers("validator", VALIDATOR);
+fn nothing_in_check_calls_a_layer_above() {
+    assert_layers("validator/check", CHECK);
     // `rules` and `lower` stand side by side: either may be the upper one.
-    let mut swapped = VALIDATOR.to_vec();
-    let position = |folder| VALIDATOR.iter().position(|known| *known == folder).expect("it is in the list");
+    let mut swapped = CHECK.to_vec();
+    let position = |folder| CHECK.iter().position(|known| *known == folder).expect("it is in the list");
     swapped.swap(position("lower"), position("rules"));
-    assert_layers("validator", &swapped);
+    assert_layers("validator/check", &swapped);
+}
+
+/// The folders of `cli/plan/src`, from the top down.
+const PLAN: &[&str] = &[
+    "advice",
+    ALL_OTHERS,
+    "file",
+    "planner",
+    "planner/gate",
+    "planner/rehearsal",
+    "planner/order",
+    "planner/tasks",
+    "planner/differences",
+    "planner/dr_test",
+    "planner/workloads",
+    "planner/databases",
+    "planner/changed",
+    "planner/series",
+    "planner/step",
+    "planner/health",
+    "planner/protection",
+    "planner/cloud",
+    "planner/seeding",
+    "planner/services",
+    "planner/addresses",
+    "planner/scenarios",
+];
+const ALL_OTHERS: &str = "*";
+
+#[test]
+fn nothing_in_plan_calls_a_layer_above() {
+    assert_layers("cli/plan", PLAN);
 }
 
 /// The folders and files of `cli/src`, from the top down.
 const CLI: &[&str] = &[
     "commands",
     "commands/options",
-    "server",
     "report",
     "formats",
     "render",
     "scenarios",
     "answer",
     "json",
-    "advice",
-    "plan",
-    "plan/file",
-    "plan/planner",
-    "plan/planner/gate",
-    "plan/planner/rehearsal",
-    "plan/planner/order",
-    "plan/planner/tasks",
-    "plan/planner/differences",
-    "plan/planner/dr_test",
-    "plan/planner/workloads",
-    "plan/planner/databases",
-    "plan/planner/changed",
-    "plan/planner/series",
-    "plan/planner/step",
-    "plan/planner/health",
-    "plan/planner/protection",
-    "plan/planner/cloud",
-    "plan/planner/seeding",
-    "plan/planner/services",
-    "plan/planner/addresses",
-    "plan/planner/scenarios",
-    "analysis",
-    "advice/proof",
+    "scenarios/outcome",
+    "sampling",
     "inputs",
     "cluster_exports",
-    "reference",
     "saved_answer",
-    "shortcuts",
     "dashes",
     "quotes",
     "workers",
@@ -126,7 +133,6 @@ const CLI: &[&str] = &[
     "disk",
     "error",
     "exit",
-    "text",
 ];
 
 #[test]
@@ -166,10 +172,13 @@ fn assert_layers(krate: &str, layers: &[&str]) {
 
 /// The layer that a module belongs to: the longest name in the list that its path begins with.
 fn layer(layers: &[&str], module: &[String]) -> Option<usize> {
-    (1..=module.len()).rev().find_map(|length| {
-        let name = module[..length].join("/");
-        layers.iter().position(|layer| *layer == name)
-    })
+    (1..=module.len())
+        .rev()
+        .find_map(|length| {
+            let name = module[..length].join("/");
+            layers.iter().position(|layer| *layer == name)
+        })
+        .or_else(|| layers.iter().position(|layer| *layer == ALL_OTHERS))
 }
 
 fn sources(folder: &Path) -> Vec<PathBuf> {
@@ -278,7 +287,7 @@ fn nothing_in_answer_simulates() {
     for file in sources(&workspace().join("cli/src/answer")) {
         let text = fs::read_to_string(&file).expect("a source is text");
         let found = SIMULATIONS.iter().find(|name| text.replace("_CAUSES", "").contains(**name));
-        assert_eq!(found, None, "{}: simulate in `analysis/`, and pass the result", file.display());
+        assert_eq!(found, None, "{}: simulate in `cli/diagnosis`, and pass the result", file.display());
     }
 }
 
@@ -310,9 +319,11 @@ fn the_answer_of_a_command_uses_only_shared_modules() {
 
 #[test]
 fn no_analysis_or_answer_decides_by_the_code_of_a_rule() {
-    let folders = ["analysis", "answer", "text"].map(|name| workspace().join("cli/src").join(name));
-    for file in
-        folders.iter().flat_map(|folder| sources(folder)).filter(|file| !file.ends_with("causes/keys.rs"))
+    let folders = ["cli/diagnosis/src", "cli/src/answer", "cli/text/src"].map(|name| workspace().join(name));
+    for file in folders
+        .iter()
+        .flat_map(|folder| sources(folder))
+        .filter(|file| !file.ends_with("causes/keys.rs") && !file.iter().any(|part| part == "reference"))
     {
         let text = fs::read_to_string(&file).expect("a source is text");
         let code = text.split('"').find(|part| {

@@ -40,7 +40,7 @@ fn every_suite_is_part_of_the_program() {
 /// The test runner reports an ignored test with its reason, but says nothing of one that was not compiled.
 #[test]
 fn no_test_is_left_out_on_any_system() {
-    for folder in ["cli/tests", "tests"] {
+    for folder in ["cli/tests", "tests", "validator/check/tests"] {
         for file in callboard::disk::files_below(&callboard_tests::workspace().join(folder), &["rs"]) {
             let text = std::fs::read_to_string(&file).expect("a source file");
             let lines = Vec::from_iter(text.lines());

@@ -1,18 +1,18 @@
 //! The answers of `apply` and `gate`.
 
+use callboard_plan::export_age::{ExportAge, Reading, Untimely};
+use callboard_plan::model::PlanDocument;
+use callboard_plan::script::RELEASE;
+use callboard_plan::script::verify::Mismatch;
+use callboard_text::count_with_noun;
+use callboard_text::phrases::display_host;
+use callboard_text::phrases::{quote_argument, to_sentence};
 use jiff::Timestamp;
 
 use super::phrases::plan_reasons::{describe_outages, script_command};
 use super::{Answer, Headline, Priority, Statement};
 use crate::clock::NOW_VARIABLE;
 use crate::json::parts::{CommandV1, LabelV1, PartsV1, StepV1, ToneV1};
-use crate::plan::export_age::{ExportAge, Reading, Untimely};
-use crate::plan::model::PlanDocument;
-use crate::plan::script::RELEASE;
-use crate::plan::script::verify::Mismatch;
-use crate::text::count_with_noun;
-use crate::text::phrases::display_host;
-use crate::text::phrases::{quote_argument, to_sentence};
 
 const MAX_BLOCKERS: usize = 6;
 

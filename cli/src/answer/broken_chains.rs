@@ -1,19 +1,19 @@
 //! Statements of `what-if`, `sweep` and `diff` about chains of service calls that stop working.
 
+use callboard_diagnosis::checkup::causes::calls::FailingCall;
 use callboard_sim::call_chain::ChainRegression;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::verdict::CallChainSweep;
+use callboard_text::count_with_noun;
+use callboard_text::phrases::{display_host, join_list, quote_argument, quoted_name, singular_or_plural};
 
 use super::chains::wording::format_chain_path;
 use super::chains::{cause_statements, describe_owner_nodes, result};
 use super::phrases::actions::describe_action;
 use super::{Answer, Priority, Prominence, Statement};
-use crate::analysis::checkup::causes::calls::FailingCall;
 use crate::json::diff::{CallChainDifferenceV1, DiffV1};
 use crate::json::keyword::Keyword;
 use crate::json::parts::{CommandV1, LabelV1};
-use crate::text::count_with_noun;
-use crate::text::phrases::{display_host, join_list, quote_argument, quoted_name, singular_or_plural};
 
 const MAX_LISTED_CHAINS: usize = 2;
 

@@ -1,19 +1,20 @@
 //! The answer of `explain` about a symptom in the user's own words.
 
+use callboard_diagnosis::checkup::inquiry::Standing;
+use callboard_diagnosis::reference::complaints::{
+    Collection, Complaint, NormalState, OrderedCause, UsualCause, find_close_rival,
+};
+use callboard_text::phrases::quote_argument;
+
 use super::checkup::Facts;
 use super::model::fetch::collector_command;
 use super::phrases::known_message::GET_CLUSTER_LOGS;
 use super::phrases::origin::describe_basis;
 use super::{Answer, Headline, Priority, Prominence, Statement};
-use crate::analysis::checkup::inquiry::Standing;
 use crate::json::answer::{AnswerV1, TableV1};
 use crate::json::parts::{CommandV1, LabelV1, StepV1, ToneV1};
 use crate::json::symptom::{InquiryV1, JudgedCauseV1, NamedSymptomV1};
-use crate::reference::complaints::{
-    Collection, Complaint, NormalState, OrderedCause, UsualCause, find_close_rival,
-};
 use crate::saved_answer::NOTHING_READ;
-use crate::text::phrases::quote_argument;
 
 pub(crate) fn describe(
     complaint: &'static Complaint,

@@ -2,8 +2,26 @@
 
 mod faults;
 
+use callboard_diagnosis::checkup::causes::Weight;
+use callboard_diagnosis::difference::NO_COPY_LEFT;
+use callboard_diagnosis::difference::causes::CauseChanges;
+use callboard_diagnosis::difference::comparison::UnmatchedItemKind;
+use callboard_diagnosis::difference::estates::{NO_FAULT, all_faults};
+use callboard_diagnosis::difference::knowledge::ReplicaFact;
+use callboard_diagnosis::difference::summary::{
+    ChangeDirection, ChangeRow, ComparedValue, ComparisonSummary,
+};
+use callboard_diagnosis::difference::verdict::DiffVerdict;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::time::Millis;
+use callboard_text::like_groups::{Groups, MIN_FOLDED_GROUPS};
+use callboard_text::line::{GROUP, Line};
+use callboard_text::phrases::quote_argument;
+use callboard_text::phrases::{
+    display_duration, display_host, join_list, quoted_name, shorten_pair, shorten_path, singular_or_plural,
+    truncate_chars,
+};
+use callboard_text::{count_with_noun, printable};
 use callboard_validator::finding::Finding;
 use callboard_validator::settings::ChangedSetting;
 use callboard_validator::words::names::same_name;
@@ -15,26 +33,10 @@ use super::phrases::data_loss;
 use super::phrases::wording::{format_access_verdict, simulation_disclaimer, spell_out_states};
 use super::simulation::uncertainty;
 use super::{Answer, Headline, Statement, broken_chains};
-use crate::analysis::checkup::causes::Weight;
-use crate::analysis::difference::NO_COPY_LEFT;
-use crate::analysis::difference::causes::CauseChanges;
-use crate::analysis::difference::comparison::UnmatchedItemKind;
-use crate::analysis::difference::estates::{NO_FAULT, all_faults};
-use crate::analysis::difference::knowledge::ReplicaFact;
-use crate::analysis::difference::summary::{ChangeDirection, ChangeRow, ComparedValue, ComparisonSummary};
-use crate::analysis::difference::verdict::DiffVerdict;
 use crate::answer::{Priority, Prominence};
 use crate::json::answer::{AnswerV1, TableV1};
 use crate::json::diff::DiffV1;
 use crate::json::parts::{LabelV1, ToneV1};
-use crate::text::like_groups::{Groups, MIN_FOLDED_GROUPS};
-use crate::text::line::{GROUP, Line};
-use crate::text::phrases::quote_argument;
-use crate::text::phrases::{
-    display_duration, display_host, join_list, quoted_name, shorten_pair, shorten_path, singular_or_plural,
-    truncate_chars,
-};
-use crate::text::{count_with_noun, printable};
 
 const MAX_TABLE_ROWS: usize = 10;
 const MAX_LISTED_CHANGED_SETTINGS: usize = 5;

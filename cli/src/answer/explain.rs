@@ -1,5 +1,6 @@
 //! The answers of `explain placement` and `explain state`.
 
+use callboard_diagnosis::outages;
 use callboard_sim::model::decision::ChoicePoint;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::expectation::Subject;
@@ -10,6 +11,8 @@ use callboard_sim::verdict::{
     Assessment, CommandFailureCause, RoleTakeover, RunEffects, SettingInfluence, UnknownSetting,
     unknown_settings_for_state,
 };
+use callboard_text::phrases::quote_argument;
+use callboard_text::phrases::{display_duration, display_host, quoted_name};
 
 use super::Priority;
 use super::checkup::outages::add_defects;
@@ -17,14 +20,11 @@ use super::phrases::wording::{self, simulation_disclaimer, spell_out_states};
 use super::phrases::{failure_causes, unknown};
 use super::simulation::uncertainty;
 use super::{Answer, Headline, Statement};
-use crate::analysis::outages;
 use crate::json::answer::{AnswerV1, TableV1};
 use crate::json::parts::{LabelV1, ToneV1};
 use crate::json::placement::{NodeEvaluationV1, PlacementV1};
 use crate::json::reasons::VerdictReasonV1;
 use crate::json::state::StatesV1;
-use crate::text::phrases::quote_argument;
-use crate::text::phrases::{display_duration, display_host, quoted_name};
 
 const MAX_TABLE_ROWS: usize = 16;
 

@@ -5,6 +5,10 @@ mod ssis_entries;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
+use callboard_plan::advice::{Proved, Refutation, Suggestions};
+use callboard_text::count_with_noun;
+use callboard_text::fixes::describe_suggestion;
+use callboard_text::phrases::{join_list, natural_key, quote_argument, singular_or_plural};
 use callboard_validator::document::keys::Key;
 use callboard_validator::files::BUILT_IN_FILE_PREFIX;
 use callboard_validator::finding::{Finding, Report, Severity, SkipReason};
@@ -15,7 +19,6 @@ use self::ssis_entries::Entry;
 use super::checkup::ExaminedFile;
 use super::model::fetch::Source;
 use super::{Answer, Citation, Headline, Mention, Priority, Prominence, Statement, Unknown, checkup};
-use crate::advice::{Proved, Refutation, Suggestions};
 use crate::answer::checkup::DescribedProblems;
 use crate::answer::phrases::fixes::describe_refutation;
 use crate::cluster_exports::export_behind;
@@ -23,9 +26,6 @@ use crate::json::accepted::AcceptancesV1;
 use crate::json::answer::{AnswerV1, TableV1};
 use crate::json::checkup::ProblemsV1;
 use crate::json::parts::{CommandV1, LabelV1, ToneV1};
-use crate::text::count_with_noun;
-use crate::text::fixes::describe_suggestion;
-use crate::text::phrases::{join_list, natural_key, quote_argument, singular_or_plural};
 
 const MAX_TABLE_ROWS: usize = 12;
 /// Maximum number of warnings or notes per rule that are listed individually.

@@ -2,6 +2,8 @@
 
 use std::collections::BTreeSet;
 
+use callboard_text::count_with_noun;
+use callboard_text::phrases::{display_host, join_list, quote_argument, singular_or_plural, truncate_chars};
 use callboard_validator::import::{COLLECTED_ALL_FORMAT, ChainSummary, Imported};
 use callboard_validator::keys::Key;
 
@@ -11,8 +13,6 @@ use crate::cluster_exports::failures::is_refused;
 use crate::json::answer::{AnswerV1, TableV1};
 use crate::json::import::ImportV1;
 use crate::json::parts::{CommandV1, LabelV1, ToneV1};
-use crate::text::count_with_noun;
-use crate::text::phrases::{display_host, join_list, quote_argument, singular_or_plural, truncate_chars};
 
 const MAX_LISTED_FINDINGS: usize = 4;
 const MAX_TABLE_ROWS: usize = 8;

@@ -1,6 +1,8 @@
 //! The answer of `explain` about a failed logon in a file that `hop` can simulate. It is that of `hop`.
 
+use callboard_diagnosis::reference::complaints::Complaint;
 use callboard_sim::call_chain::{ChainFault, NoKerberosReason};
+use callboard_text::phrases::quote_argument;
 
 use super::chains::described::{DescribedChain, FaultClause};
 use super::chains::error::rank_by_error;
@@ -9,8 +11,6 @@ use crate::json::answer::AnswerV1;
 use crate::json::chains::ChainErrorV1;
 use crate::json::parts::{CommandV1, LabelV1, ToneV1};
 use crate::json::symptom::{InquiryV1, JudgedCauseV1, NamedSymptomV1};
-use crate::reference::complaints::Complaint;
-use crate::text::phrases::quote_argument;
 
 /// What `hop` says about an estate, with or without a message.
 pub(crate) struct HopOpinion {

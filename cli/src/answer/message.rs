@@ -1,7 +1,15 @@
 //! The answer of `explain` about a pasted text: a known message, a topic, or no match.
 
+use callboard_diagnosis::reference::complaints::{Complaint, causes_of_message};
+use callboard_diagnosis::reference::messages::Entry;
+use callboard_diagnosis::reference::messages::find::{MatchQuality, MessageSearchResult};
+use callboard_diagnosis::reference::messages::heading::list_name;
+use callboard_diagnosis::reference::messages::origin::Origin;
+use callboard_diagnosis::reference::symptoms::commands::READ_REFUSED_LOGONS;
 use callboard_sim::call_chain::Symptom;
 use callboard_sim::model::service_type::ServiceType;
+use callboard_text::count_with_noun;
+use callboard_text::phrases::truncate_chars;
 
 use super::chains::error::{common_causes, describe_other_meaning};
 use super::checkup::Facts;
@@ -10,15 +18,7 @@ use super::{Answer, Headline, Priority, Statement};
 use crate::json::answer::{AnswerV1, TableV1};
 use crate::json::parts::{CommandV1, LabelV1, StepV1, ToneV1};
 use crate::json::symptom::{InquiryV1, JudgedCauseV1};
-use crate::reference::complaints::{Complaint, causes_of_message};
-use crate::reference::messages::Entry;
-use crate::reference::messages::find::{MatchQuality, MessageSearchResult};
-use crate::reference::messages::heading::list_name;
-use crate::reference::messages::origin::Origin;
-use crate::reference::symptoms::commands::READ_REFUSED_LOGONS;
 use crate::saved_answer::NOTHING_READ;
-use crate::text::count_with_noun;
-use crate::text::phrases::truncate_chars;
 
 const MAX_OTHER_MATCHES: usize = 8;
 const MAX_TOPIC_ROWS: usize = 15;

@@ -2,18 +2,18 @@
 
 use std::collections::BTreeSet;
 
+use callboard_diagnosis::checkup::causes::State;
+use callboard_plan::model::PlanDocument;
+use callboard_plan::planner::recheck::Recheck;
+use callboard_plan::planner::recheck::faults::UnapprovedFaults;
+use callboard_plan::planner::unseen_work::UnseenWork;
 use callboard_sim::impact::cause::CauseId;
+use callboard_text::line::{GROUP, Line};
+use callboard_text::phrases::{display_host, join_list, quoted_name, singular_or_plural};
 
 use super::checkup::describe_selection;
 use super::{Priority, Statement};
-use crate::analysis::checkup::causes::State;
 use crate::json::parts::LabelV1;
-use crate::plan::model::PlanDocument;
-use crate::plan::planner::recheck::Recheck;
-use crate::plan::planner::recheck::faults::UnapprovedFaults;
-use crate::plan::planner::unseen_work::UnseenWork;
-use crate::text::line::{GROUP, Line};
-use crate::text::phrases::{display_host, join_list, quoted_name, singular_or_plural};
 
 const NEW: &str = "new since the plan: ";
 

@@ -1,11 +1,12 @@
 //! The answer of `redact`: which files are safe to share, and which must stay private.
 
+use callboard_text::count_with_noun;
+use callboard_text::phrases::{join_list, quote_argument};
+
 use super::{Answer, Headline, Statement};
 use crate::json::answer::AnswerV1;
 use crate::json::parts::{CommandV1, LabelV1, ToneV1};
 use crate::json::redact::RedactionSummaryV1;
-use crate::text::count_with_noun;
-use crate::text::phrases::{join_list, quote_argument};
 
 /// `accepted` is the file of accepted causes that applies to the original.
 pub(crate) fn redaction_answer(result: &RedactionSummaryV1, accepted: Option<&str>) -> AnswerV1 {

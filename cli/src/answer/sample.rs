@@ -1,6 +1,8 @@
 //! The answer of `sample` and `merge`: downtime per year, and its causes.
 
 use callboard_sim::model::time::Millis;
+use callboard_text::count_with_noun;
+use callboard_text::phrases::{display_duration, join_list, quoted_name};
 
 use super::{Answer, Headline, Statement};
 use crate::json::answer::{AnswerV1, TableV1};
@@ -8,8 +10,6 @@ use crate::json::parts::{LabelV1, ToneV1};
 use crate::json::sample::{CauseV1, IntervalV1, RareOutageEstimateV1, SampleV1, SingleRunV1};
 use crate::json::shard::SampleParametersV1;
 use crate::sampling::subject::ParsedAvailabilitySubject;
-use crate::text::count_with_noun;
-use crate::text::phrases::{display_duration, join_list, quoted_name};
 
 const YEAR_MS: f64 = 365.0 * 86_400_000.0;
 const MAX_TABLE_ROWS: usize = 8;

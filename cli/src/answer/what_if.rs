@@ -2,6 +2,12 @@
 
 use std::collections::BTreeSet;
 
+use callboard_diagnosis::checkup::Checkup;
+use callboard_diagnosis::checkup::attribution::RunHarms;
+use callboard_diagnosis::findings::victim_of_finding;
+use callboard_diagnosis::recovery::WaysOut;
+use callboard_diagnosis::ssis_after_run::{msdbs_left_behind, taken_over};
+use callboard_plan::model::{PlanDocument, WarningWeight};
 use callboard_sim::chain::{WhatIfSequence, WhatIfSequenceOutcome};
 use callboard_sim::decisions::availability::AvailabilityGroupView;
 use callboard_sim::model::effect::{RuntimeProperty, SettingEffect};
@@ -11,6 +17,7 @@ use callboard_sim::model::resource::ResourceKind;
 use callboard_sim::model::verb::{Action, SettingTarget};
 use callboard_sim::verdict::diagnosis::Defect;
 use callboard_sim::verdict::{Assessment, Verdict};
+use callboard_text::phrases::{capitalize, quote_argument, quoted_name};
 use callboard_validator::finding::{Finding, Report};
 use callboard_validator::words::names::same_name;
 
@@ -22,14 +29,7 @@ use super::simulation::ssis_service::{
     describe_msdbs_left_behind, describe_ssis, describe_unread_checkpoints,
 };
 use super::{Answer, Priority, Statement, checkup};
-use crate::analysis::checkup::Checkup;
-use crate::analysis::checkup::attribution::RunHarms;
-use crate::analysis::findings::victim_of_finding;
-use crate::analysis::recovery::WaysOut;
-use crate::analysis::ssis_after_run::{msdbs_left_behind, taken_over};
 use crate::json::parts::{LabelV1, ToneV1};
-use crate::plan::model::{PlanDocument, WarningWeight};
-use crate::text::phrases::{capitalize, quote_argument, quoted_name};
 
 const MAX_SSIS_SERVICES: usize = 2;
 

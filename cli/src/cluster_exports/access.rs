@@ -2,14 +2,14 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use callboard_text::phrases::join_list;
+use callboard_text::tsql::quote_identifier;
 use callboard_validator::import::{Denial, Right};
 
 use super::failures::{ConnectionFailure, MAX_EXPLAINED, is_anonymous};
 use crate::error::Error;
 use crate::io::Io;
 use crate::notices::NoticeKind;
-use crate::text::phrases::join_list;
-use crate::text::tsql::quote_identifier;
 
 /// The placeholder for an account that the results do not name.
 const SOME_ACCOUNT: &str = r"DOMAIN\ACCOUNT";

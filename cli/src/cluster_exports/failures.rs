@@ -3,12 +3,11 @@
 use std::collections::BTreeMap;
 use std::fmt;
 
+use callboard_diagnosis::reference::messages::Entry;
+use callboard_diagnosis::reference::messages::find::{MatchQuality, search_messages};
 use callboard_validator::import::{
     ErrorSource, ExportPart, Imported, Note, PartCondition, Right, ScriptError,
 };
-
-use crate::reference::messages::Entry;
-use crate::reference::messages::find::{MatchQuality, search_messages};
 
 /// A cluster has fewer different errors than this, and each costs a search.
 pub(super) const MAX_EXPLAINED: usize = 200;

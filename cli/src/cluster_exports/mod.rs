@@ -8,6 +8,8 @@ pub(crate) mod unimported;
 
 use std::path::Path;
 
+use callboard_text::phrases::quote_argument;
+use callboard_text::printable;
 use callboard_validator::check;
 use callboard_validator::files::{
     BUILT_IN_FILE_PREFIX, FileNameOrigin, Files, MemoryFiles, OpenFile, resolve,
@@ -22,8 +24,6 @@ use crate::error::Error;
 use crate::io::Io;
 use crate::library::{self, BuiltInFileOrFolder};
 use crate::notices::{Notice, NoticeKind};
-use crate::text::phrases::quote_argument;
-use crate::text::printable;
 use crate::workers;
 
 /// The suffix of the virtual file name of an estate that was imported in memory. It tells the estate apart

@@ -2,6 +2,7 @@
 
 use std::path::Path;
 
+use callboard_text::phrases::{join_list, quote_argument};
 use callboard_validator::import::{self, ESTATE_FILE_NAME, Options};
 use callboard_validator::source::text::decode;
 
@@ -10,7 +11,6 @@ use crate::disk::{journal, portable_file_name};
 use crate::error::Error;
 use crate::io::Io;
 use crate::notices::NoticeKind;
-use crate::text::phrases::{join_list, quote_argument};
 
 /// Lists the exports in an import folder, unless importing them would leave its estate as it is.
 pub(crate) fn list(folder: &Path, io: &Io<'_>) -> Vec<String> {

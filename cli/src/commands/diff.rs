@@ -3,17 +3,19 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 
-use crate::analysis::checkup::causes::Observation;
-use crate::analysis::difference::causes::CauseChanges;
-use crate::analysis::difference::comparison::Comparison;
-use crate::analysis::difference::partners::AfterFailover;
-use crate::analysis::difference::states::summarize_beyond_states;
-use crate::analysis::difference::verdict::DiffVerdict;
 use crate::answer;
 use crate::commands::options::view::{AnswerFormat, VerbosityOptions, set_show_values};
 use crate::progress::ProgressLine;
 use crate::scenarios::outcome::SimulationResult;
 use crate::scenarios::outcome::{Outcome, RunOptions};
+use callboard_diagnosis::checkup::causes::Observation;
+use callboard_diagnosis::difference::causes::CauseChanges;
+use callboard_diagnosis::difference::comparison::Comparison;
+use callboard_diagnosis::difference::partners::AfterFailover;
+use callboard_diagnosis::difference::states::summarize_beyond_states;
+use callboard_diagnosis::difference::summary::ComparisonSummary;
+use callboard_diagnosis::difference::verdict::DiffVerdict;
+use callboard_diagnosis::difference::{EndState, chains, estates, runs};
 use callboard_sim::history::record::RecordKind;
 use callboard_sim::impact;
 use callboard_sim::impact::cause::CauseId;
@@ -27,8 +29,6 @@ use callboard_validator::{check, settings};
 
 use super::accepted::Accepted;
 use super::{read_estate_cluster_optional, report_cannot_simulate, what_if};
-use crate::analysis::difference::summary::ComparisonSummary;
-use crate::analysis::difference::{EndState, chains, estates, runs};
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::inputs;

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use callboard_text::phrases::quote_argument;
 use callboard_validator::files::FileNameOrigin;
 use callboard_validator::import::{
     ESTATE_FILE_NAME, EXPORT_SCRIPT_TEXT, Options, REPLICA_QUERY, STATE_FILE_NAME, import,
@@ -19,7 +20,6 @@ use crate::exit::Exit;
 use crate::io::Io;
 use crate::json::import::ImportV1;
 use crate::progress::ProgressLine;
-use crate::text::phrases::quote_argument;
 use crate::{answer, cluster_exports, inputs, render};
 
 /// Turn the exports of a real cluster into an estate: a TOML file that describes it

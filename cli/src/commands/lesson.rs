@@ -3,12 +3,12 @@
 use std::io::{BufRead, Read};
 use std::path::{Path, PathBuf};
 
+use callboard_diagnosis::lessons::{self, Answer, letter};
 use callboard_validator::lesson::Lesson;
 use clap::ValueEnum;
 
 use super::options::output_name::save_result;
 use super::report::prepare_html_file;
-use crate::analysis::lessons::{self, Answer, letter};
 use crate::disk::STANDARD_INPUT;
 use crate::disk::write::PendingWrite;
 use crate::error::Error;

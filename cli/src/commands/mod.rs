@@ -36,6 +36,7 @@ pub(crate) mod what_if;
 use std::collections::BTreeSet;
 use std::path::Path;
 
+use callboard_diagnosis::shortcuts;
 use callboard_sim::model::estate::Estate;
 use callboard_validator::change::ClusterDescription;
 use callboard_validator::check;
@@ -50,7 +51,6 @@ use crate::inputs;
 use crate::io::Io;
 use crate::notices::NoticeKind;
 use crate::render;
-use crate::shortcuts;
 
 pub(crate) use options::FailOn;
 pub(crate) use options::Format;

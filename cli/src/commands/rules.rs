@@ -1,5 +1,7 @@
 //! The `rules` command: lists the validation rules.
 
+use callboard_diagnosis::reference::coverage;
+use callboard_diagnosis::reference::fidelity;
 use callboard_validator::rule::Rule;
 use callboard_validator::rules::RULES;
 use schemars::JsonSchema;
@@ -10,8 +12,6 @@ use crate::error::Error;
 use crate::exit::Exit;
 use crate::io::Io;
 use crate::json::write_json;
-use crate::reference::coverage;
-use crate::reference::fidelity;
 use crate::render;
 
 /// List every rule

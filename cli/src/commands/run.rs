@@ -7,6 +7,7 @@ use crate::answer;
 use crate::commands::options::view::{AnswerFormat, VerbosityOptions, set_show_values};
 use crate::progress::ProgressLine;
 use crate::scenarios::outcome::{Outcome, RunOptions, ScenarioImpact};
+use callboard_text::phrases::quote_argument;
 use callboard_validator::files::FileNameOrigin;
 use callboard_validator::finding::Report;
 use callboard_validator::finding::Severity;
@@ -26,7 +27,6 @@ use crate::report::runs::render_runs_page;
 use crate::scenarios::files::{EstateResolver, TypedOnly, find_scenarios};
 use crate::scenarios::relocation::OwnEstate;
 use crate::scenarios::runner::Job;
-use crate::text::phrases::quote_argument;
 
 /// Run scenarios: repeatable failover tests of your cluster
 ///

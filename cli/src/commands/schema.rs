@@ -1,5 +1,6 @@
 //! The `schema` command: prints JSON Schemas.
 
+use callboard_plan::file::PlanV1;
 use callboard_validator::document::estate::EstateDocument;
 use callboard_validator::document::scenario::ScenarioDocument;
 use callboard_validator::words::keywords::same_word;
@@ -29,7 +30,6 @@ use crate::json::sweep::SweepV1;
 use crate::json::verify::DelegationVerificationV1;
 use crate::json::what_if::WhatIfV1;
 use crate::json::write_json;
-use crate::plan::file::PlanV1;
 use crate::report::ReportV1;
 
 /// Print the JSON Schema of a file format or an output

@@ -3,6 +3,9 @@
 use std::io::{BufRead, Read};
 use std::path::PathBuf;
 
+use callboard_mock::{CmdletServer, JournalError, module};
+use callboard_text::phrases::quote_argument;
+use callboard_text::printable;
 use callboard_validator::change::LiveCluster;
 
 use super::{read_editable_estate, write_files_to_folder};
@@ -11,9 +14,6 @@ use crate::error::Error;
 use crate::exit::Exit;
 use crate::io::Io;
 use crate::json::write_json_line;
-use crate::server::{CmdletServer, JournalError, module};
-use crate::text::phrases::quote_argument;
-use crate::text::printable;
 
 /// Maximum size of a request in bytes. It is far above the size of any configuration file that a script
 /// writes.

@@ -2,6 +2,12 @@
 
 use std::path::{Path, PathBuf};
 
+use callboard_diagnosis::checkup::Checkup;
+use callboard_diagnosis::checkup::accepted::Review;
+use callboard_diagnosis::findings::roles_with_unsimulated_problems;
+use callboard_diagnosis::sweep::{SweepResult, steps_that_break_first_promise, sweep_with_other_assumptions};
+use callboard_diagnosis::sweep_recoveries;
+use callboard_plan::advice::with_proofs;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::fault_class::FaultClass;
 use callboard_sim::model::scenario::Scenario;
@@ -17,12 +23,6 @@ use clap::ValueEnum;
 
 use super::accepted::Accepted;
 use super::read_estate;
-use crate::advice::with_proofs;
-use crate::analysis::checkup::Checkup;
-use crate::analysis::checkup::accepted::Review;
-use crate::analysis::findings::roles_with_unsimulated_problems;
-use crate::analysis::sweep::{SweepResult, steps_that_break_first_promise, sweep_with_other_assumptions};
-use crate::analysis::sweep_recoveries;
 use crate::answer::simulation::harms::PLAN_WORDING;
 use crate::cluster_exports::unimported;
 use crate::commands::options::view::{AnswerOrLinesFormat, VerbosityOptions, set_show_values};

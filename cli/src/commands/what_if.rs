@@ -3,6 +3,13 @@
 use std::io::{BufWriter, Write};
 use std::path::{Path, PathBuf};
 
+use callboard_diagnosis::checkup::Checkup;
+use callboard_diagnosis::checkup::accepted::Review;
+use callboard_diagnosis::difference::lasting_changes;
+use callboard_diagnosis::findings;
+use callboard_diagnosis::recovery::WaysOut;
+use callboard_diagnosis::shortcuts;
+use callboard_plan::advice::with_proofs;
 use callboard_sim::chain::{self, WhatIfSequence, WhatIfSequenceOutcome};
 use callboard_sim::choices::{Nominal, Seeded};
 use callboard_sim::model::estate::Estate;
@@ -10,6 +17,8 @@ use callboard_sim::model::ids::GroupId;
 use callboard_sim::model::verb::{TargetKind, VERBS, Verb, VerbInfo};
 use callboard_sim::verdict::diagnosis::find_defects;
 use callboard_sim::verdict::{Assessment, AssessmentOptions, MissingEvidence, Verdict};
+use callboard_text::phrases::quote_argument;
+use callboard_text::quoted_words;
 use callboard_validator::asked::{EVERYDAY_WORDS, RequestedAction};
 use callboard_validator::change::ClusterDescription;
 use callboard_validator::check;
@@ -21,12 +30,6 @@ use clap::ValueEnum;
 use super::accepted::Accepted;
 use super::options::verbs::ActionArgs;
 use super::{report_cannot_simulate, warn_about_unrecognized_input, write_files_to_folder};
-use crate::advice::with_proofs;
-use crate::analysis::checkup::Checkup;
-use crate::analysis::checkup::accepted::Review;
-use crate::analysis::difference::lasting_changes;
-use crate::analysis::findings;
-use crate::analysis::recovery::WaysOut;
 use crate::answer::checkup::accepted;
 use crate::answer::simulation::harms::PLAN_WORDING;
 use crate::answer::what_if::{Stated, add_patch_plan, add_saved_scenario, scenario_title, what_if_answer};
@@ -35,14 +38,13 @@ use crate::disk::{STANDARD_INPUT, portable_file_name};
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::formats::lines;
+use crate::inputs;
 use crate::io::Io;
 use crate::json::what_if::{WhatIfV1, requested_actions};
 use crate::progress::ProgressLine;
+use crate::render;
 use crate::scenarios::patch_night::plan_patch;
 use crate::scenarios::saved::Draft;
-use crate::text::phrases::quote_argument;
-use crate::text::quoted_words;
-use crate::{inputs, render, shortcuts};
 
 /// Show what a fault or an administrator's action does to the cluster
 ///

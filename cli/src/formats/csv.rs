@@ -6,10 +6,10 @@ use ::csv::{QuoteStyle, Terminator, WriterBuilder};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::resource::ResourceKind;
 use callboard_sim::model::service::ServiceKind;
+use callboard_text::printable_lines;
 use callboard_validator::finding::{Finding, NotChecked, Report, Severity};
 
 use super::{SourcePosition, ValidationResults, rule_heading};
-use crate::text::printable_lines;
 
 const CSV_COLUMN_HEADERS: [&str; 7] =
     ["ComputerName", "InstanceName", "Check", "Category", "Status", "Details", "Remediation"];

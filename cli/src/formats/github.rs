@@ -3,10 +3,10 @@
 use std::collections::BTreeSet;
 use std::io::{self, Write};
 
+use callboard_text::printable_lines;
 use callboard_validator::finding::{Finding, NotChecked, Report, Severity};
 
 use super::{SourcePosition, ValidationResults, repository_path, rule_heading};
-use crate::text::printable_lines;
 
 /// Writes one command per distinct finding. Rules that were not checked become debug messages.
 pub(super) fn write_annotations(checked: ValidationResults<'_>, out: &mut dyn Write) -> io::Result<()> {

@@ -2,13 +2,13 @@
 
 use std::io::{self, Write};
 
+use callboard_text::{printable, printable_lines};
 use callboard_validator::finding::{Finding, NotChecked, Report, Severity};
 use callboard_validator::rule::{Check, Rule};
 use quick_junit::{NonSuccessKind, TestCase, TestCaseStatus, TestSuite};
 
 use super::problems::{PROBLEM, all_rules};
 use super::{SourcePosition, ValidationResults, rule_heading, strip_dot_slash};
-use crate::text::{printable, printable_lines};
 
 /// Writes the JUnit report for all checked files.
 pub(super) fn write_junit(checked: ValidationResults<'_>, out: &mut dyn Write) -> io::Result<()> {

@@ -8,12 +8,12 @@ use crate::answer::runs::{list_run_warnings, list_test_warnings};
 use crate::scenarios::outcome::{Outcome, SimulationResult};
 use callboard_sim::judge::Judgement;
 use callboard_sim::run::step_limit;
+use callboard_text::printable;
 use callboard_validator::finding::{Finding, Report, Severity};
 use quick_junit::{NonSuccessKind, TestCase, TestCaseStatus, TestSuite};
 
 use super::junit::{describe_findings, escape_multiline_xml, failure_status, new_test_case, write_report};
 use super::strip_dot_slash;
-use crate::text::printable;
 
 /// Writes the results of scenarios as JUnit XML. A scenario that could not be simulated is a JUnit error, not
 /// a failure.

@@ -17,8 +17,7 @@ use std::io::{self, Write};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::record::{Object, Record, RecordKind};
 use callboard_sim::record_text::{self, RecordText};
-
-use crate::text::QuotedIfNeeded;
+use callboard_text::QuotedIfNeeded;
 
 /// Writes one line of `key=value` pairs for each event of a simulation's trace.
 pub(crate) fn write(estate: &Estate, trace: &[Record], out: &mut dyn Write) -> io::Result<()> {

@@ -3,12 +3,12 @@
 use std::io::{self, Write};
 use std::path::Path;
 
+use callboard_text::printable_lines;
 use callboard_validator::document::secrets;
 use callboard_validator::suggestion::Corrected;
 use similar::{Algorithm, DiffTag, TextDiff};
 
 use crate::disk::{path_from_portable_name, repository};
-use crate::text::printable_lines;
 
 /// The number of context lines around a change.
 const CONTEXT_LINES: usize = 3;

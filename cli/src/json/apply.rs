@@ -1,12 +1,12 @@
 //! `apply/1`: the JSON output of `apply` and of the change script.
 
+use callboard_plan::file::ClusterIdentityV1;
+use callboard_plan::model::PlanDocument;
+use callboard_text::printable;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::exit::Exit;
-use crate::plan::file::ClusterIdentityV1;
-use crate::plan::model::PlanDocument;
-use crate::text::printable;
 
 /// The result of running the change script.
 #[derive(Serialize, Deserialize, JsonSchema)]

@@ -3,6 +3,10 @@
 use std::cmp::Ordering;
 use std::collections::BTreeMap;
 
+use callboard_diagnosis::difference::NO_COPY_LEFT;
+use callboard_diagnosis::difference::chains::CallChainDifference;
+use callboard_diagnosis::difference::compare::{Change, Difference, Outage};
+use callboard_diagnosis::difference::comparison::Comparison;
 use callboard_sim::call_chain::ChainVerdict;
 use callboard_sim::model::availability_group::DataLoss;
 use callboard_validator::settings::ChangedSetting;
@@ -10,10 +14,6 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::keyword::Keyword;
-use crate::analysis::difference::NO_COPY_LEFT;
-use crate::analysis::difference::chains::CallChainDifference;
-use crate::analysis::difference::compare::{Change, Difference, Outage};
-use crate::analysis::difference::comparison::Comparison;
 
 /// The differences between two estates or two sets of runs.
 #[derive(Debug, Default, Serialize, JsonSchema)]

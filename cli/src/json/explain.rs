@@ -1,5 +1,9 @@
 //! `explain/1`: the JSON output of `explain`.
 
+use callboard_diagnosis::reference::coverage::Source;
+use callboard_diagnosis::reference::messages::explanation::Explanation;
+use callboard_diagnosis::reference::messages::find::{MatchQuality, MessageSearchResult};
+use callboard_diagnosis::reference::messages::{Code, Entry};
 use callboard_validator::rule::Rule;
 use callboard_validator::rules::by_code;
 use schemars::JsonSchema;
@@ -8,10 +12,6 @@ use serde::Serialize;
 use super::incident::LogAnalysisV1;
 use super::parts::PartsV1;
 use super::symptom::InquiryV1;
-use crate::reference::coverage::Source;
-use crate::reference::messages::explanation::Explanation;
-use crate::reference::messages::find::{MatchQuality, MessageSearchResult};
-use crate::reference::messages::{Code, Entry};
 
 /// The result of `explain`: a rule's page, a source, known messages, or the incidents in logs.
 #[derive(Debug, Serialize, JsonSchema)]

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use callboard_diagnosis::checkup::causes::{ClusterObject, NeededJobs};
 use callboard_sim::impact::cause::CauseId;
 use callboard_validator::words::names::same_name;
 use schemars::JsonSchema;
@@ -10,7 +11,6 @@ use serde::{Deserialize, Serialize};
 use super::accepted::{AcceptanceV1, AcceptancesV1, CauseFactV1};
 use super::checkup::StatusV1;
 use super::parts::LineV1;
-use crate::analysis::checkup::causes::{ClusterObject, NeededJobs};
 
 /// The result for one cluster, or for files that could not be read and belong to no known cluster.
 #[derive(Clone, Serialize, Deserialize, JsonSchema)]

@@ -1,9 +1,8 @@
 //! Rule ids together with the strength of their evidence.
 
+use callboard_diagnosis::reference::coverage::Source;
 use schemars::JsonSchema;
 use serde::Serialize;
-
-use crate::reference::coverage::Source;
 
 /// A rule of cluster behavior, with the strength of its evidence.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, JsonSchema)]

@@ -1,11 +1,10 @@
 //! `lesson/1`: the JSON output of `lesson`.
 
+use callboard_diagnosis::lessons::{Answer, QuestionSetup, TimelineEntry, find_citation, letter};
 use callboard_validator::finding::Grade;
 use callboard_validator::lesson::{Lesson, Question};
 use schemars::JsonSchema;
 use serde::Serialize;
-
-use crate::analysis::lessons::{Answer, QuestionSetup, TimelineEntry, find_citation, letter};
 
 /// The list of built-in lessons, or the content of one lesson.
 #[derive(Debug, Serialize, JsonSchema)]

@@ -42,4 +42,4 @@ pub use write::write_json;
 pub(crate) use write::write_json_line;
 
 // The plan file embeds these, so they are defined with it.
-pub(crate) use crate::plan::file::{accepted, checkup};
+pub(crate) use callboard_plan::file::{accepted, checkup};

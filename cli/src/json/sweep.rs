@@ -1,5 +1,6 @@
 //! `sweep/1`: the JSON output of `sweep`.
 
+use callboard_diagnosis::sweep::SweepResult;
 use callboard_sim::model::fault_class::FaultClass;
 use callboard_sim::model::promise::Promise;
 use callboard_sim::record::{Record, RecordKind};
@@ -13,7 +14,6 @@ use serde::Serialize;
 use super::availability::AvailabilityGroupDowntimeV1;
 use super::chains::BrokenChainV1;
 use super::runs::{RecordV1, limits_of, trace_record_to_json};
-use crate::analysis::sweep::SweepResult;
 
 /// The result of `sweep`: the faults that cause outages, and the promises that fault sequences break.
 #[derive(Debug, Serialize, JsonSchema)]

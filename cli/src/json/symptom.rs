@@ -1,10 +1,9 @@
 //! The parts of `explain/1` about a symptom and its causes.
 
+use callboard_diagnosis::checkup::inquiry::Standing;
+use callboard_diagnosis::reference::complaints::{Complaint, UsualCause};
 use schemars::JsonSchema;
 use serde::Serialize;
-
-use crate::analysis::checkup::inquiry::Standing;
-use crate::reference::complaints::{Complaint, UsualCause};
 
 /// What a text says about symptoms, and what the files say about its causes.
 #[derive(Debug, Default, Serialize, JsonSchema)]

@@ -3,6 +3,7 @@
 use callboard_sim::chain::{BatchStartTime, WhatIfSequence, WhatIfSequenceOutcome};
 use callboard_sim::due;
 use callboard_sim::quiescence::Quiescence;
+use callboard_text::quoted_words;
 use callboard_validator::asked::RequestedAction;
 use schemars::JsonSchema;
 use serde::Serialize;
@@ -11,7 +12,6 @@ pub(crate) use super::due::PendingEventV1;
 
 use super::runs::RunV1;
 use super::status::StatusV1;
-use crate::text::quoted_words;
 
 /// The result of a `what-if` simulation.
 #[derive(Debug, Serialize, JsonSchema)]

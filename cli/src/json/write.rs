@@ -3,10 +3,10 @@
 use std::io::{self, BufWriter, Write};
 
 use callboard_sim::model::spelling::is_printable_ascii;
+use callboard_text::{is_ci_log_command_at, is_unprintable};
 use serde::Serialize;
 
 use crate::error::Error;
-use crate::text::{is_ci_log_command_at, is_unprintable};
 
 const BUFFER_SIZE: usize = 1 << 16;
 
@@ -30,7 +30,7 @@ fn write_escaped_json(
     Ok(out.flush()?)
 }
 
-/// A writer that escapes the characters that JSON allows in strings but [`crate::text::printable`] does not.
+/// A writer that escapes the characters that JSON allows in strings but [`callboard_text::printable`] does not.
 /// It relies on `serde_json` writing each unescaped run of characters in one call.
 struct EscapingWriter<W> {
     out: W,

@@ -2,10 +2,9 @@
 
 use std::io::{self, Write};
 
+use callboard_diagnosis::reference::{citations, source_page};
 use callboard_validator::finding::Grade;
 use callboard_validator::rules::RULES;
-
-use crate::reference::{citations, source_page};
 
 const EVIDENCE_GRADES: [Grade; 5] =
     [Grade::Documented, Grade::Observed, Grade::Derived, Grade::Secondary, Grade::Assumed];

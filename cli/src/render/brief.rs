@@ -2,6 +2,9 @@
 
 use std::io;
 
+use callboard_text::phrases::truncate_chars;
+use callboard_text::printable;
+
 use super::answer::list_sentences;
 use super::layout::LayoutWriter;
 use super::parts::print_lines;
@@ -9,8 +12,6 @@ use crate::answer::Headline;
 use crate::io::Io;
 use crate::json::answer::{AnswerV1, Verdict};
 use crate::json::parts::{LabelV1, LineV1, PartsV1, ToneV1};
-use crate::text::phrases::truncate_chars;
-use crate::text::printable;
 
 const MAX_LINES: usize = 30;
 const MAX_CHARACTERS: usize = 2_000;

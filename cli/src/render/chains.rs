@@ -2,13 +2,14 @@
 
 use std::io::{self, Write};
 
+use callboard_plan::advice::Proved;
+use callboard_text::printable;
 use clap::builder::styling::Style;
 
 use super::format_rule_ids;
 use super::layout::LayoutWriter;
 use super::parts::print_lines;
 use super::said::Said;
-use crate::advice::Proved;
 use crate::answer::Statement;
 use crate::answer::chains::described::DescribedChain;
 use crate::answer::chains::wording::format_chain_path;
@@ -16,7 +17,6 @@ use crate::answer::chains::{chain_summary, describe_owner_nodes};
 use crate::answer::hop::statements::{fix_with_warnings, handover, message_and_assumptions};
 use crate::answer::hop::tables::hop_table;
 use crate::json::parts::LabelV1;
-use crate::text::printable;
 
 /// Prints the `--show` section `chains`, `fixes` or `exchanges` for each call chain. Other names print
 /// nothing.

@@ -3,13 +3,13 @@
 use std::io::{self, Write};
 
 use callboard_sim::model::time::Millis;
+use callboard_text::phrases::display_duration;
+use callboard_text::printable;
 
 use crate::answer::compare::table::{CellInWords, Column};
 use crate::json::comparison::{
     CellV1, ComparisonV1, MeasurementDetailV1, MeasurementInputV1, ValuePerEstateV1, ValueV1,
 };
-use crate::text::phrases::display_duration;
-use crate::text::printable;
 
 /// Maximum measurements that `callboard compare` prints for one simulated situation in a table cell. The rest
 /// are only in the JSON.

@@ -3,13 +3,13 @@
 use std::io::{self, Write};
 
 use callboard_sim::model::time::Millis;
+use callboard_text::phrases::display_duration;
+use callboard_text::{count_with_noun, printable};
 use callboard_validator::settings::ChangedSetting;
 
 use crate::answer::diff::describe_changed_setting;
 use crate::answer::phrases::wording::spell_out_states;
 use crate::json::diff::{ChangeV1, DiffV1, DifferenceV1, OutageChangeV1};
-use crate::text::phrases::display_duration;
-use crate::text::{count_with_noun, printable};
 
 /// Prints the details of `callboard diff`: the items that only one input has, every difference, and the
 /// number of compared cases in which both inputs behave alike.

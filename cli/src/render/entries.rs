@@ -3,10 +3,10 @@
 use std::collections::BTreeSet;
 use std::io::{self, Write};
 
+use callboard_text::printable;
 use callboard_validator::finding::ACCEPTED_FILE_NAME;
 
 use crate::json::accepted::OfferedEntryV1;
-use crate::text::printable;
 
 /// The name of the section for `--show`.
 pub(crate) const SECTION: &str = "accept";

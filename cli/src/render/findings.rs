@@ -4,6 +4,7 @@ use std::io::{self, Write};
 use std::ops::Range;
 
 use annotate_snippets::{Annotation, AnnotationKind, Group, Level, Origin, Renderer, Snippet};
+use callboard_text::{escape_ci_log_commands, is_unprintable, printable};
 use callboard_validator::document::secrets;
 use callboard_validator::finding::{Finding, Report, Severity};
 use callboard_validator::rules::by_code;
@@ -16,7 +17,6 @@ use super::said::Said;
 use crate::answer::findings::{self as short, sorted_findings};
 use crate::io::Io;
 use crate::json::answer::AnswerV1;
-use crate::text::{escape_ci_log_commands, is_unprintable, printable};
 
 /// Maximum length of a source line in a snippet. For longer lines only the position is printed.
 const MAX_SNIPPET_LINE_BYTES: usize = 2000;

@@ -3,6 +3,8 @@
 
 use std::io::{self, Write};
 
+use callboard_text::printable;
+
 use super::said::Said;
 use crate::answer::chains::described::DescribedChain;
 use crate::answer::phrases::wording::format_access_verdict;
@@ -10,7 +12,6 @@ use crate::json::hops::{
     DoubleHopConditionsV1, DoubleHopVerdictV1, HopsV1, PackageStoreRequestV1, ProtocolExchangeV1, RemedyV1,
 };
 use crate::json::keyword::Keyword;
-use crate::text::printable;
 
 /// The section names that `hop --show` accepts.
 pub(crate) const SECTION_NAMES: &[&str] = &["chains", "fixes", "exchanges", "conditions", "dcom", "limits"];

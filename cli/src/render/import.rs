@@ -2,8 +2,9 @@
 
 use std::io::{self, Write};
 
+use callboard_text::printable;
+
 use crate::json::import::ImportV1;
-use crate::text::printable;
 
 pub(crate) const SECTION_NAMES: &[&str] = &["files", "findings", "not-understood"];
 

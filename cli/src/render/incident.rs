@@ -2,12 +2,12 @@
 
 use std::io;
 
+use callboard_text::phrases::to_sentence;
 use clap::builder::styling::Style;
 
 use super::layout::LayoutWriter;
 use crate::answer::incident::described::{DescribedIncident, DescribedLogs};
 use crate::answer::incident::tables::LogTables;
-use crate::text::phrases::to_sentence;
 
 /// Prints what the answer leaves out. `shown` is the position of the incident that it has in full.
 pub(crate) fn print_details(

@@ -3,13 +3,13 @@
 
 use std::io::{self, Write};
 
+use callboard_text::prose::{wrapped, wrapped_around_spans};
+use callboard_text::{count_with_noun, printable};
 use clap::builder::styling::Style;
 use unicode_width::UnicodeWidthStr;
 
 use crate::io::Io;
 use crate::json::answer::TableV1;
-use crate::text::prose::{wrapped, wrapped_around_spans};
-use crate::text::{count_with_noun, printable};
 
 /// Minimum column width. A narrower column is harder to read than an overlong line.
 const MIN_COLUMN_WIDTH: usize = 12;

@@ -2,14 +2,14 @@
 
 use std::io::{self, Write};
 
+use callboard_diagnosis::lessons::{Answer, QuestionSetup, TimelineEntry, find_citation, letter};
+use callboard_diagnosis::reference::citations::{self, Citation};
+use callboard_text::printable;
+use callboard_text::prose::{paragraphs, wrapped};
 use callboard_validator::finding::Grade;
 use callboard_validator::lesson::{Lesson, LessonStep, Question};
 
-use crate::analysis::lessons::{Answer, QuestionSetup, TimelineEntry, find_citation, letter};
 use crate::library::shortest_built_in_name;
-use crate::reference::citations::{self, Citation};
-use crate::text::printable;
-use crate::text::prose::{paragraphs, wrapped};
 
 /// The line width of a lesson in a file or pipe, and its maximum width on a terminal.
 const MAX_LINE_WIDTH: usize = 100;

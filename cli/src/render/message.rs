@@ -3,17 +3,17 @@
 
 use std::io::{self, Write};
 
+use callboard_diagnosis::reference::messages::explanation::Explanation;
+use callboard_diagnosis::reference::messages::find::MessageSearchResult;
+use callboard_diagnosis::reference::messages::{Code, Entry, SECTIONS};
+use callboard_diagnosis::reference::{EXAMPLE_COMMANDS_NOTE, citations};
+use callboard_text::phrases::truncate_chars;
+use callboard_text::{count_with_noun, printable};
 use callboard_validator::rules::by_code;
 
 use super::layout::LayoutWriter;
 use super::said::Said;
 use crate::answer::phrases::known_message::{doubts, format_title};
-use crate::reference::messages::explanation::Explanation;
-use crate::reference::messages::find::MessageSearchResult;
-use crate::reference::messages::{Code, Entry, SECTIONS};
-use crate::reference::{EXAMPLE_COMMANDS_NOTE, citations};
-use crate::text::phrases::truncate_chars;
-use crate::text::{count_with_noun, printable};
 use clap::builder::styling::Style;
 
 /// The width of the label column, in characters.
@@ -232,7 +232,7 @@ mod tests {
 
     #[test]
     fn what_was_asked_reaches_the_terminal_as_text() {
-        let entry: Vec<&Entry> = crate::reference::messages::entries().take(2).collect();
+        let entry: Vec<&Entry> = callboard_diagnosis::reference::messages::entries().take(2).collect();
         let mut out = Vec::new();
         render("\u{1b}[31mred\nsecond", &entry, &mut out).unwrap();
         assert!(String::from_utf8(out).unwrap().starts_with("2 answers to `\\u{1b}[31mred ...`"));

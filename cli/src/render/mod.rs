@@ -36,7 +36,7 @@ pub mod what_if;
 
 use std::io::{self, Write};
 
-pub use crate::text::{printable, printable_lines};
+pub use callboard_text::{printable, printable_lines};
 
 /// Formats rule ids in brackets with a leading space. Returns an empty string if there are none.
 fn format_rule_ids(rules: &[&str]) -> String {

@@ -2,9 +2,8 @@
 
 use std::io::{self, Write};
 
+use callboard_diagnosis::reference::{EXAMPLE_COMMANDS_NOTE, source_page};
 use callboard_validator::rule::{HarmDemonstration, Rule};
-
-use crate::reference::{EXAMPLE_COMMANDS_NOTE, source_page};
 
 /// The Markdown heading that ends the section about the fix on a validation rule's documentation page.
 const HEADING_AFTER_FIX_SECTION: &str = "**What people see.**";

@@ -2,6 +2,8 @@
 
 use std::io;
 
+use callboard_text::phrases::to_sentence;
+use callboard_text::printable;
 use clap::builder::styling::{AnsiColor, Style};
 use unicode_width::UnicodeWidthStr;
 
@@ -11,8 +13,6 @@ use crate::io::Io;
 use crate::json::answer::AnswerV1;
 use crate::json::parts::{BlockV1, CommandV1, LabelV1, LineV1, PartsV1, ToneV1};
 use crate::library::with_listed_names;
-use crate::text::phrases::to_sentence;
-use crate::text::printable;
 
 /// The width of the column of labels, with the gap after it.
 const LABEL_WIDTH: usize = 9;

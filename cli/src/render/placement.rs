@@ -3,11 +3,11 @@
 use std::io::{self, Write};
 
 use callboard_sim::model::time::SimTime;
+use callboard_text::printable;
 
 use crate::answer::phrases::wording::spell_out_states;
 use crate::json::graded::format_graded_rules;
 use crate::json::placement::{AlternativeMoveV1, NodeEvaluationV1, PlacementV1};
-use crate::text::printable;
 
 /// Prints the candidate owner nodes of a role in order, its next owner for other causes of a move, and the
 /// role's moves so far.

@@ -2,10 +2,11 @@
 
 use std::io::{self, Write};
 
+use callboard_plan::model::{PlanDocument, PlanReason, ScriptChange, ScriptStep};
+use callboard_text::printable;
+
 use super::said::Said;
 use crate::json::answer::AnswerV1;
-use crate::plan::model::{PlanDocument, PlanReason, ScriptChange, ScriptStep};
-use crate::text::printable;
 
 pub(crate) const SECTION_NAMES: &[&str] = &["steps", "failures", "order", "gate", "limits"];
 

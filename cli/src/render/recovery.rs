@@ -2,9 +2,10 @@
 
 use std::io::{self, Write};
 
+use callboard_text::phrases::quote_argument;
+use callboard_text::printable;
+
 use crate::json::advice::{AdviceCommandV1, AdviceV1};
-use crate::text::phrases::quote_argument;
-use crate::text::printable;
 
 pub(crate) fn print_recoveries(advice: &[AdviceV1], out: &mut dyn Write) -> io::Result<()> {
     for (number, way) in (1..).zip(advice.iter().filter(|advice| !advice.commands.is_empty())) {

@@ -6,20 +6,20 @@ use std::io::{self, Write};
 use crate::answer::phrases::wording;
 use crate::answer::phrases::wording::spell_out_states;
 use crate::scenarios::outcome::{Outcome, SimulationResult};
-use crate::text::phrases::display_duration;
 use callboard_sim::impact;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::*;
 use callboard_sim::model::scenario::Scenario;
 use callboard_sim::run::Run;
 use callboard_sim::world::World;
+use callboard_text::phrases::display_duration;
+use callboard_text::printable;
 use callboard_validator::finding::{Finding, Grade, Severity};
 
 use super::parts::Detail;
 use super::status::{print_cluster_status, print_estate_summary};
 use super::trace;
 use crate::json::runs::not_modelled;
-use crate::text::printable;
 
 /// The section names that `--show` accepts.
 pub(crate) const SECTION_NAMES: &[&str] =

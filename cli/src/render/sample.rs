@@ -6,12 +6,12 @@ use callboard_sim::model::estate::Estate;
 use callboard_sim::model::time::Millis;
 use callboard_sim::record::Record;
 use callboard_sim::sample::tally::RunTally;
+use callboard_text::phrases::display_duration;
+use callboard_text::{count_with_noun, printable};
 
 use super::parts::Detail;
 use crate::json::sample::{IntervalV1, RareOutageEstimateV1, SampleV1};
 use crate::json::shard::SampleParametersV1;
-use crate::text::phrases::display_duration;
-use crate::text::{count_with_noun, printable};
 
 /// The section names that `--show` accepts.
 pub(crate) const SECTION_NAMES: &[&str] = &["statistics", "causes", "packages", "timeline", "limits"];

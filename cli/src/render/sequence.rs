@@ -2,9 +2,10 @@
 
 use std::io::{self, Write};
 
+use callboard_text::is_unprintable;
+
 use crate::json::chains::ChainV1;
 use crate::json::hops::{PackageStoreRequestV1, ProtocolExchangeV1};
-use crate::text::is_unprintable;
 
 /// Writes the authentication exchanges between one client and one package store as a Mermaid diagram.
 pub(crate) fn render(hop: &PackageStoreRequestV1, out: &mut dyn Write) -> io::Result<()> {

@@ -2,10 +2,11 @@
 
 use std::io::{self, Write};
 
+use callboard_diagnosis::reference::coverage::Source;
+use callboard_diagnosis::reference::messages::entries;
+
 use super::layout::LayoutWriter;
 use super::message::print_cause_and_fix;
-use crate::reference::coverage::Source;
-use crate::reference::messages::entries;
 
 /// Prints a statement from the documentation that validation rules rest on, with any advice about it, where
 /// it is published, and the rules that cite it.

@@ -3,12 +3,12 @@
 use std::io::{self, Write};
 
 use callboard_sim::model::time::SimTime;
+use callboard_text::printable;
 
 use super::format_rule_ids;
 use crate::answer::phrases::wording::spell_out_states;
 use crate::json::graded;
 use crate::json::state::{StateV1, StatesV1};
-use crate::text::printable;
 
 /// Prints the state of each object with the requested name, with its reasons, pending events and history.
 /// `histories` has a sentence for each recent event of each state.

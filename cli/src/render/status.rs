@@ -9,9 +9,9 @@ use callboard_sim::model::ids::*;
 use callboard_sim::quorum;
 use callboard_sim::world::{GroupState, ResourceState, World};
 use callboard_sim::{record_text, ssis};
+use callboard_text::printable;
 
 use crate::answer::phrases::wording::spell_out_states;
-use crate::text::printable;
 
 /// Prints the estate's software releases, and the configuration that each SSIS service is meant to
 /// run with.

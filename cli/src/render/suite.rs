@@ -4,9 +4,8 @@ use std::io;
 
 use crate::answer::runs::count_results;
 use crate::scenarios::outcome::{Outcome, SimulationResult};
+use callboard_text::printable;
 use callboard_validator::finding::Report;
-
-use crate::text::printable;
 
 pub(crate) fn print_section(
     outcomes: &[Outcome],

@@ -2,19 +2,19 @@
 
 use std::io::{self, Write};
 
+use callboard_diagnosis::sweep::SweepResult;
 use callboard_sim::model::time::Millis;
 use callboard_sim::model::time::SimTime;
 use callboard_sim::record_text;
 use callboard_sim::sweep::counter_example::CounterExample;
+use callboard_text::phrases::display_duration;
+use callboard_text::{count_with_noun, printable};
 
-use crate::analysis::sweep::SweepResult;
 use crate::answer::phrases::wording;
 use crate::answer::sweep::availability;
 use crate::json::sweep::{
     CounterExampleV1, PointOfFailureV1, RecoveryPromiseResultV1, SweepV1, counter_example_events,
 };
-use crate::text::phrases::display_duration;
-use crate::text::{count_with_noun, printable};
 
 /// The section names that `--show` accepts.
 pub(crate) const SECTION_NAMES: &[&str] = &["promises", "outages", "search", "limits", "groups"];

@@ -2,14 +2,14 @@
 
 use std::io::{self, Write};
 
+use callboard_diagnosis::reference::citations::pages_for_sources;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::record::{Record, RecordKind};
 use callboard_sim::record_text;
+use callboard_text::printable;
 
 use super::format_rule_ids;
 use super::parts::Detail;
-use crate::reference::citations::pages_for_sources;
-use crate::text::printable;
 
 /// Prints the trace of a simulation run in order, with related records merged into one line.
 pub(super) fn print_trace(

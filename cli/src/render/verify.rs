@@ -3,10 +3,9 @@
 use std::io::{self, Write};
 
 use callboard_sim::delegation::mode::KdcMode;
+use callboard_text::printable;
 use callboard_validator::recorded::{CaseTable, Mismatch, Tally, VerificationReport};
 use callboard_validator::syntax::Complaint;
-
-use crate::text::printable;
 
 /// Prints the notes and errors from reading a file of recorded Kerberos test cases, each with its position.
 pub(crate) fn print_case_file_problems(table: &CaseTable, err: &mut dyn Write) -> io::Result<()> {

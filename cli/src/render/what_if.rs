@@ -12,6 +12,7 @@ use callboard_sim::model::time::SimTime;
 use callboard_sim::quiescence::Quiescence;
 use callboard_sim::record_text::votes_text;
 use callboard_sim::world::World;
+use callboard_text::printable;
 
 use super::format_rule_ids;
 use super::parts::Detail;
@@ -20,7 +21,6 @@ use super::run::print_simulation_section;
 use crate::answer::phrases::wording::spell_out_states;
 use crate::json::answer::{AnswerV1, RiskV1};
 use crate::json::what_if::RequestedActionV1;
-use crate::text::printable;
 
 /// The section names that `--show` accepts.
 pub(crate) const SECTION_NAMES: &[&str] = &["before", "timeline", "after", RECOVERY, "risks", "limits"];

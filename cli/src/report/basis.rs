@@ -2,19 +2,19 @@
 
 use std::collections::BTreeMap;
 
+use callboard_diagnosis::sweep::SweepResult;
 use callboard_sim::model::assumptions::Assumption;
 use callboard_sim::model::estate::Estate;
+use callboard_text::count_with_noun;
+use callboard_text::phrases::to_sentence;
 use callboard_validator::finding::Report;
 use callboard_validator::rule::Implication;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::analysis::sweep::SweepResult;
 use crate::answer;
 use crate::answer::phrases::wording;
 use crate::json::sweep::SweepV1;
-use crate::text::count_with_noun;
-use crate::text::phrases::to_sentence;
 
 /// Maximum entries in each of the report's lists of skipped checks and of things that are not simulated.
 const MAX_LISTED_CAVEATS: usize = 20;

@@ -1,6 +1,8 @@
 //! The report of an estate that describes services and the calls between them, but no cluster.
 
+use callboard_plan::advice::Proved;
 use callboard_sim::model::estate::Estate;
+use callboard_text::phrases::quote_argument;
 use callboard_validator::finding::Report;
 use schemars::JsonSchema;
 use serde::Serialize;
@@ -9,10 +11,8 @@ use super::connections::ConnectionsV1;
 use super::estate_display_name;
 use super::findings::FindingGroupsV1;
 use super::fleet::row::Row;
-use crate::advice::Proved;
 use crate::answer::{Answer, Headline, Priority, Statement, chains, hop};
 use crate::json::parts::{LabelV1, ToneV1};
-use crate::text::phrases::quote_argument;
 
 /// The report of an estate without a cluster: its connections and its findings.
 #[derive(Serialize, JsonSchema)]

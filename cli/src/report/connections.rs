@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use callboard_diagnosis::store_access;
 use callboard_sim::call_chain::{self, ChainQuery};
 use callboard_sim::delegation::mode::KdcMode;
 use callboard_sim::model::estate::Estate;
@@ -11,7 +12,6 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::paths::ConnectionPathV1;
-use crate::analysis::store_access;
 use crate::answer::chains;
 use crate::answer::chains::described::DescribedChain;
 use crate::answer::hop::package_stores::package_store_access_answer;

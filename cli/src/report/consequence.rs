@@ -8,10 +8,10 @@ use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{GroupId, ResourceId};
 use callboard_sim::verdict::survival::worst_damage_and_outage;
 use callboard_sim::verdict::trial::Harm;
+use callboard_text::phrases::{display_duration, join_list, quoted_name, singular_or_plural};
 
 use super::roles;
 use super::survival::Component;
-use crate::text::phrases::{display_duration, join_list, quoted_name, singular_or_plural};
 
 /// Describes the worst effect of the components' failures as a clause, such as `"Sales" stays offline until
 /// you act`.

@@ -1,22 +1,22 @@
 //! The report section that answers "Would we lose data?".
 
+use callboard_diagnosis::single_failures::{stranding_faults, unjoined_databases};
+use callboard_diagnosis::sweep::SweepResult;
 use callboard_sim::impact;
 use callboard_sim::model::availability_group::DataLoss;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::verdict::availability::AvailabilityGroupDowntime;
+use callboard_text::count_with_noun;
+use callboard_text::like_groups;
+use callboard_text::phrases::{join_list, to_sentence};
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::analysis::single_failures::{stranding_faults, unjoined_databases};
-use crate::analysis::sweep::SweepResult;
 use crate::answer::phrases::actions::describe_action;
 use crate::answer::phrases::data_loss::{describe_data_loss, describe_faults};
 use crate::answer::phrases::wording::quoted_group_name;
 use crate::answer::{Answer, Prominence, Statement};
 use crate::json::parts::LabelV1;
-use crate::text::count_with_noun;
-use crate::text::like_groups;
-use crate::text::phrases::{join_list, to_sentence};
 
 const MAX_LISTED_DATA_LOSS_CASES: usize = 2;
 

@@ -1,5 +1,6 @@
 //! The failures that a cluster is not built to survive, each with its recovery.
 
+use callboard_diagnosis::checkup::Checkup;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::GroupId;
 use callboard_sim::model::object::Object;
@@ -7,16 +8,15 @@ use callboard_sim::model::verb::{Action, Fault};
 use callboard_sim::verdict::HarmedObject;
 use callboard_sim::verdict::diagnosis::{Loss, Repaired};
 use callboard_sim::verdict::survival::{ComponentKind, Survives};
+use callboard_text::phrases::{join_list, quoted_name, to_sentence};
 use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::statements::{describe_component_failure, describe_failure_outcome, site_noun};
 use super::survival::{Case, Component, first_recovery_advice};
-use crate::analysis::checkup::Checkup;
 use crate::answer::checkup::name_loss;
 use crate::json::advice::AdviceKindV1;
 use crate::json::parts::{LabelV1, LineV1};
-use crate::text::phrases::{join_list, quoted_name, to_sentence};
 
 /// Failures of one kind after which a person must act, although the cluster works as it was designed.
 #[derive(Serialize, JsonSchema)]

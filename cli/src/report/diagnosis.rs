@@ -1,18 +1,20 @@
 //! The head of a report: what is broken now, the mistakes, and the limits of the design.
 
+use callboard_diagnosis::checkup::{Checkup, Exam};
+use callboard_plan::advice::proof_of_fix_plan;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::time::Millis;
 use callboard_sim::model::verb::Action;
 use callboard_sim::verdict::diagnosis::Loss;
 use callboard_sim::verdict::recovery::Recovery;
 use callboard_sim::verdict::survival::{ComponentKind, worst_damage_and_outage};
+use callboard_text::count_with_noun;
+use callboard_text::phrases::{capitalize, join_list, rough_duration, to_sentence};
 use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::design_limits::{self, DesignLimitV1};
 use super::survival::Component;
-use crate::advice::proof_of_fix_plan;
-use crate::analysis::checkup::{Checkup, Exam};
 use crate::answer::checkup::DescribedProblems;
 use crate::answer::checkup::{self, name_loss};
 use crate::answer::phrases::actions::describe_action;
@@ -20,8 +22,6 @@ use crate::answer::phrases::{origin, unknown};
 use crate::answer::{Answer, Headline, Priority, Statement};
 use crate::json::checkup::{ProblemsV1, StatusV1};
 use crate::json::parts::LabelV1;
-use crate::text::count_with_noun;
-use crate::text::phrases::{capitalize, join_list, rough_duration, to_sentence};
 
 /// The answer to "Is there anything to fix?".
 #[derive(Serialize, JsonSchema)]

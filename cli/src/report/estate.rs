@@ -3,12 +3,21 @@
 use std::borrow::Cow;
 use std::sync::atomic::AtomicBool;
 
+use callboard_diagnosis::checkup::Checkup;
+use callboard_diagnosis::checkup::accepted::{Acceptances, Review};
+use callboard_diagnosis::fault_recoveries::FaultRecoveries;
+use callboard_diagnosis::headroom::Outlook;
+use callboard_diagnosis::recovery::find_way_back;
+use callboard_diagnosis::single_failures;
+use callboard_diagnosis::sweep::SweepResult;
+use callboard_plan::advice::with_proofs;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::scenario::Scenario;
 use callboard_sim::verdict::Verdict;
 use callboard_sim::verdict::diagnosis::Known;
 use callboard_sim::verdict::survival::{Survival, Survives, Swept};
 use callboard_sim::world::World;
+use callboard_text::phrases::quoted_name;
 use callboard_validator::change::ClusterDescription;
 use callboard_validator::finding::Report;
 use schemars::JsonSchema;
@@ -30,14 +39,6 @@ use super::statements::{self, VerdictStatementV1};
 use super::survival::{self, BareComponent, Component};
 use super::table::FailureTableV1;
 use super::takeover::{self, TakeoverRowV1};
-use crate::advice::with_proofs;
-use crate::analysis::checkup::Checkup;
-use crate::analysis::checkup::accepted::{Acceptances, Review};
-use crate::analysis::fault_recoveries::FaultRecoveries;
-use crate::analysis::headroom::Outlook;
-use crate::analysis::recovery::find_way_back;
-use crate::analysis::single_failures;
-use crate::analysis::sweep::SweepResult;
 use crate::answer::checkup::way_back;
 use crate::answer::phrases::unknown;
 use crate::answer::simulation::harms::PLAN_WORDING;
@@ -46,7 +47,6 @@ use crate::json::accepted::{AcceptancesV1, OfferedEntryV1};
 use crate::json::answer::AnswerV1;
 use crate::json::parts::PartsV1;
 use crate::json::sweep::SweepV1;
-use crate::text::phrases::quoted_name;
 
 const MAX_LISTED_ROLES: usize = 40;
 

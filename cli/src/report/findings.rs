@@ -3,7 +3,9 @@
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
+use callboard_diagnosis::findings::{Victim, victim_of_finding};
 use callboard_sim::model::estate::Estate;
+use callboard_text::phrases::{quoted_name, to_sentence};
 use callboard_validator::finding::{Finding, Report, Severity};
 use callboard_validator::rule::Implication;
 use callboard_validator::rules::by_code;
@@ -11,11 +13,9 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::survival::{Case, Component};
-use crate::analysis::findings::{Victim, victim_of_finding};
 use crate::answer::findings::{severity_label, sorted_findings};
 use crate::answer::phrases::actions;
 use crate::json::accepted::AcceptanceV1;
-use crate::text::phrases::{quoted_name, to_sentence};
 
 /// Maximum findings of one rule that are listed.
 const MAX_LISTED_FINDINGS_PER_RULE: usize = 3;

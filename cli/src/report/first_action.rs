@@ -1,6 +1,7 @@
 //! Chooses the most urgent action that a report recommends.
 
 use callboard_sim::model::estate::Estate;
+use callboard_text::phrases::to_sentence;
 use schemars::JsonSchema;
 use serde::Serialize;
 
@@ -9,7 +10,6 @@ use super::findings::{FindingGroupV1, FindingGroupsV1};
 use super::survival::{Component, first_recovery_advice};
 use crate::answer::phrases::actions;
 use crate::json::checkup::{ProblemV1, ProblemsV1};
-use crate::text::phrases::to_sentence;
 
 /// The most urgent action that the report recommends.
 #[derive(Serialize, JsonSchema)]

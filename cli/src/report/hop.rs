@@ -1,14 +1,17 @@
 //! The page of `hop`: its answer, and each chain and SSIS request in the drawing of the lab.
 
+use callboard_diagnosis::lessons::narration::{
+    AuthExchange, SSIS_SERVICE_LABEL, narrate_chain, narrate_ssis,
+};
 use callboard_sim::call_chain::ChainAnswer;
 use callboard_sim::clients::{ConnectOutcome, RequestVerdict};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::second_hop::table::Row;
+use callboard_text::phrases::to_sentence;
 use serde::Serialize;
 
 use super::html::PageTemplate;
 use super::paths::ConnectionPathV1;
-use crate::analysis::lessons::narration::{AuthExchange, SSIS_SERVICE_LABEL, narrate_chain, narrate_ssis};
 use crate::answer::chains::described::DescribedChain;
 use crate::answer::chains::error::rank_by_error;
 use crate::answer::chains::rank_worst_first;
@@ -16,7 +19,6 @@ use crate::answer::chains::wording::format_chain_path;
 use crate::answer::hop::store_request::StoreRequest;
 use crate::json::chains::ErrorCauseV1;
 use crate::json::parts::PartsV1;
-use crate::text::phrases::to_sentence;
 
 const MAX_CHAINS: usize = 20;
 /// The most calls that `hop.css` has lanes for. A longer chain is drawn without its tickets.

@@ -9,6 +9,8 @@ use std::sync::LazyLock;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use callboard_sim::model::time::Millis;
+use callboard_text::phrases::{display_duration, join_list};
+use callboard_text::{count_with_noun, printable_lines};
 use minijinja::syntax::SyntaxConfig;
 use minijinja::value::Serde;
 use minijinja::{Environment, UndefinedBehavior, Value, escape_formatter};
@@ -18,8 +20,6 @@ use serde_json::Value as Json;
 use crate::cluster_exports::without_needless_suffix;
 use crate::json::parts::LabelV1;
 use crate::library::with_listed_names;
-use crate::text::phrases::{display_duration, join_list};
-use crate::text::{count_with_noun, printable_lines};
 
 /// The tag in `base.html` by which callboard recognizes its own pages.
 const GENERATOR_META_TAG: &[u8] = br#"<meta name="generator" content="callboard "#;

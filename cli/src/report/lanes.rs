@@ -6,11 +6,11 @@ use callboard_sim::model::ids::{GroupId, NodeId, ResourceId};
 use callboard_sim::model::time::SimTime;
 use callboard_sim::ssis;
 use callboard_sim::world::{Machine, NodeState, ResourceState, World};
+use callboard_text::phrases::truncate_chars;
 use schemars::JsonSchema;
 use serde::Serialize;
 
 use crate::answer::simulation::timeline::lacks_needed_object;
-use crate::text::phrases::truncate_chars;
 
 /// Maximum state changes that a timeline lane records. A role that keeps failing can have thousands.
 const MAX_STATE_CHANGES_PER_LANE: usize = 60;

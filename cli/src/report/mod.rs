@@ -40,6 +40,7 @@ mod takeover;
 use std::collections::BTreeMap;
 use std::path::Path;
 
+use callboard_diagnosis::checkup::accepted::DEFAULT_ESTATE_NAME;
 use callboard_sim::chain::{WhatIfSequence, WhatIfSequenceOutcome};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::verdict::Assessment;
@@ -56,7 +57,6 @@ use self::html::PageTemplate;
 use self::plan::PlanReportV1;
 use self::replay::{FailureTimelineV1, WhatIfSimulation};
 use self::source::SourceV1;
-use crate::analysis::checkup::accepted::DEFAULT_ESTATE_NAME;
 use crate::answer::Answer;
 use crate::answer::fleet::Fleet;
 use crate::answer::phrases::wording;

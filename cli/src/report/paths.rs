@@ -1,9 +1,11 @@
 //! The path from a client to a server as boxes and arrows: a chain of calls, or the two hops to an SSIS
 //! package store.
 
+use callboard_diagnosis::reference::citations;
 use callboard_sim::clients::{ConnectOutcome, RequestVerdict};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::second_hop::table::Row;
+use callboard_text::phrases::{display_host, to_sentence};
 use schemars::JsonSchema;
 use serde::Serialize;
 
@@ -12,8 +14,6 @@ use crate::answer::chains::described::DescribedChain;
 use crate::answer::hop::package_stores::describe_denial;
 use crate::answer::hop::store_request::StoreRequest;
 use crate::json::chains::{ChainFixV1, ChainHopV1};
-use crate::reference::citations;
-use crate::text::phrases::{display_host, to_sentence};
 
 const MAX_FIXES_PER_CONNECTION: usize = 3;
 

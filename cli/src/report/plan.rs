@@ -1,5 +1,12 @@
 //! The report of a change plan, for the board that approves the change.
 
+use callboard_plan::document::purpose::describe_cure;
+use callboard_plan::file::{SettingChangeV1, SqlActionV1};
+use callboard_plan::model::{PlanDocument, PlanReason, ScriptStep, WarningWeight, WeightedWarning};
+use callboard_plan::planner::Plan;
+use callboard_plan::script::script_checksum;
+use callboard_plan::summary::{Action, ChangeSummary, StepSummary, changed_values, lasting_problems};
+use callboard_text::line::{GROUP, Line};
 use callboard_validator::change::{Key, LiveCluster};
 use schemars::JsonSchema;
 use serde::Serialize;
@@ -16,13 +23,6 @@ use crate::json::answer::{AnswerV1, TableV1};
 use crate::json::availability::DataLossV1;
 use crate::json::checkup::ProblemsV1;
 use crate::json::parts::BlockV1;
-use crate::plan::document::purpose::describe_cure;
-use crate::plan::file::{SettingChangeV1, SqlActionV1};
-use crate::plan::model::{PlanDocument, PlanReason, ScriptStep, WarningWeight, WeightedWarning};
-use crate::plan::planner::Plan;
-use crate::plan::script::script_checksum;
-use crate::plan::summary::{Action, ChangeSummary, StepSummary, changed_values, lasting_problems};
-use crate::text::line::{GROUP, Line};
 
 /// The report of a change plan whose steps have been simulated.
 #[derive(Serialize, JsonSchema)]

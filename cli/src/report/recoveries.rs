@@ -2,20 +2,20 @@
 
 use std::collections::BTreeSet;
 
+use callboard_diagnosis::checkup::Exam;
+use callboard_diagnosis::single_failures::{FailureRow, RecoveryMode, faults_of, is_same_loss};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::verb::Action;
+use callboard_text::phrases::{join_list, name_few};
 use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::design_limits::recovery_lines;
 use super::replay::FailureTimelineV1;
 use super::survival::{Case, Component};
-use crate::analysis::checkup::Exam;
-use crate::analysis::single_failures::{FailureRow, RecoveryMode, faults_of, is_same_loss};
 use crate::answer::unquote;
 use crate::json::answer::TableV1;
 use crate::json::parts::LineV1;
-use crate::text::phrases::{join_list, name_few};
 
 /// Every single failure with its recovery, RTO and RPO.
 #[derive(Default, Serialize, JsonSchema)]

@@ -1,25 +1,25 @@
 //! The table in the answer of `report`: each single failure with its recovery, RTO and RPO.
 
+use callboard_diagnosis::checkup::Exam;
+use callboard_diagnosis::fault_recoveries::KeyStep;
+use callboard_diagnosis::headroom::Outlook;
+use callboard_diagnosis::single_failures::{DataRisk, FailureRow, RecoveryMode};
 use callboard_sim::model::availability_group::DataLoss;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::NodeSet;
 use callboard_sim::model::time::Millis;
 use callboard_sim::model::verb::Action;
 use callboard_sim::verdict::diagnosis::lost_nodes;
+use callboard_text::count_with_noun;
+use callboard_text::headroom::name_absent;
+use callboard_text::phrases::{join_list, name_few, quoted_name, rough_duration, whole_duration};
 
 use super::design_limits::describe_condition;
 use super::replay::FailureTimelineV1;
-use crate::analysis::checkup::Exam;
-use crate::analysis::fault_recoveries::KeyStep;
-use crate::analysis::headroom::Outlook;
-use crate::analysis::single_failures::{DataRisk, FailureRow, RecoveryMode};
 use crate::answer::checkup::name_loss;
 use crate::answer::phrases::actions::describe_action;
 use crate::answer::phrases::wording::format_node;
 use crate::json::answer::TableV1;
-use crate::text::count_with_noun;
-use crate::text::headroom::name_absent;
-use crate::text::phrases::{join_list, name_few, quoted_name, rough_duration, whole_duration};
 
 type Row<'a> = FailureRow<'a, FailureTimelineV1>;
 

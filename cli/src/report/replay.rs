@@ -14,6 +14,7 @@ use callboard_sim::record::RecordKind;
 use callboard_sim::run;
 use callboard_sim::verdict::Assessment;
 use callboard_sim::world::World;
+use callboard_text::phrases::{display_duration, join_list, quoted_name, to_sentence};
 use schemars::JsonSchema;
 use serde::Serialize;
 
@@ -24,7 +25,6 @@ use crate::answer::simulation::timeline;
 use crate::answer::{Answer, Unknown};
 use crate::json::answer::AnswerV1;
 use crate::json::parts::LabelV1;
-use crate::text::phrases::{display_duration, join_list, quoted_name, to_sentence};
 
 const MAX_NODES_IN_TIMELINE: usize = 6;
 const MAX_ROLES_IN_TIMELINE: usize = 8;

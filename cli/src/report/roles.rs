@@ -10,12 +10,12 @@ use callboard_sim::model::verb::Action;
 use callboard_sim::verdict::survival::{ComponentKind, Survives};
 use callboard_sim::verdict::trial::Harm;
 use callboard_sim::world::World;
+use callboard_text::phrases::{display_host, join_list, quoted_name, singular_or_plural};
 use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::survival::Component;
 use super::table::FailureCellV1;
-use crate::text::phrases::{display_host, join_list, quoted_name, singular_or_plural};
 
 /// One role, and what happens to it when its owner node loses power.
 #[derive(Serialize, JsonSchema)]

@@ -1,11 +1,10 @@
 //! The date and origin of the facts on a page, by which a reader tells a stale page from a fresh one.
 
+use callboard_plan::export_age::{Reading, readings};
 use callboard_sim::model::estate::Estate;
 use jiff::tz::Offset;
 use schemars::JsonSchema;
 use serde::Serialize;
-
-use crate::plan::export_age::{Reading, readings};
 
 /// When and where the facts of an estate were read from its cluster.
 #[derive(Serialize, JsonSchema)]

@@ -8,6 +8,7 @@ use callboard_sim::model::estate::Estate;
 use callboard_sim::model::object::Object;
 use callboard_sim::verdict::Verdict;
 use callboard_sim::verdict::survival::{ComponentKind, Survives, has_lasting_damage, is_power_loss};
+use callboard_text::phrases::{display_host, join_list, quoted_name, to_sentence};
 use schemars::JsonSchema;
 use serde::Serialize;
 
@@ -15,7 +16,6 @@ use super::consequence::describe_worst_effect;
 use super::survival::{Component, Replay, SurvivesV1, first_recovery_advice};
 use crate::answer::phrases::actions;
 use crate::answer::simulation::uncertainty;
-use crate::text::phrases::{display_host, join_list, quoted_name, to_sentence};
 
 /// Maximum number of servers that a verdict's heading lists by name. With more, it gives only their count.
 const MAX_SERVER_NAMES_IN_HEADING: usize = 4;

@@ -2,6 +2,11 @@
 
 use std::sync::atomic::AtomicBool;
 
+use callboard_diagnosis::checkup::Checkup;
+use callboard_diagnosis::fault_recoveries::FaultRecoveries;
+use callboard_diagnosis::findings::roles_with_unsimulated_problems;
+use callboard_diagnosis::recovery::WaysOut;
+use callboard_diagnosis::sweep::SweepResult;
 use callboard_sim::chain::{WhatIfSequence, WhatIfSequenceOutcome};
 use callboard_sim::model::ids::GroupId;
 use callboard_sim::verdict::diagnosis::find_defects;
@@ -13,11 +18,6 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::replay::{FailureTimelineV1, WhatIfSimulation};
-use crate::analysis::checkup::Checkup;
-use crate::analysis::fault_recoveries::FaultRecoveries;
-use crate::analysis::findings::roles_with_unsimulated_problems;
-use crate::analysis::recovery::WaysOut;
-use crate::analysis::sweep::SweepResult;
 use crate::answer::checkup::WordedProblems;
 use crate::answer::what_if::{Stated, what_if_answer};
 

@@ -3,6 +3,8 @@
 
 use std::cmp::Reverse;
 
+use callboard_diagnosis::single_failures::redo_of;
+use callboard_diagnosis::sweep::SweepResult;
 use callboard_sim::impact;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::GroupId;
@@ -11,6 +13,7 @@ use callboard_sim::verdict::survival::{
     ComponentKind, DamageByRole, RoleDamage, Survives, has_lasting_damage, worst_damage_and_outage,
 };
 use callboard_sim::verdict::trial::Harm;
+use callboard_text::phrases::to_sentence;
 use callboard_validator::written;
 use schemars::JsonSchema;
 use serde::Serialize;
@@ -18,11 +21,8 @@ use serde::Serialize;
 use super::replay::FailureTimelineV1;
 use super::roles;
 use super::survival::{Case, Component, ComponentKindV1, HarmV1, SurvivesV1, first_recovery_advice};
-use crate::analysis::single_failures::redo_of;
-use crate::analysis::sweep::SweepResult;
 use crate::answer;
 use crate::answer::phrases::actions;
-use crate::text::phrases::to_sentence;
 
 /// Maximum number of roles for which the failure table has one column per role. With more roles, each row
 /// lists at most this many affected roles instead.

@@ -3,16 +3,15 @@
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
+use callboard_diagnosis::checkup::Checkup;
 use callboard_sim::impact::cause::CauseId;
 use callboard_sim::impact::readiness::{ConditionState, Readiness};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::flaw::TakeoverCondition;
 use callboard_sim::model::ids::{GroupId, NodeId};
+use callboard_text::takeover::describe_objection_to;
 use schemars::JsonSchema;
 use serde::Serialize;
-
-use crate::analysis::checkup::Checkup;
-use crate::text::takeover::describe_objection_to;
 
 /// The most reasons in one cell. The findings have the rest.
 const MAX_REASONS: usize = 3;

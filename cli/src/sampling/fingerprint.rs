@@ -2,10 +2,9 @@
 //!
 //! Only the content of the files counts, not their path, formatting or encoding, nor the program version.
 
+use callboard_text::fingerprint;
 use callboard_validator::source::Sources;
 use callboard_validator::syntax::tree::{self, Node, Tree};
-
-use crate::text::fingerprint;
 
 /// Hashes an estate file and the files that it refers to. The estate must be the first of the loaded source
 /// files.

@@ -4,6 +4,9 @@ use std::collections::BTreeSet;
 use std::path::PathBuf;
 use std::sync::Arc;
 
+use callboard_plan::file::{EmbeddedEstateV1, EmbeddedScenarioV1, PlanInputsV1};
+use callboard_plan::planner::Plan;
+use callboard_plan::planner::scenarios::{Baseline, ScenarioResult, ScenarioRun};
 use callboard_validator::change::{ClusterDescription, Refusal, Setting};
 use callboard_validator::check::{self, ScenarioReferences};
 use callboard_validator::files::MemoryFiles;
@@ -18,9 +21,6 @@ use crate::answer::runs::causes::{
 use crate::error::Error;
 use crate::inputs;
 use crate::io::Io;
-use crate::plan::file::{EmbeddedEstateV1, EmbeddedScenarioV1, PlanInputsV1};
-use crate::plan::planner::Plan;
-use crate::plan::planner::scenarios::{Baseline, ScenarioResult, ScenarioRun};
 use crate::scenarios::outcome::Outcome;
 
 /// Reads scenarios with the files that they name, so that the plan file stands alone.

@@ -3,6 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::AtomicBool;
 
+use callboard_diagnosis::checkup::Checkup;
+use callboard_diagnosis::recovery::WaysOut;
 use callboard_sim::chain::{WhatIfSequence, WhatIfSequenceOutcome};
 use callboard_sim::choices::FixedChoices;
 use callboard_sim::choices::Seeded;
@@ -15,9 +17,6 @@ use callboard_validator::change::{ClusterDescription, ESTATE_FILE};
 use callboard_validator::check::{self, LoadedScenario, RejectedScenario};
 use callboard_validator::files::MemoryFiles;
 use callboard_validator::finding::{Report, Severity};
-
-use crate::analysis::checkup::Checkup;
-use crate::analysis::recovery::WaysOut;
 
 /// The result of validating and simulating one scenario file.
 #[derive(Debug)]

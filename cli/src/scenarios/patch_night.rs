@@ -2,14 +2,14 @@
 
 use std::sync::Arc;
 
+use callboard_plan::file::PlanInputsV1;
+use callboard_plan::model::PlanDocument;
+use callboard_plan::planner::{PlanGoal, build_plan};
 use callboard_sim::verdict::{Assessment, SettingInfluence, Verdict};
 use callboard_validator::change::ClusterDescription;
 use callboard_validator::files::Files;
 
 use crate::answer::simulation::harms::PLAN_WORDING;
-use crate::plan::file::PlanInputsV1;
-use crate::plan::model::PlanDocument;
-use crate::plan::planner::{PlanGoal, build_plan};
 
 /// Plans the patch night that was simulated, so that both commands give one verdict. Returns the plan if it
 /// has something to add: a closed gate, or a worse verdict, which `assessment` then gets.

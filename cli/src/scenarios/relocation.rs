@@ -6,6 +6,7 @@ use callboard_sim::chain::SETTLE_TIMEOUT;
 use callboard_sim::model::scenario::Scenario;
 use callboard_sim::model::verb::Action;
 use callboard_sim::world::World;
+use callboard_text::phrases::join_list;
 use callboard_validator::change::{AVAILABLE_STORAGE, ClusterDescription, LiveCluster, Refusal};
 use callboard_validator::check::{self, LoadedScenario, ScenarioLoadResult, load_scenario_on};
 use callboard_validator::files::{Files, MemoryFiles};
@@ -13,7 +14,6 @@ use callboard_validator::words::names::same_name;
 
 use super::listeners::{Listeners, online_at_start};
 use super::subjects::{is_aimed_at, tested_roles};
-use crate::text::phrases::join_list;
 
 /// The owner node of each role, by the role's name in lower case.
 pub(crate) type Placement = BTreeMap<String, String>;

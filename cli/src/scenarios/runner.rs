@@ -2,6 +2,8 @@
 
 #![expect(clippy::result_large_err, reason = "the signature of `Outcome::of` is documented")]
 
+use callboard_diagnosis::blind_spots::find_blind_spots;
+use callboard_diagnosis::checkup::accepted::Review;
 use callboard_sim::judge::Judgement;
 use callboard_sim::model::expectation::{ImpactCheck, JudgedFinding};
 use callboard_sim::verdict::expectations::{AssessedWhatIf, Downtime, Shortfall};
@@ -16,8 +18,6 @@ use super::files::WithEstate;
 use super::patch_night::plan_patch;
 use super::relocation::{Moves, OwnEstate, Placement};
 use super::{listeners, second_run};
-use crate::analysis::blind_spots::find_blind_spots;
-use crate::analysis::checkup::accepted::Review;
 use crate::answer::phrases::failure_causes::explain_failed_action;
 use crate::answer::runs::causes::{RunSummary, describe_downtime, describe_harm_to};
 use crate::answer::runs::caveats::{Caveat, describe_blind_spot, describe_slip};

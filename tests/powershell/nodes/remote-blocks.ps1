@@ -1,8 +1,8 @@
 # Lists what a remote block of the change script takes from the script around it. A real node would not have that.
 function Find-Ast($Tree, [string]$Type) { $Tree.FindAll({ $args[0].GetType().Name -eq $Type }, $true) }
 
-$source = (Get-Content -Raw "$PSScriptRoot/../../../cli/powershell/apply/*.ps1" -Exclude runner.ps1) -join "`n"
-$tree = [scriptblock]::Create((Get-Content -Raw "$PSScriptRoot/../../../cli/powershell/apply/runner.ps1") + $source).Ast
+$source = (Get-Content -Raw "$PSScriptRoot/../../../cli/plan/apply/*.ps1" -Exclude runner.ps1) -join "`n"
+$tree = [scriptblock]::Create((Get-Content -Raw "$PSScriptRoot/../../../cli/plan/apply/runner.ps1") + $source).Ast
 $functions = (Find-Ast $tree FunctionDefinitionAst).Name
 $blocks = (Find-Ast $tree CommandAst | Where-Object { $_.GetCommandName() -eq 'Invoke-OnNode' }).CommandElements.ScriptBlock | Where-Object { $_ }
 if ($blocks.Count -lt 20) { throw 'The remote blocks were not found.' }

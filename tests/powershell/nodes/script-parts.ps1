@@ -1,7 +1,7 @@
 # Loads the functions with which the change script works on nodes, and stands in for its runner and the cluster.
 $parts = 'accounts', 'files', 'instance-faults', 'nodes', 'package-*', 'pending-restart', 'position', 'registry', 'rights', 'settings', 'spellings'
 foreach ($part in $parts) {
-    foreach ($file in Get-Item "$PSScriptRoot/../../../cli/powershell/apply/$part.ps1") { . $file.FullName }
+    foreach ($file in Get-Item "$PSScriptRoot/../../../cli/plan/apply/$part.ps1") { . $file.FullName }
 }
 
 $Plan = @{ Id = '0123456789abcdef'; HasWork = $true }

@@ -335,7 +335,7 @@ fn slow_the_script_has_nothing_that_powershell_4_lacks() {
         &change,
         r#"
         . "$env:TESTS/checker/compat.ps1"
-        $optional = [IO.Directory]::GetFiles("$env:TESTS/../../cli/powershell/apply", '*.ps1') -notlike '*runner.ps1' | ForEach-Object { [IO.File]::ReadAllText($_) }
+        $optional = [IO.Directory]::GetFiles("$env:TESTS/../../cli/plan/apply", '*.ps1') -notlike '*runner.ps1' | ForEach-Object { [IO.File]::ReadAllText($_) }
         Assert-Same (Find-Incompatible ((Get-Content -Raw apply.ps1) + ($optional -join "`n"))).What 'Set-ClusterQuorum has no -NodeAndFileShareMajority in Windows Server 2016'"#,
     );
 }

@@ -53,7 +53,7 @@ fn functions(script: &str) -> BTreeMap<&str, Vec<&str>> {
 }
 
 fn templates() -> String {
-    let files = workspace().join("cli/powershell/apply").read_dir().unwrap().map(|file| file.unwrap().path());
+    let files = workspace().join("cli/plan/apply").read_dir().unwrap().map(|file| file.unwrap().path());
     let scripts = files.filter(|path| path.extension().is_some_and(|extension| extension == "ps1"));
     scripts.map(|path| std::fs::read_to_string(path).unwrap()).collect()
 }
@@ -135,7 +135,7 @@ fn no_script_can_call_a_function_that_it_lacks() {
     let calls = BTreeSet::from_iter(
         changes.flat_map(|change| unguarded_calls(&change.read("apply.ps1"), &templates)),
     );
-    assert!(calls.is_empty(), "see cli/powershell/apply/README.md: {calls:#?}");
+    assert!(calls.is_empty(), "see cli/plan/apply/README.md: {calls:#?}");
 }
 
 #[test]

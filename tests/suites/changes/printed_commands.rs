@@ -108,7 +108,7 @@ fn in_sentences(path: &Path) -> Vec<Snippet> {
     }
     let source = fs::read_to_string(path).unwrap().replace("\\\"", "\"");
     // Only here do comments become help texts and schemas.
-    let prints_comments = ["cli/src", "validator/check/src/document"]
+    let prints_comments = ["cli", "validator/check/src/document"]
         .iter()
         .any(|folder| path.starts_with(workspace().join(folder)));
     let lines = source.lines().filter(|line| prints_comments || !line.trim_start().starts_with("//"));
@@ -190,9 +190,8 @@ fn check(snippets: &[Snippet]) -> Result<Vec<Value>, &'static str> {
 #[test]
 fn the_checker_finds_nothing() {
     let mut snippets = blocks();
-    let sources = ["cli/src", "sim/src", "validator/src", "scenarios"];
-    let inline: Vec<Snippet> =
-        sources.iter().flat_map(|folder| in_sentences(&workspace().join(folder))).collect();
+    let sources = callboard_tests::SOURCE_FOLDERS.into_iter().chain(["scenarios"]);
+    let inline: Vec<Snippet> = sources.flat_map(|folder| in_sentences(&workspace().join(folder))).collect();
     assert!(
         snippets.len() > 200 && inline.len() > 10,
         "{} blocks, {} in sentences",

@@ -156,7 +156,7 @@ fn fixed_texts() -> Vec<String> {
     (checks.chain(blocks))
         .chain(RULES.iter().flat_map(|rule| in_page(rule.page)))
         .chain(files("docs", "md").flat_map(|page| in_page(&page)))
-        .chain(files("cli/powershell/apply", "ps1").flat_map(|script| in_script(&script)))
+        .chain(files("cli/plan/apply", "ps1").flat_map(|script| in_script(&script)))
         .chain(with_dynamic_sql(&callboard(&["import", "--query"]).out))
         .collect()
 }

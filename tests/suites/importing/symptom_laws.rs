@@ -52,8 +52,8 @@ fn write_cluster(files: &TestFolder, at: usize, row: &Value, common: &Value) {
 
 /// Returns the mismatches of one row, whose position selects the other symptoms.
 fn judge(files: &TestFolder, at: usize, row: &Value, fixture: &Table) -> Vec<String> {
-    let causes = read("cli/messages/causes.toml");
-    let symptoms = read("cli/messages/symptoms.toml");
+    let causes = read("cli/diagnosis/messages/causes.toml");
+    let symptoms = read("cli/diagnosis/messages/symptoms.toml");
     let mut limits = vec![row, &fixture[text(row, "layout")]];
     limits.extend(row.get("is-queried").map(|_| &fixture["query"]));
     let is_sound = text(row, "holds").is_empty() && text(row, "possible").is_empty();
@@ -175,7 +175,7 @@ fn assert_rows(is_wanted: impl Fn(&Value) -> bool) {
 #[test]
 fn each_cause_with_a_fact_has_a_row_or_a_reason() {
     let fixture = read("tests/fixtures/true-causes.toml");
-    let causes = read("cli/messages/causes.toml");
+    let causes = read("cli/diagnosis/messages/causes.toml");
     let (rows, unseen) = (fixture["row"].as_array().unwrap(), &fixture["unseen"]);
     let mut wrong = Vec::new();
     for (id, cause) in &causes {

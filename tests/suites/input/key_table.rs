@@ -37,7 +37,7 @@ fn the_collector_asks_for_each_row_or_the_row_says_why_not() {
 
 #[test]
 fn the_module_shows_each_row_or_the_row_says_why_not() {
-    let module = |file: &str| read(&format!("cli/powershell/modules/FailoverClusters/{file}"));
+    let module = |file: &str| read(&format!("cli/mock/modules/FailoverClusters/{file}"));
     let (types, cim) = (module("Types.cs"), module("Cim.cs"));
     let shows = |row: &KeyInfo, name: &str| {
         let class = match row.export_source {

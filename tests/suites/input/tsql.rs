@@ -37,7 +37,10 @@ fn the_script_of_the_wizard_gives_its_group_however_lines_end() {
 
         let Ok(Statement::CreateGroup(group)) = &found[0].statement else { panic!("{:?}", found[0]) };
         assert_eq!((&*group.name, group.databases.join(" ")), ("Sa]les", "Orders Stock".to_owned()));
-        assert_eq!(tsql::Setting::value_of(OptionName::ReuseSystemDatabases, &group.options), Some(&OptionValue::Word("ON")));
+        assert_eq!(
+            tsql::Setting::value_of(OptionName::ReuseSystemDatabases, &group.options),
+            Some(&OptionValue::Word("ON"))
+        );
         let second = &group.replicas[1];
         assert_eq!(
             (&*second.server, second.availability_mode(), second.failover_mode()),

@@ -34,7 +34,7 @@ fn every_cited_id_is_in_the_table() {
     ids.sort_unstable();
     ids.dedup();
     ids.retain(|id| citations::pages_for_source_id(id).is_none());
-    assert!(ids.is_empty(), "add these to cli/src/reference/citations/ids.txt: {ids:?}");
+    assert!(ids.is_empty(), "add these to cli/diagnosis/src/reference/citations/ids.txt: {ids:?}");
 }
 
 #[test]

@@ -4,7 +4,7 @@ use callboard::coverage::{EvidenceIndex, StatementKind, advice, page_conflicts, 
 use callboard_tests::callboard;
 use callboard_tests::fresh::{assert_fresh, read};
 
-const TESTS: &str = "cli/src/reference/coverage/tests.txt";
+const TESTS: &str = "cli/diagnosis/src/reference/coverage/tests.txt";
 const STATEMENTS: &str = "tests/fixtures/sheets/statements.txt";
 
 #[test]

@@ -8,7 +8,7 @@ use callboard_tests::{callboard, workspace};
 
 /// Every rule and its grade, in the order of the page.
 const RULES: &str = "tests/fixtures/sheets/rules.txt";
-const CONFORMANCE: &str = "cli/src/reference/fidelity/conformance.txt";
+const CONFORMANCE: &str = "cli/diagnosis/src/reference/fidelity/conformance.txt";
 
 fn claim(id: &str) -> Option<&'static ClusteringRule> {
     clustering_rules().find(|claim| claim.id == id)

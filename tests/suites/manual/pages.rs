@@ -14,7 +14,7 @@ const OUTSIDE_DOCS: [&str; 11] = [
     "CHANGELOG.md",
     "CONTRIBUTING.md",
     "benches/README.md",
-    "cli/messages/README.md",
+    "cli/diagnosis/messages/README.md",
     "scenarios/README.md",
     "tests/README.md",
     "tests/kdc-lab/README.md",

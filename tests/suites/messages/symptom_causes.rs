@@ -96,7 +96,7 @@ fn a_contained_group_gets_its_own_fix_for_a_missing_login() {
 
 #[test]
 fn each_mistake_of_the_ssis_procedure_is_a_cause() {
-    let causes = fresh::read("cli/messages/causes.toml");
+    let causes = fresh::read("cli/diagnosis/messages/causes.toml");
     for code in (2..=26).map(|number| format!("\"SSIS{number:03}\"")) {
         assert!(causes.contains(&code), "{code}");
     }
@@ -105,8 +105,8 @@ fn each_mistake_of_the_ssis_procedure_is_a_cause() {
 #[test]
 #[ignore = "in .ci/run"]
 fn slow_the_bad_example_of_a_rule_confirms_the_cause_that_names_it() {
-    let symptoms: Table = fresh::read("cli/messages/symptoms.toml").parse().unwrap();
-    let causes: Table = fresh::read("cli/messages/causes.toml").parse().unwrap();
+    let symptoms: Table = fresh::read("cli/diagnosis/messages/symptoms.toml").parse().unwrap();
+    let causes: Table = fresh::read("cli/diagnosis/messages/causes.toml").parse().unwrap();
     let mut wrong = Vec::new();
     for (id, cause) in &causes {
         let mut all = symptoms["symptom"].as_array().unwrap().iter();

@@ -37,7 +37,7 @@ fn a_plain_phrase_beats_a_few_words_of_a_message() {
 #[test]
 #[ignore = "long: in .ci/full"]
 fn no_example_is_lost_to_a_message_that_only_resembles_it() {
-    let table: toml::Table = fresh::read("cli/messages/symptoms.toml").parse().unwrap();
+    let table: toml::Table = fresh::read("cli/diagnosis/messages/symptoms.toml").parse().unwrap();
     let mut lost = Vec::new();
     for symptom in table["symptom"].as_array().unwrap() {
         for example in ["plain", "vague"].into_iter().flat_map(|key| symptom[key].as_array().unwrap()) {

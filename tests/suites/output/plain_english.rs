@@ -69,7 +69,7 @@ fn no_text_has_a_banned_word() {
     assert_eq!(complaints("", "The vendor's `seat` has a poll-interval").len(), 1);
     let mut texts = vec![("--help".to_owned(), help(&[]))];
     texts.extend(["README.md", "CHANGELOG.md"].map(|name| (name.to_owned(), read(name))));
-    for folder in ["cli/src", "validator/src", "sim/src", "scenarios", "docs"] {
+    for folder in callboard_tests::SOURCE_FOLDERS.into_iter().chain(["scenarios", "docs"]) {
         for path in files_below(&workspace().join(folder), &["rs", "md", "toml", "json"]) {
             let name = callboard::disk::portable_file_name(path.strip_prefix(workspace()).unwrap());
             let text = read(&name);

@@ -42,10 +42,15 @@ fn fields_read(template: &str) -> BTreeSet<&str> {
 fn each_field_that_a_template_reads_is_declared() {
     assert_eq!(fields_read("a.b {{ c.d|e(\"f.g\") }} {% if h.i.j > 0.5 %}"), ["d", "i", "j"].into());
     let templates = texts("report/templates", "html");
-    let declarations =
-        [texts("report", "rs"), texts("json", "rs"), texts("analysis/lessons", "rs"), templates.clone()]
-            .concat()
-            .concat();
+    let declarations = [
+        texts("report", "rs"),
+        texts("json", "rs"),
+        texts("../diagnosis/src/lessons", "rs"),
+        texts("../plan/src/file", "rs"),
+        templates.clone(),
+    ]
+    .concat()
+    .concat();
     for field in templates.iter().flat_map(|template| fields_read(template)) {
         let forms = [format!(" {field}: "), format!("\"{field}\""), format!("macro {field}(")];
         let is_declared = BUILT_IN.contains(&field) || forms.iter().any(|form| declarations.contains(form));

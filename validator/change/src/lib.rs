@@ -7,6 +7,9 @@
 //!
 //! Settings are read and written by typed keys. `fixes` applies a `Fix` to the cluster, and `ssis` derives the
 //! cluster as it would be in a given SSIS layout.
+//!
+//! [`settings`] lists the settings in which two estates differ. This crate uses the simulator, `callboard-check` and
+//! `callboard-tsql`.
 
 mod adapters;
 mod cloud;

@@ -1,10 +1,12 @@
-//! Converts the exports of a real cluster into an estate. The entry point is [`import`].
+//! Converts the exports of a real cluster into an estate. The entry point is [`import()`].
 //!
 //! `read` parses each format into records, `merge` combines them into one inventory, `implied` adds what
 //! follows from that, `estate` writes the files, and `folder` merges those with the user's earlier edits.
 //!
 //! `instances` merges what each SQL Server reports, by source, time and completeness. `chain` imports the facts
 //! about a chain of calls. `outage` reads an export that was taken during one. The collector `collect.ps1` and the replica query `query.sql` are in this folder too.
+//!
+//! [`redact`] copies an estate without its names. This crate uses `callboard-check`, `callboard-logs` and `callboard-tsql`.
 
 mod answers;
 mod archive;

@@ -7,6 +7,8 @@
 //! lies behind a timeout. `coverage` knows which logs were given. Memory is bounded for logs of any length and number.
 //!
 //! `errors` counts the errors, and follows the faults that last.
+//!
+//! This crate uses only `callboard-check`, to decode text.
 
 mod cause;
 mod clock;

@@ -10,6 +10,8 @@
 //! assert_eq!((items[0].server.as_deref(), &items[0].statement), (Some("N2"), &Ok(failover)));
 //! # Ok::<(), tsql::Error>(())
 //! ```
+//!
+//! This crate uses only the simulator and the words of `callboard-check`.
 
 mod bind;
 pub mod errors;

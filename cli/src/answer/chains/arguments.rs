@@ -1,15 +1,15 @@
 //! Writes the names in the commands of a fix. A guessed name is a variable, for which the first steps ask.
 
+use callboard_diagnosis::chains::guesses::{AccountUse, Guess, GuessKind, service_assumed_to_use};
 use callboard_sim::delegation::spn::SpnParts;
 use callboard_sim::delegation::trust::logon_name;
 use callboard_sim::model::call::short_host_name;
+use callboard_text::phrases::quoted_name;
+use callboard_text::powershell::string_literal_for_console as literal;
 
 use super::cmdlets::{account_argument, account_cmdlet, account_noun, server_option};
 use super::fixes::CallChainWithFix;
 use super::wording::format_account;
-use crate::analysis::chains::guesses::{AccountUse, Guess, GuessKind, service_assumed_to_use};
-use crate::text::phrases::quoted_name;
-use crate::text::powershell::string_literal_for_console as literal;
 
 /// The forms in which commands name one account.
 pub(super) struct AccountArguments {

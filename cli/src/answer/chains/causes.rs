@@ -1,5 +1,8 @@
 //! Describes in a clause each cause for which a chain of calls fails.
 
+use callboard_diagnosis::chains::conditions::Condition;
+use callboard_diagnosis::chains::is_computer_account;
+use callboard_diagnosis::reference::symptoms::describe_state;
 use callboard_sim::call_chain::{
     ChainFault, ChainVerdict, FailureCause, HopProtocol, MissingTicketReason, NoKerberosReason, NtlmBlocker,
     UnknownOutcomeReason,
@@ -11,18 +14,15 @@ use callboard_sim::delegation::referral::TrustDoubt;
 use callboard_sim::delegation::trust::logon_name;
 use callboard_sim::model::call::Authentication;
 use callboard_sim::model::fact::{ChainFact, FactOwner};
+use callboard_text::phrases::{join_list, quoted_name};
+use callboard_text::powershell::string_literal_for_console as literal;
 use callboard_validator::document::keys::Key;
 
 use super::cmdlets::spn_to_search;
 use super::described::FaultClause;
 use super::error::describe_row;
 use super::wording::{CallChainDescriber, display_caller, domain_of, truncate_identifier};
-use crate::analysis::chains::conditions::Condition;
-use crate::analysis::chains::is_computer_account;
 use crate::json::parts::CommandV1;
-use crate::reference::symptoms::describe_state;
-use crate::text::phrases::{join_list, quoted_name};
-use crate::text::powershell::string_literal_for_console as literal;
 
 pub(super) const READ_TRUSTS: &str = "Get-ADTrust -Filter *";
 

@@ -2,17 +2,19 @@
 
 use std::net::IpAddr;
 
+use callboard_diagnosis::reference::symptoms::commands::{
+    READ_IIS_AUTHENTICATION, READ_IMPERSONATION, TRACE_KERBEROS,
+};
 use callboard_sim::call_chain::{CallRoute, ServiceEndpoint};
 use callboard_sim::model::call::{Call, short_host_name};
 use callboard_sim::model::fact::{ChainFact, FactOwner};
 use callboard_sim::model::service_type::ServiceType;
+use callboard_text::phrases::display_host;
+use callboard_text::powershell::string_literal_for_console as literal;
 use callboard_validator::import::{CheckSite, site_of_check};
 
 use super::cmdlets::{account_argument, account_cmdlet, dsacls, server_option, spn_to_search, sqlcmd};
 use super::wording::CallChainDescriber;
-use crate::reference::symptoms::commands::{READ_IIS_AUTHENTICATION, READ_IMPERSONATION, TRACE_KERBEROS};
-use crate::text::phrases::display_host;
-use crate::text::powershell::string_literal_for_console as literal;
 
 const READ_SQL_PORTS: &str = r"Get-ItemProperty 'HKLM:\SOFTWARE\Microsoft\Microsoft SQL Server\*\MSSQLServer\SuperSocketNetLib\Tcp\IPAll' | Format-List PSPath, Tcp*";
 

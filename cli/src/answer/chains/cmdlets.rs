@@ -4,8 +4,7 @@ use callboard_sim::call_chain::{CallRoute, ServiceEndpoint};
 use callboard_sim::delegation::account::AccountKind;
 use callboard_sim::delegation::trust::logon_name;
 use callboard_sim::model::call::Call;
-
-use crate::text::powershell::string_literal_for_console as literal;
+use callboard_text::powershell::string_literal_for_console as literal;
 
 /// Returns the start of a cmdlet call for an account, such as `Set-ADComputer -Identity 'WEB1'`.
 pub(super) fn account_cmdlet(route: &CallRoute, verb: &str, account: &str) -> String {

@@ -1,10 +1,16 @@
 //! Words the causes of a message on one chain: those that the simulation gives, and the rows of the table.
 
+use callboard_diagnosis::chains::causes::{Evidence, RankedCause, common_rows};
+use callboard_diagnosis::reference::messages::Entry;
+use callboard_diagnosis::reference::symptoms::commands::READ_CLOCK;
+use callboard_diagnosis::reference::symptoms::{Finding, LogonCause, Place, Restart, Situation};
 use callboard_sim::call_chain::{ChainAnswer, ReportedError, Symptom};
 use callboard_sim::delegation::trust::logon_name;
 use callboard_sim::model::call::short_host_name;
 use callboard_sim::model::fact::{ChainFact, FactOwner};
 use callboard_sim::second_hop::placement::RolePlacement;
+use callboard_text::phrases::to_sentence;
+use callboard_text::powershell::string_literal_for_console as literal;
 use callboard_validator::document::keys::Key;
 
 use super::causes::READ_TRUSTS;
@@ -13,13 +19,7 @@ use super::cmdlets::{account_cmdlet, spn_to_search, sql_address};
 use super::described::{CauseKind, DescribedCause, DescribedChain};
 use super::fixes::describe_fix;
 use super::wording::{CallChainDescriber, format_account, truncate_identifier};
-use crate::analysis::chains::causes::{Evidence, RankedCause, common_rows};
 use crate::json::chains::{ChainErrorV1, ErrorCauseV1};
-use crate::reference::messages::Entry;
-use crate::reference::symptoms::commands::READ_CLOCK;
-use crate::reference::symptoms::{Finding, LogonCause, Place, Restart, Situation};
-use crate::text::phrases::to_sentence;
-use crate::text::powershell::string_literal_for_console as literal;
 
 pub(super) fn describe_ranked_cause(answer: &ChainAnswer, ranked: &RankedCause<'_>) -> DescribedCause {
     let (mut json, caution_clauses) = describe_evidence(answer, ranked);

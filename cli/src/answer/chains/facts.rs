@@ -1,6 +1,7 @@
 //! The facts about a chain of calls in words. Each has one row: its default, its other value, and the command
 //! that tells which is true.
 
+use callboard_diagnosis::reference::symptoms::describe_state;
 use callboard_sim::call_chain::{DecidingDefault, OTHER_ACCOUNT, ServiceEndpoint};
 use callboard_sim::delegation::account::Account;
 use callboard_sim::delegation::account_state::AccountState;
@@ -9,13 +10,12 @@ use callboard_sim::delegation::trust::logon_name;
 use callboard_sim::model::call::{Authentication, CallAccount, CalledService, ProcessIdentity, SqlDriver};
 use callboard_sim::model::fact::{ChainFact as Fact, FactOwner};
 use callboard_sim::model::service_type::{AcceptedProtocols, ServiceType, SpnSuffix};
+use callboard_text::phrases::{display_host, quoted_name};
 use callboard_validator::document::keys::Key;
 
 use super::checks::{Check, Subject};
 use super::wording::{CallChainDescriber, display_caller, truncate_identifier};
 use crate::json::chains::ChainDefaultV1;
-use crate::reference::symptoms::describe_state;
-use crate::text::phrases::{display_host, quoted_name};
 
 /// One fact of one chain in words.
 pub(super) struct Row {

@@ -1,6 +1,12 @@
 //! The fixes for a broken chain of calls (client to service to service), with their side effects and the
 //! restarts that they need.
 
+use callboard_diagnosis::chains::causes::RankedCause;
+use callboard_diagnosis::chains::cures::{Cure, cures_beside};
+use callboard_diagnosis::chains::guesses::{Guess, find_guesses};
+use callboard_diagnosis::chains::refresh::refreshes_after;
+use callboard_diagnosis::chains::{is_computer_account, without_repeats};
+use callboard_diagnosis::reference::symptoms::Proof;
 use callboard_sim::call_chain::{
     AccountChange, CallChainFix, CallChange, CallRoute, ChainAnswer, ChainVerdict, FixApproach, FixHazard,
     RouteChange, ServiceEndpoint,
@@ -10,6 +16,8 @@ use callboard_sim::model::fact::ChainFact;
 use callboard_sim::model::logon_check::LogonCheck;
 use callboard_sim::model::service_type::ServiceType;
 use callboard_sim::second_hop::placement::RolePlacement;
+use callboard_text::phrases::{capitalize, display_host, join_list, quoted_name, to_sentence};
+use callboard_text::powershell::{escape_comment, module_remark};
 
 use super::described::FixClauses;
 use super::error::{describe_cure, describe_row};
@@ -17,16 +25,8 @@ use super::program_steps::LocalCommand;
 use super::refresh::{describe_refresh, with_inline_commands};
 use super::removals;
 use super::wording::{CallChainDescriber, format_account, format_chain_path, truncate_identifier};
-use crate::analysis::chains::causes::RankedCause;
-use crate::analysis::chains::cures::{Cure, cures_beside};
-use crate::analysis::chains::guesses::{Guess, find_guesses};
-use crate::analysis::chains::refresh::refreshes_after;
-use crate::analysis::chains::{is_computer_account, without_repeats};
 use crate::json::chains::{ChainFixV1, FixStepV1, edits};
 use crate::json::parts::{CommandV1, StepV1};
-use crate::reference::symptoms::Proof;
-use crate::text::phrases::{capitalize, display_host, join_list, quoted_name, to_sentence};
-use crate::text::powershell::{escape_comment, module_remark};
 
 /// Words a fix as clauses, and draws its entry in JSON from them.
 /// `listed` has the causes of a message, if there is one, and `checks` the logon checks of the estate.

@@ -19,10 +19,11 @@ mod suspects;
 mod warnings;
 pub(crate) mod wording;
 
+use callboard_text::phrases::{display_host, join_list, quoted_name, to_sentence};
+
 use self::described::{DescribedChain, FaultClause};
 use super::Statement;
 use crate::json::parts::LabelV1;
-use crate::text::phrases::{display_host, join_list, quoted_name, to_sentence};
 
 /// Returns the chains of service calls, sorted with the worst result first. If a change to the domain is
 /// simulated, only the chains that it alters are returned.

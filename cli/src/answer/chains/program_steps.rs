@@ -7,11 +7,11 @@ use callboard_sim::call_chain::{
 use callboard_sim::delegation::forwarded_tgt::TgtForwarding;
 use callboard_sim::model::call::{Authentication, CallAccount, ProcessIdentity};
 use callboard_sim::model::service_type::ServiceType;
+use callboard_text::phrases::{display_host, quoted_name};
 
 use super::fixes::CallChainWithFix;
 use super::wording::{display_caller, display_server, format_account, truncate_identifier};
 use crate::json::chains::{FixStepV1, edits};
-use crate::text::phrases::{display_host, quoted_name};
 
 /// A command that must run on a certain computer.
 #[derive(Clone)]

@@ -2,19 +2,19 @@
 //!
 //! They need no module, and are dense because the whole answer must fit a console.
 
+use callboard_diagnosis::chains::questions::{OpenQuestion, starts_at_iis};
+use callboard_diagnosis::chains::without_repeats;
 use callboard_sim::call_chain::ServiceEndpoint;
 use callboard_sim::delegation::trust::logon_name;
 use callboard_sim::model::call::short_host_name;
 use callboard_sim::model::fact::{ChainFact, FactOwner};
 use callboard_sim::model::service_type::ServiceType;
+use callboard_text::powershell::string_literal_for_console as literal;
 use callboard_validator::import::ChainQuestion;
 
 use super::cmdlets::sql_address;
 use super::wording::{CallChainDescriber, display_server};
-use crate::analysis::chains::questions::{OpenQuestion, starts_at_iis};
-use crate::analysis::chains::without_repeats;
 use crate::json::chains::NextQuestionV1;
-use crate::text::powershell::string_literal_for_console as literal;
 
 pub(crate) const RUN_COLLECTOR: &str = r".\collect-chain.ps1 -Only Directory -Print";
 

@@ -1,11 +1,11 @@
 //! Words the restarts and ticket purges that follow a fix. Each names its server.
 
+use callboard_diagnosis::chains::refresh::{Hosting, Refresh, RefreshAction, TicketCache};
 use callboard_sim::model::service_type::ServiceType;
+use callboard_text::phrases::quoted_name;
 
 use super::wording::display_server;
-use crate::analysis::chains::refresh::{Hosting, Refresh, RefreshAction, TicketCache};
 use crate::json::parts::{CommandV1, StepV1};
-use crate::text::phrases::quoted_name;
 
 pub(super) fn describe_refresh(refresh: &Refresh) -> StepV1 {
     let server = display_server(&refresh.computer);

@@ -6,12 +6,12 @@
 use callboard_sim::call_chain::{CallRoute, SpnRemoval};
 use callboard_sim::model::call::{CalledService, ProcessIdentity, short_host_name};
 use callboard_sim::model::service_type::ServiceType;
+use callboard_text::phrases::{display_host, quoted_name};
+use callboard_text::powershell::escape_comment;
 
 use super::checks::{READ_KERNEL_URLS, READ_POOL_ACCOUNTS, READ_SERVICE_ACCOUNTS};
 use super::wording::{format_account, truncate_identifier};
 use crate::json::chains::FixStepV1;
-use crate::text::phrases::{display_host, quoted_name};
-use crate::text::powershell::escape_comment;
 
 /// Describes the step that must precede a removal.
 pub(super) fn describe_check(route: &CallRoute, removal: &SpnRemoval) -> FixStepV1 {

@@ -1,5 +1,9 @@
 //! Describes the result of a chain of calls, with its causes and its fixes.
 
+use callboard_diagnosis::chains::causes::{RankedCause, other_faults, rank_causes};
+use callboard_diagnosis::chains::conditions::Condition;
+use callboard_diagnosis::chains::questions::{Reply, leads_to_fix, next_question};
+use callboard_diagnosis::chains::{later_faults, needs_collector, without_repeats};
 use callboard_sim::call_chain::{
     ChainAnswer, ChainAssumption, ChainFault, ChainRegression, FailureCause, HopOutcome, ReportedError,
     RouteChange, ServiceChange, UnknownOutcomeReason,
@@ -8,6 +12,7 @@ use callboard_sim::delegation::hop::Mechanism;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::fact::{ChainFact, FactOwner};
 use callboard_sim::verdict::CallChainBreak;
+use callboard_text::phrases::{capitalize, quoted_name, to_sentence};
 use callboard_validator::document::keys::Key;
 use callboard_validator::written;
 
@@ -15,15 +20,10 @@ use super::described::{ChainClauses, DescribedChain, FaultClause};
 use super::error::{describe_ranked_cause, describe_row};
 use super::fixes::describe_fix;
 use super::wording::CallChainDescriber;
-use crate::analysis::chains::causes::{RankedCause, other_faults, rank_causes};
-use crate::analysis::chains::conditions::Condition;
-use crate::analysis::chains::questions::{Reply, leads_to_fix, next_question};
-use crate::analysis::chains::{later_faults, needs_collector, without_repeats};
 use crate::json::chains::{
     BrokenChainV1, ChainBaselineV1, ChainErrorV1, ChainHopV1, ChainQuestionV1, ChainV1,
 };
 use crate::json::hops::protocol_exchange_to_json;
-use crate::text::phrases::{capitalize, quoted_name, to_sentence};
 
 pub(crate) fn from_break(estate: &Estate, broken: &CallChainBreak) -> BrokenChainV1 {
     BrokenChainV1 {

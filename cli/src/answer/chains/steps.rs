@@ -1,22 +1,22 @@
 //! Describes each change to the directory that fixes a chain of calls: as a clause, as PowerShell commands, and by
 //! who may make it.
 
+use callboard_diagnosis::chains::guesses::AccountUse;
 use callboard_sim::call_chain::{AccountChange, RouteChange, TrustChange};
 use callboard_sim::delegation::account::Account;
 use callboard_sim::delegation::encryption::Cipher;
 use callboard_sim::delegation::s4u2self::AUTHORIZATION_ACCESS_GROUP;
 use callboard_sim::delegation::trust::{TrustDirection, TrustKind, logon_name};
 use callboard_sim::model::call::NameDoubt;
+use callboard_text::phrases::join_list;
+use callboard_text::powershell::string_literal_for_console as literal;
 use callboard_validator::import::UNNAMED_HOLDER;
 
 use super::arguments::AccountArguments;
 use super::cmdlets::{dsacls, server_option};
 use super::fixes::CallChainWithFix;
 use super::wording::{domain_of, format_account, truncate_identifier};
-use crate::analysis::chains::guesses::AccountUse;
 use crate::json::chains::FixStepV1;
-use crate::text::phrases::join_list;
-use crate::text::powershell::string_literal_for_console as literal;
 
 /// The well-known SID of Windows Authorization Access Group, whose name depends on the language of the
 /// domain.

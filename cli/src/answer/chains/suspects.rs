@@ -1,9 +1,10 @@
 //! Words what can break a chain that works as stated.
 
+use callboard_diagnosis::chains::suspects::{MissingSpn, Suspect};
+use callboard_text::phrases::join_list;
+
 use super::refresh::{describe_refresh, with_inline_commands};
 use super::wording::{CallChainDescriber, display_server, truncate_identifier};
-use crate::analysis::chains::suspects::{MissingSpn, Suspect};
-use crate::text::phrases::join_list;
 
 impl CallChainDescriber<'_> {
     pub(super) fn doubt_driver(self, hop: usize) -> Option<String> {

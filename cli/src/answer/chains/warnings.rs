@@ -1,14 +1,14 @@
 //! Words the faults that were read, and that are not among the causes of a chain's result.
 
+use callboard_diagnosis::chains::causes::RankedCause;
+use callboard_diagnosis::chains::warnings::Warning;
+use callboard_diagnosis::chains::without_repeats;
+use callboard_diagnosis::reference::symptoms::describe_state;
 use callboard_sim::model::logon_check::{CheckKind, Concern, LogonCheck};
 
 use super::described::DescribedChain;
 use super::error::describe_row;
 use super::wording::{CallChainDescriber, display_server};
-use crate::analysis::chains::causes::RankedCause;
-use crate::analysis::chains::warnings::Warning;
-use crate::analysis::chains::without_repeats;
-use crate::reference::symptoms::describe_state;
 
 impl<'a> CallChainDescriber<'a> {
     pub(super) fn with_warnings(

@@ -1,5 +1,6 @@
 //! Describes the result and the assumptions of a chain of calls in clauses, and formats the names in them.
 
+use callboard_diagnosis::chains::{SimulatedChain, is_computer_account};
 use callboard_sim::call_chain::{
     CallChainOutcome, CallRoute, ChainAnswer, ChainAssumption, ChainFault, ChainVerdict, FailureCause,
     OTHER_ACCOUNT,
@@ -9,9 +10,7 @@ use callboard_sim::delegation::trust::logon_name;
 use callboard_sim::model::call::{ProcessIdentity, short_host_name};
 use callboard_sim::model::fact::{ChainFact, FactOwner};
 use callboard_sim::second_hop::placement::RolePlacement;
-
-use crate::analysis::chains::{SimulatedChain, is_computer_account};
-use crate::text::phrases::{display_host, join_list, quoted_name, truncate_chars};
+use callboard_text::phrases::{display_host, join_list, quoted_name, truncate_chars};
 
 /// The maximum length of an account or SPN in a sentence. JSON fields and commands are never truncated.
 const MAX_IDENTIFIER_CHARS: usize = 120;

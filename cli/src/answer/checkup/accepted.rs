@@ -4,20 +4,20 @@ use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
+use callboard_diagnosis::checkup::Checkup;
+use callboard_diagnosis::checkup::accepted::{Level, Location, Rejection, Review};
+use callboard_diagnosis::checkup::causes::Stage;
+use callboard_diagnosis::findings::role_of_finding;
 use callboard_sim::impact::cause::CauseId;
+use callboard_text::count_with_noun;
+use callboard_text::phrases::{join_list, quoted_name};
 
 use super::MAX_LISTED;
 use super::causes::describe_cause;
 use super::naming::{self, Naming};
-use crate::analysis::checkup::Checkup;
-use crate::analysis::checkup::accepted::{Level, Location, Rejection, Review};
-use crate::analysis::checkup::causes::Stage;
-use crate::analysis::findings::role_of_finding;
 use crate::answer::{Answer, Statement, unquote};
 use crate::json::accepted::{AcceptancesV1, AcceptedCauseV1, RejectedEntryV1};
 use crate::json::parts::LabelV1;
-use crate::text::count_with_noun;
-use crate::text::phrases::{join_list, quoted_name};
 
 /// Words one cause of a warning.
 pub(crate) fn describe_warning(code: &str, message: &str) -> String {

@@ -1,22 +1,22 @@
 //! Words each cause of a problem by itself, for a list of many clusters and for `diff`.
 
+use callboard_diagnosis::checkup::causes::{Cause, ClusterObject, Part, suspender_of};
+use callboard_diagnosis::checkup::{Checkup, Exam, Problem, Remedy, Symptom, WrongSetting};
 use callboard_sim::model::ids::ReplicaId;
 use callboard_sim::verdict::diagnosis::Defect;
+use callboard_text::fixes::{Names, name_replica};
+use callboard_text::phrases::{display_host, quoted_name};
+use callboard_text::side_effects::describe_gaps;
+use callboard_text::takeover::describe_flaw;
 
 use super::defects::summarize;
 use super::naming::{self, Naming};
 use super::{describe_problem, word_problem};
-use crate::analysis::checkup::causes::{Cause, ClusterObject, Part, suspender_of};
-use crate::analysis::checkup::{Checkup, Exam, Problem, Remedy, Symptom, WrongSetting};
 use crate::answer::broken_chains::describe_call;
 use crate::answer::model::unquote;
 use crate::answer::phrases::wording::format_resource;
 use crate::json::checkup::ProblemV1;
 use crate::json::fleet::ClusterCauseV1;
-use crate::text::fixes::{Names, name_replica};
-use crate::text::phrases::{display_host, quoted_name};
-use crate::text::side_effects::describe_gaps;
-use crate::text::takeover::describe_flaw;
 
 pub(crate) fn describe_causes(checkup: &Checkup, causes: &[Cause<'_>]) -> Vec<ClusterCauseV1> {
     let mut all = Vec::new();

@@ -2,6 +2,9 @@
 
 use std::collections::BTreeSet;
 
+use callboard_diagnosis::checkup::causes::{
+    excess_redo, failed_beside, failed_providers, is_disconnected_without_reason,
+};
 use callboard_sim::impact::fix::{Fix, Need};
 use callboard_sim::model::assumptions::Assumption;
 use callboard_sim::model::availability_group::Replica;
@@ -14,23 +17,20 @@ use callboard_sim::model::resource::ResourceKind;
 use callboard_sim::model::stall::{Excess, Stall};
 use callboard_sim::model::time::Millis;
 use callboard_sim::verdict::diagnosis::{Defect, cannot_commit};
+use callboard_text::fixes::{self, name_replica};
+use callboard_text::phrases::{display_duration, display_host, join_list, name_few, singular_or_plural};
+use callboard_text::printable;
+use callboard_text::side_effects::describe_gaps;
+use callboard_text::takeover::{describe_fix, describe_flaw};
 use callboard_validator::words::names::same_name;
 
 use super::naming::Naming;
 use super::{full_logs, remedies};
-use crate::analysis::checkup::causes::{
-    excess_redo, failed_beside, failed_providers, is_disconnected_without_reason,
-};
 use crate::answer::phrases::wording::{
     describe_wrong_configuration, format_node, format_nodes, format_resource, format_resources, format_role,
 };
 use crate::answer::phrases::{links, packages, stalls};
 use crate::json::checkup::ProblemV1;
-use crate::text::fixes::{self, name_replica};
-use crate::text::phrases::{display_duration, display_host, join_list, name_few, singular_or_plural};
-use crate::text::printable;
-use crate::text::side_effects::describe_gaps;
-use crate::text::takeover::{describe_fix, describe_flaw};
 
 pub(super) const HOP_ADVICE: &str = "choose one of the fixes that `callboard hop` simulates";
 

@@ -3,23 +3,12 @@
 use std::borrow::Borrow;
 use std::collections::BTreeSet;
 
+use callboard_diagnosis::proof::SsisPlan;
 use callboard_sim::impact::cause::CauseId;
 
-use crate::advice::proof::SsisPlan;
 use crate::json::checkup::{ProblemV1, ProblemsV1};
 
 pub(crate) type DescribedProblems = ProblemsV1<DescribedProblem>;
-
-impl DescribedProblems {
-    /// Takes up the problems of a stored plan, which has only their words.
-    pub(crate) fn from_stored(problems: &ProblemsV1) -> DescribedProblems {
-        problems.map(|json| DescribedProblem { json: json.clone(), ..DescribedProblem::default() })
-    }
-
-    pub(crate) fn to_json(&self) -> ProblemsV1 {
-        self.map(|problem| problem.json.clone())
-    }
-}
 
 #[derive(Debug, Clone, Default)]
 pub(crate) struct DescribedProblem {
@@ -34,6 +23,11 @@ pub(crate) struct DescribedProblem {
 }
 
 impl DescribedProblem {
+    /// Takes up a problem of a stored plan, which has only its words.
+    pub(crate) fn from_stored(json: &ProblemV1) -> DescribedProblem {
+        DescribedProblem { json: json.clone(), ..DescribedProblem::default() }
+    }
+
     pub(crate) fn has_own_finding(&self) -> bool {
         !self.origin.reported.is_empty()
     }

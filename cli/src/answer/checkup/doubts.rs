@@ -2,24 +2,24 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use callboard_diagnosis::checkup::{Checkup, Exam};
+use callboard_diagnosis::findings::{is_problem, roles_with_unsimulated_problems};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::unknown::{UnknownFact, WarnedState, WarningKind};
 use callboard_sim::verdict::diagnosis::{Defect, Doubt};
 use callboard_sim::verdict::{MissingEvidence, SettingInfluence, UnknownSetting};
+use callboard_text::phrases::join_list;
+use callboard_text::takeover::{describe_fix, describe_flaw};
 use callboard_validator::rule::Implication;
 use callboard_validator::words::names::same_name;
 
 use super::name_loss;
-use crate::analysis::checkup::{Checkup, Exam};
-use crate::analysis::findings::{is_problem, roles_with_unsimulated_problems};
 use crate::answer::Statement;
 use crate::answer::phrases::links;
 use crate::answer::phrases::origin;
 use crate::answer::phrases::unknown::summarize_missing_facts;
 use crate::answer::phrases::wording::{describe_promise, format_resource, format_role};
 use crate::json::parts::{LabelV1, LineV1};
-use crate::text::phrases::join_list;
-use crate::text::takeover::{describe_fix, describe_flaw};
 
 /// Returns a statement for each warning of an import, and for each reason why a loss, a state or a promise
 /// can't be judged.

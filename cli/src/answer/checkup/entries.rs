@@ -1,13 +1,13 @@
 //! Writes the entries that a user can paste into `callboard-accepted.toml`.
 
+use callboard_diagnosis::checkup::Checkup;
+use callboard_diagnosis::checkup::accepted::{Acceptances, Level, ListedCause, Review};
 use callboard_sim::impact::cause::CauseId;
+use callboard_text::{is_unprintable, printable};
 use jiff::ToSpan;
 
 use super::accepted::describe_all_causes;
-use crate::analysis::checkup::Checkup;
-use crate::analysis::checkup::accepted::{Acceptances, Level, ListedCause, Review};
 use crate::json::accepted::OfferedEntryV1;
-use crate::text::{is_unprintable, printable};
 
 /// The days for which a new entry is proposed.
 const USUAL_DAYS: i32 = 180;

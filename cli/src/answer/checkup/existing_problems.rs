@@ -9,6 +9,8 @@ use callboard_sim::ssis;
 use callboard_sim::verdict::diagnosis::{Defect, IncompleteReplica, find_defects};
 use callboard_sim::verdict::{UnknownSetting, list_unknown_settings};
 use callboard_sim::world::World;
+use callboard_text::phrases::{display_host, to_sentence};
+use callboard_text::side_effects::describe_effect_and_gaps;
 use callboard_validator::finding::Report;
 
 use super::naming::Naming;
@@ -17,8 +19,6 @@ use crate::answer::phrases::wording::{format_resource, format_role};
 use crate::answer::phrases::{unknown, validation};
 use crate::answer::{Answer, Prominence, Statement, Subject};
 use crate::json::parts::LabelV1;
-use crate::text::phrases::{display_host, to_sentence};
-use crate::text::side_effects::describe_effect_and_gaps;
 
 const NO_QUORUM_MESSAGE: &str = "the cluster is down before anything fails: its running nodes have no quorum";
 

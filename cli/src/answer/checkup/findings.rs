@@ -1,13 +1,13 @@
 //! Gives a finding the fix of the problem that it shows. A rule sees one fact, and not why the cluster has it.
 
+use callboard_diagnosis::checkup::{Checkup, Fix, Problem, Remedy, Symptom, WrongSetting};
+use callboard_plan::advice::Proved;
 use callboard_validator::finding::{ACCEPT_IT, Finding, Severity};
 use callboard_validator::rule::{Implication, RuleEffect};
 
 use super::described::{DescribedProblem, DescribedProblems};
 use super::statements::{side_effects, steps};
 use super::{describe_problem, describe_problems};
-use crate::advice::Proved;
-use crate::analysis::checkup::{Checkup, Fix, Problem, Remedy, Symptom, WrongSetting};
 use crate::answer::Statement;
 
 /// What the checkup of an estate adds to its findings.

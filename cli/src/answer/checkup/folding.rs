@@ -1,11 +1,11 @@
 //! The problems as answers show them: one entry for all groups that have the same, and for all that one fix ends.
 
+use callboard_diagnosis::checkup::{Checkup, Problem, Symptom};
 use callboard_sim::verdict::diagnosis::Defect;
 
 use super::described::DescribedProblem;
 use super::statements::ALSO;
 use super::{fold_problems, join_problem, ssis, statements};
-use crate::analysis::checkup::{Checkup, Problem, Symptom};
 use crate::json::checkup::{FoldedProblemsV1, ProblemV1};
 
 #[derive(Debug)]

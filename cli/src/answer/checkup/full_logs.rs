@@ -5,9 +5,8 @@ use callboard_sim::model::assumptions::Assumption;
 use callboard_sim::model::availability_group::Replica;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::verdict::diagnosis::Defect;
-
-use crate::text::phrases::{display_host, join_list, quoted_name};
-use crate::text::printable;
+use callboard_text::phrases::{display_host, join_list, quoted_name};
+use callboard_text::printable;
 
 const CATCH_UP: &str = "let the secondaries catch up, and take a log backup";
 

@@ -1,16 +1,20 @@
 //! Words which of the possible causes of a symptom or message hold in a cluster.
 
+use callboard_diagnosis::checkup::inquiry::{Fact, Inquiry, Proof, Standing};
+use callboard_diagnosis::checkup::{Exam, Problem, Remedy};
+use callboard_diagnosis::findings::role_of_finding;
+use callboard_diagnosis::reference::complaints::{RoleKind, UsualCause};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::GroupId;
 use callboard_sim::verdict::availability::IneligibleReplica;
 use callboard_sim::verdict::recovery::Recovery;
+use callboard_text::fixes::name_replica;
+use callboard_text::phrases::{display_duration, display_host, quote_argument};
+use callboard_text::printable;
 
 use super::causes::describe_cause;
 use super::naming::{self, Naming};
 use super::{MAX_LISTED, describe_problem, fold_problems, statements, way_back, word_problem};
-use crate::analysis::checkup::inquiry::{Fact, Inquiry, Proof, Standing};
-use crate::analysis::checkup::{Exam, Problem, Remedy};
-use crate::analysis::findings::role_of_finding;
 use crate::answer::model::Subject;
 use crate::answer::phrases::validation::help_clause;
 use crate::answer::phrases::wording::format_node;
@@ -18,10 +22,6 @@ use crate::answer::phrases::{failure_causes, headroom, links, replicas};
 use crate::answer::{Answer, Priority, Prominence, Statement};
 use crate::json::parts::{CommandV1, LabelV1};
 use crate::json::symptom::JudgedCauseV1;
-use crate::reference::complaints::{RoleKind, UsualCause};
-use crate::text::fixes::name_replica;
-use crate::text::phrases::{display_duration, display_host, quote_argument};
-use crate::text::printable;
 
 /// A description proves too little for advice with one of these words.
 const DESTRUCTIVE_WORDS: [&str; 8] =

@@ -1,13 +1,13 @@
 //! Words a job that was needed, and that runs nowhere since its group has moved to a replica without it.
 
+use callboard_diagnosis::checkup::causes::IdleJob;
 use callboard_sim::impact::Gap;
 use callboard_sim::model::server_object::Difference;
+use callboard_text::phrases::{display_host, quoted_name};
+use callboard_text::side_effects::{Cure, describe_gaps};
 
-use crate::analysis::checkup::causes::IdleJob;
 use crate::answer::Statement;
 use crate::json::parts::{CommandV1, LabelV1};
-use crate::text::phrases::{display_host, quoted_name};
-use crate::text::side_effects::{Cure, describe_gaps};
 
 pub(crate) fn describe(job: &IdleJob) -> String {
     let gap = describe_gaps(std::slice::from_ref(&job.gap));

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use callboard_diagnosis::checkup::{Fit, Problem, Symptom, WrongSetting};
 use callboard_sim::decisions::availability::fitness::Unfitness;
 use callboard_sim::impact::cause::CauseKind;
 use callboard_sim::impact::readiness::Objection;
@@ -11,11 +12,14 @@ use callboard_sim::model::verb::Action;
 use callboard_sim::verdict::availability::{FailoverObstacle, GroupOutageCause, IneligibleReplica};
 use callboard_sim::verdict::diagnosis::{Breach, Consequence, UnfitTarget};
 use callboard_sim::verdict::{HarmKind, HarmedObject, OfflineCause};
+use callboard_text::fixes::name_host;
+use callboard_text::phrases::{display_host, join_list, quoted_name, singular_or_plural};
+use callboard_text::side_effects::{describe_gaps, describe_state};
+use callboard_text::takeover::{describe_flaw, describe_objection};
 use callboard_validator::finding::Severity;
 
 use super::naming::Naming;
 use super::{name_loss, other_side};
-use crate::analysis::checkup::{Fit, Problem, Symptom, WrongSetting};
 use crate::answer::broken_chains::describe_chain_change;
 use crate::answer::phrases::actions::describe_action_sequence;
 use crate::answer::phrases::failure_causes::describe_resource_failure;
@@ -24,10 +28,6 @@ use crate::answer::phrases::wording::{
     describe_promise, format_node, format_nodes, format_resource, format_resources, format_role,
 };
 use crate::json::checkup::ProblemV1;
-use crate::text::fixes::name_host;
-use crate::text::phrases::{display_host, join_list, quoted_name, singular_or_plural};
-use crate::text::side_effects::{describe_gaps, describe_state};
-use crate::text::takeover::{describe_flaw, describe_objection};
 
 /// Fills in `summary`, `cause`, `further_causes` and `breaks_promise`.
 pub(super) fn describe(estate: &Naming<'_>, problem: &Problem, described: &mut ProblemV1) {

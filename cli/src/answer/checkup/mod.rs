@@ -27,11 +27,16 @@ pub(crate) mod way_back;
 use std::collections::BTreeSet;
 use std::fmt::Debug;
 
+use callboard_diagnosis::checkup::{Checkup, Exam, Problem, Remedy, Symptom, unready_nodes};
+use callboard_diagnosis::findings::role_of_finding;
+use callboard_plan::advice::Proved;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::NodeSet;
 use callboard_sim::model::verb::Action;
 use callboard_sim::placement::possible_owners;
 use callboard_sim::verdict::diagnosis::Defect;
+use callboard_text::count_with_noun;
+use callboard_text::phrases::quote_argument;
 use callboard_validator::finding::{Finding, Severity};
 
 pub(crate) use self::causes::{describe_causes, describe_removal, fold_causes};
@@ -50,14 +55,9 @@ pub(crate) use self::statements::{
 use super::phrases::actions::describe_action;
 use super::phrases::wording::{format_node, format_site};
 use super::{Answer, Citation, Headline, Mention, Statement, Subject};
-use crate::advice::Proved;
-use crate::analysis::checkup::{Checkup, Exam, Problem, Remedy, Symptom, unready_nodes};
-use crate::analysis::findings::role_of_finding;
 use crate::answer::phrases::{links, origin, takeover};
 use crate::json::checkup::{ProblemV1, ProblemsV1, StatusV1};
 use crate::json::parts::{CommandV1, LabelV1, ToneV1};
-use crate::text::count_with_noun;
-use crate::text::phrases::quote_argument;
 
 /// The most problems of one kind in a short answer.
 const MAX_LISTED: usize = 3;

@@ -6,13 +6,13 @@ use std::ops::Deref;
 
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{GroupId, ResourceId};
+use callboard_text::fixes::Names;
+use callboard_text::like_groups::{Groups, SomeGroups};
+use callboard_text::line::likeness_of;
 use callboard_validator::finding::Finding;
 
 use crate::answer::phrases::validation::finding_clause;
 use crate::answer::phrases::wording::{format_resource, format_role};
-use crate::text::fixes::Names;
-use crate::text::like_groups::{Groups, SomeGroups};
-use crate::text::line::likeness_of;
 
 /// A problem takes several lines, so two are worth joining.
 const MIN_GROUPS: usize = 2;

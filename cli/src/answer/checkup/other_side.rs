@@ -2,20 +2,20 @@
 
 use std::collections::BTreeSet;
 
+use callboard_diagnosis::checkup::is_primary;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::verdict::diagnosis::IncompleteReplica;
+use callboard_text::fixes::name_host;
+use callboard_text::phrases::to_sentence;
+use callboard_text::side_effects::describe_state;
 use callboard_validator::finding::Finding;
 use callboard_validator::rule::Implication;
 use callboard_validator::rules::RULES;
 
 use super::naming::Naming;
-use crate::analysis::checkup::is_primary;
 use crate::answer::Statement;
 use crate::answer::phrases::replicas;
 use crate::answer::phrases::validation::finding_clause;
-use crate::text::fixes::name_host;
-use crate::text::phrases::to_sentence;
-use crate::text::side_effects::describe_state;
 
 /// The most findings of one rule that get a sentence.
 const MAX_OF_RULE: usize = 3;

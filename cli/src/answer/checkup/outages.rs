@@ -1,20 +1,20 @@
 //! Words the present outages for an answer to another question, so that no good verdict hides them.
 
+use callboard_diagnosis::checkup::causes::failed_beside;
+use callboard_diagnosis::outages::End;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::verdict::diagnosis::Defect;
+use callboard_text::count_with_noun;
+use callboard_text::phrases::{name_few, quoted_name};
 
 use super::defects::{self, is_commit_blocked, name_offline_part};
 use super::naming::{self, Naming};
 use super::statements::BROKEN_NOW;
 use super::{MAX_LISTED, join_problem};
-use crate::analysis::checkup::causes::failed_beside;
-use crate::analysis::outages::End;
 use crate::answer::Answer;
 use crate::answer::phrases::wording::{format_resources, format_role};
 use crate::json::checkup::ProblemV1;
 use crate::json::parts::LabelV1;
-use crate::text::count_with_noun;
-use crate::text::phrases::{name_few, quoted_name};
 
 const MAX_IN_HEADLINE: usize = 2;
 

@@ -1,5 +1,10 @@
 //! Words the remedy of a mistake, with its simulated result and its price.
 
+use callboard_diagnosis::checkup::rerun::Rerun;
+use callboard_diagnosis::checkup::ssis_remedy::SsisRemedy;
+use callboard_diagnosis::checkup::{Cure, Problem, Reach, Remedy, Symptom, for_gaps};
+use callboard_diagnosis::findings::flaws_of_finding;
+use callboard_plan::only_command;
 use callboard_sim::decisions::availability::fitness::Unfitness;
 use callboard_sim::impact::fix::{Fix, Need, Repair};
 use callboard_sim::impact::readiness::Objection;
@@ -10,6 +15,8 @@ use callboard_sim::model::service::StartType;
 use callboard_sim::model::verb::Action;
 use callboard_sim::verdict::diagnosis::{Defect, UnfitTarget, find_defects};
 use callboard_sim::verdict::{HarmKind, HarmedObject};
+use callboard_text::fixes;
+use callboard_text::phrases::{rough_duration, to_sentence};
 use callboard_validator::finding::{Finding, how_to_accept};
 use callboard_validator::rule::Implication;
 use callboard_validator::rules::RULES;
@@ -18,18 +25,11 @@ use super::defects::HOP_ADVICE;
 use super::described::DescribedProblem;
 use super::naming::Naming;
 use super::ssis_steps;
-use crate::analysis::checkup::rerun::Rerun;
-use crate::analysis::checkup::ssis_remedy::SsisRemedy;
-use crate::analysis::checkup::{Cure, Problem, Reach, Remedy, Symptom, for_gaps};
-use crate::analysis::findings::flaws_of_finding;
 use crate::answer::phrases::fixes::describe_refutation;
 use crate::answer::phrases::packages::{describe_how_to_serve, ssis_plan_options};
 use crate::answer::phrases::validation::help_clause;
 use crate::answer::phrases::wording::{format_node, format_nodes, format_resource};
 use crate::json::checkup::{ProblemV1, RemedyV1};
-use crate::plan::only_command;
-use crate::text::fixes;
-use crate::text::phrases::{rough_duration, to_sentence};
 
 /// The most like facts that get advice of their own, after the first.
 const MAX_FURTHER_STEPS: usize = 4;

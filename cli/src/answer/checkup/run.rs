@@ -3,17 +3,17 @@
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 
+use callboard_diagnosis::checkup::attribution::{HarmKey, Involvement, RunHarms};
+use callboard_diagnosis::checkup::{Checkup, Problem, Symptom};
 use callboard_sim::verdict::diagnosis::Defect;
+use callboard_text::phrases::quote_argument;
 
 use super::described::DescribedProblem;
 use super::statements::{self, BROKEN_NOW};
 use super::{MAX_LISTED, describe_problem, describe_problems, find_origin, fold_problems};
-use crate::analysis::checkup::attribution::{HarmKey, Involvement, RunHarms};
-use crate::analysis::checkup::{Checkup, Problem, Symptom};
 use crate::answer::{Answer, Priority, Statement, Subject};
 use crate::json::checkup::{ProblemV1, ProblemsV1, RemedyV1};
 use crate::json::parts::LabelV1;
-use crate::text::phrases::quote_argument;
 
 /// The problems of one checkup in words. A report keeps them for all its runs, which mostly name the same ones.
 pub(crate) struct WordedProblems {

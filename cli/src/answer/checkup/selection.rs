@@ -2,16 +2,16 @@
 
 use std::collections::BTreeSet;
 
+use callboard_diagnosis::checkup::causes::{Cause, Observation, PlacedObjection, Selection, Weight};
+use callboard_diagnosis::findings::role_of_finding;
 use callboard_sim::impact::cause::CauseId;
+use callboard_text::phrases::display_host;
+use callboard_text::side_effects::describe_gaps;
+use callboard_text::takeover::{describe_flaw, describe_objection_to};
 
 use super::causes::describe_with_harm;
 use super::naming::{self, Naming};
-use crate::analysis::checkup::causes::{Cause, Observation, PlacedObjection, Selection, Weight};
-use crate::analysis::findings::role_of_finding;
 use crate::answer::phrases::wording::format_node;
-use crate::text::phrases::display_host;
-use crate::text::side_effects::describe_gaps;
-use crate::text::takeover::{describe_flaw, describe_objection_to};
 
 /// Returns the clauses for the problems and those for the warnings, without the causes that are `told` elsewhere.
 pub(crate) fn describe_selection(

@@ -1,5 +1,6 @@
 //! Presents all mistakes in the SSIS procedure as one entry with one fix.
 
+use callboard_diagnosis::checkup::{Checkup, Exam, Problem, Remedy, Symptom};
 use callboard_sim::verdict::diagnosis::Defect;
 use callboard_validator::finding::{Finding, Severity};
 use callboard_validator::rule::{Implication, RuleEffect};
@@ -8,7 +9,6 @@ use super::described::DescribedProblem;
 use super::naming::Naming;
 use super::statements::ALSO;
 use super::{describe_problem, join_problem, mistakes, statements};
-use crate::analysis::checkup::{Checkup, Exam, Problem, Remedy, Symptom};
 use crate::answer::{Answer, Statement, Subject};
 use crate::json::checkup::ProblemV1;
 use crate::json::parts::LabelV1;

@@ -1,14 +1,13 @@
 //! Words the remedy for SSIS. Its steps are those that the planner orders, so advice and fix plan cannot differ.
 
+use callboard_diagnosis::checkup::ssis_remedy::SsisRemedy;
+use callboard_plan::planner::differences::packages::describe_sources;
+use callboard_plan::planner::preview::ordered_steps;
+use callboard_plan::planner::step::{PlanStep, SettingChange};
 use callboard_sim::model::estate::Estate;
+use callboard_text::phrases::{display_host, join_list};
 use callboard_validator::change::ssis::configuration::{FolderEdit, folder_edits};
 use callboard_validator::change::{LiveCluster, Setting, Value, Volume};
-
-use crate::analysis::checkup::ssis_remedy::SsisRemedy;
-use crate::plan::planner::differences::packages::describe_sources;
-use crate::plan::planner::preview::ordered_steps;
-use crate::plan::planner::step::{PlanStep, SettingChange};
-use crate::text::phrases::{display_host, join_list};
 
 /// Returns an imperative clause for each step; `None` if the planner finds no order that works.
 pub(super) fn describe<'a>(estate: &Estate, remedy: &'a SsisRemedy) -> Option<&'a Vec<String>> {

@@ -1,18 +1,18 @@
 //! The statements about a problem: what is wrong, why, and its fix.
 
+use callboard_diagnosis::proof::SsisPlan;
+use callboard_plan::advice::{Proved, proof_of_fix_plan, proof_of_problem};
+use callboard_text::phrases::quote_argument;
 use callboard_validator::finding::ACCEPT_IT;
 
 use super::described::{DescribedProblem, DescribedProblems, ProblemOrigin};
 use super::{MAX_LISTED, fix_command};
-use crate::advice::proof::SsisPlan;
-use crate::advice::{Proved, proof_of_fix_plan, proof_of_problem};
 use crate::answer::model::SIDE_EFFECT;
 use crate::answer::phrases::packages::ssis_plan_options;
 use crate::answer::{Answer, Mention, Priority, Prominence, Statement, Subject};
 use crate::json::advice::AdviceV1;
 use crate::json::checkup::{ProblemV1, RemedyV1};
 use crate::json::parts::{CommandV1, LabelV1};
-use crate::text::phrases::quote_argument;
 
 pub(super) const BROKEN_NOW: &str = "broken now: ";
 /// The word that introduces a further cause.

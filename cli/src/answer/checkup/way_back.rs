@@ -2,15 +2,15 @@
 
 use std::collections::BTreeSet;
 
+use callboard_diagnosis::checkup::{Checkup, Problem, Symptom};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::verdict::diagnosis::Defect;
 use callboard_sim::verdict::recovery::Recovery;
+use callboard_text::phrases::{name_few, singular_or_plural};
 
-use crate::analysis::checkup::{Checkup, Problem, Symptom};
 use crate::answer::phrases::recovery::statements_with_pointer;
 use crate::answer::phrases::wording::{format_nodes, format_role};
 use crate::answer::{Answer, Prominence};
-use crate::text::phrases::{name_few, singular_or_plural};
 
 /// Returns whether a recovery says more than the advice of each problem. That of a group without a primary points to it.
 pub(crate) fn is_worth_stating(estate: &Estate, recovery: &Recovery) -> bool {

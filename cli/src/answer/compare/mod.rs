@@ -9,6 +9,7 @@ use std::collections::BTreeSet;
 use callboard_sim::clients::Caveat;
 use callboard_sim::model::ssis::SqlTarget;
 use callboard_sim::second_hop::target::StoreTarget;
+use callboard_text::phrases::{join_list, quoted_name};
 
 use self::rows::Row;
 use self::table::Column;
@@ -17,7 +18,6 @@ use super::{Answer, Headline, Prominence, Statement};
 use crate::json::answer::{AnswerV1, TableV1};
 use crate::json::comparison::{ComparisonV1, EstateV1, ValuePerEstateV1};
 use crate::json::parts::{LabelV1, ToneV1};
-use crate::text::phrases::{join_list, quoted_name};
 
 const MAX_NOTES: usize = 1;
 /// The table shows the others.

@@ -1,12 +1,12 @@
 //! What `compare` adds for a single cluster: the first rows, what it has assumed, and the commands that plan a layout.
 
+use callboard_plan::advice::Proved;
+use callboard_text::phrases::{join_list, quote_argument};
 use callboard_validator::change::LiveCluster;
 use callboard_validator::change::ssis::{PLACEHOLDER_NAME, Request, Setup};
 
-use crate::advice::Proved;
 use crate::answer::{Answer, Priority, Statement};
 use crate::json::parts::{CommandV1, LabelV1};
-use crate::text::phrases::{join_list, quote_argument};
 
 /// The result of planning one layout.
 pub(crate) enum LayoutPlan<'a> {

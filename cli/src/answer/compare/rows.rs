@@ -5,11 +5,11 @@ use callboard_sim::model::time::Millis;
 use callboard_sim::trade_off::TradeOffMeasurements;
 use callboard_sim::trade_off::contention::uses_default_loads;
 use callboard_sim::trade_off::subject::Ssis;
+use callboard_text::phrases::display_duration;
 
 use super::table::Column;
 use crate::answer::phrases::wording::format_access_verdict;
 use crate::json::comparison::{CellV1, ComparisonV1, RowV1, ValuePerEstateV1, ValueV1};
-use crate::text::phrases::display_duration;
 
 const DOES_NOT_MOVE: &str = "does not move";
 

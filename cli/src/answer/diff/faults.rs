@@ -2,6 +2,9 @@
 
 use std::collections::BTreeSet;
 
+use callboard_diagnosis::checkup::causes::{Cause, Part, PlacedObjection, Selection, Weight};
+use callboard_diagnosis::difference::causes::{CauseChanges, Side};
+use callboard_diagnosis::findings::unsimulated_problems;
 use callboard_sim::impact::cause::CauseId;
 use callboard_sim::impact::fix::is_primary;
 use callboard_sim::impact::readiness::{Listing, Objection};
@@ -9,24 +12,21 @@ use callboard_sim::model::down_state::DownState;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::flaw::TakeoverCondition;
 use callboard_sim::model::ids::NodeSet;
+use callboard_text::count_with_noun;
+use callboard_text::like_groups::Groups;
+use callboard_text::line::{GROUP, Line};
+use callboard_text::phrases::{display_host, quoted_name};
+use callboard_text::side_effects::describe_gaps;
+use callboard_text::takeover::describe_objection_to;
+use callboard_text::transactions::describe_lost_coordinator;
 use callboard_validator::finding::{Finding, Severity};
 use callboard_validator::rule::Implication;
 
-use crate::analysis::checkup::causes::{Cause, Part, PlacedObjection, Selection, Weight};
-use crate::analysis::difference::causes::{CauseChanges, Side};
-use crate::analysis::findings::unsimulated_problems;
 use crate::answer::checkup;
 use crate::answer::phrases::validation::finding_clause;
 use crate::answer::phrases::wording::format_nodes;
 use crate::json::diff::DiffV1;
 use crate::json::parts::LabelV1;
-use crate::text::count_with_noun;
-use crate::text::like_groups::Groups;
-use crate::text::line::{GROUP, Line};
-use crate::text::phrases::{display_host, quoted_name};
-use crate::text::side_effects::describe_gaps;
-use crate::text::takeover::describe_objection_to;
-use crate::text::transactions::describe_lost_coordinator;
 
 #[derive(Default)]
 pub(super) struct FaultClauses {

@@ -3,6 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use callboard_sim::impact::cause::CauseKind;
+use callboard_text::count_with_noun;
+use callboard_text::phrases::{display_host, join_list};
 use callboard_validator::words::names::folded;
 
 use super::{ClusterNotes, reasons};
@@ -11,8 +13,6 @@ use crate::answer::model::unquote;
 use crate::json::checkup::StatusV1;
 use crate::json::fleet::{CauseStateV1, ClusterCauseV1, ClusterRowV1};
 use crate::library::listed_name;
-use crate::text::count_with_noun;
-use crate::text::phrases::{display_host, join_list};
 
 /// Names each cluster. Namesakes get a node, or their path if they share their nodes too.
 pub(crate) fn labels(clusters: &[ClusterRowV1]) -> Vec<String> {

@@ -6,6 +6,8 @@ pub(crate) mod reasons;
 use std::collections::BTreeMap;
 
 use callboard_sim::impact::Gap;
+use callboard_text::count_with_noun;
+use callboard_text::phrases::{display_host, join_list, quote_argument, singular_or_plural};
 
 use super::checkup::accepted;
 use super::{Answer, Headline, Priority, Statement, checkup};
@@ -13,8 +15,6 @@ use crate::json::answer::TableV1;
 use crate::json::checkup::StatusV1;
 use crate::json::fleet::{AcknowledgedV1, CauseStateV1, ClusterCauseV1, ClusterRowV1};
 use crate::json::parts::{CommandV1, LabelV1, ToneV1};
-use crate::text::count_with_noun;
-use crate::text::phrases::{display_host, join_list, quote_argument, singular_or_plural};
 
 /// The most clusters that get lines of one kind above the table.
 const MAX_LISTED: usize = 2;

@@ -1,11 +1,11 @@
 //! Words the reasons why the result for a cluster is incomplete.
 
+use callboard_text::phrases::display_host;
 use callboard_validator::words::names::folded;
 use jiff::SignedDuration;
 
 use crate::json::fleet::{ClusterCauseV1, ClusterReadingV1};
 use crate::json::parts::{LabelV1, LineV1};
-use crate::text::phrases::display_host;
 
 /// The [`ClusterReadingV1::part`] of a whole result of the replica query.
 pub(crate) const RESULT: &str = "result";

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use callboard_sim::call_chain::{ChainVerdict, MAX_FIX_SEARCHES};
+use callboard_text::phrases::{join_list, quote_argument, singular_or_plural};
 
 use super::statements;
 use super::tables::{chain_table, hop_table};
@@ -11,7 +12,6 @@ use crate::answer::chains::wording::service_on_server;
 use crate::answer::chains::{cause_statements, describe_result, rank_worst_first};
 use crate::answer::{Answer, Headline, Statement};
 use crate::json::parts::{CommandV1, LabelV1, ToneV1};
-use crate::text::phrases::{join_list, quote_argument, singular_or_plural};
 
 const MAX_LISTED_CAUSES: usize = 3;
 

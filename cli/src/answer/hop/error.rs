@@ -1,10 +1,14 @@
 //! The answer of `hop --error`: the causes of a message on the chain that it fits best.
 
+use callboard_diagnosis::reference::messages::Entry;
+use callboard_diagnosis::reference::messages::logon::explanation;
+use callboard_plan::advice::Proved;
 use callboard_sim::call_chain::{Odds, ReportedError, Symptom};
+use callboard_text::count_with_noun;
+use callboard_text::phrases::{join_list, quote_argument};
 use callboard_validator::import::site_of_check;
 
 use super::statements;
-use crate::advice::Proved;
 use crate::answer::chains::checks::place;
 use crate::answer::chains::describe_owner_nodes;
 use crate::answer::chains::described::{CauseKind, DescribedCause, DescribedChain, FaultClause, FixClauses};
@@ -15,10 +19,6 @@ use crate::answer::{Answer, Headline, Priority, Prominence, Statement};
 use crate::json::advice::AdviceV1;
 use crate::json::chains::{ChainErrorV1, NextQuestionV1};
 use crate::json::parts::{CommandV1, LabelV1, StepV1, ToneV1};
-use crate::reference::messages::Entry;
-use crate::reference::messages::logon::explanation;
-use crate::text::count_with_noun;
-use crate::text::phrases::{join_list, quote_argument};
 
 const MAX_CAUSES: usize = 3;
 const MAX_LAST_CHECKS: usize = 3;

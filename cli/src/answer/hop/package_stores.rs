@@ -2,6 +2,8 @@
 
 use std::collections::BTreeSet;
 
+use callboard_diagnosis::ssis_layout::present_layout;
+use callboard_plan::advice::Proved;
 use callboard_sim::clients::{ConnectOutcome, RequestVerdict};
 use callboard_sim::model::client::Access;
 use callboard_sim::model::estate::Estate;
@@ -10,18 +12,16 @@ use callboard_sim::model::ssis::SqlTarget;
 use callboard_sim::model::verb::RequestAction;
 use callboard_sim::second_hop::table::Row;
 use callboard_sim::second_hop::target::StoreTarget;
+use callboard_text::phrases::{display_host, join_list, quote_argument, shorten_path};
 use callboard_validator::change::ssis::Layout;
 
 use super::store_request::StoreRequest;
-use crate::advice::Proved;
-use crate::analysis::ssis_layout::present_layout;
 use crate::answer::phrases::packages::{advise_on_unserved, describe_why_unserved, setting_of};
 use crate::answer::phrases::wording::{describe_refusal, format_access_verdict, simulation_disclaimer};
 use crate::answer::{Answer, Headline, Priority, Statement};
 use crate::json::answer::TableV1;
 use crate::json::hops::{HopsV1, PackageStoreRequestV1};
 use crate::json::parts::{CommandV1, LabelV1, ToneV1};
-use crate::text::phrases::{display_host, join_list, quote_argument, shorten_path};
 
 const MAX_TABLE_ROWS: usize = 10;
 const MAX_STORE_NAME: usize = 60;

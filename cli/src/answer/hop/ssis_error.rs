@@ -1,16 +1,16 @@
 //! The answer of `hop --error` for a message from the SSIS service.
 
+use callboard_diagnosis::reference::messages::logon::SsisError;
+use callboard_plan::advice::Proved;
 use callboard_sim::clients::RequestVerdict;
 use callboard_sim::model::estate::Estate;
+use callboard_text::phrases::quote_argument;
 
 use super::error::unknown_message;
-use crate::advice::Proved;
 use crate::answer::phrases::wording::simulation_disclaimer;
 use crate::answer::{Answer, Headline, Priority, Statement};
 use crate::json::hops::PackageStoreRequestV1;
 use crate::json::parts::{LabelV1, ToneV1};
-use crate::reference::messages::logon::SsisError;
-use crate::text::phrases::quote_argument;
 
 /// Keeps the simulated answer if it explains the message. Otherwise the message overrules it.
 pub(crate) fn with_message(

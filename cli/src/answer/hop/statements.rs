@@ -2,19 +2,19 @@
 
 use std::collections::BTreeSet;
 
+use callboard_diagnosis::chains::without_repeats;
+use callboard_plan::advice::Proved;
 use callboard_sim::call_chain::{ChainVerdict, HopProtocol, Odds};
+use callboard_text::count_with_noun;
+use callboard_text::phrases::{display_host, quote_argument};
 use callboard_validator::document::keys::Key;
 use callboard_validator::files::BUILT_IN_FILE_PREFIX;
 
-use crate::advice::Proved;
-use crate::analysis::chains::without_repeats;
 use crate::answer::chains::checks::place;
 use crate::answer::chains::described::{DescribedChain, FixClauses};
 use crate::answer::{Answer, Headline, Priority, Prominence, Statement};
 use crate::json::chains::ChainDefaultV1;
 use crate::json::parts::{CommandV1, LabelV1, ToneV1};
-use crate::text::count_with_noun;
-use crate::text::phrases::{display_host, quote_argument};
 
 /// The number of deciding defaults that are shown for a chain that works.
 const LIKELIEST_DEFAULTS: usize = 3;

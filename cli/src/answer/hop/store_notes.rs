@@ -10,12 +10,12 @@ use callboard_sim::model::storage::{StoreKind, UnlistedInstance};
 use callboard_sim::second_hop::listed::listed_folders;
 use callboard_sim::second_hop::table::Row;
 use callboard_sim::second_hop::target::StoreTarget;
+use callboard_text::phrases::{join_list, singular_or_plural};
 
 use crate::answer::Answer;
 use crate::answer::phrases::packages::describe_folder;
 use crate::answer::phrases::wording::format_node;
 use crate::json::parts::LabelV1;
-use crate::text::phrases::{join_list, singular_or_plural};
 
 pub(super) fn add_store_notes(
     answer: &mut Answer,

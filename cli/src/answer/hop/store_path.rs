@@ -4,11 +4,11 @@ use callboard_sim::clients::RequestVerdict;
 use callboard_sim::delegation::step::StepKind;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::second_hop::table::Row;
+use callboard_text::phrases::display_host;
 
 use crate::answer::{Answer, Statement};
 use crate::json::hops::PackageStoreRequestV1;
 use crate::json::parts::LabelV1;
-use crate::text::phrases::display_host;
 
 pub(super) fn add_path(answer: &mut Answer, estate: &Estate, row: &Row, request: &PackageStoreRequestV1) {
     let (Some(way), Some(node), RequestVerdict::Allowed | RequestVerdict::DeniedDoubleHop) =

@@ -1,13 +1,13 @@
 //! The tables of `hop`: the calls of one chain, and the results of several.
 
 use callboard_sim::call_chain::{ChainVerdict, HopProtocol};
+use callboard_text::phrases::display_host;
 
 use crate::answer::chains::describe_owner_nodes;
 use crate::answer::chains::described::DescribedChain;
 use crate::answer::chains::wording::{format_chain_path, truncate_identifier};
 use crate::json::answer::TableV1;
 use crate::json::chains::ChainHopV1;
-use crate::text::phrases::display_host;
 
 const MAX_TABLE_ROWS: usize = 10;
 

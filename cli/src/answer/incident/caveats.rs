@@ -2,11 +2,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use callboard_text::count_with_noun;
+use callboard_text::phrases::{display_host, join_list, quoted_name, quoted_path};
 use callboard_validator::logs::{ClockDoubt, ClockShift, LogDiagnosis, LogSummary};
 
 use super::{LogFiles, clock};
-use crate::text::count_with_noun;
-use crate::text::phrases::{display_host, join_list, quoted_name, quoted_path};
 
 /// A file in a folder that was not read.
 pub(crate) struct SkippedFile {

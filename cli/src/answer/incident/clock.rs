@@ -1,12 +1,12 @@
 //! Names the clock of an answer about logs, and says how other clocks were read.
 
 use callboard_sim::model::time::Millis;
+use callboard_text::phrases::{display_duration, display_host, quote_argument};
 use callboard_validator::logs::{Clock, ClockDoubt, ClockShift, DateFormat, Host, LogTimeZone, Observation};
 
 use super::LogFiles;
 use super::caveats::name_files;
 use crate::json::incident::ClockV1;
-use crate::text::phrases::{display_duration, display_host, quote_argument};
 
 pub(super) fn zone_word(zone: LogTimeZone) -> Option<&'static str> {
     match zone {

@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use callboard_diagnosis::reference::messages::find::LoggedMessage;
 use callboard_validator::logs::{Change, Downtime, Incident, Outcome, Recovery};
 
 use super::position::Position;
@@ -9,7 +10,6 @@ use super::{reasons, to_sentences};
 use crate::json::checkup::ProblemV1;
 use crate::json::incident::{ClockV1, ReasonV1, SimulatedChangeV1};
 use crate::json::parts::StepV1;
-use crate::reference::messages::find::LoggedMessage;
 
 pub(crate) struct DescribedLogs {
     /// The incidents, oldest first.

@@ -1,19 +1,19 @@
 //! Words the known errors of some logs, and what is still wrong at their end.
 
+use callboard_diagnosis::log_errors::{ErrorState, KnownError, LogErrors, OpenFault, reasons_of};
+use callboard_diagnosis::reference::messages::heading::list_name;
+use callboard_text::phrases::{display_host, join_list, quoted_name, singular_or_plural, truncate_chars};
+use callboard_text::{count_with_noun, printable};
 use callboard_validator::logs::{LastingKind, LogPlace};
 
 use super::described::DescribedLogs;
 use super::focus::{Focus, Opening};
 use super::position::Position;
 use super::tables::LogTables;
-use crate::analysis::log_errors::{ErrorState, KnownError, LogErrors, OpenFault, reasons_of};
 use crate::answer::phrases::known_message::{self, title_of_match};
 use crate::answer::{Answer, Headline, Priority, Statement};
 use crate::json::answer::TableV1;
 use crate::json::parts::{CommandV1, LabelV1, ToneV1};
-use crate::reference::messages::heading::list_name;
-use crate::text::phrases::{display_host, join_list, quoted_name, singular_or_plural, truncate_chars};
-use crate::text::{count_with_noun, printable};
 
 const MAX_FAULTS: usize = 3;
 const MAX_SUBJECTS: usize = 4;

@@ -1,10 +1,10 @@
 //! Chooses what an answer about logs begins with: what was asked, what is unresolved, or the incidents.
 
+use callboard_diagnosis::log_errors::{ErrorState, LogErrors};
+use callboard_diagnosis::reference::messages::find::LoggedMessage;
 use callboard_validator::logs::{Cause, Intent, LastingKind};
 
 use super::described::{DescribedIncident, DescribedLogs};
-use crate::analysis::log_errors::{ErrorState, LogErrors};
-use crate::reference::messages::find::LoggedMessage;
 
 /// What an answer says besides the incidents.
 pub(crate) struct Focus<'a> {

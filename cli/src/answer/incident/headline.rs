@@ -1,12 +1,12 @@
 //! Line 1 of an answer about logs: how many failovers there were, how many were planned, and the one that is shown.
 
+use callboard_text::count_with_noun;
 use callboard_validator::logs::Intent;
 
 use super::described::{DescribedChange, DescribedIncident, DescribedLogs};
 use super::rows::group_by;
 use crate::answer::Headline;
 use crate::json::parts::ToneV1;
-use crate::text::count_with_noun;
 
 const INTENTS: [(Intent, &str); 4] = [
     (Intent::Planned, "planned"),

@@ -1,13 +1,13 @@
 //! Describes the changes of a primary or an owner, and what the logs leave open about them.
 
 use callboard_sim::model::time::Millis;
+use callboard_text::phrases::{display_duration, display_host, join_list, quoted_name, quoted_path};
 use callboard_validator::logs::{
     Cause, Change, Doubt, Downtime, Host, Incident, LogSource, Outcome, RoleKind,
 };
 
 use super::described::{ChangeCells, DescribedChange};
 use super::{LogFiles, outage};
-use crate::text::phrases::{display_duration, display_host, join_list, quoted_name, quoted_path};
 
 const WHY_NO_START: &str = "why the role did not come online there";
 const WHY_NO_TAKEOVER: &str =

@@ -1,5 +1,7 @@
 //! The answer of `explain` about logs: the important incident, and every change in a table.
 
+use callboard_diagnosis::reference::messages::find::LoggedMessage;
+use callboard_text::count_with_noun;
 use callboard_validator::logs::{Cause, MentionedNames};
 
 use super::advice::IncidentAdvice;
@@ -11,9 +13,7 @@ use crate::answer::phrases::known_message::{self, title_of_match};
 use crate::answer::{Answer, Headline, Priority, Prominence, Statement};
 use crate::json::answer::AnswerV1;
 use crate::json::parts::{CommandV1, LabelV1, StepV1, ToneV1};
-use crate::reference::messages::find::LoggedMessage;
 use crate::saved_answer::{NOT_TOUCHED, NOTHING_READ};
-use crate::text::count_with_noun;
 
 const NO_FAILOVER: &str = "these lines show no failover and no failed role";
 const NOT_UNDERSTOOD: &str = "whether a role failed over: not all of these logs were understood";

@@ -25,16 +25,16 @@ mod to_json;
 
 use std::collections::BTreeSet;
 
+use callboard_diagnosis::reference::messages::find::{LoggedMessage, search_start_error};
+use callboard_diagnosis::replay::{Obstacle, Replays};
+use callboard_text::phrases::{display_host, quoted_name, to_sentence};
 use callboard_validator::logs::{
     Cause, Incident, LogDiagnosis, LogKind, LogSummary, MentionedNames, Observation, SystemEvent,
 };
 
 use super::Statement;
-use crate::analysis::replay::{Obstacle, Replays};
 use crate::json::incident::ClockV1;
 use crate::json::parts::StepV1;
-use crate::reference::messages::find::{LoggedMessage, search_start_error};
-use crate::text::phrases::{display_host, quoted_name, to_sentence};
 use advice::IncidentAdvice;
 use caveats::{Caveats, SkippedFile};
 use described::{DescribedIncident, DescribedLogs, DescribedRecord};

@@ -1,5 +1,6 @@
 //! Chooses the next step after an incident. It never asks for a log that was given for that node and time.
 
+use callboard_text::phrases::join_list;
 use callboard_validator::logs::{Cause, Doubt, Incident, LogSource, MentionedNames, RoleKind, SystemEvent};
 
 use super::advice::{self, IncidentAdvice};
@@ -7,7 +8,6 @@ use super::{fill_placeholders, outage, reasons};
 use crate::answer::model::fetch::Source;
 use crate::answer::phrases::known_message::GET_CLUSTER_LOGS;
 use crate::json::parts::{CommandV1, StepV1};
-use crate::text::phrases::join_list;
 
 pub(super) fn after_incident(incident: &Incident) -> StepV1 {
     let given = incident.given_logs.as_slice();

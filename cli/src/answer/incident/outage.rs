@@ -1,12 +1,12 @@
 //! Says when an outage began, who or what ended it, and whether that can have lost data.
 
 use callboard_sim::model::time::Millis;
+use callboard_text::phrases::{display_duration, display_host, quoted_name};
 use callboard_validator::logs::{
     Cause, Incident, Intent, Observation, Outage, Outcome, Recovery, SystemEvent,
 };
 
 use super::position::Position;
-use crate::text::phrases::{display_duration, display_host, quoted_name};
 
 /// Puts the start and the end of an outage into one clause, unless it was planned.
 pub(super) fn describe(incident: &Incident) -> Option<String> {

@@ -1,13 +1,13 @@
 //! Chooses the incident that an answer begins with, and what else must not be lost among many.
 
 use callboard_sim::model::time::Millis;
+use callboard_text::phrases::{display_duration, display_host};
 use callboard_validator::logs::{Incident, Intent, Outcome};
 
 use super::described::{DescribedChange, DescribedIncident, DescribedLogs};
 use super::is_in_error_logs_only;
 use super::position::Position;
 use super::rows::group_by;
-use crate::text::phrases::{display_duration, display_host};
 
 /// The time for which a worse outage ranks above a later one.
 const RECENT_MS: i64 = 7 * 86_400_000;

@@ -1,6 +1,7 @@
 //! The words and the advice for the reason behind an incident, and for what its logs rule out.
 
 use callboard_sim::model::time::Millis;
+use callboard_text::phrases::{display_duration, display_host, join_list};
 use callboard_validator::logs::reasons::{
     Clue, Component, Load, MAX_GAP_MS, MAX_LEAD_MS, Reason, SLOW_DISK_SECONDS, reach_ms,
 };
@@ -9,7 +10,6 @@ use callboard_validator::logs::{Cause, Incident, LogSource, Observation};
 use super::position::Position;
 use super::{LogFiles, advice, next_step};
 use crate::json::incident::{RangeV1, ReasonV1};
-use crate::text::phrases::{display_duration, display_host, join_list};
 
 /// The share of a busy CPU from which SQL Server counts as its main user.
 const MAIN_SHARE_PERCENT: f32 = 50.0;

@@ -1,18 +1,18 @@
 //! Puts the simulation of the user's own cluster beside what the logs show.
 
+use callboard_diagnosis::checkup::Checkup;
+use callboard_diagnosis::replay::{Agreement, ManualReplica, Obstacle, Replay, Replays, Skip};
+use callboard_plan::advice::proof_of_problem;
+use callboard_text::phrases::{
+    display_duration, display_host, join_list, quote_argument, quoted_name, quoted_path,
+};
 use callboard_validator::logs::{Change, Incident, Outcome};
 
 use super::described::DescribedIncident;
-use crate::advice::proof_of_problem;
-use crate::analysis::checkup::Checkup;
-use crate::analysis::replay::{Agreement, ManualReplica, Obstacle, Replay, Replays, Skip};
 use crate::answer::checkup::{describe_problems, fix_command};
 use crate::json::checkup::ProblemV1;
 use crate::json::incident::SimulatedChangeV1;
 use crate::json::parts::{CommandV1, StepV1};
-use crate::text::phrases::{
-    display_duration, display_host, join_list, quote_argument, quoted_name, quoted_path,
-};
 
 /// The days between an incident and an export after which the cluster may well have been changed.
 const MAX_DAYS_APART: i64 = 7;

@@ -1,11 +1,11 @@
 //! Explains the error code that a resource reported before it failed.
 
+use callboard_diagnosis::reference::messages::find::{LoggedMessage, MatchQuality, MessageSearchResult};
+use callboard_diagnosis::reference::messages::{Entry, find_by_status_code};
 use callboard_validator::logs::{Cause, Incident, Observation};
 
 use super::fill_placeholders;
 use crate::json::parts::{CommandV1, StepV1};
-use crate::reference::messages::find::{LoggedMessage, MatchQuality, MessageSearchResult};
-use crate::reference::messages::{Entry, find_by_status_code};
 
 /// An error code that a resource reported in a log, with its explanation if callboard knows the code.
 pub(super) struct ResourceError<'a> {

@@ -2,8 +2,9 @@
 
 use std::collections::BTreeMap;
 
+use callboard_text::count_with_noun;
+
 use super::described::{DescribedChange, DescribedRecord};
-use crate::text::count_with_noun;
 
 /// The most roles that a cell names.
 const MAX_NAMED_ROLES: usize = 2;

@@ -1,13 +1,13 @@
 //! Says that a takeover failed, and with which error.
 
+use callboard_diagnosis::reference::messages::find::{LoggedMessage, search_start_error};
+use callboard_text::phrases::{display_host, quoted_name};
 use callboard_validator::logs::{Cause, FailedTakeover, Incident, LogSource};
 
 use super::next_step;
 use super::resource_error::ResourceError;
 use crate::answer::phrases::known_message::GET_CLUSTER_LOGS;
 use crate::json::parts::{CommandV1, StepV1};
-use crate::reference::messages::find::{LoggedMessage, search_start_error};
-use crate::text::phrases::{display_host, quoted_name};
 
 pub(super) struct TakeoverFailure {
     pub(super) title: String,

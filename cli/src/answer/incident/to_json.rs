@@ -1,12 +1,12 @@
 //! Converts the described logs to their part of `explain/1`.
 
+use callboard_diagnosis::log_errors::{ErrorState, KnownError, LogErrors, OpenFault};
 use callboard_validator::logs::{Downtime, Host, Incident};
 
 use super::described::{DescribedChange, DescribedIncident, DescribedLogs, DescribedRecord};
 use super::errors::{describe_error, describe_fault};
 use super::position::Position;
 use super::{LogFiles, clock, to_sentences};
-use crate::analysis::log_errors::{ErrorState, KnownError, LogErrors, OpenFault};
 use crate::json::incident::{
     ChangeV1, IncidentV1, LogAnalysisV1, LogPositionV1, LogRecordV1, LoggedErrorV1, OutageV1, UnresolvedV1,
 };

@@ -2,13 +2,13 @@
 
 use std::collections::BTreeSet;
 
+use callboard_text::count_with_noun;
+use callboard_text::phrases::join_list;
+use callboard_text::phrases::name_few;
 use callboard_validator::keys::ExportSource;
 
 use super::Unknown;
 use crate::json::parts::CommandV1;
-use crate::text::count_with_noun;
-use crate::text::phrases::join_list;
-use crate::text::phrases::name_few;
 
 /// The most facts without a common source that an answer shows.
 const MAX_SINGLE_FACTS: usize = 3;

@@ -1,8 +1,9 @@
 //! Line 1 of an answer: a verdict word and one clause.
 
+use callboard_text::phrases::to_sentence;
+
 use crate::json::answer::Verdict;
 use crate::json::parts::ToneV1;
-use crate::text::phrases::to_sentence;
 
 #[derive(Debug, Clone)]
 pub(crate) struct Headline {

@@ -1,6 +1,8 @@
 //! Puts the statements of an answer in order, chooses its one next step, and draws its lines.
 
 use callboard_sim::verdict::SettingInfluence;
+use callboard_text::count_with_noun;
+use callboard_text::prose::{Span, spans};
 
 use super::fetch::{self, Errand};
 use super::headline::{Headline, Joint};
@@ -8,8 +10,6 @@ use super::{Priority, Prominence, Statement, Unknown, repeated_causes, repeated_
 use crate::json::advice::{AdviceKindV1, AdviceV1};
 use crate::json::answer::TableV1;
 use crate::json::parts::{BlockV1, LabelV1, LineV1, PartsV1, StepV1, ToneV1};
-use crate::text::count_with_noun;
-use crate::text::prose::{Span, spans};
 
 /// Statements that stay together, such as a problem with its cause and its fix. It is never empty.
 pub(super) type Group = Vec<Statement>;

@@ -19,6 +19,7 @@ use std::collections::BTreeSet;
 
 use callboard_sim::impact::cause::CauseId;
 use callboard_sim::verdict::SettingInfluence;
+use callboard_text::count_with_noun;
 
 use self::fetch::Source;
 pub(crate) use self::headline::Headline;
@@ -34,7 +35,6 @@ use crate::json::availability::{DataLossV1, ListenerV1};
 use crate::json::checkup::ProblemsV1;
 use crate::json::parts::{CommandV1, LabelV1, ToneV1};
 use crate::json::reasons::VerdictReasonV1;
-use crate::text::count_with_noun;
 
 /// A short answer while it is being built. [`AnswerV1`] describes the fields that it passes on.
 #[derive(Clone, Default)]

@@ -1,10 +1,11 @@
 //! Draws a statement as whole sentences, for `CALLBOARD_SENTENCES` and JSON.
 
+use callboard_text::phrases::{capitalize, to_sentence};
+
 use super::Statement;
 use super::statement::NOT_SIMULATED;
 use crate::json::advice::AdviceV1;
 use crate::json::parts::{CommandV1, LabelV1};
-use crate::text::phrases::{capitalize, to_sentence};
 
 impl Statement {
     /// Returns the sentences of the statement, on one line. Its own command comes last, so that it can be copied.

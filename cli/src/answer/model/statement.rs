@@ -2,15 +2,15 @@
 
 use std::collections::BTreeSet;
 
+use callboard_plan::advice::Proved;
 use callboard_sim::impact::Gap;
 use callboard_sim::impact::cause::CauseId;
 use callboard_sim::model::server_object::ServerObjectKind;
+use callboard_text::phrases::to_sentence;
 use callboard_validator::finding::Finding;
 
-use crate::advice::Proved;
 use crate::json::advice::{AdviceCommandV1, AdviceKindV1, AdviceV1};
 use crate::json::parts::{CommandV1, LabelV1, StepV1};
-use crate::text::phrases::to_sentence;
 
 /// The mark that stands for the label `Try` in a sentence.
 pub(super) const NOT_SIMULATED: &str = " (not simulated)";

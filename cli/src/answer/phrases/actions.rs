@@ -6,9 +6,9 @@ use callboard_sim::model::time::SimTime;
 use callboard_sim::model::verb::{
     Action, Fault, Request, RequestAction, ServiceTarget, SettingTarget, StartKind, StopKind,
 };
+use callboard_text::phrases::{display_host, join_list, quoted_name, quoted_path};
 
 use super::wording::{self, format_nodes};
-use crate::text::phrases::{display_host, join_list, quoted_name, quoted_path};
 
 /// Describes one action as a clause, such as "you drain N2".
 pub(crate) fn describe_action(estate: &Estate, action: &Action) -> String {

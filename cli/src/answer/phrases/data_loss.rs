@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use callboard_diagnosis::single_failures::unjoined_databases;
 use callboard_sim::model::availability_group::{DataLoss, FailoverKind};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::NodeSet;
@@ -9,15 +10,14 @@ use callboard_sim::run::{Failover, MissingFailoverInput};
 use callboard_sim::verdict::RunEffects;
 use callboard_sim::verdict::availability::{AvailabilityGroupDowntime, worst_per_group};
 use callboard_sim::world::World;
+use callboard_text::count_with_noun;
+use callboard_text::like_groups;
+use callboard_text::phrases::{display_host, join_list, singular_or_plural, whole_duration};
 
 use super::actions::describe_action;
 use super::wording::{format_node, format_nodes, quoted_group_name};
-use crate::analysis::single_failures::unjoined_databases;
 use crate::answer::model::fetch::Source;
 use crate::answer::model::{Topic, Unknown};
-use crate::text::count_with_noun;
-use crate::text::like_groups;
-use crate::text::phrases::{display_host, join_list, singular_or_plural, whole_duration};
 
 /// Returns a clause for each completed failover that may have lost data.
 pub(crate) fn describe_data_losses(estate: &Estate, world: &World, effects: &RunEffects) -> Vec<String> {

@@ -9,14 +9,14 @@ use callboard_sim::verdict::{
     CommandFailure, CommandFailureCause, FailedCommand, OfflineCause, ResourceFailure,
 };
 use callboard_sim::world::reason::Reason;
+use callboard_text::fixes::describe_all;
+use callboard_text::phrases::{display_duration, singular_or_plural};
+use callboard_text::takeover::{describe_fix, describe_flaw};
 
 use super::wording::{format_node, format_nodes, format_resource, format_resources, format_role};
 use super::{fixes, replicas};
 use crate::answer::{Statement, Subject};
 use crate::json::parts::LabelV1;
-use crate::text::fixes::describe_all;
-use crate::text::phrases::{display_duration, singular_or_plural};
-use crate::text::takeover::{describe_fix, describe_flaw};
 
 pub(crate) fn describe_resource_failure(estate: &Estate, failure: &ResourceFailure) -> String {
     let (resource, node) = (format_resource(estate, failure.resource), format_node(estate, failure.node));

@@ -1,15 +1,15 @@
 //! Advice to make fixes that no search has tried.
 
+use callboard_plan::advice::Refutation;
+use callboard_plan::only_command;
 use callboard_sim::impact::fix::Fix;
 use callboard_sim::model::estate::Estate;
+use callboard_text::fixes::{describe_with_precautions, side_effects};
+use callboard_text::phrases::{display_host, quoted_name};
 
-use crate::advice::Refutation;
 use crate::answer::Statement;
 use crate::answer::model::SIDE_EFFECT;
 use crate::json::parts::{CommandV1, LabelV1};
-use crate::plan::only_command;
-use crate::text::fixes::{describe_with_precautions, side_effects};
-use crate::text::phrases::{display_host, quoted_name};
 
 /// Returns the fixes with their command and their side effects. `ending` follows their words.
 pub(super) fn advise(estate: &Estate, label: LabelV1, fixes: &[Fix], ending: &str) -> Statement {

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use callboard_diagnosis::headroom::{Outlook, has_log_sizes};
 use callboard_sim::decisions::availability::AvailabilityGroupView;
 use callboard_sim::impact::headroom::{Headroom, HeldLog};
 use callboard_sim::model::availability_group::Replica;
@@ -11,16 +12,15 @@ use callboard_sim::model::replica_health::ReplicaCheck;
 use callboard_sim::model::scenario::Scenario;
 use callboard_sim::verdict::diagnosis::{Defect, find_defects};
 use callboard_sim::world::World;
-
-use super::wording::quoted_group_name;
-use crate::analysis::headroom::{Outlook, has_log_sizes};
-use crate::answer::{Answer, Prominence, Statement, Subject};
-use crate::json::parts::LabelV1;
-use crate::text::headroom::{
+use callboard_text::headroom::{
     describe, describe_allowance, describe_basis, describe_unmeasured, is_ample, name_absent, while_absent,
 };
-use crate::text::phrases::{display_host, join_list, name_few, quoted_name};
-use crate::text::printable;
+use callboard_text::phrases::{display_host, join_list, name_few, quoted_name};
+use callboard_text::printable;
+
+use super::wording::quoted_group_name;
+use crate::answer::{Answer, Prominence, Statement, Subject};
+use crate::json::parts::LabelV1;
 
 const MAX_LISTED: usize = 2;
 const ANY_PRIMARY: &str = "the primary";

@@ -1,14 +1,15 @@
 //! The statements about a known message, whether it was pasted or found in a log.
 
+use callboard_diagnosis::reference::citations;
+use callboard_diagnosis::reference::messages::explanation::Explanation;
+use callboard_diagnosis::reference::messages::find::{MatchQuality, MessageSearchResult};
+use callboard_diagnosis::reference::messages::heading::choose_heading;
+use callboard_diagnosis::reference::messages::inner::InnerError;
+use callboard_diagnosis::reference::messages::{Code, Entry};
+use callboard_text::powershell::module_remark;
+
 use crate::answer::model::{Priority, Statement};
 use crate::json::parts::{CommandV1, LabelV1, StepV1};
-use crate::reference::citations;
-use crate::reference::messages::explanation::Explanation;
-use crate::reference::messages::find::{MatchQuality, MessageSearchResult};
-use crate::reference::messages::heading::choose_heading;
-use crate::reference::messages::inner::InnerError;
-use crate::reference::messages::{Code, Entry};
-use crate::text::powershell::module_remark;
 
 pub(crate) const GET_CLUSTER_LOGS: &str = "Get-ClusterLog -UseLocalTime -Destination .";
 

@@ -3,9 +3,9 @@
 use callboard_sim::model::distributed::{Link, LinkState};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::ResourceId;
+use callboard_text::phrases::{display_duration, display_host};
 
 use super::wording::format_role;
-use crate::text::phrases::{display_duration, display_host};
 
 fn name_distributed_group(link: &Link) -> String {
     let named =

@@ -2,22 +2,22 @@
 
 use std::collections::BTreeSet;
 
+use callboard_diagnosis::skipped::{Skipped, is_about_unasked};
+use callboard_plan::export_age::readings;
 use callboard_sim::model::distributed::LinkState;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::replica_health::ReplicaCheck;
 use callboard_sim::model::unknown::{ImportWarning, WarningKind};
+use callboard_text::phrases::{display_host, join_list};
+use callboard_text::{count_with_noun, printable};
 use callboard_validator::words::names::same_name;
 use callboard_validator::words::resource_types::ResourceType;
 use jiff::tz::Offset;
 
 use super::links;
 use super::wording::{format_node, simulation_disclaimer};
-use crate::analysis::skipped::{Skipped, is_about_unasked};
 use crate::answer::{Answer, Statement};
 use crate::json::parts::LabelV1;
-use crate::plan::export_age::readings;
-use crate::text::phrases::{display_host, join_list};
-use crate::text::{count_with_noun, printable};
 
 /// States what the collector has skipped, and each import warning that could change a verdict.
 pub(crate) fn import_warnings(estate: &Estate) -> impl Iterator<Item = Statement> {

@@ -1,5 +1,6 @@
 //! Phrases about SSIS packages, and about those who manage them.
 
+use callboard_diagnosis::proof::SsisPlan;
 use callboard_sim::clients::has_several_versions;
 use callboard_sim::decisions::served::{UnservedCause, UnservedStore};
 use callboard_sim::model::client::NameTarget;
@@ -8,12 +9,11 @@ use callboard_sim::model::ids::{ClientId, ResourceId};
 use callboard_sim::model::verb::StoreName;
 use callboard_sim::record_text::source_text;
 use callboard_sim::second_hop::target::StoreTarget;
+use callboard_text::phrases::quote_argument;
 use callboard_validator::change::ssis::Layout;
 
 use super::wording::format_node;
-use crate::advice::proof::SsisPlan;
 use crate::answer::{Statement, Subject};
-use crate::text::phrases::quote_argument;
 
 /// Says that a workstation is assumed, if it is.
 pub(crate) fn describe_assumed_workstation(estate: &Estate) -> Option<String> {

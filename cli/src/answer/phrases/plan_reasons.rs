@@ -2,16 +2,16 @@
 
 use std::collections::BTreeSet;
 
+use callboard_plan::model::{PlanDocument, PlanReason, ReasonParts};
+use callboard_plan::planner::scenarios::{ScenarioResult, ScenarioRun};
 use callboard_sim::impact::cause::CauseId;
+use callboard_text::count_with_noun;
+use callboard_text::line::{GROUP, Line};
+use callboard_text::phrases::{quote_argument, rough_duration, singular_or_plural};
 
 use crate::answer::checkup::DescribedProblem;
 use crate::answer::{Halves, Statement, Subject};
 use crate::json::parts::{CommandV1, LabelV1};
-use crate::plan::model::{PlanDocument, PlanReason, ReasonParts};
-use crate::plan::planner::scenarios::{ScenarioResult, ScenarioRun};
-use crate::text::count_with_noun;
-use crate::text::line::{GROUP, Line};
-use crate::text::phrases::{quote_argument, rough_duration, singular_or_plural};
 
 /// States a reason against a plan. A cause gets a line of its own, unless one of the `listed` problems has it.
 pub(crate) fn state_blocker(reason: &PlanReason, listed: &[&DescribedProblem]) -> Vec<Statement> {

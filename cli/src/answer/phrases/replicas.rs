@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use callboard_diagnosis::recovery::{Detour, Workaround, is_by_cluster};
 use callboard_sim::impact::fix::Fix;
 use callboard_sim::model::availability_group::{Replica, SynchronizationState};
 use callboard_sim::model::down_state::DownState;
@@ -14,16 +15,15 @@ use callboard_sim::verdict::availability::{
 };
 use callboard_sim::verdict::{CommandFailure, FailedCommand};
 use callboard_sim::world::reason::Reason;
+use callboard_text::fixes::{Names, describe_all};
+use callboard_text::phrases::{display_duration, display_host, join_list};
+use callboard_text::side_effects::{HOW_TO_COMPARE, describe_not_compared};
+use callboard_text::tsql;
 
 use super::wording::{format_node, format_nodes, format_resource, format_role, quoted_group_name};
 use super::{fixes, stalls};
-use crate::analysis::recovery::{Detour, Workaround, is_by_cluster};
 use crate::answer::Statement;
 use crate::json::parts::{CommandV1, LabelV1};
-use crate::text::fixes::{Names, describe_all};
-use crate::text::phrases::{display_duration, display_host, join_list};
-use crate::text::side_effects::{HOW_TO_COMPARE, describe_not_compared};
-use crate::text::tsql;
 
 /// Describes why a replica cannot become the primary, as a clause.
 fn describe_failover_obstacle(estate: &Estate, obstacle: FailoverObstacle, on: NodeId) -> String {

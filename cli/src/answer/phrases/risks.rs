@@ -9,6 +9,7 @@ use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{GroupId, NodeSet};
 use callboard_sim::model::network::LinkSelection;
 use callboard_sim::model::verb::Action;
+use callboard_text::phrases::{join_list, singular_or_plural};
 use callboard_validator::written;
 
 use super::actions::describe_connection;
@@ -16,7 +17,6 @@ use super::wording::{format_node, format_nodes, format_resource, format_role, fo
 use crate::answer::Statement;
 use crate::json::answer::RiskV1;
 use crate::json::parts::LabelV1;
-use crate::text::phrases::{join_list, singular_or_plural};
 
 /// Describes the further failures that the cluster would not survive, in one clause per set of unavailable
 /// nodes. Risks that have passed get clauses of their own.

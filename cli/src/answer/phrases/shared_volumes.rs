@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::text::phrases::quoted_name;
+use callboard_text::phrases::quoted_name;
 
 /// Names the behavior of these Cluster Shared Volumes that is not simulated; `None` if there is no volume.
 pub(crate) fn describe_unsimulated_volume_behavior<'a>(

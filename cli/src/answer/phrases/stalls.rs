@@ -1,5 +1,6 @@
 //! Words why a replica gets no data or lags, where the export shows it.
 
+use callboard_plan::only_command;
 use callboard_sim::impact::fix::Fix;
 use callboard_sim::model::assumptions::Assumption;
 use callboard_sim::model::availability_group::Replica;
@@ -9,13 +10,12 @@ use callboard_sim::model::flaw::{Flaw, FlawKind};
 use callboard_sim::model::ids::ReplicaId;
 use callboard_sim::model::replica_health::{EndpointFault, UnusableState};
 use callboard_sim::model::stall::{Excess, Stall};
+use callboard_text::phrases::{display_duration, display_host, join_list};
+use callboard_text::takeover::describe_fix;
+use callboard_text::{fixes, printable, tsql};
 
 use crate::answer::Statement;
 use crate::json::parts::CommandV1;
-use crate::plan::only_command;
-use crate::text::phrases::{display_duration, display_host, join_list};
-use crate::text::takeover::describe_fix;
-use crate::text::{fixes, printable, tsql};
 
 pub(crate) struct StallWording {
     pub(crate) clause: String,

@@ -10,12 +10,12 @@ use callboard_sim::model::flaw::{FlawEffect, FlawKind, TakeoverCondition};
 use callboard_sim::model::ids::{GroupId, NodeSet};
 use callboard_sim::model::resource::ResourceKind;
 use callboard_sim::verdict::{HarmKind, HarmedObject, RunEffects};
+use callboard_text::takeover::{describe_flaw, describe_objection_on, describe_remedy};
 
 use super::fixes;
 use super::wording::{format_node, format_nodes, format_role};
 use crate::answer::{Answer, Prominence, Statement};
 use crate::json::parts::LabelV1;
-use crate::text::takeover::{describe_flaw, describe_objection_on, describe_remedy};
 
 const MAX_LISTED: usize = 4;
 

@@ -13,6 +13,7 @@ use callboard_sim::ssis::MissingInformation;
 use callboard_sim::verdict::UnknownSetting;
 use callboard_sim::verdict::availability::SYNCHRONIZATION_STATE_KEY;
 use callboard_sim::world::World;
+use callboard_text::phrases::{join_list, quoted_name, quoted_path};
 use callboard_validator::change::PROPERTIES;
 use callboard_validator::keys::{ExportSource, source_of_unknown_fact};
 
@@ -21,7 +22,6 @@ use crate::answer::model::Topic;
 use crate::answer::model::fetch::{self, Source};
 use crate::answer::{Answer, Prominence, Statement, Unknown};
 use crate::json::parts::{CommandV1, LabelV1};
-use crate::text::phrases::{join_list, quoted_name, quoted_path};
 
 const MAX_NAMED_PROPERTIES: usize = 3;
 

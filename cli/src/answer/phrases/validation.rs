@@ -2,16 +2,16 @@
 
 use std::cmp::Reverse;
 
+use callboard_diagnosis::findings;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::GroupId;
+use callboard_text::count_with_noun;
+use callboard_text::phrases::quote_argument;
 use callboard_validator::finding::{Finding, Severity};
 use callboard_validator::rule::Implication;
 
-use crate::analysis::findings;
 use crate::answer::{Answer, Priority, Statement};
 use crate::json::parts::{CommandV1, LabelV1};
-use crate::text::count_with_noun;
-use crate::text::phrases::quote_argument;
 
 /// Formats a finding as a clause with its rule code. Answers put names in quotes, and keep backticks for what
 /// the reader types.

@@ -12,8 +12,7 @@ use callboard_sim::model::verb::StoreName;
 use callboard_sim::run::Run;
 use callboard_sim::ssis::EffectiveConfig;
 use callboard_sim::states::ResourceState;
-
-use crate::text::phrases::{display_duration, display_host, join_list, quoted_name};
+use callboard_text::phrases::{display_duration, display_host, join_list, quoted_name};
 
 pub(crate) fn format_node(estate: &Estate, node: NodeId) -> String {
     display_host(&estate.cluster.nodes[node].name)

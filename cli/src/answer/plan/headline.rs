@@ -1,13 +1,13 @@
 //! Line 1 of the answer of `plan`.
 
+use callboard_plan::model::{PlanDocument, ScriptStep};
 use callboard_sim::model::time::Millis;
+use callboard_text::count_with_noun;
+use callboard_text::phrases::rough_duration;
 
 use crate::answer::{Headline, checkup};
 use crate::json::answer::Verdict;
 use crate::json::parts::ToneV1;
-use crate::plan::model::{PlanDocument, ScriptStep};
-use crate::text::count_with_noun;
-use crate::text::phrases::rough_duration;
 
 pub(super) fn headline(plan: &PlanDocument, verdict: Verdict) -> Headline {
     if !plan.gate.open {

@@ -8,9 +8,20 @@ mod waits;
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use callboard_plan::advice::proof_of_fix_plan;
+use callboard_plan::document::Objectives;
+use callboard_plan::model::{PlanDocument, PlanReason, WarningWeight, WeightedWarning};
+use callboard_plan::outages;
+use callboard_plan::outcome::{misses_objective_temporarily, plan_verdict};
+use callboard_plan::planner::gate::reasons::PlanWarning;
+use callboard_plan::planner::step::{ASSUMED_COMMAND_DURATION, SERVICE_START_STOP_TIME};
+use callboard_plan::planner::{Plan, PlanKind};
 use callboard_sim::impact::SideEffect;
 use callboard_sim::verdict::diagnosis::find_defects;
 use callboard_sim::verdict::{SettingInfluence, UnknownSetting};
+use callboard_text::count_with_noun;
+use callboard_text::phrases::{display_duration, join_list, quote_argument, quoted_name};
+use callboard_text::side_effects::describe_not_compared;
 use callboard_validator::change::Setting;
 
 use super::phrases::plan_reasons::{
@@ -19,23 +30,12 @@ use super::phrases::plan_reasons::{
 use super::phrases::{risks, unknown};
 use super::simulation::harms::PLAN_WORDING;
 use super::{Answer, Priority, Prominence, Statement, checkup};
-use crate::advice::proof_of_fix_plan;
 use crate::answer::checkup::{DescribedProblem, DescribedProblems};
 use crate::answer::phrases::origin;
 use crate::json::answer::{AnswerV1, InterruptedRoleV1};
 use crate::json::availability::DataLossV1;
 use crate::json::parts::{CommandV1, LabelV1};
 use crate::json::reasons::{VerdictReasonKind, VerdictReasonV1};
-use crate::plan::document::Objectives;
-use crate::plan::model::{PlanDocument, PlanReason, WarningWeight, WeightedWarning};
-use crate::plan::outages;
-use crate::plan::outcome::{misses_objective_temporarily, plan_verdict};
-use crate::plan::planner::gate::reasons::PlanWarning;
-use crate::plan::planner::step::{ASSUMED_COMMAND_DURATION, SERVICE_START_STOP_TIME};
-use crate::plan::planner::{Plan, PlanKind};
-use crate::text::count_with_noun;
-use crate::text::phrases::{display_duration, join_list, quote_argument, quoted_name};
-use crate::text::side_effects::describe_not_compared;
 
 /// The most reasons, outages or tasks that get a line. The rest are counted.
 const MAX_LISTED: usize = 3;

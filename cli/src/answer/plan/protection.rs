@@ -1,12 +1,11 @@
 //! Says what a failure costs each availability group of a plan, today and afterwards.
 
+use callboard_plan::planner::Plan;
+use callboard_plan::planner::protection::Protection;
 use callboard_sim::decisions::availability::AvailabilityGroupView;
+use callboard_text::line::{GROUP, Line};
+use callboard_text::phrases::join_list;
 use callboard_validator::change::{LiveCluster, Setting};
-
-use crate::plan::planner::Plan;
-use crate::plan::planner::protection::Protection;
-use crate::text::line::{GROUP, Line};
-use crate::text::phrases::join_list;
 
 /// Returns the sentences for the groups that a plan concerns.
 pub(crate) fn protection_lines(plan: &Plan) -> Vec<Line> {

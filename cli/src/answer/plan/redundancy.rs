@@ -2,10 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use crate::plan::model::WeightedWarning;
-use crate::plan::planner::Plan;
-use crate::plan::planner::gate::reasons::PlanWarning;
-use crate::text::phrases::join_list;
+use callboard_plan::model::WeightedWarning;
+use callboard_plan::planner::Plan;
+use callboard_plan::planner::gate::reasons::PlanWarning;
+use callboard_text::phrases::join_list;
 
 /// A line that stands for several warnings.
 pub(super) struct JointRisk {

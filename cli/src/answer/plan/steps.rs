@@ -2,20 +2,20 @@
 
 use std::collections::BTreeSet;
 
+use callboard_plan::document::folds::ShownStep;
+use callboard_plan::model::{PlanDocument, ScriptStep};
+use callboard_plan::planner::Plan;
+use callboard_plan::planner::health::HealthyState;
+use callboard_plan::planner::rehearsal::conditions::StepCondition;
+use callboard_plan::planner::step::PlanStep;
 use callboard_sim::model::time::Millis;
+use callboard_text::count_with_noun;
+use callboard_text::like_groups::MIN_FOLDED_GROUPS;
+use callboard_text::phrases::truncate_chars;
 use callboard_validator::change::{Repair, Setting};
 
 use crate::answer::Answer;
 use crate::json::answer::TableV1;
-use crate::plan::document::folds::ShownStep;
-use crate::plan::model::{PlanDocument, ScriptStep};
-use crate::plan::planner::Plan;
-use crate::plan::planner::health::HealthyState;
-use crate::plan::planner::rehearsal::conditions::StepCondition;
-use crate::plan::planner::step::PlanStep;
-use crate::text::count_with_noun;
-use crate::text::like_groups::MIN_FOLDED_GROUPS;
-use crate::text::phrases::truncate_chars;
 
 const MAX_LISTED_STEPS: usize = 50;
 

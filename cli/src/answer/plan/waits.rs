@@ -2,16 +2,15 @@
 
 use std::collections::BTreeSet;
 
+use callboard_plan::model::PlanDocument;
+use callboard_plan::planner::Plan;
+use callboard_plan::planner::rehearsal::conditions::StepCondition;
+use callboard_plan::planner::rehearsal::versions::{FailoverTarget, TargetVersion};
 use callboard_sim::model::flaw::FlawKind;
 use callboard_sim::model::time::Millis;
+use callboard_text::line::{GROUP, Line};
+use callboard_text::phrases::display_duration;
 use callboard_validator::change::{LiveCluster, Setting};
-
-use crate::plan::model::PlanDocument;
-use crate::plan::planner::Plan;
-use crate::plan::planner::rehearsal::conditions::StepCondition;
-use crate::plan::planner::rehearsal::versions::{FailoverTarget, TargetVersion};
-use crate::text::line::{GROUP, Line};
-use crate::text::phrases::display_duration;
 
 /// Returns a clause for each condition that the cluster does not meet yet, and that no earlier step brings about.
 pub(super) fn describe(plan: &Plan, document: &PlanDocument) -> Vec<String> {

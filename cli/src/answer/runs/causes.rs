@@ -1,5 +1,6 @@
 //! Says of a scenario that does not pass what was expected, what happened, and why.
 
+use callboard_diagnosis::recovery::WaysOut;
 use callboard_sim::judge::Judgement;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::expectation::{ImpactCheck, Workload};
@@ -10,15 +11,14 @@ use callboard_sim::model::verb::Action;
 use callboard_sim::verdict::expectations::Downtime;
 use callboard_sim::verdict::{HarmKind, RunEffects};
 use callboard_sim::world::World;
+use callboard_text::count_with_noun;
 use callboard_validator::finding::{Finding, Report, Severity};
 
 use super::describe_run;
-use crate::analysis::recovery::WaysOut;
 use crate::answer::phrases::wording::spell_out_states;
 use crate::answer::simulation::harms::describe_harm;
 use crate::json::parts::LabelV1;
 use crate::scenarios::outcome::{Outcome, Relocation, ScenarioImpact, SimulationResult};
-use crate::text::count_with_noun;
 
 /// One unmet expectation.
 pub(crate) struct Failure {

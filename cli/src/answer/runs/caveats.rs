@@ -1,11 +1,11 @@
 //! Words the reasons why a scenario may prove less than it seems to.
 
+use callboard_diagnosis::blind_spots::BlindSpot;
 use callboard_sim::verdict::expectations::AssessedWhatIf;
+use callboard_text::phrases::rough_duration;
 use callboard_validator::check::slips::Slip;
 
 use super::causes::describe_harm_to;
-use crate::analysis::blind_spots::BlindSpot;
-use crate::text::phrases::rough_duration;
 
 pub(crate) enum Caveat {
     /// A probable mistake in the test.

@@ -6,9 +6,15 @@ pub(crate) mod caveats;
 use std::collections::BTreeSet;
 use std::sync::atomic::AtomicBool;
 
+use callboard_diagnosis::checkup::Checkup;
+use callboard_diagnosis::checkup::attribution::RunHarms;
+use callboard_diagnosis::recovery::WaysOut;
+use callboard_plan::advice::with_proofs;
 use callboard_sim::judge::Judgement;
 use callboard_sim::verdict::Verdict;
 use callboard_sim::verdict::diagnosis::{Defect, find_defects};
+use callboard_text::count_with_noun;
+use callboard_text::phrases::{quote_argument, singular_or_plural, truncate_chars};
 use callboard_validator::finding::{Finding, Report, Severity};
 
 use self::causes::{
@@ -21,16 +27,10 @@ use super::phrases::validation::finding_clause;
 use super::phrases::wording::simulation_disclaimer;
 use super::simulation::AssessedRun;
 use super::{Answer, Citation, Headline, Mention, Priority, Prominence, Statement, Subject, checkup};
-use crate::advice::with_proofs;
-use crate::analysis::checkup::Checkup;
-use crate::analysis::checkup::attribution::RunHarms;
-use crate::analysis::recovery::WaysOut;
 use crate::answer::simulation::harms::PLAN_WORDING;
 use crate::json::answer::TableV1;
 use crate::json::parts::{CommandV1, LabelV1, ToneV1};
 use crate::scenarios::outcome::{Outcome, Relocation, ScenarioImpact};
-use crate::text::count_with_noun;
-use crate::text::phrases::{quote_argument, singular_or_plural, truncate_chars};
 
 const MAX_FAILED_EXPECTATIONS: usize = 5;
 const MAX_LISTED_FINDINGS: usize = 10;

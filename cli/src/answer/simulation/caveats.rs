@@ -5,11 +5,11 @@ use callboard_sim::model::ids::{NetworkId, NodeId};
 use callboard_sim::model::network::{LinkSelection, NetworkRole};
 use callboard_sim::model::resource::ResourceKind;
 use callboard_sim::model::verb::{Action, Fault};
+use callboard_text::phrases::{quote_argument, quoted_name};
 
 use super::AssessedRun;
 use crate::answer::{Answer, Statement};
 use crate::json::parts::{CommandV1, LabelV1};
-use crate::text::phrases::{quote_argument, quoted_name};
 
 impl AssessedRun<'_> {
     /// No export shows how the nodes reach their disks, and an iSCSI network is usually closed to the cluster.

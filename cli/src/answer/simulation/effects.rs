@@ -1,21 +1,21 @@
 //! The first statements about a run: what was asked, and its effects with the worst first.
 
+use callboard_diagnosis::checkup::attribution::is_quorum_loss;
+use callboard_diagnosis::recovery::Workaround;
+use callboard_plan::advice::Proved;
 use callboard_sim::impact::RoleImpact;
 use callboard_sim::model::ids::{GroupId, NodeSet};
 use callboard_sim::model::time::{Millis, SimTime};
 use callboard_sim::model::verb::Action;
 use callboard_sim::verdict::{ClusterStop, OfflineCause, RunEffects};
+use callboard_text::phrases::{display_duration, join_list, quote_argument, singular_or_plural};
 
 use super::harms::{describe_reply, describe_wrong_start};
 use super::{AssessedRun, MAX_EFFECTS_PER_KIND, side_effects, uncertainty};
-use crate::advice::Proved;
-use crate::analysis::checkup::attribution::is_quorum_loss;
-use crate::analysis::recovery::Workaround;
 use crate::answer::phrases::wording::{self, format_resource, format_resources};
 use crate::answer::phrases::{actions, data_loss, failure_causes, packages};
 use crate::answer::{Answer, Headline, Priority, Statement, Subject, broken_chains};
 use crate::json::parts::{CommandV1, LabelV1};
-use crate::text::phrases::{display_duration, join_list, quote_argument, singular_or_plural};
 
 impl AssessedRun<'_> {
     /// Adds the headline, the effects, and the advice on each.

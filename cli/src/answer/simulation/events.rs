@@ -7,11 +7,11 @@ use callboard_sim::model::time::SimTime;
 use callboard_sim::record::{Record, RecordKind};
 use callboard_sim::verdict::{Absence, ReplicaAbsence};
 use callboard_sim::world::reason::Reason;
+use callboard_text::phrases::{display_duration, display_host, singular_or_plural};
 
 use super::AssessedRun;
 use crate::answer::phrases::actions::describe_action;
 use crate::answer::phrases::wording::{format_node, format_nodes};
-use crate::text::phrases::{display_duration, display_host, singular_or_plural};
 
 const MAX_ABSENCES: usize = 3;
 

@@ -1,10 +1,13 @@
 //! Words one harm of a run, for the answer of `what-if` and for the plan that it blocks.
 
+use callboard_plan::document::Wording;
 use callboard_sim::clients::{Answer as ClientAnswer, RequestVerdict};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{NodeId, ResourceId};
 use callboard_sim::verdict::{HarmKind, RunEffects};
 use callboard_sim::world::World;
+use callboard_text::phrases::display_host;
+use callboard_text::takeover::describe_objection_on;
 
 use super::membership::name_two_clusters;
 use super::side_effects::describe_not_working;
@@ -12,9 +15,6 @@ use crate::answer::broken_chains;
 use crate::answer::phrases::packages::{describe_folder, describe_unserved};
 use crate::answer::phrases::wording::{self, format_node, format_resource, format_role};
 use crate::answer::phrases::{actions, data_loss, failure_causes};
-use crate::plan::document::Wording;
-use crate::text::phrases::display_host;
-use crate::text::takeover::describe_objection_on;
 
 /// The words that a plan takes from the other answers.
 pub(crate) const PLAN_WORDING: Wording =

@@ -1,10 +1,10 @@
 //! The time until a log is full, at the end of a run or while it restarts a node.
 
+use callboard_diagnosis::headroom::{after_each_loss, has_log_sizes};
 use callboard_sim::impact::headroom::HeldLog;
 use callboard_sim::model::ids::NodeSet;
 
 use super::AssessedRun;
-use crate::analysis::headroom::{after_each_loss, has_log_sizes};
 use crate::answer::Answer;
 use crate::answer::phrases::headroom;
 use crate::json::parts::LabelV1;

@@ -7,6 +7,7 @@ use callboard_sim::model::object::Object;
 use callboard_sim::model::verb::Verb;
 use callboard_sim::model::version::SqlVersion;
 use callboard_sim::world::Split;
+use callboard_text::phrases::{display_duration, join_list, rough_duration};
 use std::collections::BTreeSet;
 
 use super::AssessedRun;
@@ -16,7 +17,6 @@ use crate::answer::phrases::wording::{
 };
 use crate::answer::{Answer, Prominence, Statement};
 use crate::json::parts::LabelV1;
-use crate::text::phrases::{display_duration, join_list, rough_duration};
 
 pub(super) fn name_two_clusters(estate: &Estate, sides: Split) -> String {
     format!("two clusters ({}; {})", format_nodes(estate, sides.yielding), format_nodes(estate, sides.forced))

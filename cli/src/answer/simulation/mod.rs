@@ -20,6 +20,8 @@ mod waits;
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
+use callboard_diagnosis::readers::{self, LostReaders};
+use callboard_diagnosis::recovery::WaysOut;
 use callboard_sim::impact::{Overload, RoleImpact, lost_coordinators};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::fault_class::FaultClass;
@@ -33,21 +35,19 @@ use callboard_sim::verdict::SettingInfluence;
 use callboard_sim::verdict::diagnosis::Defect;
 use callboard_sim::verdict::{Absence, Assessment, MissingEvidence, RunEffects};
 use callboard_sim::world::World;
+use callboard_text::count_with_noun;
+use callboard_text::phrases::{display_duration, join_list, quoted_name, singular_or_plural};
+use callboard_text::transactions::describe_lost_coordinator;
 use callboard_validator::finding::Finding;
 
 use super::phrases::wording::{self, format_node, format_resource, format_resources, format_role};
 use super::phrases::{failure_causes, recovery, risks, unknown};
 use super::{Answer, Statement};
-use crate::analysis::readers::{self, LostReaders};
-use crate::analysis::recovery::WaysOut;
 use crate::answer::phrases::origin;
 use crate::answer::phrases::takeover;
 use crate::json::answer::{InterruptedRoleV1, TableV1};
 use crate::json::parts::LabelV1;
 use crate::json::reasons::VerdictReasonV1;
-use crate::text::count_with_noun;
-use crate::text::phrases::{display_duration, join_list, quoted_name, singular_or_plural};
-use crate::text::transactions::describe_lost_coordinator;
 
 const MAX_TABLE_ROWS: usize = 10;
 /// Maximum number of outage causes, failed actions, client requests or overloads that an answer lists, per

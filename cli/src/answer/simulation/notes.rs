@@ -10,13 +10,13 @@ use callboard_sim::model::ids::{NodeSet, ResourceId};
 use callboard_sim::run::{Failover, ListenerChange};
 use callboard_sim::verdict::availability::worst_per_group;
 use callboard_sim::verdict::{MissingEvidence, RunEffects};
+use callboard_text::phrases::{display_duration, join_list};
 
 use crate::answer::phrases::wording::{format_nodes, format_resource, quoted_group_name};
 use crate::answer::phrases::{data_loss, replicas};
 use crate::answer::{Answer, Prominence, Statement, Subject};
 use crate::json::availability::{DataLossV1, ListenerV1};
 use crate::json::parts::LabelV1;
-use crate::text::phrases::{display_duration, join_list};
 
 /// Adds the side effects of the failovers to the answer, as statements and as JSON fields.
 pub(in crate::answer) fn add_failover_side_effects(

@@ -1,12 +1,12 @@
 //! Words what a yes must not hide.
 
+use callboard_diagnosis::outages::{End, select_for_run};
+use callboard_diagnosis::reservations::node_of_failed_agent;
 use callboard_sim::model::verb::Action;
 use callboard_sim::verdict::diagnosis::{Defect, Urgency};
 use callboard_sim::verdict::{MissingEvidence, Verdict};
 
 use super::AssessedRun;
-use crate::analysis::outages::{End, select_for_run};
-use crate::analysis::reservations::node_of_failed_agent;
 use crate::answer::checkup::outages;
 use crate::answer::model::Answer;
 use crate::answer::phrases::wording::format_node;

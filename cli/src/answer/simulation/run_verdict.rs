@@ -7,6 +7,8 @@ use callboard_sim::model::assumptions::Assumption;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::verb::Action;
 use callboard_sim::verdict::{ClusterStop, HarmedObject, Verdict};
+use callboard_text::count_with_noun;
+use callboard_text::phrases::{name_few, quoted_name, rough_duration, singular_or_plural};
 
 use super::AssessedRun;
 use crate::answer::checkup::outages;
@@ -17,8 +19,6 @@ use crate::answer::phrases::wording::{
 use crate::answer::{Answer, Headline, Statement};
 use crate::json::answer::TableV1;
 use crate::json::parts::LabelV1;
-use crate::text::count_with_noun;
-use crate::text::phrases::{name_few, quoted_name, rough_duration, singular_or_plural};
 
 const MAX_LISTED_ROLES: usize = 6;
 

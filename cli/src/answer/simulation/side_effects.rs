@@ -9,6 +9,12 @@ use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::ResourceId;
 use callboard_sim::verdict::RunEffects;
 use callboard_sim::verdict::availability::LostDatabases;
+use callboard_text::headroom::NOT_CHECKED;
+use callboard_text::phrases::{display_host, join_list, quoted_name, singular_or_plural};
+use callboard_text::side_effects::{
+    Cure, describe, describe_copy_side_effect, describe_effect_and_gaps, unused_differences,
+};
+use callboard_text::tsql;
 
 use crate::answer::phrases::recovery::fixes::advise_unfit_partner;
 use crate::answer::phrases::wording::quoted_group_name;
@@ -16,12 +22,6 @@ use crate::answer::phrases::{headroom, replicas};
 use crate::answer::{Answer, Halves, Priority, Prominence, Statement, Subject};
 use crate::json::advice::{AdviceCommandV1, AdviceKindV1, AdviceV1};
 use crate::json::parts::{CommandV1, LabelV1};
-use crate::text::headroom::NOT_CHECKED;
-use crate::text::phrases::{display_host, join_list, quoted_name, singular_or_plural};
-use crate::text::side_effects::{
-    Cure, describe, describe_copy_side_effect, describe_effect_and_gaps, unused_differences,
-};
-use crate::text::tsql;
 
 /// The most objects whose cures an answer lists.
 const MAX_CURES: usize = 3;

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use callboard_diagnosis::ssis_after_run::{PackageRequest, SsisAfterRun, Substitute};
 use callboard_sim::clients::RequestVerdict;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{CheckpointId, ResourceId, StoreId};
@@ -12,10 +13,9 @@ use callboard_sim::record_text::source_text;
 use callboard_sim::second_hop::target::StoreTarget;
 use callboard_sim::ssis::EffectiveConfig;
 use callboard_sim::world::World;
+use callboard_text::phrases::{join_list, quoted_name};
 
-use crate::analysis::ssis_after_run::{PackageRequest, SsisAfterRun, Substitute};
 use crate::answer::phrases::packages::describe_folder;
-use crate::text::phrases::{join_list, quoted_name};
 
 const MAX_FOLDERS: usize = 8;
 

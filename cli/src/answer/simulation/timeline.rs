@@ -12,12 +12,12 @@ use callboard_sim::record::{Record, RecordKind};
 use callboard_sim::verdict::{Absence, OfflineCause, RunEffects};
 use callboard_sim::world::reason::Reason;
 use callboard_sim::world::{NodeState, ResourceState};
+use callboard_text::phrases::display_duration;
 
 use super::{AssessedRun, events};
 use crate::answer::phrases::actions::describe_action;
 use crate::answer::phrases::failure_causes::describe_offline_cause;
 use crate::answer::phrases::wording::{format_node, format_resource, format_role};
-use crate::text::phrases::display_duration;
 
 /// Returns the timeline rows: the injected steps, the cluster's reactions, and the state changes of `roles`.
 pub(super) fn timeline_rows(assessed: &AssessedRun<'_>, roles: &[RoleImpact]) -> Vec<Vec<String>> {

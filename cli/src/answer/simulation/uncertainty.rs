@@ -1,23 +1,23 @@
 //! Statements about the causes of an uncertain verdict: random choices, facts missing from the estate, and
 //! effects that are not simulated.
 
+use callboard_diagnosis::findings;
 use callboard_sim::model::availability_group::ReplicaInstance;
 use callboard_sim::model::decision::ChoicePoint;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::verdict::{
     Assessment, DecidingRandomChoice, MissingEvidence, RunEffects, SettingInfluence, list_unknown_settings,
 };
+use callboard_text::phrases::{display_host, join_list, singular_or_plural};
+use callboard_text::powershell::string_literal_for_console;
 
 use super::AssessedRun;
-use crate::analysis::findings;
 use crate::answer::model::Topic;
 use crate::answer::model::fetch::Source;
 use crate::answer::phrases::wording::{self, format_node, format_resource, format_role};
 use crate::answer::phrases::{failure_causes, unknown, validation};
 use crate::answer::{Answer, Prominence, Statement, Subject, Unknown};
 use crate::json::parts::LabelV1;
-use crate::text::phrases::{display_host, join_list, singular_or_plural};
-use crate::text::powershell::string_literal_for_console;
 
 const MAX_UNSIMULATED_PROBLEMS_SHOWN: usize = 2;
 

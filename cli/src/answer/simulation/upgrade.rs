@@ -6,13 +6,13 @@ use callboard_sim::impact::Risk;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{NodeId, NodeSet, ResourceId};
 use callboard_sim::verdict::availability::RollingUpgrade;
+use callboard_text::count_with_noun;
+use callboard_text::phrases::{join_list, singular_or_plural};
 
 use crate::answer::phrases::replicas::failover_command;
 use crate::answer::phrases::wording::{format_node, format_nodes, quoted_group_name};
 use crate::answer::{Answer, Prominence, Statement};
 use crate::json::parts::{LabelV1, StepV1, ToneV1};
-use crate::text::count_with_noun;
-use crate::text::phrases::{join_list, singular_or_plural};
 
 /// Maximum number of failovers that are listed as separate steps of a rolling upgrade.
 const MAX_LISTED_FAILOVERS: usize = 3;

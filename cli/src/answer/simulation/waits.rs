@@ -1,17 +1,17 @@
 //! Words what happens while a temporary fault lasts: the roles that wait for its end, and a log that fills meanwhile.
 
+use callboard_diagnosis::headroom::has_log_sizes;
 use callboard_sim::impact::headroom::HeldLog;
 use callboard_sim::model::scenario::{Scenario, ScriptStep};
 use callboard_sim::verdict::{Verdict, WaitingRole};
+use callboard_text::headroom::{name_absent, while_absent};
+use callboard_text::phrases::{display_duration, rough_duration, singular_or_plural};
 
 use super::{AssessedRun, MAX_EFFECTS_PER_KIND, side_effects};
-use crate::analysis::headroom::has_log_sizes;
 use crate::answer::Answer;
 use crate::answer::phrases::headroom;
 use crate::answer::phrases::wording::{format_role, format_roles};
 use crate::json::parts::LabelV1;
-use crate::text::headroom::{name_absent, while_absent};
-use crate::text::phrases::{display_duration, rough_duration, singular_or_plural};
 
 impl AssessedRun<'_> {
     /// Says for how long the roles that wait for the end of a fault are down.

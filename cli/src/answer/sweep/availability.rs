@@ -1,13 +1,15 @@
 //! Describes a sweep's results for availability groups: which faults take each down, for how long, and how to
 //! recover.
 
+use callboard_diagnosis::sweep::SweepResult;
+use callboard_diagnosis::sweep_recoveries::MIN_SEARCHED_DOWNTIMES;
 use callboard_sim::model::availability_group::DataLoss;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::verdict::availability::{AvailabilityGroupDowntime, FaultSequence};
 use callboard_sim::verdict::recovery::Recovery;
+use callboard_text::count_with_noun;
+use callboard_text::phrases::{display_duration, join_list, singular_or_plural, to_sentence};
 
-use crate::analysis::sweep::SweepResult;
-use crate::analysis::sweep_recoveries::MIN_SEARCHED_DOWNTIMES;
 use crate::answer::model::Topic;
 use crate::answer::model::fetch::Source;
 use crate::answer::phrases::data_loss::{describe_data_loss, describe_faults};
@@ -17,8 +19,6 @@ use crate::answer::{Answer, Prominence, Statement, Unknown};
 use crate::json::advice::AdviceV1;
 use crate::json::availability::AvailabilityGroupDowntimeV1;
 use crate::json::parts::LabelV1;
-use crate::text::count_with_noun;
-use crate::text::phrases::{display_duration, join_list, singular_or_plural, to_sentence};
 
 const MAX_LISTED_DOWNTIMES: usize = MIN_SEARCHED_DOWNTIMES;
 const NO_SEARCH: &str = "for the recovery steps, give these faults to `callboard what-if`";

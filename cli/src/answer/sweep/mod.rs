@@ -2,6 +2,8 @@
 
 pub(crate) mod availability;
 
+use callboard_diagnosis::sweep::SweepResult;
+use callboard_diagnosis::sweep_rows::{FaultEffect, FaultTableRow, SingleFaultTable};
 use callboard_sim::impact;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::flaw::Flaw;
@@ -13,6 +15,11 @@ use callboard_sim::placement::possible_owners;
 use callboard_sim::promise;
 use callboard_sim::verdict::diagnosis::find_defects;
 use callboard_sim::verdict::{lacks_quorum, roles_without_resources};
+use callboard_text::count_with_noun;
+use callboard_text::phrases::{
+    display_duration, join_list, quote_argument, rough_duration, singular_or_plural,
+};
+use callboard_text::takeover::describe_flaw;
 use callboard_validator::finding::Report;
 use callboard_validator::written;
 
@@ -21,15 +28,10 @@ use super::phrases::actions::{describe_action, describe_action_sequence};
 use super::phrases::wording::{self, format_roles};
 use super::phrases::{shared_volumes, unknown};
 use super::{Answer, Headline, Priority, Prominence, Statement, chains};
-use crate::analysis::sweep::SweepResult;
-use crate::analysis::sweep_rows::{FaultEffect, FaultTableRow, SingleFaultTable};
 use crate::json::answer::TableV1;
 use crate::json::parts::{CommandV1, LabelV1, ToneV1};
 use crate::json::reasons::{VerdictReasonKind, VerdictReasonV1};
 use crate::json::sweep::SweepV1;
-use crate::text::count_with_noun;
-use crate::text::phrases::{display_duration, join_list, quote_argument, rough_duration, singular_or_plural};
-use crate::text::takeover::describe_flaw;
 
 const MAX_TABLE_ROWS: usize = 12;
 const MAX_LISTED_PROMISES: usize = 5;

@@ -3,10 +3,10 @@
 use std::path::{Component, Path, PathBuf};
 use std::sync::Arc;
 
+use callboard_diagnosis::checkup::accepted::AcceptedFile;
 use callboard_validator::files::{BUILT_IN_FILE_PREFIX, FileNameOrigin};
 use callboard_validator::source::text::decode;
 
-use crate::analysis::checkup::accepted::AcceptedFile;
 use crate::disk::{
     ACCEPTED_FILE_NAMES, STANDARD_INPUT, path_from_portable_name, portable_file_name, read_to_end,
 };

@@ -6,14 +6,15 @@ mod misplaced;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 
+use callboard_diagnosis::checkup::Checkup;
+use callboard_diagnosis::checkup::accepted::{Acceptances, Review};
 use callboard_sim::verdict::diagnosis::Known;
+use callboard_text::count_with_noun;
 use callboard_validator::check;
 use callboard_validator::files::Files;
 use callboard_validator::finding::ACCEPTED_FILE_NAME;
 
 use self::misplaced::Misplacement;
-use crate::analysis::checkup::Checkup;
-use crate::analysis::checkup::accepted::{Acceptances, Review};
 use crate::answer::checkup::accepted;
 use crate::disk::{canonical_path, portable_file_name};
 use crate::error::Error;
@@ -21,7 +22,6 @@ use crate::inputs::has_extension;
 use crate::io::Io;
 use crate::json::accepted::AcceptancesV1;
 use crate::notices::NoticeKind;
-use crate::text::count_with_noun;
 
 /// The accepted causes of an estate, as a decision and in words.
 pub(super) struct Accepted {

@@ -2,6 +2,9 @@
 
 use std::path::{Path, PathBuf};
 
+use callboard_plan::checklist::stored::render_stored_checklist;
+use callboard_plan::model::{ScriptChange, ScriptStep};
+use callboard_text::{printable, printable_lines};
 use clap::ValueEnum;
 
 use super::evidence::EvidenceOptions;
@@ -20,11 +23,8 @@ use crate::io::Io;
 use crate::json::apply::ApplyResultV1;
 use crate::json::parts::LabelV1;
 use crate::json::write_json;
-use crate::plan::checklist::stored::render_stored_checklist;
-use crate::plan::model::{ScriptChange, ScriptStep};
 use crate::render;
 use crate::render::parts::Detail;
-use crate::text::{printable, printable_lines};
 
 /// Rehearse a plan again, write its script, or run that script
 ///

@@ -5,13 +5,13 @@ use std::path::{Path, PathBuf};
 use std::process::Child;
 use std::time::{Duration, Instant};
 
+use callboard_text::phrases::truncate_chars;
 use callboard_validator::import::EXPORT_SCRIPT_TEXT;
 use jiff::Timestamp;
 
 use super::powershell::ScriptOptions;
 use super::script_folder::read;
 use crate::disk::files_below;
-use crate::text::phrases::truncate_chars;
 
 const POLL_INTERVAL: Duration = Duration::from_millis(20);
 

@@ -2,9 +2,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use callboard_diagnosis::checkup::accepted::day_of;
+use callboard_plan::file::decisions::{DecisionsV1, StatedNeedV1};
 use callboard_sim::model::availability_group::AvailabilityGroup;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::server_object::{Difference, ServerObject};
+use callboard_text::count_with_noun;
+use callboard_text::phrases::{join_list, quoted_name};
 use callboard_validator::change::{ClusterDescription, LiveCluster};
 use callboard_validator::check;
 use callboard_validator::import::{ESTATE_FILE_NAME, files_as_imported};
@@ -12,15 +16,11 @@ use callboard_validator::source::today::Today;
 use callboard_validator::words::names::folded;
 
 use super::stored::LoadedPlan;
-use crate::analysis::checkup::accepted::day_of;
 use crate::answer::Statement;
 use crate::commands::accepted::Accepted;
 use crate::error::Error;
 use crate::io::Io;
 use crate::json::parts::LabelV1;
-use crate::plan::file::decisions::{DecisionsV1, StatedNeedV1};
-use crate::text::count_with_noun;
-use crate::text::phrases::{join_list, quoted_name};
 
 /// The folded group, kind and name of a server object.
 type ObjectKey = [String; 3];

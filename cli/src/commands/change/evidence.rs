@@ -5,6 +5,8 @@
 
 use std::path::Path;
 
+use callboard_plan::export_age::{Untimely, readings};
+use callboard_plan::stops::{StopCause, held_steps};
 use callboard_sim::model::estate::Estate;
 use callboard_validator::files::BUILT_IN_FILE_PREFIX;
 use callboard_validator::words::times::parse_time;
@@ -18,8 +20,6 @@ use crate::answer::{Priority, Statement};
 use crate::clock::Clock;
 use crate::disk::portable_file_name;
 use crate::json::parts::{CommandV1, LabelV1};
-use crate::plan::export_age::{Untimely, readings};
-use crate::plan::stops::{StopCause, held_steps};
 
 #[derive(Debug, Clone, Copy, clap::Args)]
 pub(super) struct EvidenceOptions {

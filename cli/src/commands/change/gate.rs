@@ -2,6 +2,10 @@
 
 use std::path::PathBuf;
 
+use callboard_plan::script::render_script;
+use callboard_plan::script::verify::{self, Mismatch};
+use callboard_text::{printable_lines, sha256};
+
 use super::evidence::{EvidenceOptions, Lack};
 use super::script_folder::CHANGE_SCRIPT_FILE;
 use super::stored::{LoadedPlan, Progress};
@@ -13,10 +17,7 @@ use crate::error::Error;
 use crate::exit::Exit;
 use crate::io::Io;
 use crate::json::parts::LabelV1;
-use crate::plan::script::render_script;
-use crate::plan::script::verify::{self, Mismatch};
 use crate::render::parts::Detail;
-use crate::text::{printable_lines, sha256};
 use crate::{inputs, render};
 
 /// Tell a pipeline whether an approved plan may run

@@ -2,17 +2,17 @@
 
 use std::net::Ipv4Addr;
 
+use callboard_plan::advice::proof_of_layout_plan;
+use callboard_plan::file::PlanInputsV1;
+use callboard_plan::file::decisions::DecisionsV1;
 use callboard_sim::model::resource::ResourceKind;
 use callboard_validator::change::ssis::{self, Layout, Obstacle, Request, Setup};
 use callboard_validator::change::{Key, Kind, LiveCluster, Setting};
 use callboard_validator::words::names::same_name;
 
 use super::decisions;
-use crate::advice::Proved;
 use crate::answer::compare::own_cluster::LayoutPlan;
 use crate::io::Io;
-use crate::plan::file::PlanInputsV1;
-use crate::plan::file::decisions::DecisionsV1;
 
 /// The number of the clients' groups and users that are tried as `--ssis-group`.
 pub(super) const MAX_GROUP_TRIALS: usize = 3;
@@ -88,7 +88,7 @@ impl<'a> LayoutPlanner<'a> {
         if plan.steps.is_empty() {
             return plan.safety_gate.allows_plan_to_run(false).then_some(LayoutPlan::InPlace);
         }
-        Some(LayoutPlan::Ready(Proved::by_layout_plan(&plan)?, request))
+        Some(LayoutPlan::Ready(proof_of_layout_plan(&plan)?, request))
     }
 }
 

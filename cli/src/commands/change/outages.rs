@@ -1,5 +1,8 @@
 //! Judges the present outages of a cluster for `gate` and `apply`.
 
+use callboard_plan::outages::{self, Hold, Onset};
+use callboard_plan::planner::position::Position;
+use callboard_plan::stops::{StopCause, held_steps};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::verdict::diagnosis::find_defects;
 
@@ -11,9 +14,6 @@ use crate::answer::checkup::outages::{
 };
 use crate::answer::{Priority, Statement};
 use crate::json::parts::LabelV1;
-use crate::plan::outages::{self, Hold, Onset};
-use crate::plan::planner::position::Position;
-use crate::plan::stops::{StopCause, held_steps};
 
 /// What the outages in an export mean for the remaining steps.
 #[derive(Default)]

@@ -1,14 +1,15 @@
 //! The answer for a stored plan whose commands differ from those that are planned today.
 
+use callboard_plan::script::RELEASE;
+use callboard_plan::stored::{PlanCommand, PlanCommandMismatch};
+use callboard_text::phrases::quote_argument;
+
 use super::retest::RunState;
 use super::stored::{LoadedPlan, PASSWORD_PLACEHOLDER, Refusal};
 use crate::answer::apply::{Applied, ApplyAnswer};
 use crate::answer::{Priority, Statement};
 use crate::json::apply::SettingMismatchV1;
 use crate::json::parts::{CommandV1, LabelV1};
-use crate::plan::script::RELEASE;
-use crate::plan::stored::{PlanCommand, PlanCommandMismatch};
-use crate::text::phrases::quote_argument;
 
 impl LoadedPlan {
     pub(super) fn has_other_commands(&self) -> bool {

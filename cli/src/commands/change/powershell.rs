@@ -4,13 +4,14 @@
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output, Stdio};
 
+use callboard_plan::model::PlanDocument;
+use callboard_text::phrases::truncate_chars;
+use callboard_text::printable;
+
 use crate::disk::portable_file_name;
 use crate::error::Error;
 use crate::io::Io;
 use crate::json::apply::ApplyResultV1;
-use crate::plan::model::PlanDocument;
-use crate::text::phrases::truncate_chars;
-use crate::text::printable;
 
 const MODULE_PATH: &str = "PSModulePath";
 /// The error id and the words with which `-File` refuses a trusted script under AppLocker or WDAC.

@@ -2,7 +2,17 @@
 
 use std::collections::BTreeSet;
 
+use callboard_plan::document::RecheckTexts;
+use callboard_plan::document::folds::name_setting;
+use callboard_plan::planner::position::{self, Position};
+use callboard_plan::planner::position::{Unfinished, find_unfinished_seeding};
+use callboard_plan::planner::recheck::Recheck;
+use callboard_plan::planner::repaired::SettingMismatch;
+use callboard_plan::planner::unseen_work::UnseenWork;
+use callboard_plan::stops::{StopCause, held_steps};
 use callboard_sim::impact::cause::{CauseId, CauseKind};
+use callboard_text::line::{LIKEWISE, Line};
+use callboard_text::phrases::{display_host, name_few, quoted_name};
 use callboard_validator::change::{LiveCluster, Setting, Value};
 
 use super::evidence::{Evidence, Lack};
@@ -16,16 +26,6 @@ use crate::answer::{Priority, Statement};
 use crate::error::Error;
 use crate::json::apply::SettingMismatchV1;
 use crate::json::parts::LabelV1;
-use crate::plan::document::RecheckTexts;
-use crate::plan::document::folds::name_setting;
-use crate::plan::planner::position::{self, Position};
-use crate::plan::planner::position::{Unfinished, find_unfinished_seeding};
-use crate::plan::planner::recheck::Recheck;
-use crate::plan::planner::repaired::SettingMismatch;
-use crate::plan::planner::unseen_work::UnseenWork;
-use crate::plan::stops::{StopCause, held_steps};
-use crate::text::line::{LIKEWISE, Line};
-use crate::text::phrases::{display_host, name_few, quoted_name};
 
 impl LoadedPlan {
     /// Judges the export as it is, and needs no state of the run. If it refuses a run that has begun,

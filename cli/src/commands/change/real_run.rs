@@ -2,6 +2,10 @@
 
 use std::path::Path;
 
+use callboard_plan::script::plan_hash_in;
+use callboard_plan::stops::{StopCause, held_steps};
+use callboard_text::phrases::to_sentence;
+use callboard_text::printable;
 use callboard_validator::change::Value;
 
 use super::collector::collect;
@@ -19,11 +23,7 @@ use crate::io::Io;
 use crate::json::apply::ApplyResultV1;
 use crate::json::parts::LabelV1;
 use crate::notices::{Notice, PendingNotices};
-use crate::plan::script::plan_hash_in;
-use crate::plan::stops::{StopCause, held_steps};
 use crate::progress::ProgressLine;
-use crate::text::phrases::to_sentence;
-use crate::text::printable;
 
 const GOES_ON: &str =
     "The change has begun, so the script goes on, but starts no further move or outage while that lasts.";

@@ -4,6 +4,9 @@
 //! only the steps that interrupt a role. For example, "lose N1" fails after N2 was patched. The failover to N2 must
 //! wait, but N2 may still be resumed.
 
+use callboard_plan::model::PlanDocument;
+use callboard_plan::planner::scenarios::ScenarioRun;
+use callboard_plan::stops::{StopCause, held_steps, restores_failover};
 use callboard_validator::change::ClusterDescription;
 
 use super::evidence::advise_harmless_steps;
@@ -11,9 +14,6 @@ use super::stored::LoadedPlan;
 use crate::answer::Statement;
 use crate::answer::phrases::plan_reasons::{state_reason, summarize_scenarios};
 use crate::json::parts::LabelV1;
-use crate::plan::model::PlanDocument;
-use crate::plan::planner::scenarios::ScenarioRun;
-use crate::plan::stops::{StopCause, held_steps, restores_failover};
 use crate::scenarios::guard;
 
 /// What the progress file or the command line says about the run of a plan.

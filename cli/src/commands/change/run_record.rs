@@ -2,11 +2,12 @@
 
 use std::path::Path;
 
+use callboard_plan::model::PlanDocument;
+use callboard_plan::script::{progress_file_name, test_end_in};
+
 use super::script_folder::read;
 use crate::answer::{Priority, Statement};
 use crate::json::parts::{CommandV1, LabelV1};
-use crate::plan::model::PlanDocument;
-use crate::plan::script::{progress_file_name, test_end_in};
 
 /// What the script has recorded about its run. A folder without a progress file records nothing.
 #[derive(Clone, Default)]

@@ -2,6 +2,11 @@
 
 use std::path::Path;
 
+use callboard_plan::checklist::render_checklist_for_script;
+use callboard_plan::model::PlanDocument;
+use callboard_plan::script::verify::{self, Mismatch};
+use callboard_plan::script::{self, render_ansible_task, render_script};
+
 use super::run_record::RunRecord;
 use super::stored::LoadedPlan;
 use crate::answer::Statement;
@@ -11,10 +16,6 @@ use crate::error::Error;
 use crate::inputs;
 use crate::io::Io;
 use crate::json::parts::LabelV1;
-use crate::plan::checklist::render_checklist_for_script;
-use crate::plan::model::PlanDocument;
-use crate::plan::script::verify::{self, Mismatch};
-use crate::plan::script::{self, render_ansible_task, render_script};
 
 pub(super) const CHANGE_SCRIPT_FILE: &str = "apply.ps1";
 

@@ -3,6 +3,16 @@
 use std::path::Path;
 use std::sync::Arc;
 
+use callboard_plan::catching_up::caught_up;
+use callboard_plan::document::packages::trusted_checkpoints;
+use callboard_plan::export_age::ExportAge;
+use callboard_plan::model::{PlanDocument, PlanReason};
+use callboard_plan::planner::unseen_work::UnseenWork;
+use callboard_plan::planner::{Plan, cluster_identity_mismatch, other_source};
+use callboard_plan::script::RELEASE;
+use callboard_plan::stored::{PlanFileError, StoredPlan};
+use callboard_text::phrases::{join_list, quote_argument};
+use callboard_text::printable;
 use callboard_validator::change::{ClusterDescription, LiveCluster};
 use callboard_validator::files::FileNameOrigin;
 use callboard_validator::import::ESTATE_FILE_NAME;
@@ -22,18 +32,8 @@ use crate::exit::Exit;
 use crate::io::Io;
 use crate::json::apply::{ApplyResultV1, SettingMismatchV1};
 use crate::json::parts::{CommandV1, LabelV1};
-use crate::plan::catching_up::caught_up;
-use crate::plan::document::packages::trusted_checkpoints;
-use crate::plan::export_age::ExportAge;
-use crate::plan::model::{PlanDocument, PlanReason};
-use crate::plan::planner::unseen_work::UnseenWork;
-use crate::plan::planner::{Plan, cluster_identity_mismatch, other_source};
-use crate::plan::script::RELEASE;
-use crate::plan::stored::{PlanFileError, StoredPlan};
 use crate::progress::ProgressLine;
 use crate::scenarios::guard;
-use crate::text::phrases::{join_list, quote_argument};
-use crate::text::printable;
 use crate::{cluster_exports, inputs};
 
 const UNCLEAR_STATE: &str = "the exports leave the state of the cluster unclear";

@@ -3,6 +3,7 @@
 use std::cell::Cell;
 use std::path::Path;
 
+use callboard_diagnosis::reference::complaints::Complaint;
 use callboard_validator::files::{BUILT_IN_FILE_PREFIX, FileNameOrigin};
 use callboard_validator::import::{self, ESTATE_FILE_NAME, FileCommand};
 
@@ -10,7 +11,6 @@ use super::input;
 use crate::disk::{STANDARD_INPUT, files_below, path_from_portable_name, portable_file_name};
 use crate::inputs;
 use crate::io::Io;
-use crate::reference::complaints::Complaint;
 
 /// The arguments of `explain`.
 pub(super) struct Arguments<'a> {

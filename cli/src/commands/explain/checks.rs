@@ -1,5 +1,9 @@
 //! Explains the output of the checks that `explain` itself suggests: `klist`, and the `auth_scheme` query.
 
+use callboard_diagnosis::reference::messages::find::{MatchQuality, MessageSearchResult, search_messages};
+use callboard_diagnosis::reference::messages::{Entry, entries};
+use callboard_text::phrases::join_list;
+use callboard_text::printable;
 use callboard_validator::import::{CheckOutput, CheckResult};
 use clap::builder::styling::Style;
 
@@ -8,12 +12,8 @@ use crate::error::Error;
 use crate::io::Io;
 use crate::json::explain::ExplainV1;
 use crate::json::write_json;
-use crate::reference::messages::find::{MatchQuality, MessageSearchResult, search_messages};
-use crate::reference::messages::{Entry, entries};
 use crate::render;
 use crate::render::layout::LayoutWriter;
-use crate::text::phrases::join_list;
-use crate::text::printable;
 
 pub(super) fn print_check(
     query: &str,

@@ -1,5 +1,9 @@
 //! `explain` without a subcommand: looks up a rule, source or message, or finds the incidents in logs.
 
+use callboard_diagnosis::log_errors::LogErrors;
+use callboard_diagnosis::reference::coverage::Source;
+use callboard_diagnosis::reference::messages::entries;
+use callboard_diagnosis::reference::messages::find::{MatchQuality, MessageSearchResult, find};
 use callboard_validator::files::BUILT_IN_FILE_PREFIX;
 use callboard_validator::finding::Severity;
 use callboard_validator::import::describe_check;
@@ -13,7 +17,6 @@ use super::clocks::ClockOptions;
 use super::input::{self, ExplainInput};
 use super::logs::{LogFindings, print_logs};
 use super::text::TextQuery;
-use crate::analysis::log_errors::LogErrors;
 use crate::answer::incident::lines::describe_cause;
 use crate::commands::Format;
 use crate::error::Error;
@@ -23,9 +26,6 @@ use crate::json::explain::ExplainV1;
 use crate::json::symptom::InquiryV1;
 use crate::json::write_json;
 use crate::library;
-use crate::reference::coverage::Source;
-use crate::reference::messages::entries;
-use crate::reference::messages::find::{MatchQuality, MessageSearchResult, find};
 use crate::render;
 use crate::render::layout::LayoutWriter;
 use crate::render::parts::Detail;

@@ -1,5 +1,7 @@
 //! `explain` with a failed logon and a file that has a chain or SSIS: asks `hop`.
 
+use callboard_diagnosis::reference::complaints::{self, Collection, Complaint, Recognition};
+use callboard_diagnosis::reference::messages::find::{MatchQuality, MessageSearchResult};
 use callboard_sim::call_chain::Symptom;
 use callboard_validator::check;
 
@@ -10,8 +12,6 @@ use crate::inputs;
 use crate::io::Io;
 use crate::json::answer::AnswerV1;
 use crate::json::symptom::InquiryV1;
-use crate::reference::complaints::{self, Collection, Complaint, Recognition};
-use crate::reference::messages::find::{MatchQuality, MessageSearchResult};
 
 impl TextQuery<'_> {
     /// Returns `None` if the text is about something else, or if `hop` has nothing to say about it in this file.

@@ -1,13 +1,17 @@
 //! `explain` with logs: finds their incidents, and gives one answer for them, a question and the user's cluster.
 
+use callboard_diagnosis::log_errors::LogErrors;
+use callboard_diagnosis::reference::complaints::{Collection, Complaint, terms_of};
+use callboard_diagnosis::reference::messages::find::{
+    LoggedMessage, MatchQuality, MessageSearchResult, search_messages,
+};
+use callboard_diagnosis::replay::Replays;
+use callboard_plan::advice::with_proofs;
 use callboard_validator::logs::{LogDiagnosis, LogSummary};
 
 use super::code_or_message::{Args, ExplainFormat};
 use super::input::ExplainInput;
 use super::text::TextQuery;
-use crate::advice::with_proofs;
-use crate::analysis::log_errors::LogErrors;
-use crate::analysis::replay::Replays;
 use crate::answer::incident::described::DescribedLogs;
 use crate::answer::incident::errors;
 use crate::answer::incident::focus::{Asked, Focus, Opening};
@@ -22,8 +26,6 @@ use crate::json::answer::AnswerV1;
 use crate::json::explain::ExplainV1;
 use crate::json::write_json;
 use crate::notices::NoticeKind;
-use crate::reference::complaints::{Collection, Complaint, terms_of};
-use crate::reference::messages::find::{LoggedMessage, MatchQuality, MessageSearchResult, search_messages};
 use crate::render::layout::LayoutWriter;
 use crate::render::parts::Detail;
 use crate::render::said::Said;

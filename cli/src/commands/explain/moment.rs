@@ -2,6 +2,7 @@
 
 use std::path::PathBuf;
 
+use callboard_diagnosis::findings::roles_with_unsimulated_problems;
 use callboard_sim::chain::{StopCondition, WhatIfSequence, WhatIfSequenceOutcome};
 use callboard_sim::choices::{Nominal, Seeded};
 use callboard_sim::model::estate::Estate;
@@ -12,7 +13,6 @@ use callboard_validator::finding::Report;
 use callboard_validator::syntax::nearest::{join_names, nearest};
 use callboard_validator::what_if::ValidatedWhatIf;
 
-use crate::analysis::findings::roles_with_unsimulated_problems;
 use crate::commands::options::verbs::FollowUpActionArgs;
 use crate::commands::what_if;
 use crate::error::Error;

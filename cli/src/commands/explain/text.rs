@@ -1,16 +1,18 @@
 //! `explain` with a text: decides whether it is a symptom or a message, and judges its causes by the user's cluster.
 
+use callboard_diagnosis::checkup::Checkup;
+use callboard_diagnosis::checkup::inquiry::Inquiry;
+use callboard_diagnosis::lessons;
+use callboard_diagnosis::recovery::find_way_back;
+use callboard_diagnosis::reference::complaints::{self, Complaint, NormalState, Recognition};
+use callboard_diagnosis::reference::messages::find::{MatchQuality, MessageSearchResult};
+use callboard_plan::advice::with_proofs;
 use callboard_sim::model::ids::GroupId;
 use callboard_sim::verdict::diagnosis::Known;
 use callboard_validator::change::ClusterDescription;
 use callboard_validator::check;
 use callboard_validator::finding::NotChecked;
 
-use crate::advice::with_proofs;
-use crate::analysis::checkup::Checkup;
-use crate::analysis::checkup::inquiry::Inquiry;
-use crate::analysis::lessons;
-use crate::analysis::recovery::find_way_back;
 use crate::answer::checkup::Facts;
 use crate::answer::simulation::harms::PLAN_WORDING;
 use crate::commands::accepted::Accepted;
@@ -19,8 +21,6 @@ use crate::io::Io;
 use crate::json::answer::AnswerV1;
 use crate::json::symptom::InquiryV1;
 use crate::notices::NoticeKind;
-use crate::reference::complaints::{self, Complaint, NormalState, Recognition};
-use crate::reference::messages::find::{MatchQuality, MessageSearchResult};
 use crate::{answer, inputs};
 
 const LIST_OF_SYMPTOMS: &str = "symptoms";

@@ -1,12 +1,12 @@
 //! Words the way to an answer. It never repeats the guess, which may hold a password or a real command.
 
+use callboard_text::phrases::quote_argument;
 use callboard_validator::files::BUILT_IN_FILE_PREFIX;
 use callboard_validator::what_if::InvalidArgument;
 
 use super::slots::{Steps, has_placeholder};
 use crate::disk::{STANDARD_INPUT, path_from_portable_name};
 use crate::inputs::has_extension;
-use crate::text::phrases::quote_argument;
 
 const MANUAL_PAGE: &str = "See \"Will this change cause downtime?\" in the manual: docs/downtime.md";
 

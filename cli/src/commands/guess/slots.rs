@@ -6,11 +6,11 @@ use callboard_sim::model::availability_group::ReplicaInstance;
 use callboard_sim::model::resource::{Resource, ResourceKind};
 use callboard_sim::model::scenario::Scenario;
 use callboard_sim::world::World;
+use callboard_text::phrases::{join_list, quote_argument};
 use callboard_validator::keys::{Key, SettingEffect, TableKind, ValueType};
 use callboard_validator::words::names::same_name;
 
 use super::words::Guess;
-use crate::text::phrases::{join_list, quote_argument};
 
 /// The roles that run no workload.
 const CORE_ROLES: [&str; 2] = ["Cluster Group", "Available Storage"];

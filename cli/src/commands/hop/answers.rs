@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::path::PathBuf;
 
+use callboard_diagnosis::chains::questions::Reply;
 use callboard_sim::call_chain::ChainAnswer;
 use callboard_sim::model::call::short_host_name;
 use callboard_validator::document::keys::Key;
@@ -10,7 +11,6 @@ use callboard_validator::files::{FileNameOrigin, Files, OpenFile, resolve};
 use callboard_validator::import::{self, ChainQuestion, ESTATE_FILE_NAME, ImportError, Options};
 use callboard_validator::source::today::Today;
 
-use crate::analysis::chains::questions::Reply;
 use crate::disk::{DiskFiles, portable_file_name};
 use crate::error::Error;
 use crate::inputs;

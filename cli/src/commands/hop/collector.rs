@@ -6,6 +6,8 @@ use std::net::IpAddr;
 use callboard_sim::model::call::{CallAccount, ProcessIdentity, computer_account, short_host_name};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::second_hop::names::full_name;
+use callboard_text::phrases::quote_argument;
+use callboard_text::powershell::string_literal_for_console as literal;
 use callboard_validator::finding::Report;
 use callboard_validator::words::accounts::Account;
 use callboard_validator::words::names::folded;
@@ -13,8 +15,6 @@ use callboard_validator::words::names::folded;
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::io::Io;
-use crate::text::phrases::quote_argument;
-use crate::text::powershell::string_literal_for_console as literal;
 
 const SCRIPT: &str = include_str!("../../../powershell/collect-chain.ps1");
 /// The line of the script that the names of the chain replace.

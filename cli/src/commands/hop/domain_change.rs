@@ -4,9 +4,8 @@ use std::collections::BTreeSet;
 
 use callboard_sim::delegation::policy::{DomainPolicy, KdcUpdate, NtlmPolicy};
 use callboard_sim::model::estate::Estate;
+use callboard_text::phrases::{display_host, join_list, singular_or_plural};
 use clap::ValueEnum;
-
-use crate::text::phrases::{display_host, join_list, singular_or_plural};
 
 #[derive(Debug, Default, clap::Args)]
 pub(super) struct DomainChange {

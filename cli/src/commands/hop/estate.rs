@@ -3,6 +3,9 @@
 
 use std::path::PathBuf;
 
+use callboard_diagnosis::chains::readings::{logon_errors_in, support};
+use callboard_diagnosis::reference::messages::logon::recognize_for_ssis;
+use callboard_diagnosis::store_access;
 use callboard_sim::call_chain::{
     self, CallRoute, ChainAnswer, ChainQuery, MAX_SIMULATIONS_PER_QUERY, ReportedError,
 };
@@ -12,6 +15,7 @@ use callboard_sim::delegation::policy::DomainPolicy;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::second_hop::seats::with_client_on_each_node;
 use callboard_sim::second_hop::table::{MAX_ROWS, Row};
+use callboard_text::phrases::quote_argument;
 use callboard_validator::change::ssis::repair::correction_of;
 use callboard_validator::finding::{Report, Severity};
 use clap::ValueEnum;
@@ -20,8 +24,6 @@ use super::KdcOption;
 use super::answers::Answers;
 use super::domain_change::DomainChange;
 use super::selection::HopFilter;
-use crate::analysis::chains::readings::{logon_errors_in, support};
-use crate::analysis::store_access;
 use crate::answer::chains::described::DescribedChain;
 use crate::answer::hop::error::FollowUp;
 use crate::answer::hop::package_stores;
@@ -40,10 +42,8 @@ use crate::io::Io;
 use crate::json::chains::ChainV1;
 use crate::json::hops::{HopsV1, PackageStoreRequestV1};
 use crate::json::parts::LabelV1;
-use crate::reference::messages::logon::recognize_for_ssis;
 use crate::render::hops::{SECTION_NAMES, SSIS_SECTIONS};
 use crate::report::hop::{Simulated, render_page};
-use crate::text::phrases::quote_argument;
 use crate::{inputs, render};
 
 const MAX_REMARKS: usize = 2;

@@ -1,5 +1,6 @@
 //! Sorts the files that were given to `callboard.html` by the command that takes them.
 
+use callboard_diagnosis::reference::messages::logon::recognize;
 use callboard_sim::call_chain::Symptom;
 use callboard_validator::files::FileNameOrigin;
 use callboard_validator::import::{self, FileCommand};
@@ -8,7 +9,6 @@ use crate::commands::report::is_plan_file;
 use crate::disk::is_accepted_file;
 use crate::inputs::{has_extension, read_text};
 use crate::io::Io;
-use crate::reference::messages::logon::recognize;
 
 /// The files of the user, by what is done with them.
 #[derive(Default)]

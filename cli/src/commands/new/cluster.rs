@@ -2,6 +2,7 @@
 
 use callboard_sim::model::version::SqlVersion;
 use callboard_sim::model::version::WindowsVersion;
+use callboard_text::phrases::join_list;
 use callboard_validator::change::ssis::{Layout::OwnRole, PLACEHOLDER_NAME};
 use clap::ValueEnum;
 
@@ -12,7 +13,6 @@ use super::replies::given_name;
 use super::ssis::{self, Ssis};
 use crate::commands::options::ssis::{LayoutOption as Layout, SsisOptions};
 use crate::error::Error;
-use crate::text::phrases::join_list;
 
 const DEFAULT_RELEASE: &str = "2022";
 const CORE_GROUP: &str = "Cluster Group";

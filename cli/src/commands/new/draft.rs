@@ -2,9 +2,8 @@
 
 use std::collections::BTreeMap;
 
+use callboard_text::printable;
 use toml::Value;
-
-use crate::text::printable;
 
 #[derive(Default)]
 pub(in crate::commands) struct Draft {

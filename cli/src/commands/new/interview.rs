@@ -1,12 +1,13 @@
 //! Asks the questions of `new` in a terminal, and checks each answer before the next question.
 
+use callboard_text::phrases::quote_argument;
+use callboard_text::printable;
+
 use super::questions::{self, Answers, Choice, IfUnknown, Question};
 use super::replies::Reply;
 use super::{invalid, refuse_invalid};
 use crate::error::Error;
 use crate::io::Io;
-use crate::text::phrases::quote_argument;
-use crate::text::printable;
 
 const BACK: &str = "<";
 /// The choice or the default that "no" selects from a list.

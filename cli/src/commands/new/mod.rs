@@ -12,6 +12,7 @@ mod ssis;
 
 use std::path::{Path, PathBuf};
 
+use callboard_text::phrases::quote_argument;
 use callboard_validator::check;
 use callboard_validator::finding::Severity;
 use clap::Subcommand;
@@ -29,7 +30,6 @@ use crate::io::Io;
 use crate::json::parts::{CommandV1, LabelV1, ToneV1};
 use crate::render;
 use crate::render::parts::Detail;
-use crate::text::phrases::quote_argument;
 
 pub(super) use chain::ChainAnswers;
 pub(super) use cluster::ClusterAnswers;

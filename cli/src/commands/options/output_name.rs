@@ -2,6 +2,9 @@
 
 use std::path::{Path, PathBuf};
 
+use callboard_text::count_with_noun;
+use callboard_text::phrases::join_list;
+
 use super::overwrite::Overwrite;
 use crate::disk::write::{self, PendingWrite};
 use crate::disk::{copies, portable_file_name};
@@ -9,8 +12,6 @@ use crate::error::Error;
 use crate::inputs::has_extension;
 use crate::io::Io;
 use crate::notices::NoticeKind;
-use crate::text::count_with_noun;
-use crate::text::phrases::join_list;
 
 /// A kind of file that other programs open by its extension.
 struct FileType {

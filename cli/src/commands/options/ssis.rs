@@ -1,11 +1,11 @@
 //! The SSIS options of `new cluster`, `plan` and `compare`, and what to say if they leave something open.
 
 use callboard_sim::model::version::SqlVersion;
+use callboard_text::phrases::{join_list, quote_argument};
 use callboard_validator::change::ssis::{Disk, Layout, Obstacle, Request};
 use clap::ValueEnum;
 
 use crate::error::Error;
-use crate::text::phrases::{join_list, quote_argument};
 
 /// The longest NetBIOS name.
 const MAX_NAME: usize = 15;

@@ -1,5 +1,6 @@
 //! The options that select the output format and level of detail: `--format`, `-v` and `--show`.
 
+use callboard_diagnosis::reference::citations::strip_source_ids;
 use clap::builder::PossibleValuesParser;
 use clap::{Arg, ValueEnum};
 use serde::Serialize;
@@ -8,7 +9,6 @@ use crate::error::Error;
 use crate::io::Io;
 use crate::json::answer::{AnswerV1, WithAnswer};
 use crate::json::write_json;
-use crate::reference::citations::strip_source_ids;
 use crate::render::answer::list_sentences;
 use crate::render::parts::{self, Detail};
 use crate::render::said::Said;

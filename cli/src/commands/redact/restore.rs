@@ -1,5 +1,6 @@
 //! `redact --restore`: puts the original names back into output that was produced from an anonymized estate.
 
+use callboard_text::{printable, printable_lines};
 use callboard_validator::files::FileNameOrigin;
 use callboard_validator::redact::PrivateList;
 use callboard_validator::source::input::FileFormat;
@@ -9,7 +10,6 @@ use crate::exit::Exit;
 use crate::inputs;
 use crate::io::Io;
 use crate::json::write_json;
-use crate::text::{printable, printable_lines};
 
 /// Prints callboard's output about a redacted estate, with the original names put back.
 pub(super) fn print_with_original_names(answer: &str, list: &str, io: &mut Io<'_>) -> Result<Exit, Error> {

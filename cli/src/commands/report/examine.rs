@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
+use callboard_diagnosis::checkup::accepted::{Acceptances, find_namesakes};
 use callboard_validator::change::ClusterDescription;
 use callboard_validator::files::Files;
 use callboard_validator::import::{ClusterInstances, ESTATE_FILE_NAME, PartCondition};
@@ -10,7 +11,6 @@ use jiff::Timestamp;
 use jiff::civil::Date;
 
 use super::targets::Target;
-use crate::analysis::checkup::accepted::{Acceptances, find_namesakes};
 use crate::answer::fleet::reasons::{EXPORT, RESULT};
 use crate::cluster_exports::grouping::ClusterExports;
 use crate::commands::accepted::lookup;

@@ -7,6 +7,9 @@ pub(super) mod targets;
 use std::num::NonZeroUsize;
 use std::path::{Path, PathBuf};
 
+use callboard_plan::model::PlanDocument;
+use callboard_plan::planner::Plan;
+use callboard_text::phrases::join_list;
 use callboard_validator::change::{ClusterDescription, ESTATE_FILE};
 use callboard_validator::check;
 use callboard_validator::files::{BUILT_IN_FILE_PREFIX, FileNameOrigin};
@@ -21,6 +24,7 @@ use super::change::stored::LoadedPlan;
 use super::options::files::prepare_output_file;
 use super::options::output_name::{make_room, save_result};
 use super::{accepted, save_files, sweep};
+use crate::answer::checkup::DescribedProblem;
 use crate::answer::checkup::DescribedProblems;
 use crate::answer::fleet::{Earlier, Fleet, reasons};
 use crate::cluster_exports::access;
@@ -35,8 +39,6 @@ use crate::json::checkup::StatusV1;
 use crate::json::fleet::ClusterRowV1;
 use crate::json::write_json;
 use crate::notices::NoticeKind;
-use crate::plan::model::PlanDocument;
-use crate::plan::planner::Plan;
 use crate::render;
 use crate::render::parts::Detail;
 use crate::report::estate::EstateReportV1;
@@ -44,7 +46,6 @@ use crate::report::fleet::row::Row;
 use crate::report::fleet::since;
 use crate::report::plan::PlanReportV1;
 use crate::report::{ReportV1, html};
-use crate::text::phrases::join_list;
 use crate::workers;
 
 /// Check whether a cluster survives each failure and what to fix, and write an HTML page
@@ -365,7 +366,7 @@ fn build_plan_report(path: &Path, io: &mut Io<'_>) -> Result<PlanReportV1, Error
     let stored = LoadedPlan::load(path, io)?;
     stored.refuse_if_outdated()?;
     let LoadedPlan { file_name: name, rehearsed_plan: plan, document, .. } = &stored;
-    let cures = document.origin.problems.as_ref().map(DescribedProblems::from_stored);
+    let cures = document.origin.problems.as_ref().map(|all| all.map(DescribedProblem::from_stored));
     describe_plan(name, plan, document, cures.as_ref(), io)
 }
 

@@ -3,6 +3,9 @@
 use std::collections::BTreeMap;
 use std::ops::Range;
 
+use callboard_diagnosis::checkup::Checkup;
+use callboard_diagnosis::checkup::accepted::{Acceptances, AcceptedFile, Review, find_namesakes};
+use callboard_plan::advice::with_proofs;
 use callboard_sim::verdict::diagnosis::Known;
 use callboard_validator::change::ClusterDescription;
 use callboard_validator::check::{self, ScenarioReferences};
@@ -12,9 +15,6 @@ use callboard_validator::source::Place;
 use jiff::civil::Date;
 
 use super::targets::{ValidationTargets, identity_of};
-use crate::advice::with_proofs;
-use crate::analysis::checkup::Checkup;
-use crate::analysis::checkup::accepted::{Acceptances, AcceptedFile, Review, find_namesakes};
 use crate::answer::checkup::{ExaminedFile, accepted, entries};
 use crate::answer::simulation::harms::PLAN_WORDING;
 use crate::commands::accepted::lookup;

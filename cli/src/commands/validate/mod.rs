@@ -9,6 +9,7 @@ mod targets;
 use std::collections::BTreeSet;
 use std::path::PathBuf;
 
+use callboard_plan::advice::CheckedFile;
 use callboard_validator::files::Files;
 use callboard_validator::finding::{Report, Severity};
 use callboard_validator::{check, import};
@@ -19,7 +20,6 @@ use targets::ValidationTargets;
 
 use super::options::selection::Selection;
 use super::{FailOn, Format};
-use crate::advice::CheckedFile;
 use crate::answer::simulation::harms::PLAN_WORDING;
 use crate::commands::options::view::{VerbosityOptions, set_show_values};
 use crate::disk::canonical_path;

@@ -3,11 +3,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 
+use callboard_plan::advice::Suggestions;
+use callboard_text::phrases::singular_or_plural;
+use callboard_text::{count_with_noun, printable};
 use callboard_validator::artefact::text::{decode, encode};
 use callboard_validator::finding::Report;
 use callboard_validator::suggestion::Corrected;
 
-use crate::advice::Suggestions;
 use crate::answer::findings::describe_refuted;
 use crate::disk::write::{self, CHANGED_SINCE_READ_ERROR, PendingWrite};
 use crate::disk::{STANDARD_INPUT, canonical_path, path_from_portable_name};
@@ -15,8 +17,6 @@ use crate::error::Error;
 use crate::formats::patch::{self, PatchKind};
 use crate::inputs;
 use crate::io::Io;
-use crate::text::phrases::singular_or_plural;
-use crate::text::{count_with_noun, printable};
 
 /// Prints the proved fixes as a patch. With `write`, changes the files instead.
 pub(crate) fn run(

@@ -6,6 +6,7 @@ mod text;
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use callboard_text::fingerprint;
 use callboard_validator::finding::{Finding, NotChecked, Report, Severity};
 use callboard_validator::rule::Rule;
 use callboard_validator::source::Place;
@@ -14,7 +15,6 @@ use self::log::*;
 use self::text::{escape_message, path_to_uri};
 use super::repository_path;
 use super::{SourcePosition, ValidationResults, rule_heading};
-use crate::text::fingerprint;
 
 const SARIF_SCHEMA_URL: &str =
     "https://docs.oasis-open.org/sarif/sarif/v2.1.0/errata01/os/schemas/sarif-schema-2.1.0.json";

@@ -3,13 +3,13 @@
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
+use callboard_diagnosis::checkup::causes::{
+    self, CauseSnapshot, CauseStatus, Check, ClusterObject, Evidence, Presence, Stage, State, Weight, keys,
+};
 use callboard_sim::impact::cause::{CauseId, CauseKind};
 
 use super::row::Row;
 use super::stored::{self, EarlierRow, Signs};
-use crate::analysis::checkup::causes::{
-    self, CauseSnapshot, CauseStatus, Check, ClusterObject, Evidence, Presence, Stage, State, Weight, keys,
-};
 use crate::answer::fleet::reasons::{RESULT, is_undecided, missing_part, server_of};
 use crate::json::accepted::CauseFactV1;
 use crate::json::fleet::{CauseStateV1, ClusterCauseV1, ClusterRowV1};

@@ -3,12 +3,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::AtomicBool;
 
+use callboard_diagnosis::checkup::Checkup;
+use callboard_diagnosis::checkup::accepted::Review;
+use callboard_diagnosis::checkup::causes::{Stage, keys};
+
 use super::causes;
 use super::row::Row;
 use super::stored::EarlierRow;
-use crate::analysis::checkup::Checkup;
-use crate::analysis::checkup::accepted::Review;
-use crate::analysis::checkup::causes::{Stage, keys};
 use crate::answer::checkup::{accepted, describe_causes, entries};
 use crate::json::accepted::AcceptancesV1;
 use crate::json::checkup::StatusV1;

@@ -1,15 +1,15 @@
 //! The shortest time until a log is full, in the row of a cluster.
 
+use callboard_diagnosis::headroom::Outlook;
 use callboard_sim::impact::headroom::Headroom;
 use callboard_sim::impact::headroom::{HeldLog, describe_size};
 use callboard_sim::model::assumptions::Assumption;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::time::Millis;
+use callboard_text::headroom::name_absent;
 
 use super::row::Row;
-use crate::analysis::headroom::Outlook;
 use crate::json::fleet::LogFullV1;
-use crate::text::headroom::name_absent;
 
 impl Row {
     pub(in crate::report) fn with_headroom(mut self, estate: &Estate, outlook: &Outlook) -> Row {

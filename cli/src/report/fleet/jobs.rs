@@ -2,14 +2,14 @@
 
 use std::collections::BTreeSet;
 
+use callboard_diagnosis::checkup::Checkup;
+use callboard_diagnosis::checkup::accepted::ListedCause;
+use callboard_diagnosis::checkup::causes::{IdleJob, Stage, jobs_stopped_on_primaries, keys};
 use callboard_sim::impact::cause::CauseId;
 use callboard_sim::model::server_object::Cost;
 
 use super::row::Row;
 use super::stored::EarlierRow;
-use crate::analysis::checkup::Checkup;
-use crate::analysis::checkup::accepted::ListedCause;
-use crate::analysis::checkup::causes::{IdleJob, Stage, jobs_stopped_on_primaries, keys};
 use crate::answer::checkup::{entries, lost_jobs};
 use crate::answer::{Statement, unquote};
 use crate::json::accepted::OfferedEntryV1;

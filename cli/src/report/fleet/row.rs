@@ -2,6 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use callboard_diagnosis::checkup::accepted::Acceptances;
+use callboard_diagnosis::checkup::causes::calls::FailingCalls;
+use callboard_diagnosis::checkup::causes::{Evidence, IdleJob, Inventory, needed_jobs};
+use callboard_diagnosis::checkup::{Checkup, Exam};
 use callboard_sim::impact::cause::CauseId;
 use callboard_sim::model::cluster::WitnessKind;
 use callboard_sim::model::estate::Estate;
@@ -14,10 +18,6 @@ use callboard_validator::words::names::{folded, same_name, short_computer_name};
 use jiff::Timestamp;
 
 use super::stored::Signs;
-use crate::analysis::checkup::accepted::Acceptances;
-use crate::analysis::checkup::causes::calls::FailingCalls;
-use crate::analysis::checkup::causes::{Evidence, IdleJob, Inventory, needed_jobs};
-use crate::analysis::checkup::{Checkup, Exam};
 use crate::answer::Statement;
 use crate::answer::broken_chains::describe_call;
 use crate::answer::checkup;

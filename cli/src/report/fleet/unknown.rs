@@ -1,11 +1,11 @@
 //! Records why the result for a cluster is incomplete, beside any verdict, and decides which of those reasons are new.
 
+use callboard_diagnosis::checkup::causes::Check;
 use callboard_sim::impact::readiness::FlawCheck;
 use callboard_validator::words::names::folded;
 
 use super::row::Row;
 use super::stored::EarlierRow;
-use crate::analysis::checkup::causes::Check;
 use crate::answer::fleet::reasons::{self, EXPORT, RESULT, is_undecided, missing_part, server_of};
 use crate::cluster_exports::grouping::is_named_after;
 use crate::json::checkup::StatusV1;

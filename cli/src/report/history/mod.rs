@@ -3,6 +3,7 @@
 mod chart;
 mod cpu;
 
+use callboard_text::phrases::to_sentence;
 use callboard_validator::logs::{Cause, Intent};
 use serde::Serialize;
 
@@ -12,7 +13,6 @@ use crate::answer::incident::ranking::keep_latest;
 use crate::answer::incident::rows::{ChangeRow, RecordRow, fold_changes, most_telling, name_roles};
 use crate::answer::incident::tables::LogTables;
 use crate::json::parts::PartsV1;
-use crate::text::phrases::to_sentence;
 use chart::Chart;
 
 const TEMPLATE: PageTemplate = PageTemplate {

@@ -10,13 +10,13 @@ mod outcome;
 
 use std::collections::BTreeMap;
 
+use callboard_diagnosis::lessons::narration::AuthExchange;
 use serde::Serialize;
 
 use self::experiment::LabExperiment;
 use self::guide::Guide;
 use self::outcome::LabOutcome;
 use super::html::PageTemplate;
-use crate::analysis::lessons::narration::AuthExchange;
 
 /// The name of the only lesson that has an interactive lab.
 pub(crate) const LAB_LESSON_NAME: &str = "double-hop";

@@ -1,23 +1,23 @@
 //! Simulates one configuration for the double-hop lab (an interactive HTML lesson), with the functions that
 //! `callboard hop` uses.
 
+use callboard_diagnosis::lessons::narration::{
+    AuthExchange, SQL_SERVER_NAME, SSIS_SERVICE_LABEL, narrate_chain, narrate_ssis,
+};
 use callboard_sim::call_chain::{self, CallChainFix, CallRoute, ChainAssumption, ChainQuery};
 use callboard_sim::clients::RequestVerdict;
 use callboard_sim::delegation::mode::KdcMode;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::second_hop::table::{Selection, table};
 use callboard_sim::second_hop::target::StoreTarget;
+use callboard_text::phrases::to_sentence;
 use callboard_validator::check;
 use callboard_validator::files::Files;
 use serde::Serialize;
 
 use super::guide::Check;
-use crate::analysis::lessons::narration::{
-    AuthExchange, SQL_SERVER_NAME, SSIS_SERVICE_LABEL, narrate_chain, narrate_ssis,
-};
 use crate::json::hops::HopsV1;
 use crate::library::BuiltInFileReader;
-use crate::text::phrases::to_sentence;
 
 const LAB_ESTATE_FILE_NAME: &str = "lab.toml";
 

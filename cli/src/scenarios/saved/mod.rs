@@ -5,6 +5,7 @@ mod text;
 
 use std::path::Path;
 
+use callboard_diagnosis::findings::is_blocking_finding;
 use callboard_validator::check::{ScenarioLoadResult, load_scenario_on};
 use callboard_validator::files::Files;
 use callboard_validator::files::FilesWithOverlay;
@@ -12,7 +13,6 @@ use callboard_validator::finding::{Finding, Report};
 use callboard_validator::syntax::tree::Table;
 
 use self::expectations::SavedExpectations;
-use crate::analysis::findings::is_blocking_finding;
 use crate::answer::runs::causes::describe_load_error;
 use crate::disk::portable_file_name;
 use crate::error::Error;

@@ -2,6 +2,7 @@
 
 use callboard_sim::model::time::Millis;
 use callboard_sim::model::verb::{Request, RequestAction, StoreName};
+use callboard_text::phrases::rough_duration;
 use callboard_validator::rules;
 use callboard_validator::syntax::to_toml_string as quote;
 use callboard_validator::syntax::tree::{Node, Table};
@@ -9,7 +10,6 @@ use callboard_validator::syntax::tree::{Node, Table};
 use super::Draft;
 use super::expectations::{DowntimeLimit, SavedExpectations};
 use crate::scenarios::counter_example::reference_from;
-use crate::text::phrases::rough_duration;
 
 /// The length above which a list gets a line for each name.
 const MAX_INLINE_LIST: usize = 90;

@@ -6,6 +6,7 @@
 
 use std::collections::BTreeMap;
 
+use callboard_plan::fix_call;
 use callboard_sim::decisions::availability::AvailabilityGroupView;
 use callboard_sim::impact::fix::Fix;
 use callboard_sim::model::availability_group::{Replica, ReplicaInstance, ReplicaRole};
@@ -20,6 +21,10 @@ use callboard_sim::model::verb::{Action, ServiceTarget, SettingTarget, StartKind
 use callboard_sim::verdict::recovery::{Path, Reunion, Way, WayBack};
 use callboard_sim::working::Condition;
 use callboard_sim::world::{Machine, World};
+use callboard_text::like_groups::MIN_FOLDED_GROUPS;
+use callboard_text::phrases::{natural_key, singular_or_plural, to_sentence};
+use callboard_text::powershell::string_literal_for_console as literal;
+use callboard_text::{fixes, printable, tsql};
 use callboard_validator::words::names::same_name;
 
 use super::phrases;
@@ -27,11 +32,6 @@ use crate::answer::phrases::failure_causes::availability_group_of_role;
 use crate::answer::phrases::wording::{format_node, format_nodes, format_resource, format_resources};
 use crate::json::advice::AdviceCommandV1;
 use crate::json::parts::{CommandV1, StepV1};
-use crate::plan::fix_call;
-use crate::text::like_groups::MIN_FOLDED_GROUPS;
-use crate::text::phrases::{natural_key, singular_or_plural, to_sentence};
-use crate::text::powershell::string_literal_for_console as literal;
-use crate::text::{fixes, printable, tsql};
 
 /// A server, and the command to run there.
 pub(super) type Call = (String, String);

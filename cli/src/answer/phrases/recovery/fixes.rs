@@ -6,15 +6,15 @@ use callboard_sim::impact::fix::Fix;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{NodeId, ReplicaId};
 use callboard_sim::verdict::recovery::Way;
+use callboard_text::fixes::describe_all;
+use callboard_text::phrases::display_host;
+use callboard_text::takeover::describe_fix;
+use callboard_text::tsql;
 
 use crate::answer::phrases::wording::format_resource;
 use crate::answer::{Prominence, Statement};
 use crate::json::advice::{AdviceCommandV1, AdviceKindV1, AdviceV1};
 use crate::json::parts::{CommandV1, LabelV1};
-use crate::text::fixes::describe_all;
-use crate::text::phrases::display_host;
-use crate::text::takeover::describe_fix;
-use crate::text::tsql;
 
 /// Advises a failover to a partner whose fix was not simulated, such as an address that somebody must choose.
 pub(crate) fn advise_unfit_partner(

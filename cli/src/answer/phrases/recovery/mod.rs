@@ -8,6 +8,7 @@ mod words;
 
 use std::collections::BTreeSet;
 
+use callboard_plan::advice::Proved;
 use callboard_sim::decisions::availability::AvailabilityGroupView;
 use callboard_sim::impact::Gap;
 use callboard_sim::impact::fix::Fix;
@@ -18,21 +19,20 @@ use callboard_sim::model::verb::{Action, Fault, StartKind};
 use callboard_sim::verdict::recovery::{Path, Recovery, Step, Way};
 use callboard_sim::working::{Condition, Defect};
 use callboard_sim::world::Split;
+use callboard_text::count_with_noun;
+use callboard_text::fixes::describe;
+use callboard_text::like_groups::Groups;
+use callboard_text::line::{GROUP, Line};
+use callboard_text::phrases::{display_host, join_list, quoted_name, singular_or_plural};
+use callboard_text::side_effects::describe_gaps_with_harm;
 
 use self::commands::Instruction;
 use super::failure_causes::availability_group_of_role;
 use super::wording::{format_nodes, format_resources, format_roles};
-use crate::advice::Proved;
 use crate::answer::phrases::packages::describe_unserved;
 use crate::answer::{Priority, Prominence, Statement};
 use crate::json::advice::{AdviceKindV1, AdviceV1, WayBackV1};
 use crate::json::parts::{LabelV1, StepV1};
-use crate::text::count_with_noun;
-use crate::text::fixes::describe;
-use crate::text::like_groups::Groups;
-use crate::text::line::{GROUP, Line};
-use crate::text::phrases::{display_host, join_list, quoted_name, singular_or_plural};
-use crate::text::side_effects::describe_gaps_with_harm;
 
 /// The most steps that the sentence of a recovery names. Its commands have all.
 const MAX_NAMED_STEPS: usize = 5;

@@ -7,11 +7,11 @@ use callboard_sim::model::object::Object;
 use callboard_sim::model::service::ServiceKind;
 use callboard_sim::model::verb::{Action, Fault, ServiceTarget, StartKind, StopKind};
 use callboard_sim::world::{Machine, World};
+use callboard_text::phrases::{join_list, singular_or_plural};
 
 use crate::answer::phrases::actions::{describe_connection, service_name};
 use crate::answer::phrases::failure_causes::availability_group_of_role;
 use crate::answer::phrases::wording::{format_node, format_nodes, format_resource, format_role};
-use crate::text::phrases::{join_list, singular_or_plural};
 
 /// Describes actions that differ only in their targets, and begin in the state `world`.
 pub(super) fn describe(estate: &Estate, world: &World, actions: &[Action]) -> String {

@@ -1,20 +1,20 @@
 //! What a recovery adds when it is meant to be followed now: a look at the cluster before and after its steps, the data
 //! at risk, and the steps for a node without quorum of whose cluster nothing else is known.
 
+use callboard_plan::export_age::readings;
 use callboard_sim::decisions::availability::AvailabilityGroupView;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{NodeId, NodeSet, ReplicaId};
 use callboard_sim::verdict::recovery::Way;
+use callboard_text::phrases::{display_host, name_few, quoted_name, singular_or_plural};
+use callboard_text::powershell::string_literal_for_console as literal;
+use callboard_text::tsql;
 
 use super::commands::{self, Instruction, simulated, unsimulated};
 use crate::answer::phrases::wording::{format_node, format_nodes, format_resource, format_roles};
 use crate::answer::{Prominence, Statement};
 use crate::json::advice::{AdviceCommandV1, AdviceKindV1, AdviceV1};
 use crate::json::parts::LabelV1;
-use crate::plan::export_age::readings;
-use crate::text::phrases::{display_host, name_few, quoted_name, singular_or_plural};
-use crate::text::powershell::string_literal_for_console as literal;
-use crate::text::tsql;
 
 const MAX_REMARKS: usize = 3;
 const READ_STATE: &str =

@@ -5,12 +5,12 @@
 
 mod sentences;
 
+use callboard_diagnosis::checkup::causes::{CauseSnapshot, ClusterObject, Stage};
 use callboard_sim::impact::cause::CauseId;
 use callboard_validator::words::names::same_name;
 use serde::Deserialize;
 
 pub(super) use self::sentences::{Signs, UnidentifiedCauses, identify, may_be_about};
-use crate::analysis::checkup::causes::{CauseSnapshot, ClusterObject, Stage};
 use crate::answer::fleet::reasons::{EXPORT, RESULT, missing_part};
 use crate::json::fleet::{CauseStateV1, ClusterCauseV1, ClusterRowV1};
 

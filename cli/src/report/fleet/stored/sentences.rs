@@ -6,6 +6,9 @@
 
 use std::collections::BTreeMap;
 
+use callboard_diagnosis::checkup::causes::keys::GAP_RULE;
+use callboard_diagnosis::checkup::causes::{Cause, Part, Stage};
+use callboard_diagnosis::checkup::{Symptom, WrongSetting, is_primary};
 use callboard_sim::impact::cause::{CauseId, CauseKind};
 use callboard_sim::impact::readiness::{Scope, meaning_of_flaw};
 use callboard_sim::model::estate::Estate;
@@ -14,9 +17,6 @@ use callboard_sim::verdict::HarmedObject;
 use callboard_validator::rules::by_code;
 use serde_json::Value as Json;
 
-use crate::analysis::checkup::causes::keys::GAP_RULE;
-use crate::analysis::checkup::causes::{Cause, Part, Stage};
-use crate::analysis::checkup::{Symptom, WrongSetting, is_primary};
 use crate::json::fleet::ClusterCauseV1;
 
 /// Stands for any words in a phrase.
