@@ -35,7 +35,7 @@ pub(crate) fn warn_of_defects(answer: &mut Answer, estate: &Estate, all: &[Defec
     for defect in noticed_by_clients(estate, all) {
         match refer_to_cause(answer, estate, defect) {
             Some(brief) => {
-                warnings.push(warn(defects::summarize(&Naming::own(estate), defect)).briefly(brief))
+                warnings.push(warn(defects::summarize(&Naming::own(estate), defect)).briefly(brief));
             }
             None => unexplained.push(defect),
         }

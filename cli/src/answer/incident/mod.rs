@@ -77,7 +77,7 @@ pub(crate) fn describe_diagnosis(
     DescribedLogs {
         lead: ranking::choose_lead(&incidents, ""),
         incidents,
-        warnings: warnings.map(|warning| describe_observation(warning)).collect(),
+        warnings: warnings.map(describe_observation).collect(),
         clock,
         is_understood: unread.is_empty(),
         open_questions: [unread, open_times].concat(),
