@@ -97,7 +97,7 @@ fn a_shipped_file_can_be_copied_and_still_finds_what_it_names() {
         assert!(!original.is_empty() && copy == original, "{name}");
     }
     let folder = callboard(&["explain", "shipped:estates"]);
-    assert!(folder.code == 2 && folder.err.contains("k2d"), "{}", folder.err);
+    assert!(folder.code == 2 && folder.err.contains("ssis-own-role"), "{}", folder.err);
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! The built-in library of estates, scenarios and lessons. A name such as `shipped:k2d` refers to one, on the
+//! The built-in library of estates, scenarios and lessons. A name such as `shipped:ssis-own-role` refers to one, on the
 //! command line or in a user's file.
 
 use std::collections::BTreeSet;
@@ -27,12 +27,27 @@ const FOLDER_ALIASES: [(&str, &str); 3] =
 
 /// The SSIS layouts, each with the name under which it is listed, its file and its summary.
 const SSIS_LAYOUTS: [(&str, &str, &str); 5] = [
-    ("ssis-before", "estates/k2-before.toml", "A failover cluster instance, before SSIS is clustered."),
-    ("ssis-same-role", "estates/k2.toml", "SSIS is clustered in the role of SQL Server."),
-    ("ssis-own-role", "estates/k2d.toml", "SSIS is clustered in its own role, with its own disk and name."),
-    ("ssis-not-clustered", "estates/stand-alone.toml", "SSIS runs on each node, as Microsoft recommends."),
-    ("ssis-with-rates", "estates/k2d-rates.toml", "SSIS in its own role, with failure rates for `sample`."),
+    ("ssis-before", "estates/ssis-before.toml", "A failover cluster instance, before SSIS is clustered."),
+    ("ssis-same-role", "estates/ssis-same-role.toml", "SSIS is clustered in the role of SQL Server."),
+    (
+        "ssis-own-role",
+        "estates/ssis-own-role.toml",
+        "SSIS is clustered in its own role, with its own disk and name.",
+    ),
+    (
+        "ssis-not-clustered",
+        "estates/ssis-not-clustered.toml",
+        "SSIS runs on each node, as Microsoft recommends.",
+    ),
+    (
+        "ssis-with-rates",
+        "estates/ssis-with-rates.toml",
+        "SSIS in its own role, with failure rates for `sample`.",
+    ),
 ];
+
+/// The earlier file names of the SSIS layouts, in the same order. Stored scenarios and commands have them.
+const EARLIER_NAMES: [&str; 5] = ["k2-before", "k2", "k2d", "stand-alone", "k2d-rates"];
 
 /// The exports of the collector, in the same form.
 pub(crate) const EXPORTS: [(&str, &str, &str); 3] = [
@@ -55,9 +70,15 @@ pub(crate) fn listed_name(path: &str) -> Option<&'static str> {
     SSIS_LAYOUTS.iter().find(|(name, file, _)| [*name, *file].contains(&path)).map(|(name, ..)| *name)
 }
 
-/// Returns the short file name of each SSIS layout, with the name under which it is listed.
-pub(crate) fn ssis_file_names() -> impl Iterator<Item = (&'static str, &'static str)> {
-    SSIS_LAYOUTS.into_iter().map(|(name, path, _)| (short_file_name(path), name))
+/// Returns the earlier name of each SSIS layout, with the name under which it is listed.
+pub(crate) fn earlier_names() -> impl Iterator<Item = (&'static str, &'static str)> {
+    EARLIER_NAMES.into_iter().zip(SSIS_LAYOUTS.map(|(name, ..)| name))
+}
+
+/// Returns the path of the SSIS layout that had this name or path.
+fn renamed(name: &str) -> Option<&'static str> {
+    let name = name.trim_start_matches("estates/").trim_end_matches(".toml");
+    EARLIER_NAMES.iter().position(|earlier| *earlier == name).map(|at| SSIS_LAYOUTS[at].1)
 }
 
 /// Replaces the paths of the examples in a text by the names under which they are listed.
@@ -72,7 +93,7 @@ pub(crate) fn with_listed_names(text: String) -> String {
     })
 }
 
-/// A file reader for the built-in files, named as `shipped:k2d` or as `scenarios/estates/k2d.toml`.
+/// A file reader for the built-in files, named as `shipped:ssis-own-role` or as `scenarios/estates/ssis-own-role.toml`.
 #[derive(Debug, Clone, Copy)]
 pub struct BuiltInFileReader;
 
@@ -133,7 +154,7 @@ fn built_in_file_bytes(name: &str) -> Option<&'static [u8]> {
     callboard_scenarios::bytes(path).or_else(short)
 }
 
-/// The built-in file or folder that a name such as `shipped:k2d` resolves to.
+/// The built-in file or folder that a name such as `shipped:ssis-own-role` resolves to.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) enum BuiltInFileOrFolder {
     /// The path of one built-in file, relative to the library's root.
@@ -149,10 +170,8 @@ pub(crate) fn find_built_in_entry(name: &str) -> Result<BuiltInFileOrFolder, Str
     if wanted.is_empty() {
         return Ok(BuiltInFileOrFolder::Folder(files.to_vec()));
     }
-    if let Some((_, path, _)) =
-        SSIS_LAYOUTS.iter().find(|(name, ..)| *name == wanted.trim_end_matches(".toml"))
-    {
-        return Ok(BuiltInFileOrFolder::File((*path).to_owned()));
+    if let Some(path) = renamed(&wanted).filter(|_| !name.ends_with('/')) {
+        return Ok(BuiltInFileOrFolder::File(path.to_owned()));
     }
     static FOLDERS: LazyLock<BTreeSet<String>> = LazyLock::new(|| containing_folders(built_in_file_paths()));
     let folders = &*FOLDERS;
@@ -279,6 +298,9 @@ fn entry_from_paths(mut paths: Vec<String>) -> BuiltInFileOrFolder {
 
 /// Returns the paths of the files that the alias of a file or folder stands for.
 fn resolve_alias(path: &str) -> Vec<String> {
+    if let Some(path) = renamed(path).filter(|_| path.starts_with("estates/")) {
+        return vec![path.to_owned()];
+    }
     let (folder, name) = path.rsplit_once('/').unwrap_or(("", path));
     let within = format!("{path}/");
     let mut found = Vec::new();
@@ -335,8 +357,7 @@ fn containing_folders(files: &[String]) -> BTreeSet<String> {
 fn suggest_similar_name(wanted: &str, files: &[String], folders: &BTreeSet<String>) -> String {
     let names =
         files.iter().filter(|file| !file.starts_with(LESSONS_FOLDER)).map(|file| short_file_name(file));
-    let listed = SSIS_LAYOUTS.iter().map(|(name, ..)| *name);
-    let known = listed.chain(names).chain(folders.iter().map(|folder| short_file_name(folder)));
+    let known = names.chain(folders.iter().map(|folder| short_file_name(folder)));
     match nearest(short_file_name(wanted), known) {
         Some(near) => format!("did you mean `{BUILT_IN_FILE_PREFIX}{near}`?"),
         None => {

@@ -12,7 +12,7 @@ fn assert_script_succeeds(script: &str) {
         ends() { code=$1; shift; status=0; "$CALLBOARD" "$@" >out 2>err || status=$?; cat err; test $status = $code; }
         mkdir 'my cluster'; cd 'my cluster'
         cp -r "$ESTATES/k2" .; cp k2/default.reg k2/n1.reg; cp k2/default.reg k2/n2.reg
-        sed 's/\["SQL Server", "Disk S"\]/["Disk S"]/' "$ESTATES/k2.toml" >e.toml
+        sed 's/\["SQL Server", "Disk S"\]/["Disk S"]/' "$ESTATES/ssis-same-role.toml" >e.toml
     "#;
     let folder = tempfile::tempdir().unwrap();
     let done = Command::new("bash")

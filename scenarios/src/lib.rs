@@ -14,7 +14,7 @@ const CODE: [&str; 2] = ["src", "target"];
 /// A file of the library.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub struct File {
-    /// Its path in the library, with slashes: `estates/k2.toml`.
+    /// Its path in the library, with slashes: `estates/ssis-same-role.toml`.
     pub path: String,
     /// What it holds.
     pub bytes: &'static [u8],
@@ -61,12 +61,12 @@ mod tests {
     #[test]
     fn the_library_is_there_and_the_package_around_it_is_not() {
         let paths: Vec<String> = files().into_iter().map(|file| file.path).collect();
-        assert!(paths.contains(&"estates/k2.toml".to_owned()));
+        assert!(paths.contains(&"estates/ssis-same-role.toml".to_owned()));
         assert!(paths.contains(&"estates/k2/n1.reg".to_owned()));
         let is_code = |path: &&String| !path.contains('/') || path.starts_with("src/");
         assert_eq!(paths.iter().find(is_code), None);
         assert_eq!((bytes("src/lib.rs"), bytes("Cargo.toml")), (None, None));
-        assert!(bytes("estates/k2.toml").is_some_and(|bytes| !bytes.is_empty()));
+        assert!(bytes("estates/ssis-same-role.toml").is_some_and(|bytes| !bytes.is_empty()));
         assert!(files().iter().all(|file| bytes(&file.path) == Some(file.bytes)));
         assert_eq!((bytes("estates/k2"), bytes("estates/k2/n9.reg")), (None, None));
     }

@@ -360,7 +360,7 @@ test("no edit is lost to a file that is too large, a run that is stopped, or a c
     await assertKept(/ERRORLOG.*500 MB/);
 
     // The button is pressed while the program runs, so the page responds meanwhile.
-    await page.locator("#command").fill("sample k2d-rates.toml --runs 10000000 --years 100");
+    await page.locator("#command").fill("sample ssis-with-rates.toml --runs 10000000 --years 100");
     await page.getByRole("button", { name: "Run", exact: true }).click();
     await page.locator("#seconds:not(:empty)").waitFor();
     await press(page, "Stop");

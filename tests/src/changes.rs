@@ -17,7 +17,7 @@ pub const FCI: &str = "tests/fixtures/fci.toml";
 /// A shipped estate with some things changed, by their names. `remove = true` takes one out, and `false` a key.
 pub fn estate(shipped: &str, patches: &[&str]) -> String {
     let path = if shipped == FCI { FCI.to_owned() } else { format!("scenarios/estates/{shipped}.toml") };
-    let text = fresh::read(&path).replace("= \"k2", "= \"shipped:estates/k2");
+    let text = fresh::read(&path).replace("= \"ssis-same-role", "= \"shipped:estates/k2");
     let mut estate: Table = text.parse().expect("an estate is TOML");
     for patch in patches {
         lay_over(&mut estate, patch.parse().expect("a patch is TOML"));
@@ -122,7 +122,7 @@ impl TestFolder {
 
 /// Microsoft's procedure.
 pub fn clustering_ssis() -> TestFolder {
-    TestFolder::between(&estate("k2-before", &[]), &estate("k2", &[]))
+    TestFolder::between(&estate("ssis-before", &[]), &estate("ssis-same-role", &[]))
 }
 
 /// A file share in the place of K2's witness disk.
@@ -150,19 +150,19 @@ group = [{ name = "G", preferred-owners = ["N1"] }]"#;
 
 /// Changes that the script makes and takes back without a person, by name.
 pub fn everyday() -> Vec<(&'static str, TestFolder)> {
-    let stand_alone = estate("k2-before", &[r#"resource = [{ name = "Disk S", file = false }]"#])
+    let stand_alone = estate("ssis-before", &[r#"resource = [{ name = "Disk S", file = false }]"#])
         .replace("shipped-default.ini", "relative-store.ini");
     // Only a person copies packages.
-    let without_packages = |patch| estate("k2", &[patch]).replace("packages = [\"CleanUp\"]", "");
+    let without_packages = |patch| estate("ssis-same-role", &[patch]).replace("packages = [\"CleanUp\"]", "");
     vec![
         ("cluster SSIS", clustering_ssis()),
         ("take SSIS out of the cluster", TestFolder::between(&without_packages(""), &stand_alone)),
         (
             "move SSIS to a role of its own",
-            TestFolder::between(&without_packages(SPARE_DISK), &estate("k2d", &[])),
+            TestFolder::between(&without_packages(SPARE_DISK), &estate("ssis-own-role", &[])),
         ),
-        ("owners and failback", TestFolder::of("k2", "", OWNERS)),
-        ("a share for the witness disk", TestFolder::of("k2", "", SHARE_FOR_DISK)),
+        ("owners and failback", TestFolder::of("ssis-same-role", "", OWNERS)),
+        ("a share for the witness disk", TestFolder::of("ssis-same-role", "", SHARE_FOR_DISK)),
         (
             "another share",
             TestFolder::of(
@@ -178,7 +178,7 @@ pub fn everyday() -> Vec<(&'static str, TestFolder)> {
         (
             "change an address",
             TestFolder::of(
-                "k2",
+                "ssis-same-role",
                 "",
                 r#"resource = [{ name = "SQL IP", address = "192.0.2.11" }, { name = "SQLV1", host-record-ttl = 300 }]"#,
             ),

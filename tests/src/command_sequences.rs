@@ -137,7 +137,7 @@ impl<'a> Session<'a> {
             let text = shipped(name).replace("</StorePath>", &format!("{hostile}</StorePath>"));
             session.files.0.insert(name.to_owned(), text.into_bytes());
         }
-        let mut estate: Value = toml::from_str(&shipped("k2d-rates.toml")).expect("it is TOML");
+        let mut estate: Value = toml::from_str(&shipped("ssis-with-rates.toml")).expect("it is TOML");
         estate["windows-server"] = session.genes.of(&["2019", "2008", "2012 R2", "2025"]).into();
         for _ in 0..session.genes.below(4) {
             let (table, key, number) = session.property();

@@ -115,7 +115,7 @@ impl Target {
     }
 }
 
-const K2: &str = "estates/k2.toml";
+const K2: &str = "estates/ssis-same-role.toml";
 const K2_FILE: &str = "estates/k2/MsDtsSrvr.ini.xml";
 const K2_EXPORT: &str = "estates/k2/n1.reg";
 

@@ -68,7 +68,7 @@ impl Layout {
     pub fn with(self, patches: &[&str]) -> String {
         let (shipped, mut all) = match self {
             Layout::Group => ("two-data-centers", group()),
-            Layout::Instance => ("k2", instance()),
+            Layout::Instance => ("ssis-same-role", instance()),
             Layout::TwoGroups => ("clustered-replica", collectable("two-groups")),
             Layout::GroupOnInstance => ("clustered-replica", collectable("group-on-instance")),
         };

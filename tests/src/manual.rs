@@ -20,8 +20,8 @@ use crate::{Overlay, workspace};
 /// The file name under which an example is read.
 pub const EXAMPLE: &str = "scenarios/example.toml";
 /// The estate that `toml patch` and `toml script` blocks are based on.
-pub const K2: &str = "scenarios/estates/k2.toml";
-const HEAD: &str = "title = \"an example\"\nestate = \"estates/k2.toml\"\n";
+pub const K2: &str = "scenarios/estates/ssis-same-role.toml";
+const HEAD: &str = "title = \"an example\"\nestate = \"estates/ssis-same-role.toml\"\n";
 /// Examples of each verb, and of the keys that are too rare for the manual.
 const RARE_KEYS: &str = "tests/fixtures/rare-keys.md";
 /// The pages that tests generate.
@@ -155,10 +155,7 @@ impl Manual {
 /// Replaces a shipped estate by its file, because only the program resolves `shipped:`.
 fn with_estate_on_disk(scenario: &str) -> String {
     let rewrite = |line: &str| match line.strip_prefix("estate = \"shipped:") {
-        Some(rest) => {
-            let file = rest.replace("ssis-same-role", "k2").replace("ssis-own-role", "k2d");
-            format!("estate = \"estates/{}", file.replacen('"', ".toml\"", 1))
-        }
+        Some(rest) => format!("estate = \"estates/{}", rest.replacen('"', ".toml\"", 1)),
         None => line.to_owned(),
     };
     scenario.split_inclusive('\n').map(rewrite).collect()

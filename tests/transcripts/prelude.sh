@@ -3,7 +3,7 @@
 # The program, with both of its streams and an exit code other than 0.
 callboard() { "$PROGRAM" "$@" 2>&1 || echo "[exit $?]"; }
 
-# Copies files of the project here: `take scenarios/estates/k2.toml scenarios/estates/k2`.
+# Copies files of the project here: `take scenarios/estates/ssis-same-role.toml scenarios/estates/k2`.
 take() { for name; do cp -R "$PROJECT/$name" . || return; done; }
 
 # Turns UTF-8 into what `>` of Windows PowerShell saves.

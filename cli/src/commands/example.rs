@@ -64,9 +64,9 @@ fn list(lists_all: bool, io: &mut Io<'_>) -> Result<(), Error> {
         usize::MAX,
     ))?;
     if lists_all {
-        writeln!(io.out, "\nThe SSIS examples also go by the names of their files:")?;
-        for (file, listed) in library::ssis_file_names() {
-            writeln!(io.out, "  {file} is {listed}")?;
+        writeln!(io.out, "\nThe SSIS examples also go by their earlier names:")?;
+        for (earlier, listed) in library::earlier_names() {
+            writeln!(io.out, "  {earlier} is {listed}")?;
         }
     }
     writeln!(io.out, "\nTry one: callboard report shipped:NAME\nCopy one: callboard example NAME")?;

@@ -99,13 +99,22 @@ mod tests {
     #[test]
     fn estate_path_is_relative_to_the_scenario_folder() {
         let from = |folder: &str, file: &str| relative_path(Path::new(folder), Path::new(file));
-        assert_eq!(from("", "scenarios/estates/k2.toml"), "scenarios/estates/k2.toml");
-        assert_eq!(from("scenarios", "scenarios/estates/k2.toml"), "estates/k2.toml");
-        assert_eq!(from("out/found", "./scenarios/k2.toml"), "../../scenarios/k2.toml");
+        assert_eq!(
+            from("", "scenarios/estates/ssis-same-role.toml"),
+            "scenarios/estates/ssis-same-role.toml"
+        );
+        assert_eq!(from("scenarios", "scenarios/estates/ssis-same-role.toml"), "estates/ssis-same-role.toml");
+        assert_eq!(
+            from("out/found", "./scenarios/ssis-same-role.toml"),
+            "../../scenarios/ssis-same-role.toml"
+        );
         // On Windows, a path is absolute only with its drive.
         let root = if cfg!(windows) { "C:/" } else { "/" };
-        assert_eq!(from(&format!("{root}tmp/found"), &format!("{root}srv/k2.toml")), "../../srv/k2.toml");
-        let mixed = from(&format!("{root}tmp"), "k2.toml");
+        assert_eq!(
+            from(&format!("{root}tmp/found"), &format!("{root}srv/ssis-same-role.toml")),
+            "../../srv/ssis-same-role.toml"
+        );
+        let mixed = from(&format!("{root}tmp"), "ssis-same-role.toml");
         assert!(Path::new(&mixed).is_absolute(), "{mixed}");
     }
 

@@ -47,7 +47,7 @@ fn everyday_changes_arrive_and_go_back_by_script_and_by_hand() {
 #[test]
 #[ignore = "long: in .ci/full"]
 fn the_script_gives_no_order_that_a_stricter_cluster_would_refuse() {
-    let paused = TestFolder::of("k2", "", "node = [{ name = 'N2', state = 'Paused' }]");
+    let paused = TestFolder::of("ssis-same-role", "", "node = [{ name = 'N2', state = 'Paused' }]");
     let all = everyday().into_iter().map(|(_, change)| change).take(4).chain([paused]);
     let changes: Vec<TestFolder> = all.map(|change| change.handed_over("--override accepted")).collect();
     let each = changes.iter().map(|one| format!("Open-Folder '{}'; Test-Strictly\n", one.0.path().display()));
@@ -62,7 +62,7 @@ fn the_script_gives_no_order_that_a_stricter_cluster_would_refuse() {
 #[ignore = "slow: in .ci/run"]
 fn slow_killed_before_the_new_witness_has_its_name_the_script_finishes() {
     run_script_or_skip(
-        &TestFolder::of("k2", "", SHARE_FOR_DISK).handed_over(""),
+        &TestFolder::of("ssis-same-role", "", SHARE_FOR_DISK).handed_over(""),
         r"
         Open-Cluster
         $null = Set-ClusterQuorum -NodeAndFileShareMajority '\\FS1\clu1'
@@ -122,7 +122,7 @@ fn slow_the_script_refuses_previews_stops_and_says_why() {
 #[ignore = "slow: in .ci/run"]
 fn slow_nodes_are_patched_in_turns_with_a_person() {
     run_script_or_skip(
-        &TestFolder::of("k2", "", "").handed_over("--change patch --since 2020-01-01T00:00Z"),
+        &TestFolder::of("ssis-same-role", "", "").handed_over("--change patch --since 2020-01-01T00:00Z"),
         "
         Open-Cluster
         Invoke-Apply 3010 'Install the updates on N2'; Invoke-Apply 3010 'Install the updates on N2' -Done
@@ -144,7 +144,7 @@ fn slow_nodes_are_patched_in_turns_with_a_person() {
         Invoke-Apply 3010 'installed on N1.*make a new plan' -Done",
     );
     run_script_or_skip(
-        &TestFolder::of("k2", "", "").handed_over("--change patch --update kb5031989"),
+        &TestFolder::of("ssis-same-role", "", "").handed_over("--change patch --update kb5031989"),
         "
         Open-Cluster
         Invoke-Apply 3010 'Install KB5031989 on N2'; Invoke-Command N2 { wusa kb5031989.msu }
@@ -158,8 +158,9 @@ fn slow_nodes_are_patched_in_turns_with_a_person() {
 #[test]
 #[ignore = "slow: in .ci/run"]
 fn slow_a_person_adds_a_disk_and_confirms_what_nobody_can_read() {
-    let desired = estate("k2d", &[r"node = [{ name = 'N2', dcom-access = ['CONTOSO\OPS', 'CONTOSO\BI'] }]"]);
-    run_script_or_skip(&TestFolder::between(&estate("k2", &[]), &desired).handed_over(""), "
+    let desired =
+        estate("ssis-own-role", &[r"node = [{ name = 'N2', dcom-access = ['CONTOSO\OPS', 'CONTOSO\BI'] }]"]);
+    run_script_or_skip(&TestFolder::between(&estate("ssis-same-role", &[]), &desired).handed_over(""), "
         $env:CALLBOARD_SPARE = 'desired.toml'; Open-Cluster
         Invoke-Apply 3010 'dcom-access.*BI.*-Done'
         Invoke-Apply 3010 'Add the Physical Disk P: to the role ISG' -Done
@@ -282,7 +283,8 @@ fn a_function_is_the_same_in_every_script_and_names_are_legible() {
 #[test]
 fn a_small_fix_without_sql_fits_configuration_manager() {
     for fault in ["node = [{ name = 'N2', state = 'Paused' }]", "group = [{ name = 'SQLG', priority = 0 }]"] {
-        let script = TestFolder::of("k2", fault, "").handed_over("--change fix").read("apply.ps1");
+        let script =
+            TestFolder::of("ssis-same-role", fault, "").handed_over("--change fix").read("apply.ps1");
         assert!(script.contains("IsFix     = $true") && script.len() < 50_000, "{fault}: {}", script.len());
     }
 }

@@ -195,14 +195,14 @@ fn each_shipped_estate_has_nothing_to_fix_or_leads_with_its_mistake() {
         ("ag2", NO_WITNESS),
         ("contoso", "Import service"),
         ("dr3", "subnet \"main\""),
-        ("k2-before", "ServerName"),
-        ("k2d-rates", "even without"),
+        ("ssis-before", "ServerName"),
+        ("ssis-with-rates", "even without"),
         ("m2", NO_WITNESS),
         ("other-side", "Online"),
         ("second-node", "offline"),
     ];
-    let healthy = "ag2w ag3 app3 bare clustered-replica k2 k2a k2d m2w m3 m3w m4 m4w m5 m5w n3 replica-pair \
-                   stand-alone two-data-centers two-subnets";
+    let healthy = "ag2w ag3 app3 bare clustered-replica ssis-same-role k2a ssis-own-role m2w m3 m3w m4 m4w m5 m5w n3 replica-pair \
+                   ssis-not-clustered two-data-centers two-subnets";
     let all: Vec<_> = healthy.split(' ').map(|name| (name, "NOTHING TO FIX")).chain(others).collect();
     let files = workspace().join("scenarios/estates").read_dir().unwrap();
     assert_eq!(

@@ -43,7 +43,7 @@ fn assert_equal_nodes_change_nothing(seeds: Range<u64>, tests: usize) {
     let mut counts = [0, 0];
     for seed in seeds {
         let genes = drawn::bytes(seed, 4 * tests + 4);
-        let (base, role) = [("replica-pair", "Sales"), ("k2", "SQLG")][usize::from(genes[0] % 2)];
+        let (base, role) = [("replica-pair", "Sales"), ("ssis-same-role", "SQLG")][usize::from(genes[0] % 2)];
         let on = |node: u8| {
             let threshold = 20 + genes[1] % 20;
             estate(

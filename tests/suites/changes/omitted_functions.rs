@@ -116,14 +116,14 @@ fn is_listed(caller: &str, callee: &str, earlier_code: &str) -> bool {
 fn no_script_can_call_a_function_that_it_lacks() {
     let paused = "node = [{ name = 'N2', state = 'Paused' }]";
     let procedures = [
-        ("k2", "", "--change patch"),
-        ("k2", "", "--change patch --update KB5040001"),
-        ("k2", paused, "--change fix"),
+        ("ssis-same-role", "", "--change patch"),
+        ("ssis-same-role", "", "--change patch --update KB5040001"),
+        ("ssis-same-role", paused, "--change fix"),
         ("replica-pair", "", "--change patch --update KB5040001"),
         ("replica-pair", paused, "--change fix"),
         ("two-data-centers", "", "--change dr-test"),
     ];
-    let moved = TestFolder::of("k2", "", "group = [{ name = 'SQLG', owner-node = 'N2' }]");
+    let moved = TestFolder::of("ssis-same-role", "", "group = [{ name = 'SQLG', owner-node = 'N2' }]");
     let edits = thinned(everyday().into_iter())
         .map(|(_, change)| change)
         .chain([moved])

@@ -75,17 +75,17 @@ fn every_shipped_estate_is_as_it_should_be() {
 #[test]
 fn another_spelling_or_a_default_is_no_change() {
     let respelled = "resource = [{ name = 'SSIS', restart-action = 'RestartNoNotify', restart-period = '15min', possible-owners = 'n2, N1', depends-on = '[disk s] and [SQL Server]' }]";
-    assert_plan(&TestFolder::of("k2", "", respelled), 0, "NOTHING TO DO  ");
+    assert_plan(&TestFolder::of("ssis-same-role", "", respelled), 0, "NOTHING TO DO  ");
 }
 
 #[test]
 fn a_new_error_closes_the_gate_and_an_older_one_does_not() {
     let flaw = "resource = [{ name = 'SSIS', depends-on = ['SQL Server'] }]\ncheckpoint = false";
-    let change = TestFolder::of("k2", "", flaw);
+    let change = TestFolder::of("ssis-same-role", "", flaw);
     assert_plan(&change, 1, "introduces the error SSIS010");
     assert_says(&change, "apply @plan.json --backend script", 1, "SSIS010");
     assert!(!change.0.path().join("apply.ps1").exists());
-    assert_plan(&TestFolder::of("k2", flaw, SHARE_FOR_DISK), 0, "Existing error SSIS010");
+    assert_plan(&TestFolder::of("ssis-same-role", flaw, SHARE_FOR_DISK), 0, "Existing error SSIS010");
 }
 
 #[test]
@@ -113,7 +113,7 @@ fn a_promise_that_held_closes_the_gate_whichever_estate_makes_it() {
 #[test]
 fn a_failure_needs_a_way_on_or_back() {
     assert_plan(
-        &TestFolder::of("k2", "", NO_WITNESS),
+        &TestFolder::of("ssis-same-role", "", NO_WITNESS),
         1,
         "is lost in step 1, SQL Server and SSIS would stay offline until that is repaired",
     );
@@ -142,7 +142,7 @@ fn what_works_here_and_not_on_the_next_node_closes_the_gate() {
     let accepted =
         "checkpoint = false\nnode = [{ name = 'N2', registry = 'shipped:estates/k2/default.reg' }]";
     assert_plan(
-        &TestFolder::of("k2", "", accepted),
+        &TestFolder::of("ssis-same-role", "", accepted),
         1,
         "When the role SQLG is on N2, SSIS is Online with a wrong configuration",
     );
@@ -150,7 +150,7 @@ fn what_works_here_and_not_on_the_next_node_closes_the_gate() {
 
 #[test]
 fn an_override_is_in_every_output() {
-    let change = TestFolder::of("k2", "", NO_WITNESS).handed_over("--override CHG4711");
+    let change = TestFolder::of("ssis-same-role", "", NO_WITNESS).handed_over("--override CHG4711");
     let (_, plan) = change.plan("--override CHG4711");
     for file in ["plan.json", "apply.ps1", "checklist.md", "ansible.yml"] {
         assert!(change.read(file).contains("CHG4711"), "{file}");
@@ -202,7 +202,7 @@ fn an_old_value_that_was_not_read_keeps_the_gate_closed() {
             "Get-ClusterOwnerNode",
         ),
     ] {
-        let (said, plan) = TestFolder::of("k2", unread, desired).plan("--override hurry");
+        let (said, plan) = TestFolder::of("ssis-same-role", unread, desired).plan("--override hurry");
         assert!(
             said.code == 1 && said.out.contains(command) && plan["answer"]["verdict"] == "unknown",
             "{unread}: {}",
@@ -215,7 +215,7 @@ fn an_old_value_that_was_not_read_keeps_the_gate_closed() {
 fn the_gate_wants_the_hash_and_an_export_that_fits_some_point() {
     let (first, second) =
         ("cluster.cross-subnet-threshold = 20", "group = [{ name = 'SQLG', priority = 3000 }]");
-    let change = TestFolder::of("k2", "", &format!("{first}\n{second}"));
+    let change = TestFolder::of("ssis-same-role", "", &format!("{first}\n{second}"));
     let hash = change.plan("").1["hash"].as_str().unwrap().to_uppercase();
     for (export, code, words) in [
         (&[][..], 0, "next is step 1"),
@@ -228,7 +228,7 @@ fn the_gate_wants_the_hash_and_an_export_that_fits_some_point() {
         (&["group = [{ name = 'SQLG', unknown = ['priority'] }]"], 2, "does not show"),
         (&["cluster.name = 'CLU2'"], 2, "from the cluster CLU2"),
     ] {
-        change.write("export.toml", &estate("k2", export));
+        change.write("export.toml", &estate("ssis-same-role", export));
         assert_says(
             &change,
             &format!("gate @plan.json --approved {hash} --current @export.toml"),
@@ -341,7 +341,7 @@ fn a_plan_is_made_again_from_the_estates_that_it_carries() {
     assert_says(&change, "plan @plan.json -o @again.json", 0, plan["hash"].as_str().unwrap());
     assert_says(&change, "plan @current.toml", 2, "add the desired estate");
 
-    let accepted = TestFolder::of("k2", "", NO_WITNESS).handed_over("--override CHG4711");
+    let accepted = TestFolder::of("ssis-same-role", "", NO_WITNESS).handed_over("--override CHG4711");
     assert_says(&accepted, "plan @plan.json", 1, "blocked by a safety check");
 }
 
@@ -386,7 +386,7 @@ fn a_plan_carries_no_secret_that_it_does_not_need() {
     assert!(!change.plan("").1.to_string().contains("hunter2"));
     assert!(
         !TestFolder::of(
-            "k2",
+            "ssis-same-role",
             "resource = [{ name = 'SSIS', startup-parameters = '-p hunter1' }]",
             "resource = [{ name = 'SSIS', startup-parameters = '-p hunter2' }]"
         )
@@ -400,7 +400,7 @@ fn a_plan_carries_no_secret_that_it_does_not_need() {
 #[test]
 fn a_second_address_of_one_subnet_comes_and_goes_without_an_outage() {
     let second = "resource = [{ name = 'IP 2', type = 'IP Address', group = 'SQLG', address = '192.0.2.11' }, { name = 'SQLV1', depends-on = '[SQL IP] or [IP 2]' }]";
-    let (one, two) = (estate("k2", &[]), estate("k2", &[second]));
+    let (one, two) = (estate("ssis-same-role", &[]), estate("ssis-same-role", &[second]));
     for change in [TestFolder::between(&one, &two), TestFolder::between(&two, &one)] {
         let (said, plan) = change.plan("");
         assert!(
@@ -419,7 +419,7 @@ fn nothing_goes_offline_for_good_unless_the_desired_estate_says_so() {
         "on N2, where App cannot be online",
     );
     assert_plan(
-        &TestFolder::of("k2d", "", "resource = [{ name = 'Disk S', state = 'Offline' }]"),
+        &TestFolder::of("ssis-own-role", "", "resource = [{ name = 'Disk S', state = 'Offline' }]"),
         1,
         "leaves SQL Server offline",
     );
@@ -433,7 +433,7 @@ fn nothing_goes_offline_for_good_unless_the_desired_estate_says_so() {
 #[test]
 fn ssis_is_not_missed_on_a_node_whose_services_were_not_read() {
     let finds = |keys: &str| {
-        TestFolder::of("k2-before", &format!("node = [{{ name = 'N2', service = false{keys} }}]"), "")
+        TestFolder::of("ssis-before", &format!("node = [{{ name = 'N2', service = false{keys} }}]"), "")
             .run("validate @current.toml -v")
             .out
             .contains("installed on other nodes")
@@ -463,10 +463,11 @@ fn a_role_without_a_stated_owner_moves_only_if_it_must() {
 #[test]
 fn nothing_stops_before_it_is_known_what_depends_on_it() {
     let unread = "resource = [{ name = 'SQLV1', depends-on = false, unknown = ['depends-on'] }]";
-    let change = TestFolder::of("k2", unread, "resource = [{ name = 'SQL IP', address = '192.0.2.11' }]");
+    let change =
+        TestFolder::of("ssis-same-role", unread, "resource = [{ name = 'SQL IP', address = '192.0.2.11' }]");
     assert_plan(&change, 1, "Dependencies of SQLV1");
     assert_plan(
-        &TestFolder::of("k2", unread, "group = [{ name = 'SQLG', priority = 3000 }]"),
+        &TestFolder::of("ssis-same-role", unread, "group = [{ name = 'SQLG', priority = 3000 }]"),
         0,
         "UNKNOWN  ",
     );
@@ -497,19 +498,19 @@ fn an_address_must_be_able_to_come_online() {
 
 #[test]
 fn sql_server_keeps_its_disks_and_a_witness_is_on_the_network() {
-    let k2 = estate("k2", &[]);
+    let k2 = estate("ssis-same-role", &[]);
     assert_plan(
         &TestFolder::between(&k2, &k2.replace("Disk S", "Data")),
         0,
         "Move the files and packages from Disk S to Data",
     );
     assert_plan(
-        &TestFolder::of("k2", "", "resource = [{ name = 'SQL Server', depends-on = ['SQLV1'] }]"),
+        &TestFolder::of("ssis-same-role", "", "resource = [{ name = 'SQL Server', depends-on = ['SQLV1'] }]"),
         1,
         "CLU035",
     );
     assert_plan(
-        &TestFolder::of("k2", "", &SHARE_FOR_DISK.replace(r"\\", r"C:\")),
+        &TestFolder::of("ssis-same-role", "", &SHARE_FOR_DISK.replace(r"\\", r"C:\")),
         1,
         "The witness needs a path like",
     );
@@ -518,7 +519,7 @@ fn sql_server_keeps_its_disks_and_a_witness_is_on_the_network() {
 #[test]
 fn a_person_drains_the_node_of_a_replica() {
     let script = |shipped| TestFolder::of(shipped, "", "").handed_over("--change patch").read("apply.ps1");
-    assert!(script("k2").contains("| Suspend-ClusterNode"));
+    assert!(script("ssis-same-role").contains("| Suspend-ClusterNode"));
     let with_replicas = script("ag2w");
     assert!(
         with_replicas.contains("replicas are synchronized")

@@ -213,7 +213,8 @@ fn an_overload_and_a_wrong_configuration_are_found_in_the_step_that_brings_them(
     }
     let unprepared =
         "checkpoint = false\nnode = [{ name = 'N2', registry = 'shipped:estates/k2/default.reg' }]";
-    let moved = TestFolder::of("k2", unprepared, "group = [{ name = 'SQLG', owner-node = 'N2' }]");
+    let moved =
+        TestFolder::of("ssis-same-role", unprepared, "group = [{ name = 'SQLG', owner-node = 'N2' }]");
     for goal in ["", "--change patch"] {
         assert!(
             each(&moved.plan(goal).1["gate"]["reasons"], "kind").contains(&json!("wrong-configuration")),

@@ -171,7 +171,15 @@ fn a_person_looks_at_unlisted_replicas_before_an_eviction_and_after_an_update() 
 
 #[test]
 fn what_if_and_the_plan_patch_alike() {
-    for name in ["k2", "k2d", "m4w", "two-subnets", "replica-pair", "two-data-centers", "clustered-replica"] {
+    for name in [
+        "ssis-same-role",
+        "ssis-own-role",
+        "m4w",
+        "two-subnets",
+        "replica-pair",
+        "two-data-centers",
+        "clustered-replica",
+    ] {
         let change = TestFolder::between(&estate(name, &[]), "");
         let plan = change.plan("--change patch").1;
         let planned = each(&plan["steps"], "title")

@@ -108,7 +108,7 @@ fn assert_drawn_what_ifs_agree(seeds: Range<u64>) {
 #[test]
 fn a_saved_yes_passes_and_fails_where_the_answer_is_no() {
     let change = TestFolder::of(
-        "k2",
+        "ssis-same-role",
         "",
         "checkpoint = false\nresource = [{ name = 'SSIS', possible-owners = ['N1'] }]",
     );
@@ -193,8 +193,8 @@ fn scenarios_block_drawn_plans_exactly_if_they_fail_after_the_script() {
         (TestFolder::between(&pair, &pair), "--change dr-test"),
         (TestFolder::between(&pair.replace("AUTOMATIC", "MANUAL"), &pair), ""),
         (TestFolder::between(&pair.replacen("AUTOMATIC", "MANUAL", 1), &pair), "--change fix"),
-        (TestFolder::of("k2", "", "cluster.same-subnet-threshold = 60"), ""),
-        (TestFolder::of("k2", "", "group = [{ name = 'SQLG', owner-node = 'N2' }]"), ""),
+        (TestFolder::of("ssis-same-role", "", "cluster.same-subnet-threshold = 60"), ""),
+        (TestFolder::of("ssis-same-role", "", "group = [{ name = 'SQLG', owner-node = 'N2' }]"), ""),
     ];
     // A node that joins would have to be a spare one of `serve`.
     let keeps_nodes =

@@ -41,13 +41,13 @@ fn checkpoints_do_what_was_measured_on_a_live_cluster() {
 #[test]
 #[ignore = "slow: in .ci/run"]
 fn slow_a_node_has_drives_a_registry_services_and_a_log() {
-    run_script_or_skip(&TestFolder::of("k2", "", ""), include_str!("../../powershell/node.ps1"));
+    run_script_or_skip(&TestFolder::of("ssis-same-role", "", ""), include_str!("../../powershell/node.ps1"));
 }
 
 #[test]
 fn microsofts_order_ends_online_with_the_old_configuration() {
     run_script_or_skip(
-        &TestFolder::of("k2-before", "", ""),
+        &TestFolder::of("ssis-before", "", ""),
         r"
         Open-Cluster
         $key = 'SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS\ServiceConfigFile'
@@ -62,7 +62,7 @@ fn microsofts_order_ends_online_with_the_old_configuration() {
 
 #[test]
 fn a_state_file_belongs_to_one_estate_and_nothing_else_is_written_to() {
-    let change = TestFolder::of("k2", "", "");
+    let change = TestFolder::of("ssis-same-role", "", "");
     change.write("k2.state", "");
     assert_eq!(change.run("serve @current.toml --state @k2.state --export @first").code, 0);
     let estate = change.read("desired.toml");

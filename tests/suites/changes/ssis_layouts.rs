@@ -166,7 +166,7 @@ fn local_packages_are_lost_by_a_move_unless_the_folder_is_setups_and_not_known_t
 #[test]
 fn the_double_hop_of_the_assumed_workstation_fails_a_check_only_if_it_is_named() {
     let change = TestFolder::of(
-        "k2d",
+        "ssis-own-role",
         "client = false\nnode = [{ name = 'N1', dcom-access = false }, { name = 'N2', dcom-access = false }]",
         "",
     );

@@ -246,7 +246,7 @@ fn an_outage_during_a_change_comes_first_with_the_command_that_ends_it() {
         ("Test-LostPrimary N1", &test),
         ("Test-MovedOutsidePlan", &of_group(PATCH)),
         ("Test-OtherHomeNode", &test),
-        ("Test-LostActiveNode", &TestFolder::of("k2", "", "").handed_over(PATCH)),
+        ("Test-LostActiveNode", &TestFolder::of("ssis-same-role", "", "").handed_over(PATCH)),
     ]);
 }
 

@@ -4,7 +4,7 @@ use callboard_tests::big_estate::{self, ESTATE, Size};
 use callboard_tests::{Overlay, Said, callboard, callboard_on};
 use serde_json::Value;
 
-const K2D: &str = "scenarios/estates/k2d.toml";
+const K2D: &str = "scenarios/estates/ssis-own-role.toml";
 const MINE: &str = "scenarios/estates/mine.toml";
 
 /// `hop` on a text, as if it lay beside the standard estates.
@@ -39,7 +39,7 @@ fn kdc(hop: &Value) -> &str {
 
 #[test]
 fn of_the_two_conditions_exactly_one_cell_of_four_is_denied() {
-    for estate in ["k2d", "k2"] {
+    for estate in ["ssis-own-role", "ssis-same-role"] {
         let hops = hop_json(
             callboard_tests::fresh::read(&format!("scenarios/estates/{estate}.toml")),
             &["--target", "msdb"],
@@ -85,7 +85,7 @@ fn every_seat_is_asked_from() {
 
 #[test]
 fn a_locked_door_is_told_apart_from_the_hop_behind_it() {
-    let locked = callboard_tests::fresh::read("scenarios/estates/k2.toml").replacen(
+    let locked = callboard_tests::fresh::read("scenarios/estates/ssis-same-role.toml").replacen(
         r"dcom-access = ['CONTOSO\OPS']",
         "dcom-access = ['CONTOSO\\ADMINS']",
         1,
@@ -221,7 +221,7 @@ fn ntlm_ends_in_an_anonymous_logon() {
 
 #[test]
 fn what_fails_before_the_machine_is_reached_fails_on_one_machine_too() {
-    let k2 = callboard_tests::fresh::read("scenarios/estates/k2.toml");
+    let k2 = callboard_tests::fresh::read("scenarios/estates/ssis-same-role.toml");
     assert!(kdc(&way(k2.clone())).starts_with("not needed"));
     let identify = k2.replace("computer = \"WS1\"", "computer = \"WS1\"\nimpersonation-level = \"identify\"");
     let hop = way(identify);
@@ -369,10 +369,11 @@ fn a_table_beyond_all_bounds_is_refused_with_the_way_to_choose() {
 /// An expectation of the KDC that does not come true fails the scenario.
 #[test]
 fn what_is_expected_of_the_kdc_is_judged() {
-    let second_hop = "title = \"t\"\nestate = \"estates/k2d.toml\"\n[[script]]\nat = \"0s\"\ndo = \"client-list\"\n\
+    let second_hop = "title = \"t\"\nestate = \"estates/ssis-own-role.toml\"\n[[script]]\nat = \"0s\"\ndo = \"client-list\"\n\
         target = \"C1\"\nstore = \"msdb\"\n[expect]\nvalidate = [\"SSIS001:warning\", \"DEL001:warning\"]\n\
         client = [{ at = \"0s\", client = \"C1\", verdict = \"denied-double-hop\", kdc = \"KDC\" }]\n";
-    let one_machine = second_hop.replace("k2d", "k2").replace("denied-double-hop", "allowed");
+    let one_machine =
+        second_hop.replace("ssis-own-role", "ssis-same-role").replace("denied-double-hop", "allowed");
     let disabled =
         "\n[[change.directory.account]]\nname = \"dba\"\nuser-account-control = [\"ACCOUNTDISABLE\"]\n";
     let cut_off = one_machine.clone() + disabled;
@@ -457,7 +458,9 @@ fn what_is_wrong_in_the_directory_has_a_place() {
 #[test]
 fn ssis_that_is_set_apart_is_in_one_role() {
     let estate =
-        callboard_validator::check::estate(&Overlay::default(), "scenarios/estates/k2.toml").estate.unwrap();
+        callboard_validator::check::estate(&Overlay::default(), "scenarios/estates/ssis-same-role.toml")
+            .estate
+            .unwrap();
     let ssis = estate.intended[0].resource;
     let apart = callboard_sim::second_hop::regroup::with_ssis_in_own_role(
         &estate,

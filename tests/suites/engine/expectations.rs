@@ -15,7 +15,11 @@ fn nothing_that_only_a_run_shows_is_met_by_a_refused_estate() {
     let refused =
         "[[change.resource]]\nname = \"SSIS\"\ndepends-on = [\"Disk P\", \"ISV1\", \"SQL Server\"]\n";
     let expected = "[expect]\nvalidate = [\"SSIS008:error\", \"CLU001:error\"]\n";
-    assert_eq!(run("k2d", &format!("{refused}{expected}")).code, 0, "the refusal itself is expected");
+    assert_eq!(
+        run("ssis-own-role", &format!("{refused}{expected}")).code,
+        0,
+        "the refusal itself is expected"
+    );
     for more in [
         "final = { SSIS = \"Online\" }",
         "by = [{ object = \"SSIS\", state = \"Online\", at = \"1s\" }]",
@@ -25,7 +29,7 @@ fn nothing_that_only_a_run_shows_is_met_by_a_refused_estate() {
         "promises = \"kept\"",
         "[[script]]\nat = \"0s\"\ndo = \"fail\"\ntarget = \"SSIS\"",
     ] {
-        let said = run("k2d", &format!("{refused}{expected}{more}\n"));
+        let said = run("ssis-own-role", &format!("{refused}{expected}{more}\n"));
         assert_eq!(said.code, 1, "{more}\n{}{}", said.out, said.err);
     }
 }
@@ -42,7 +46,7 @@ fn a_name_that_an_expectation_misspells_is_an_error() {
         "outage = [{ object = \"SSID\" }]",
         "outage = [{ object = \"SSID\", from = \"1s\" }]",
     ] {
-        let said = run("k2", &format!("[expect]\n{expected}\n"));
+        let said = run("ssis-same-role", &format!("[expect]\n{expected}\n"));
         let told = said.out + &said.err;
         assert!(said.code == 2 && told.contains("SYN006"), "{expected}: {}\n{told}", said.code);
     }
@@ -57,7 +61,7 @@ fn a_line_of_a_script_that_says_too_little_is_an_error() {
         ("at = \"0s\"\ndo = \"fial\"\ntarget = \"SSIS\"", "SYN006"),
         ("at = \"0s\"\ndo = \"fail\"\ntarget = \"SSID\"", "SYN006"),
     ] {
-        let said = run("k2", &format!("[[script]]\n{line}\n"));
+        let said = run("ssis-same-role", &format!("[[script]]\n{line}\n"));
         let text = said.out + &said.err;
         assert!(said.code == 2 && text.contains(told), "{line}: {}\n{text}", said.code);
     }

@@ -164,7 +164,8 @@ fn a_year_without_faults_takes_as_many_steps_as_a_minute() {
 
 /// K2 with a script that does nothing.
 fn quiet(horizon: &str) -> Scenario {
-    let text = format!("title = \"quiet\"\nestate = \"estates/k2.toml\"\nhorizon = \"{horizon}\"\n");
+    let text =
+        format!("title = \"quiet\"\nestate = \"estates/ssis-same-role.toml\"\nhorizon = \"{horizon}\"\n");
     let mut files = callboard_tests::Overlay::default();
     files.0.insert("scenarios/quiet.toml".to_owned(), text.into_bytes());
     check::scenario(&files, "scenarios/quiet.toml").1.unwrap().scenario
@@ -181,7 +182,8 @@ fn any_bytes_are_answered_and_never_panic() {
 #[test]
 fn a_mutilated_estate_is_answered_and_never_panics() {
     let text =
-        std::fs::read_to_string(callboard_tests::workspace().join("scenarios/estates/k2.toml")).unwrap();
+        std::fs::read_to_string(callboard_tests::workspace().join("scenarios/estates/ssis-same-role.toml"))
+            .unwrap();
     proptest!(cases(500), |(from in 0..3000usize, length in 0..60usize, with in "[\\[\\]=\"'#a-z0-9 \\n.-]{0,12}")| {
         let start = text.floor_char_boundary(from.min(text.len()));
         let end = text.floor_char_boundary((start + length).min(text.len()));

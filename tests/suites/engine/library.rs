@@ -203,7 +203,7 @@ fn a_library_full_of_harm_is_a_passed_library() {
 fn a_folder_names_what_cannot_be_played() {
     let folder = std::env::temp_dir().join(format!("callboard-folder-{}", std::process::id()));
     std::fs::create_dir_all(&folder).unwrap();
-    let estate = workspace().join("scenarios/estates/k2.toml");
+    let estate = workspace().join("scenarios/estates/ssis-same-role.toml");
     let scenario = |more: &str| format!("title = \"t\"\nestate = '{}'\n{more}", estate.display());
     std::fs::write(folder.join("broken.toml"), scenario("[[script]]\nat = \"0s\"\ndo = \"pawse\"\n"))
         .unwrap();
@@ -245,7 +245,7 @@ fn detection_follows_the_release_of_windows() {
         [("2008", 5_000), ("2012 R2", 5_000), ("2016", 10_000), ("2019", 20_000), ("2025", 20_000)]
     {
         let scenario = format!(
-            "title = \"detection on {release}\"\nestate = \"estates/k2.toml\"\n[change]\nwindows-server = \"{release}\"\n\
+            "title = \"detection on {release}\"\nestate = \"estates/ssis-same-role.toml\"\n[change]\nwindows-server = \"{release}\"\n\
              [[script]]\nat = \"0s\"\ndo = \"node-power-off\"\ntarget = \"N1\"\n"
         );
         let mut files = Overlay::default();

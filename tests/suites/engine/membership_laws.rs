@@ -14,7 +14,7 @@ use proptest::prelude::*;
 use proptest::sample::select;
 
 const ESTATES: &[(&str, usize)] =
-    &[("ag2", 2), ("ag2w", 2), ("k2", 2), ("app3", 3), ("m3w", 3), ("m4w", 4), ("m5", 5)];
+    &[("ag2", 2), ("ag2w", 2), ("ssis-same-role", 2), ("app3", 3), ("m3w", 3), ("m4w", 4), ("m5", 5)];
 
 /// `A` and `B` are nodes.
 #[rustfmt::skip]
@@ -86,7 +86,7 @@ fn every_side_finds_out_and_votes_add_up() {
         let step = |(words, a, b, pause): (&str, usize, usize, u64)| {
             at += pause;
             let [a, b] = [a, a + 1 + b % (nodes - 1)].map(|node| format!("N{}", node % nodes + 1));
-            let has_witness = estate.ends_with('w') || estate == "k2";
+            let has_witness = estate.ends_with('w') || estate == "ssis-same-role";
             let words = if words.contains("Witness") && !has_witness { "node-start A" } else { words };
             format!("{} at={at}ms", words.replace('A', &a).replace('B', &b))
         };
@@ -108,7 +108,7 @@ fn the_last_member_leaves_the_cluster_to_a_forced_node_that_it_has_not_missed_ye
 #[test]
 fn a_witness_that_is_kept_offline_before_it_started_has_no_vote() {
     let steps = ["node-hang N1 at=0s", "fail Witness at=0s", "fail Witness at=25s", "offline Witness at=26s"];
-    hold("k2", &steps.map(str::to_owned), 0);
+    hold("ssis-same-role", &steps.map(str::to_owned), 0);
 }
 
 #[test]

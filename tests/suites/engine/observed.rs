@@ -94,7 +94,7 @@ fn a_survival_by_coin_toss_is_no_yes() {
     for (question, verdict, by_coin_toss) in [
         ("ag2 lose N1", "unknown", true),
         ("ag2 lose N2", "unknown", true),
-        ("k2d witness-loss then lose N1", "unknown", true),
+        ("ssis-own-role witness-loss then lose N1", "unknown", true),
         ("m4 lose N1 N2", "unknown", true),
         ("m3 lose N1 then lose N2", "unknown", true),
         ("m4 lose N1", "yes", false),

@@ -162,7 +162,7 @@ fn no_command_refuses_a_name_that_a_role_and_a_resource_share() {
 
 #[test]
 fn a_disk_that_lists_nothing_is_unknown_and_an_empty_one_is_wrong() {
-    let unlisted = Changed::of("k2d").with("resource", "Disk P", "-file; -folder").with(
+    let unlisted = Changed::of("ssis-own-role").with("resource", "Disk P", "-file; -folder").with(
         "",
         "",
         "promise = [{ resource = 'SSIS', is = 'as-intended', after = 'any-one-loss' }]",
@@ -181,7 +181,7 @@ fn a_disk_that_lists_nothing_is_unknown_and_an_empty_one_is_wrong() {
 
 #[test]
 fn a_checkpoint_carries_the_ignorance_of_the_node_that_it_was_taken_from() {
-    let without = |node| Changed::of("k2d").with("node", node, "-registry").verdict("move|ISG");
+    let without = |node| Changed::of("ssis-own-role").with("node", node, "-registry").verdict("move|ISG");
     assert_eq!([without("N2"), without("N1")], ["unknown", "yes"]);
 }
 
@@ -201,10 +201,10 @@ fn a_key_that_was_not_read_gives_no_finding_and_no_verdict() {
         unread.with("resource", "DBFS", "unknown = ['owners']").codes("error").last().unwrap(),
         "SYN006"
     );
-    let services = Changed::of("k2d").with("node", "N1", "-service; unknown = ['service']");
+    let services = Changed::of("ssis-own-role").with("node", "N1", "-service; unknown = ['service']");
     assert_eq!(services.codes("error"), NONE);
     assert_eq!(services.verdict("move|ISG"), "unknown");
-    let witness = Changed::of("k2d").with(
+    let witness = Changed::of("ssis-own-role").with(
         "",
         "",
         "quorum = { unknown = ['quorum-resource'] }; cluster = { dynamic-quorum = 0 }",
@@ -299,7 +299,7 @@ fn of_two_ssis_services_each_keeps_its_own_settings() {
             r"{{ resource = '{resource}', key = 'SOFTWARE\Microsoft\Microsoft SQL Server\{release}\SSIS\ServiceConfigFile' }}"
         )
     };
-    let estate = Changed::of("k2d").and("both.reg", entries).with("node", "N1", node).with("node", "N2", node)
+    let estate = Changed::of("ssis-own-role").and("both.reg", entries).with("node", "N1", node).with("node", "N2", node)
   .with("resource", "Disk S", r"file = [{ path = 'S:\SSIS\MsDtsSrvr.ini.xml', from = 'k2/MsDtsSrvr.ini.xml' }]; folder = [{ path = 'S:\Packages', packages = ['Old'] }]")
   .with("resource", "Old SSIS", "type = 'Generic Service'; group = 'SQLG'; service-name = 'MsDtsServer120'; depends-on = ['SQL Server']")
   .with("client", "C1", "connects-to = 'SQLV1'")
@@ -368,7 +368,7 @@ fn a_resume_does_not_fetch_back_a_drained_role_that_was_moved_by_hand() {
 #[test]
 fn local_service_has_no_identity_in_the_domain() {
     let has_none = |account: &str| {
-        Changed::of("k2d")
+        Changed::of("ssis-own-role")
             .with(
                 "node",
                 "N2",
@@ -397,7 +397,7 @@ fn a_release_has_only_its_own_properties_and_size() {
             .filter(|code| *code == "SYN011")
             .count()
     };
-    let base = || Changed::of("k2d");
+    let base = || Changed::of("ssis-own-role");
     assert_eq!(
         later(base().with("group", "ISG", "group-start-delay = 5; default-owner = 1").with(
             "",
@@ -487,7 +487,7 @@ fn without_ssis_no_hop_is_blocked() {
 #[test]
 fn a_configuration_that_only_the_checkpoint_names_is_checked() {
     let saved = export("[\\Microsoft SQL Server\\130\\SSIS\\ServiceConfigFile]\n@=\"S:\\\\saved.xml\"");
-    let estate = Changed::of("k2")
+    let estate = Changed::of("ssis-same-role")
         .and("saved.reg", saved)
         .with("", "", r"checkpoint = [{ resource = 'SSIS', key = 'SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS\ServiceConfigFile', copy = 'saved.reg' }]")
         .with("resource", "Disk S", r"file = [{ path = 'S:\saved.xml', from = 'k2/server-is-node.ini.xml' }]");

@@ -10,7 +10,7 @@ const BOTH: &str = "client = \"C1\"\ncan = \"list-msdb\"\nresource = \"SSIS\"\ni
 /// A scenario on K2 with one promise, played.
 fn played(promise: &str, script: &str, expected: &str) -> Said {
     let text = format!(
-        "title = \"t\"\nestate = \"estates/k2.toml\"\n[[change.promise]]\n{promise}{script}[expect]\npromises = \"{expected}\"\n"
+        "title = \"t\"\nestate = \"estates/ssis-same-role.toml\"\n[[change.promise]]\n{promise}{script}[expect]\npromises = \"{expected}\"\n"
     );
     let files = Overlay([("scenarios/t.toml".to_owned(), text.into_bytes())].into());
     callboard_on(files, &["run", "scenarios/t.toml"])
@@ -76,7 +76,7 @@ fn a_broken_promise_says_when_and_what_was_there_instead() {
 fn findings(promise: &str) -> Vec<String> {
     let patch = format!("[[promise]]\n{promise}");
     let files = Overlay([("patch.toml".to_owned(), patch.into_bytes())].into());
-    let report = check::check_with_overrides(&files, "scenarios/estates/k2.toml", "patch.toml");
+    let report = check::check_with_overrides(&files, "scenarios/estates/ssis-same-role.toml", "patch.toml");
     let about = report.findings.iter().filter(|finding| finding.code.starts_with("SYN"));
     about
         .map(|finding| {

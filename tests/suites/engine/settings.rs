@@ -20,7 +20,7 @@ fn line(at: &str, verb: &str, target: &str) -> String {
 }
 
 fn on_k2(script: &str) -> (Report, Option<Run>) {
-    let text = format!("title = \"settings\"\nestate = \"estates/k2.toml\"\n{script}");
+    let text = format!("title = \"settings\"\nestate = \"estates/ssis-same-role.toml\"\n{script}");
     let mut files = Overlay::default();
     files.0.insert("scenarios/settings.toml".to_owned(), text.into_bytes());
     let (report, rehearsal) = check::scenario(&files, "scenarios/settings.toml");

@@ -154,7 +154,7 @@ fn the_collector_runs_the_query_that_is_printed() {
 #[ignore = "long: in .ci/full"]
 fn one_run_of_the_collector_gives_the_verdicts_of_the_cluster() {
     for (shipped, nodes) in
-        [("k2d", "N1 N2"), ("two-data-centers", "N1 N2 N3"), ("clustered-replica", "N1 N2 N3")]
+        [("ssis-own-role", "N1 N2"), ("two-data-centers", "N1 N2 N3"), ("clustered-replica", "N1 N2 N3")]
     {
         let change = TestFolder::between(&estate(shipped, &[]), "");
         change.write("collect.ps1", EXPORT_SCRIPT_TEXT);

@@ -263,7 +263,7 @@ fn a_hundred_thousand_hostile_names_leak_nothing() {
 
 #[test]
 fn an_estate_with_hostile_names_has_the_same_runs() {
-    let base = std::fs::read_to_string(workspace().join("scenarios/estates/k2d.toml")).unwrap();
+    let base = std::fs::read_to_string(workspace().join("scenarios/estates/ssis-own-role.toml")).unwrap();
     let mut names = HostileNames::default();
     for _ in 0..25 {
         let mut text = base.clone();

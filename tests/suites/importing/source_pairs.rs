@@ -74,7 +74,12 @@ fn a_typed_estate_and_the_query_pass_each_others_gate_until_a_mode_changes() {
 #[test]
 #[ignore = "long: in .ci/full"]
 fn all_sources_pass_each_others_gate_until_a_mode_changes() {
-    let clusters =
-        [("two-data-centers", "N1 N2 N3"), ("contoso", ""), ("k2", ""), ("k2d", ""), ("stand-alone", "")];
+    let clusters = [
+        ("two-data-centers", "N1 N2 N3"),
+        ("contoso", ""),
+        ("ssis-same-role", ""),
+        ("ssis-own-role", ""),
+        ("ssis-not-clustered", ""),
+    ];
     assert_each_pair_agrees(&clusters, true);
 }

@@ -67,7 +67,7 @@ fn answers(change: &TestFolder, estate: &str) -> Vec<String> {
 }
 
 fn clusters() -> Vec<(String, ClusterDescription)> {
-    let healthy = ["k2", "k2d", "stand-alone", "k2-before"].map(|name| {
+    let healthy = ["ssis-same-role", "ssis-own-role", "ssis-not-clustered", "ssis-before"].map(|name| {
         (
             name.to_owned(),
             ClusterDescription::read(
@@ -145,7 +145,7 @@ fn assert_sources_agree(is_chosen: impl Fn(&str) -> bool) {
 #[test]
 #[ignore = "in .ci/run"]
 fn slow_a_healthy_layout_and_a_relative_store_path_keep_their_answers_in_an_export() {
-    assert_sources_agree(|label| ["k2d", "SSIS016-1"].contains(&label));
+    assert_sources_agree(|label| ["ssis-own-role", "SSIS016-1"].contains(&label));
 }
 
 #[test]

@@ -49,7 +49,7 @@ fn slow_a_broken_node_shows_by_default_and_a_skipped_one_is_unknown() {
 #[test]
 #[ignore = "slow: in .ci/run"]
 fn slow_the_release_of_ssis_is_no_answer_of_sql_server() {
-    let Some(change) = collected(&estate("k2", &[])) else { return };
+    let Some(change) = collected(&estate("ssis-same-role", &[])) else { return };
     assert_report(&change, "each", "UNKNOWN", Some("SQL Server"));
     assert!(!output_on_one_line(&change, "report @all -o @page.html").contains("skipped"));
 }

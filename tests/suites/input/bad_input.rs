@@ -196,7 +196,7 @@ fn usage_errors_name_what_would_have_done() {
     says(&callboard(&["schema", "estat"]), 2, "did you mean estate?");
     says(&callboard(&["validate"]), 2, "Usage");
     says(&callboard(&["--help"]), 0, "simulates a Windows failover cluster");
-    says(&callboard(&["run", "scenarios/estates/k2.toml"]), 2, "is not a scenario");
+    says(&callboard(&["run", "scenarios/estates/ssis-same-role.toml"]), 2, "is not a scenario");
 }
 
 #[test]

@@ -9,7 +9,7 @@ use callboard_tests::{Said, callboard, callboard_on, workspace};
 use callboard_validator::files::Files;
 use tempfile::TempDir;
 
-/// An estate for which callboard suggests changes to two files: `k2.toml` and `k2/n2.reg`.
+/// An estate for which callboard suggests changes to two files: `ssis-same-role.toml` and `k2/n2.reg`.
 fn estate() -> TempDir {
     let folder = callboard_tests::scratch::folder();
     let estates = workspace().join("scenarios/estates");
@@ -22,9 +22,9 @@ fn estate() -> TempDir {
     ] {
         fs::write(folder.path().join(to), fs::read(estates.join(from)).unwrap()).unwrap();
     }
-    let text = fs::read_to_string(estates.join("k2.toml")).unwrap();
+    let text = fs::read_to_string(estates.join("ssis-same-role.toml")).unwrap();
     let text = text.replace("service-name = \"MsDtsServer130\"", "service-name = \"MsDtsServer\"");
-    fs::write(folder.path().join("k2.toml"), text).unwrap();
+    fs::write(folder.path().join("ssis-same-role.toml"), text).unwrap();
     folder
 }
 
@@ -54,9 +54,9 @@ fn names(folder: &Path) -> Vec<String> {
 fn a_change_leaves_nothing_beside_the_files() {
     let folder = estate();
     let before = names(folder.path());
-    let said = correct(&folder.path().join("k2.toml"));
+    let said = correct(&folder.path().join("ssis-same-role.toml"));
     assert_eq!(said.out.matches("changed ").count(), 2, "{}{}", said.out, said.err);
-    assert!(is_corrected(&folder.path().join("k2.toml")));
+    assert!(is_corrected(&folder.path().join("ssis-same-role.toml")));
     assert_eq!(names(folder.path()), before);
 }
 
@@ -64,7 +64,7 @@ fn a_change_leaves_nothing_beside_the_files() {
 #[cfg_attr(not(unix), ignore = "symbolic links need a privilege on Windows")]
 fn a_link_stays_and_the_file_behind_it_is_changed() {
     let folder = estate();
-    let (link, file) = (folder.path().join("k2.toml"), folder.path().join("k2/real.toml"));
+    let (link, file) = (folder.path().join("ssis-same-role.toml"), folder.path().join("k2/real.toml"));
     fs::rename(&link, &file).unwrap();
     symlink("k2/real.toml", &link).unwrap();
     let said = correct(&link);
@@ -81,7 +81,7 @@ fn a_file_keeps_its_owner_and_its_permissions() {
         use std::os::unix::fs::{MetadataExt, PermissionsExt, chown};
 
         let folder = estate();
-        let file = folder.path().join("k2.toml");
+        let file = folder.path().join("ssis-same-role.toml");
         // Only root can give a file away. For others this is about the permissions.
         let _ = chown(&file, Some(12345), Some(23456));
         fs::set_permissions(&file, PermissionsExt::from_mode(0o664)).unwrap();
@@ -108,7 +108,7 @@ fn a_new_file_has_the_permissions_of_any_new_file() {
 #[test]
 fn a_read_only_file_is_not_changed_and_neither_are_the_others() {
     let folder = estate();
-    let (file, export) = (folder.path().join("k2.toml"), folder.path().join("k2/n2.reg"));
+    let (file, export) = (folder.path().join("ssis-same-role.toml"), folder.path().join("k2/n2.reg"));
     let before = (fs::read(&file).unwrap(), fs::read(&export).unwrap());
     let mut permissions = fs::metadata(&export).unwrap().permissions();
     permissions.set_readonly(true);
@@ -124,7 +124,7 @@ fn a_read_only_file_is_not_changed_and_neither_are_the_others() {
 #[test]
 fn a_read_only_file_that_is_named_is_changed_by_who_may_write_to_it() {
     let folder = estate();
-    let file = folder.path().join("k2.toml");
+    let file = folder.path().join("ssis-same-role.toml");
     let mut permissions = fs::metadata(&file).unwrap().permissions();
     permissions.set_readonly(true);
     fs::set_permissions(&file, permissions.clone()).unwrap();
@@ -138,7 +138,7 @@ fn a_read_only_file_that_is_named_is_changed_by_who_may_write_to_it() {
 #[test]
 fn a_file_with_two_names_does_not_become_two_files() {
     let folder = estate();
-    let (file, other) = (folder.path().join("k2.toml"), folder.path().join("other.toml"));
+    let (file, other) = (folder.path().join("ssis-same-role.toml"), folder.path().join("other.toml"));
     fs::hard_link(&file, &other).unwrap();
     let said = correct(&file);
     assert_eq!(said.code, 2);
@@ -150,10 +150,10 @@ fn a_file_with_two_names_does_not_become_two_files() {
 #[cfg_attr(not(unix), ignore = "symbolic links need a privilege on Windows")]
 fn what_somebody_has_beside_the_file_is_left_alone() {
     let folder = estate();
-    let file = folder.path().join("k2.toml");
+    let file = folder.path().join("ssis-same-role.toml");
     let precious = folder.path().join("precious.txt");
     fs::write(&precious, "precious").unwrap();
-    for name in ["k2.toml.callboard-new", ".k2.toml.AbCdEfGh.callboard-new"] {
+    for name in ["ssis-same-role.toml.callboard-new", ".ssis-same-role.toml.AbCdEfGh.callboard-new"] {
         symlink(&precious, folder.path().join(name)).unwrap();
     }
     let before = names(folder.path());
@@ -167,9 +167,9 @@ fn what_somebody_has_beside_the_file_is_left_alone() {
 #[test]
 fn what_an_interrupted_run_left_is_removed_and_told() {
     let folder = estate();
-    fs::write(folder.path().join(".k2.toml.AbCdEfGh.callboard-new"), "half").unwrap();
+    fs::write(folder.path().join(".ssis-same-role.toml.AbCdEfGh.callboard-new"), "half").unwrap();
     fs::write(folder.path().join("k2/.n2.reg.AbCdEfGh.callboard-old"), "half").unwrap();
-    let said = correct(&folder.path().join("k2.toml"));
+    let said = correct(&folder.path().join("ssis-same-role.toml"));
     assert!(said.err.contains("interrupted before it changed"), "{}", said.err);
     assert!(said.err.contains("interrupted after it changed"), "{}", said.err);
     assert!(names(folder.path()).iter().all(|name| !name.contains(".callboard-")));
@@ -178,7 +178,7 @@ fn what_an_interrupted_run_left_is_removed_and_told() {
 #[test]
 fn encoding_and_line_endings_stay() {
     let folder = estate();
-    let (file, export) = (folder.path().join("k2.toml"), folder.path().join("k2/n2.reg"));
+    let (file, export) = (folder.path().join("ssis-same-role.toml"), folder.path().join("k2/n2.reg"));
     let text = fs::read_to_string(&file).unwrap().replace('\n', "\r\n");
     fs::write(&file, format!("\u{feff}{text}")).unwrap();
     let before = fs::read(&export).unwrap();
@@ -197,14 +197,14 @@ struct Earlier(Vec<u8>);
 
 impl Files for Earlier {
     fn read(&self, name: &str) -> Result<Vec<u8>, String> {
-        if name.ends_with("k2.toml") { Ok(self.0.clone()) } else { DiskFiles.read(name) }
+        if name.ends_with("ssis-same-role.toml") { Ok(self.0.clone()) } else { DiskFiles.read(name) }
     }
 }
 
 #[test]
 fn what_somebody_saved_meanwhile_is_not_overwritten() {
     let folder = estate();
-    let file = folder.path().join("k2.toml");
+    let file = folder.path().join("ssis-same-role.toml");
     let read = fs::read(&file).unwrap();
     let saved = [read.as_slice(), b"# one more line\n"].concat();
     fs::write(&file, &saved).unwrap();

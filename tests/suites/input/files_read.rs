@@ -12,7 +12,13 @@ fn estate() -> TempDir {
     let folder = callboard_tests::scratch::folder();
     let estates = workspace().join("scenarios/estates");
     fs::create_dir(folder.path().join("k2")).unwrap();
-    for name in ["k2.toml", "k2/n1.reg", "k2/n2.reg", "k2/MsDtsSrvr.ini.xml", "k2/shipped-default.ini.xml"] {
+    for name in [
+        "ssis-same-role.toml",
+        "k2/n1.reg",
+        "k2/n2.reg",
+        "k2/MsDtsSrvr.ini.xml",
+        "k2/shipped-default.ini.xml",
+    ] {
         fs::write(folder.path().join(name), fs::read(estates.join(name)).unwrap()).unwrap();
     }
     folder
@@ -84,7 +90,7 @@ fn a_bad_entry_of_a_folder_is_reported_and_the_rest_is_checked() {
 #[cfg_attr(not(unix), ignore = "symbolic links need a privilege on Windows")]
 fn a_link_to_nowhere_is_passed_over() {
     let folder = estate();
-    symlink("me@host.1234:1700000000", folder.path().join(".#k2.toml")).unwrap();
+    symlink("me@host.1234:1700000000", folder.path().join(".#ssis-same-role.toml")).unwrap();
     let said = validate(folder.path());
     assert_eq!(said.code, 0, "{}{}", said.out, said.err);
 }
@@ -93,7 +99,7 @@ fn a_link_to_nowhere_is_passed_over() {
 #[cfg_attr(not(unix), ignore = "it needs mkfifo")]
 fn a_suite_goes_on_after_an_entry_that_cannot_be_read() {
     let folder = estate();
-    let scenario = "title = \"N1 is lost\"\nestate = \"k2.toml\"\n[[script]]\nat = \"1s\"\ndo = \"node-power-off\"\ntarget = \"N1\"\n";
+    let scenario = "title = \"N1 is lost\"\nestate = \"ssis-same-role.toml\"\n[[script]]\nat = \"1s\"\ndo = \"node-power-off\"\ntarget = \"N1\"\n";
     fs::write(folder.path().join("s.toml"), scenario).unwrap();
     pipe(&folder.path().join("a.toml"));
     let said = callboard(&["run", folder.path().to_str().unwrap()]);

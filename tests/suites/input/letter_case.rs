@@ -3,7 +3,7 @@
 use callboard_tests::{Overlay, callboard_on, workspace};
 use toml::Value;
 
-const K2: &str = "scenarios/estates/k2.toml";
+const K2: &str = "scenarios/estates/ssis-same-role.toml";
 
 /// Words of this program, and files that are read from a disk of any system.
 const SPELT_EXACTLY: [&str; 6] = ["from", "registry", "quorum-type", "start-type", "rights", "placement"];

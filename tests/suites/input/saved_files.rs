@@ -11,8 +11,8 @@ use callboard_validator::source::input::{self, FileFormat, ReadError};
 use callboard_validator::source::text::{Encoding, decode, encode};
 use serde_json::Value;
 
-const K2: &str = "scenarios/estates/k2.toml";
-const RATES: &str = "scenarios/estates/k2d-rates.toml";
+const K2: &str = "scenarios/estates/ssis-same-role.toml";
+const RATES: &str = "scenarios/estates/ssis-with-rates.toml";
 const XML: &str = "scenarios/estates/k2/MsDtsSrvr.ini.xml";
 const REG: &str = "scenarios/estates/k2/n1.reg";
 

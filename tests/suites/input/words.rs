@@ -7,7 +7,7 @@ use callboard_validator::check;
 use callboard_validator::finding::{Report, Severity};
 use callboard_validator::words::{accounts, keywords, releases, times};
 
-const K2D: &str = "scenarios/estates/k2d-rates.toml";
+const K2D: &str = "scenarios/estates/ssis-with-rates.toml";
 const KEY: &str = r"SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS\ServiceConfigFile";
 
 const NODE: &str = "[[node]]\nname = 'N1'";

@@ -176,7 +176,9 @@ fn another_estate_changes_the_answer() {
     let question = questions(&lesson).nth(5).unwrap();
     assert_eq!(answer(&BuiltInFileReader, question).unwrap().result, "denied-double-hop");
     let path = "scenarios/ssis/client-access/s03b-third-computer-different-group.toml";
-    let text = std::fs::read_to_string(workspace().join(path)).unwrap().replace("k2d.toml", "k2.toml");
+    let text = std::fs::read_to_string(workspace().join(path))
+        .unwrap()
+        .replace("ssis-own-role.toml", "ssis-same-role.toml");
     let files = Overlay([(path.to_owned(), text.into_bytes())].into());
     let why = answer(&files, question).unwrap_err().to_string();
     assert_eq!(why, format!("the result of `{path}` is `allowed`, which the question does not explain"));
@@ -194,7 +196,7 @@ fn what_is_asked_for_must_be_there() {
         QuestionKind::State { scenario, object: "C9".to_owned(), at: None },
         QuestionKind::Arrival { table, case: "none".to_owned() },
         QuestionKind::CallChainSuccess {
-            estate: "scenarios/estates/k2.toml".to_owned(),
+            estate: "scenarios/estates/ssis-same-role.toml".to_owned(),
             change: String::new(),
         },
         QuestionKind::Arrival { table: "scenarios/none.json".to_owned(), case: "listed".to_owned() },

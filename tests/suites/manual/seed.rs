@@ -70,7 +70,7 @@ fn seed_046_without_sql_server_nothing_about_it_is_judged_and_nothing_is_passed(
 }
 
 fn compared() -> String {
-    said(&["compare", "-v", "scenarios/estates/k2.toml", "scenarios/estates/k2d.toml"])
+    said(&["compare", "-v", "scenarios/estates/ssis-same-role.toml", "scenarios/estates/ssis-own-role.toml"])
 }
 
 /// The lines of a row's cells.
@@ -137,7 +137,10 @@ fn seed_007_045_046_049_067_068_the_plan_has_four_tasks_and_each_documented_step
 #[test]
 fn seed_008_010_047_the_plan_installs_ssis_on_each_node_first() {
     let bare = "node = [{ name = 'N1', service = false, registry = false, file = false }, { name = 'N2', service = false, registry = false, file = false }]";
-    let change = TestFolder::between(&changes::estate("k2-before", &[bare]), &changes::estate("k2", &[]));
+    let change = TestFolder::between(
+        &changes::estate("ssis-before", &[bare]),
+        &changes::estate("ssis-same-role", &[]),
+    );
     assert!(documented(&change).0.starts_with("A3 A3 B1"), "{:?}", documented(&change));
     assert_eq!(change.plan("").0.code, 0, "{}", change.plan("").0.out);
 }
@@ -148,7 +151,10 @@ fn seed_029_034_035_the_plan_is_stopped_in_the_wrong_role_or_without_bringing_ss
         ("ssis.placement = 'different-group'", "SSIS003", "step 10"),
         ("resource = [{ name = 'SSIS', state = 'Offline' }]", "SSIS019", "missing"),
     ] {
-        let change = TestFolder::between(&changes::estate("k2-before", &[]), &changes::estate("k2", &[flaw]));
+        let change = TestFolder::between(
+            &changes::estate("ssis-before", &[]),
+            &changes::estate("ssis-same-role", &[flaw]),
+        );
         assert!(change.plan("").1["gate"]["objections"].to_string().contains(code));
         assert_eq!(documented(&change).1[3], last_task);
     }

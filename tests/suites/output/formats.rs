@@ -13,7 +13,7 @@ use quick_junit::TestCaseStatus;
 
 const SOME: [&str; 3] = [
     "scenarios/ssis/registry-key/s10-steps-to-the-letter.toml",
-    "scenarios/estates/k2d.toml",
+    "scenarios/estates/ssis-own-role.toml",
     "scenarios/estates/k2/unclosed.ini.xml",
 ];
 
@@ -139,8 +139,10 @@ fn the_same_input_gives_the_same_bytes_and_the_same_exit_code_in_every_format() 
 #[test]
 fn junit_of_runs_has_a_suite_for_every_scenario_and_a_case_for_every_expectation() {
     let scenario = |title: &str, expect: &str| {
-        format!("title = \"{title}\"\nestate = \"scenarios/estates/k2.toml\"\n[expect]\n{expect}\n")
-            .into_bytes()
+        format!(
+            "title = \"{title}\"\nestate = \"scenarios/estates/ssis-same-role.toml\"\n[expect]\n{expect}\n"
+        )
+        .into_bytes()
     };
     let files = Overlay(BTreeMap::from([
         ("held.toml".to_owned(), scenario("a ]]> & <b>", "validate = [\"SSIS001:warning\"]")),

@@ -67,11 +67,11 @@ fn assert_commands_stay_whole(case: &Case, width: usize) {
         // A person gets the name that they typed.
         let command = command
             .replace("/as-imported", "")
-            .replace("shipped:estates/k2.toml", "shipped:ssis-same-role")
-            .replace("shipped:estates/k2d.toml", "shipped:ssis-own-role")
-            .replace("shipped:estates/k2-before.toml", "shipped:ssis-before")
-            .replace("shipped:estates/stand-alone.toml", "shipped:ssis-not-clustered")
-            .replace("shipped:estates/k2d-rates.toml", "shipped:ssis-with-rates")
+            .replace("shipped:estates/ssis-same-role.toml", "shipped:ssis-same-role")
+            .replace("shipped:estates/ssis-own-role.toml", "shipped:ssis-own-role")
+            .replace("shipped:estates/ssis-before.toml", "shipped:ssis-before")
+            .replace("shipped:estates/ssis-not-clustered.toml", "shipped:ssis-not-clustered")
+            .replace("shipped:estates/ssis-with-rates.toml", "shipped:ssis-with-rates")
             .replace("shipped:exports/erp.json", "shipped:erp.json");
         let words = command.split(' ').map(|word| match word.strip_prefix("shipped:estates/") {
             Some(file) => {
@@ -93,7 +93,7 @@ fn words(text: &str) -> BTreeSet<String> {
 fn assert_verbose_says_everything_once(case: &Case) {
     // Sentences have the file names of examples, and words in place of labels.
     const ONLY_IN_SENTENCES: &str =
-        "estates/double-hop/k2.toml k2d as-imported; Hash, Run, Or, Then, Change, Time, -v";
+        "estates/double-hop/ssis-same-role.toml k2d as-imported; Hash, Run, Or, Then, Change, Time, -v";
     let verbose = ask(&case.question, &["-v"], None);
     let shown = words(&format!("{verbose} {ONLY_IN_SENTENCES}"));
     // One run of the collector stands for the commands of several facts.

@@ -45,16 +45,18 @@ fn every_json_output_obeys_its_schema() {
         "verify",
         &callboard(&["hop", "verify", "tests/kdc-lab/truth.json", "--format", "json"]).out,
     );
-    let what_if = ["what-if", "scenarios/estates/k2.toml", "node-power-off", "N1", "--format", "json"];
+    let what_if =
+        ["what-if", "scenarios/estates/ssis-same-role.toml", "node-power-off", "N1", "--format", "json"];
     assert_valid("what-if", &callboard(&what_if).out);
-    let ours = ["k2", "k2d"].map(|name| format!("scenarios/estates/{name}.toml"));
+    let ours = ["ssis-same-role", "ssis-own-role"].map(|name| format!("scenarios/estates/{name}.toml"));
     assert_valid("diff", &callboard(&["diff", &ours[0], &ours[1], "--format", "json"]).out);
     for what in ["placement", "state"] {
-        let explain = ["explain", what, "scenarios/estates/k2.toml", "SSIS", "--format", "json"];
+        let explain = ["explain", what, "scenarios/estates/ssis-same-role.toml", "SSIS", "--format", "json"];
         assert_valid(what, &callboard(&[&explain[..], &["--then", "node-power-off", "N1"]].concat()).out);
     }
     assert_valid("what-if", &callboard(&[&what_if[..], &["--diff", "--then", "move", "SQLG"]].concat()).out);
-    let estates = ["k2", "k2d", "stand-alone"].map(|name| format!("scenarios/estates/{name}.toml"));
+    let estates = ["ssis-same-role", "ssis-own-role", "ssis-not-clustered"]
+        .map(|name| format!("scenarios/estates/{name}.toml"));
     for estates in [&estates[..], &estates[..2]] {
         let names = estates.iter().map(String::as_str);
         let arguments: Vec<&str> = ["compare", "--format", "json"].into_iter().chain(names).collect();
@@ -131,9 +133,10 @@ fn names_of_the_contracts_do_not_change() {
     for key in ["t_ms", "kind", "object", "node", "from", "to", "reason", "rules", "events"] {
         assert!(keys(&run["trace"][0]).iter().any(|known| known == key), "{key}");
     }
-    let findings: Value =
-        serde_json::from_str(&callboard(&["validate", "scenarios/estates/k2d.toml", "--format", "json"]).out)
-            .unwrap();
+    let findings: Value = serde_json::from_str(
+        &callboard(&["validate", "scenarios/estates/ssis-own-role.toml", "--format", "json"]).out,
+    )
+    .unwrap();
     assert_eq!(findings["schema"], "findings/1");
     for key in ["rule", "severity", "message", "object", "path", "line", "column", "help", "grade", "sources"]
     {

@@ -134,14 +134,14 @@ fn places_and_levels_are_those_of_the_findings() {
     assert_eq!(path(&lost["locations"][0]), "scenarios/ssis/registry-key/s10-steps-to-the-letter.toml");
     let [line, column, last, after] = region(&lost["locations"][0]);
     assert!(line == last && column < after, "{lost}");
-    let related = validate(&["scenarios/estates/k2d.toml"]);
+    let related = validate(&["scenarios/estates/ssis-own-role.toml"]);
     let hop =
         related["results"].as_array().unwrap().iter().find(|one| one["ruleId"] == "DEL001").cloned().unwrap();
     assert_eq!(hop["relatedLocations"][0]["message"]["text"], "runs as a separate server");
     assert_eq!(hop["relatedLocations"][0]["id"], 1);
 }
 
-const K2: &str = "scenarios/estates/k2.toml";
+const K2: &str = "scenarios/estates/ssis-same-role.toml";
 
 fn k2(change: impl Fn(String) -> String) -> Value {
     let text = std::fs::read_to_string(callboard_tests::workspace().join(K2)).unwrap();

@@ -6,9 +6,9 @@ use std::collections::BTreeMap;
 use callboard_tests::fresh::{assert_golden, read};
 use callboard_tests::{Overlay, callboard, callboard_on};
 
-const RATES: &str = "scenarios/estates/k2d-rates.toml";
-const K2: &str = "scenarios/estates/k2.toml";
-const K2D: &str = "scenarios/estates/k2d.toml";
+const RATES: &str = "scenarios/estates/ssis-with-rates.toml";
+const K2: &str = "scenarios/estates/ssis-same-role.toml";
+const K2D: &str = "scenarios/estates/ssis-own-role.toml";
 const N3: &str = "scenarios/estates/n3.toml";
 const MODEL: &str = "tests/oracle/two_node_coverage.toml";
 const PARTS: &str = "tests/oracle/series_parallel.toml";
@@ -16,7 +16,7 @@ const PARTS: &str = "tests/oracle/series_parallel.toml";
 const UNORDERED: &str = "scenarios/estates/unordered.toml";
 /// A scenario that expects too much.
 const FAILING: &str = "scenarios/failing.toml";
-const EXPECTS: &str = "title = \"too much\"\nestate = \"estates/k2.toml\"\n\
+const EXPECTS: &str = "title = \"too much\"\nestate = \"estates/ssis-same-role.toml\"\n\
     [[script]]\nat = \"0s\"\ndo = \"fail\"\ntarget = \"SSIS\"\n\
     [expect]\nfinal = { SSIS = \"Online@N1\", SQLG = \"Online@N2\" }\nvalidate = [\"SSIS006\"]\n\
     never = [{ object = \"SSIS\", state = \"Failed\" }]\noutage = [{ object = \"SQL Server\" }]\n";
@@ -40,7 +40,7 @@ const CALLS: &[(&str, &[&str])] = &[
     ("sample-any", &["sample", PARTS, "--runs", "20", "--years", "9", "--of", "GA", "--of", "GB", "--any"]),
     ("sample-rare", &["sample", MODEL, "--runs", "3", "--rare"]),
     ("sample-one", &["sample", MODEL, "--years", "0.3", "--run", "2"]),
-    ("compare", &["compare", K2, K2D, "scenarios/estates/stand-alone.toml"]),
+    ("compare", &["compare", K2, K2D, "scenarios/estates/ssis-not-clustered.toml"]),
     ("hop", &["hop", K2D]),
     ("hop-one", &["hop", K2D, "--client", "C1", "--target", "msdb", "--as-stated"]),
     ("hop-verify", &["hop", "verify", "tests/kdc-lab/truth.json"]),

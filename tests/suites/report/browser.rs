@@ -22,7 +22,7 @@ fn hostile_page() -> String {
         ("\"DBA\"", "'</title></style><img src=y>'"),
         ("for disasters only", "{{ 7 * 7 }} <!-- `<img src=z>`"),
     ]);
-    page_on(files, &["scenarios/estates/k2.toml", CONTOSO])
+    page_on(files, &["scenarios/estates/ssis-same-role.toml", CONTOSO])
 }
 
 #[test]

@@ -196,7 +196,7 @@ fn the_page_of_a_fix_says_what_it_cures_with_its_command_and_agrees_with_the_rep
 fn a_closed_gate_offers_no_hash() {
     let folder = callboard_tests::scratch::folder();
     let desired = folder.path().join("desired.toml");
-    let estate = callboard_tests::fresh::read("scenarios/estates/k2.toml")
+    let estate = callboard_tests::fresh::read("scenarios/estates/ssis-same-role.toml")
         .replace("= \"k2/", "= \"shipped:estates/k2/");
     std::fs::write(&desired, estate.replace(r#"["SQL Server", "Disk S"]"#, r#"["Disk S"]"#)).unwrap();
     let shown = text(between(

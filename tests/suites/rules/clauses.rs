@@ -37,18 +37,34 @@ fn each_way_in_which_a_witness_is_unfit() {
     check_all(
         "CLU017",
         &[
-            ("k2", &share(r"\\N1\w"), WARNING),
-            ("k2", &share(r"\\n2.contoso.com\w"), WARNING),
-            ("k2", &share(r"\\SQLV1\w"), WARNING),
-            ("k2", &share(r"\\FS1\w"), None),
-            ("k2", &format!("windows-server = \"2016\"\n{}{sites}\"a\"\n", share(r"\\FS1\w\clu")), WARNING),
-            ("k2", &format!("windows-server = \"2016\"\n{}{sites}\"C\"\n", share(r"\\FS1\w\clu")), None),
-            ("k2", "[[resource]]\nname = \"Witness\"\ntotal-size = 511\n", WARNING),
-            ("k2", "[[resource]]\nname = \"Witness\"\ntotal-size = 512\n", None),
-            ("k2", "[[resource]]\nname = \"Witness\"\nfile-system = \"CSVFS\"\n", WARNING),
-            ("k2", "[[resource]]\nname = \"Witness\"\nfile-system = \"refs\"\n", None),
-            ("k2", "[[resource]]\nname = \"Witness\"\nvolumes = ['C:\\ClusterStorage\\Volume1']\n", WARNING),
-            ("k2", "[[resource]]\nname = \"Witness\"\nfolder = [{ path = 'Q:\\Reports' }]\n", WARNING),
+            ("ssis-same-role", &share(r"\\N1\w"), WARNING),
+            ("ssis-same-role", &share(r"\\n2.contoso.com\w"), WARNING),
+            ("ssis-same-role", &share(r"\\SQLV1\w"), WARNING),
+            ("ssis-same-role", &share(r"\\FS1\w"), None),
+            (
+                "ssis-same-role",
+                &format!("windows-server = \"2016\"\n{}{sites}\"a\"\n", share(r"\\FS1\w\clu")),
+                WARNING,
+            ),
+            (
+                "ssis-same-role",
+                &format!("windows-server = \"2016\"\n{}{sites}\"C\"\n", share(r"\\FS1\w\clu")),
+                None,
+            ),
+            ("ssis-same-role", "[[resource]]\nname = \"Witness\"\ntotal-size = 511\n", WARNING),
+            ("ssis-same-role", "[[resource]]\nname = \"Witness\"\ntotal-size = 512\n", None),
+            ("ssis-same-role", "[[resource]]\nname = \"Witness\"\nfile-system = \"CSVFS\"\n", WARNING),
+            ("ssis-same-role", "[[resource]]\nname = \"Witness\"\nfile-system = \"refs\"\n", None),
+            (
+                "ssis-same-role",
+                "[[resource]]\nname = \"Witness\"\nvolumes = ['C:\\ClusterStorage\\Volume1']\n",
+                WARNING,
+            ),
+            (
+                "ssis-same-role",
+                "[[resource]]\nname = \"Witness\"\nfolder = [{ path = 'Q:\\Reports' }]\n",
+                WARNING,
+            ),
         ],
     );
 }
@@ -63,15 +79,15 @@ fn what_a_type_requires() {
     check_all(
         "CLU016",
         &[
-            ("k2", &dtc("[\"Disk S\", \"SQLV1\"]"), None),
-            ("k2", &dtc("[\"Disk S\"]"), ERROR),
-            ("k2", &dtc("[\"SQLV1\"]"), ERROR),
+            ("ssis-same-role", &dtc("[\"Disk S\", \"SQLV1\"]"), None),
+            ("ssis-same-role", &dtc("[\"Disk S\"]"), ERROR),
+            ("ssis-same-role", &dtc("[\"SQLV1\"]"), ERROR),
             (
-                "k2",
+                "ssis-same-role",
                 "[[resource]]\nname = \"IP6\"\ntype = \"IPv6 Address\"\ngroup = \"SQLG\"\n[[resource]]\nname = \"SQLV1\"\ndepends-on = [\"IP6\"]\n",
                 None,
             ),
-            ("k2", "[[resource]]\nname = \"SQLV1\"\nunset = [\"depends-on\"]\n", ERROR),
+            ("ssis-same-role", "[[resource]]\nname = \"SQLV1\"\nunset = [\"depends-on\"]\n", ERROR),
         ],
     );
 }
@@ -80,13 +96,16 @@ fn what_a_type_requires() {
 fn groups_kept_apart_by_force_need_a_node_to_spare() {
     let apart = "[cluster]\ncluster-enforced-anti-affinity = 1\n[[group]]\nname = \"SQLG\"\nanti-affinity-class-names = [\"x\"]\n[[group]]\nname = \"ISG\"\nanti-affinity-class-names = [\"X\"]\n";
     let third = "[[node]]\nname = \"N3\"\n";
-    check_all("CLU018", &[("k2d", apart, WARNING), ("k2d", &format!("{apart}{third}"), None)]);
-    let [two] = &found("k2d", apart, "CLU018")[..] else { panic!() };
+    check_all(
+        "CLU018",
+        &[("ssis-own-role", apart, WARNING), ("ssis-own-role", &format!("{apart}{third}"), None)],
+    );
+    let [two] = &found("ssis-own-role", apart, "CLU018")[..] else { panic!() };
     assert!(two.message.contains("if a node fails"), "{}", two.message);
     let one = format!(
         "{apart}[[node]]\nname = \"N2\"\nremove = true\n[[group]]\nname = \"Cluster Group\"\nowner-node = \"N1\"\n[[group]]\nname = \"ISG\"\nowner-node = \"N1\"\n"
     );
-    assert!(found("k2d", &one, "CLU018")[0].message.contains("always offline"));
+    assert!(found("ssis-own-role", &one, "CLU018")[0].message.contains("always offline"));
 }
 
 #[test]
@@ -99,8 +118,11 @@ fn a_folder_of_another_name_is_an_error_only_for_the_seeds_own_words() {
     files.0.insert("scenarios/estates/etl.ini.xml".to_owned(), text.into_bytes());
     for (profile, expected) in [("", INFO), ("profile = \"seed-strict\"\n", ERROR)] {
         files.0.insert("scenarios/estates/patch.toml".to_owned(), format!("{profile}{folder}").into_bytes());
-        let report =
-            check::check_with_overrides(&files, "scenarios/estates/k2.toml", "scenarios/estates/patch.toml");
+        let report = check::check_with_overrides(
+            &files,
+            "scenarios/estates/ssis-same-role.toml",
+            "scenarios/estates/patch.toml",
+        );
         let of_folder = report.findings.iter().filter(|finding| finding.code == "SSIS013");
         assert_eq!(of_folder.map(|finding| finding.severity).max(), expected, "{profile}");
     }
@@ -112,11 +134,11 @@ fn an_account_of_one_computer_is_told_from_one_of_a_domain() {
     check_all(
         "SSIS031",
         &[
-            ("k2", &user(r"WS1\anna"), WARNING),
-            ("k2", &user(r"n2\anna"), WARNING),
-            ("k2", &user(r".\anna"), WARNING),
-            ("k2", &user(r"CONTOSO\anna"), None),
-            ("k2", &user("anna@contoso.com"), None),
+            ("ssis-same-role", &user(r"WS1\anna"), WARNING),
+            ("ssis-same-role", &user(r"n2\anna"), WARNING),
+            ("ssis-same-role", &user(r".\anna"), WARNING),
+            ("ssis-same-role", &user(r"CONTOSO\anna"), None),
+            ("ssis-same-role", &user("anna@contoso.com"), None),
             ("bare", "[[client]]\nname = \"C1\"\ncomputer = \"WS1\"\nuser = 'WS1\\anna'\n", None),
         ],
     );
@@ -128,13 +150,19 @@ fn what_is_typed_in_the_connect_box() {
     check_all(
         "SSIS030",
         &[
-            ("k2", &typed(r"SQLV1\INST1"), ERROR),
-            ("k2", &typed(r"sqlv1.contoso.com\INST1"), ERROR),
-            ("k2", &typed("sqlv1.contoso.com"), None),
-            ("k2", &typed("N1"), None),
+            ("ssis-same-role", &typed(r"SQLV1\INST1"), ERROR),
+            ("ssis-same-role", &typed(r"sqlv1.contoso.com\INST1"), ERROR),
+            ("ssis-same-role", &typed("sqlv1.contoso.com"), None),
+            ("ssis-same-role", &typed("N1"), None),
         ],
     );
-    check_all("SYN006", &[("k2", &typed("sqlv1.contoso.com"), None), ("k2", &typed("SQLV9"), WARNING)]);
+    check_all(
+        "SYN006",
+        &[
+            ("ssis-same-role", &typed("sqlv1.contoso.com"), None),
+            ("ssis-same-role", &typed("SQLV9"), WARNING),
+        ],
+    );
 }
 
 #[test]
@@ -143,21 +171,25 @@ fn retries_and_timeouts_are_compared_with_what_holds_by_default() {
     check_all(
         "CLU014",
         &[
-            ("k2", &ssis("retry-period-on-failure = 899999"), WARNING),
-            ("k2", &ssis("retry-period-on-failure = 900000"), None),
-            ("k2", &ssis("retry-period-on-failure = 0"), WARNING),
-            ("k2", &ssis("restart-period = \"2h\""), WARNING),
-            ("k2", &ssis("retry-period-on-failure = 4294967295\nrestart-period = 4294967295"), None),
+            ("ssis-same-role", &ssis("retry-period-on-failure = 899999"), WARNING),
+            ("ssis-same-role", &ssis("retry-period-on-failure = 900000"), None),
+            ("ssis-same-role", &ssis("retry-period-on-failure = 0"), WARNING),
+            ("ssis-same-role", &ssis("restart-period = \"2h\""), WARNING),
+            (
+                "ssis-same-role",
+                &ssis("retry-period-on-failure = 4294967295\nrestart-period = 4294967295"),
+                None,
+            ),
         ],
     );
     let of_type = "[[resource-type]]\nname = \"generic service\"\ndeadlock-timeout = 60000\n";
     check_all(
         "CLU013",
         &[
-            ("k2", &ssis("pending-timeout = 300001"), WARNING),
-            ("k2", &ssis("pending-timeout = 300000"), None),
-            ("k2", &ssis("deadlock-timeout = 179999"), WARNING),
-            ("k2", &format!("{}{of_type}", ssis("pending-timeout = 60001")), WARNING),
+            ("ssis-same-role", &ssis("pending-timeout = 300001"), WARNING),
+            ("ssis-same-role", &ssis("pending-timeout = 300000"), None),
+            ("ssis-same-role", &ssis("deadlock-timeout = 179999"), WARNING),
+            ("ssis-same-role", &format!("{}{of_type}", ssis("pending-timeout = 60001")), WARNING),
         ],
     );
 }
@@ -168,13 +200,17 @@ fn heartbeats_are_compared_with_the_defaults_of_the_release() {
     check_all(
         "CLU012",
         &[
-            ("k2", &cluster("2012 R2", "same-subnet-threshold = 6"), WARNING),
-            ("k2", &cluster("2016", "same-subnet-threshold = 20"), None),
-            ("k2", &cluster("2016", "same-subnet-threshold = 21"), WARNING),
-            ("k2", &cluster("2019", "cross-subnet-threshold = 19"), WARNING),
-            ("k2", &cluster("2012 R2", "same-subnet-delay = 2000"), WARNING),
-            ("k2", &cluster("2012 R2", "same-subnet-delay = 2000\ncross-subnet-delay = \"2s\""), None),
-            ("k2", "", None),
+            ("ssis-same-role", &cluster("2012 R2", "same-subnet-threshold = 6"), WARNING),
+            ("ssis-same-role", &cluster("2016", "same-subnet-threshold = 20"), None),
+            ("ssis-same-role", &cluster("2016", "same-subnet-threshold = 21"), WARNING),
+            ("ssis-same-role", &cluster("2019", "cross-subnet-threshold = 19"), WARNING),
+            ("ssis-same-role", &cluster("2012 R2", "same-subnet-delay = 2000"), WARNING),
+            (
+                "ssis-same-role",
+                &cluster("2012 R2", "same-subnet-delay = 2000\ncross-subnet-delay = \"2s\""),
+                None,
+            ),
+            ("ssis-same-role", "", None),
         ],
     );
     check_all(
@@ -201,18 +237,18 @@ fn a_group_that_is_full_is_not_over() {
     check_all(
         "CLU008",
         &[
-            ("k2", &load(18, 6), None),
-            ("k2", &load(17, 6), WARNING),
-            ("k2d", &load(18, 6), None),
-            ("k2d", &load(17, 6), WARNING),
-            ("k2d", "[nodes.capacity]\ncpu = 1\n", None),
+            ("ssis-same-role", &load(18, 6), None),
+            ("ssis-same-role", &load(17, 6), WARNING),
+            ("ssis-own-role", &load(18, 6), None),
+            ("ssis-own-role", &load(17, 6), WARNING),
+            ("ssis-own-role", "[nodes.capacity]\ncpu = 1\n", None),
         ],
     );
-    let both = found("k2d", &load(17, 6), "CLU008");
+    let both = found("ssis-own-role", &load(17, 6), "CLU008");
     let losses: Vec<&str> = both.iter().filter_map(|finding| finding.message.split(',').next()).collect();
     assert_eq!(losses, ["if `N2` fails", "if `N1` fails"], "either loss puts both on one node");
     let own = format!("{}[[node]]\nname = \"N1\"\ncapacity = {{ cpu = 99 }}\n", load(17, 6));
-    assert_eq!(found("k2d", &own, "CLU008").len(), 1, "N1 has room of its own");
+    assert_eq!(found("ssis-own-role", &own, "CLU008").len(), 1, "N1 has room of its own");
 }
 
 #[test]
@@ -228,7 +264,7 @@ fn an_entry_that_went_to_the_wrong_place_is_pointed_at() {
         (r"Microsoft\Microsoft SQL Server\120", "the entry of another release"),
     ] {
         files.0.insert("scenarios/estates/k2/n2.reg".to_owned(), entry(key).into_bytes());
-        let report = check::check(&files, "scenarios/estates/k2.toml");
+        let report = check::check(&files, "scenarios/estates/ssis-same-role.toml");
         let finding = report.findings.iter().find(|finding| finding.code == "SSIS018").unwrap();
         assert!(
             finding.related.iter().any(|(_, said)| said.starts_with(label)),
@@ -244,7 +280,7 @@ fn with_entry(text: &str, code: &str) -> Vec<Finding> {
     for node in ["n1", "n2"] {
         files.0.insert(format!("scenarios/estates/k2/{node}.reg"), text.as_bytes().to_vec());
     }
-    let report = check::check(&files, "scenarios/estates/k2.toml");
+    let report = check::check(&files, "scenarios/estates/ssis-same-role.toml");
     report.findings.into_iter().filter(|finding| finding.code == code).collect()
 }
 
@@ -283,8 +319,11 @@ fn each_way_in_which_a_store_path_or_a_server_name_is_wrong() {
         let text = base.replace(&format!(">{from}<"), &format!(">{to}<"));
         files.0.insert("scenarios/estates/k2/MsDtsSrvr.ini.xml".to_owned(), text.into_bytes());
         files.0.insert("scenarios/estates/patch.toml".to_owned(), estate.as_bytes().to_vec());
-        let report =
-            check::check_with_overrides(&files, "scenarios/estates/k2.toml", "scenarios/estates/patch.toml");
+        let report = check::check_with_overrides(
+            &files,
+            "scenarios/estates/ssis-same-role.toml",
+            "scenarios/estates/patch.toml",
+        );
         let of_code = report.findings.iter().filter(|finding| finding.code == code);
         of_code.map(|finding| finding.severity).max()
     };
@@ -322,9 +361,9 @@ fn the_installed_release_counts_and_not_that_of_the_engine() {
     };
     let stated = "sql-server = \"2019\"\n";
     for code in ["SSIS002", "SSIS005", "SSIS009", "SSIS022"] {
-        assert_eq!(worst("k2", stated, code), None, "{code}");
+        assert_eq!(worst("ssis-same-role", stated, code), None, "{code}");
         let beside = format!("{stated}{}", services("MsDtsServer150"));
-        assert_eq!(worst("k2", &beside, code), None, "{code}: 2016 runs beside 2019");
+        assert_eq!(worst("ssis-same-role", &beside, code), None, "{code}: 2016 runs beside 2019");
     }
 }
 
@@ -333,14 +372,20 @@ fn a_checkpoint_above_the_entry_replicates_it_and_a_copy_without_it_does_not() {
     let key = r"SOFTWARE\Microsoft\Microsoft SQL Server\130";
     let own = format!("[[checkpoint]]\nresource = \"SSIS\"\nkey = '{key}\\SSIS\\ServiceConfigFile'\n");
     let above = format!("{own}remove = true\n[[checkpoint]]\nresource = \"SSIS\"\nkey = '{key}'\n");
-    check_all("SSIS010", &[("k2", &above, None), ("k2", &format!("{own}remove = true\n"), ERROR)]);
+    check_all(
+        "SSIS010",
+        &[("ssis-same-role", &above, None), ("ssis-same-role", &format!("{own}remove = true\n"), ERROR)],
+    );
     let beside = format!(
         "[[checkpoint]]\nresource = \"SSIS\"\nkey = '{}\\SSIS\\ServiceConfigFile'\n",
         key.replace("130", "120")
     );
     check_all(
         "SSIS022",
-        &[("k2", &beside, WARNING), ("k2", &format!("{own}remove = true\n{beside}"), ERROR)],
+        &[
+            ("ssis-same-role", &beside, WARNING),
+            ("ssis-same-role", &format!("{own}remove = true\n{beside}"), ERROR),
+        ],
     );
     let mut files = Overlay::default();
     let copy = ENTRY.replace("130", "120") + "\"S:\\\\SSIS\\\\MsDtsSrvr.ini.xml\"\n";
@@ -349,8 +394,11 @@ fn a_checkpoint_above_the_entry_replicates_it_and_a_copy_without_it_does_not() {
         "scenarios/estates/patch.toml".to_owned(),
         format!("{own}copy = \"copy.reg\"\n").into_bytes(),
     );
-    let report =
-        check::check_with_overrides(&files, "scenarios/estates/k2.toml", "scenarios/estates/patch.toml");
+    let report = check::check_with_overrides(
+        &files,
+        "scenarios/estates/ssis-same-role.toml",
+        "scenarios/estates/patch.toml",
+    );
     assert!(
         report
             .findings
@@ -365,19 +413,26 @@ fn where_ssis_runs_stand_alone_names_lead_to_what_is_there() {
     let on_node = "[[client]]\nname = \"C1\"\ncomputer = \"N1\"\n";
     check_all(
         "DEL001",
-        &[("stand-alone", connects, WARNING), ("stand-alone", "", WARNING), ("stand-alone", on_node, None)],
+        &[
+            ("ssis-not-clustered", connects, WARNING),
+            ("ssis-not-clustered", "", WARNING),
+            ("ssis-not-clustered", on_node, None),
+        ],
     );
     let default = "[[node]]\nname = \"N1\"\n[[node.file]]\npath = 'C:\\Program Files\\Microsoft SQL Server\\130\\DTS\\Binn\\MsDtsSrvr.ini.xml'\nfrom = \"k2/shipped-default.ini.xml\"\n";
     let instance = "[[node.service]]\nname = \"MSSQLSERVER\"\nstart-type = \"Automatic\"\n";
     check_all(
         "SSIS015",
         &[
-            ("stand-alone", "", None),
-            ("stand-alone", default, ERROR),
-            ("stand-alone", &format!("{default}{instance}"), None),
+            ("ssis-not-clustered", "", None),
+            ("ssis-not-clustered", default, ERROR),
+            ("ssis-not-clustered", &format!("{default}{instance}"), None),
         ],
     );
-    check_all("SSIS002", &[("stand-alone", "", None), ("stand-alone", "[[node]]\nname = \"N3\"\n", WARNING)]);
+    check_all(
+        "SSIS002",
+        &[("ssis-not-clustered", "", None), ("ssis-not-clustered", "[[node]]\nname = \"N3\"\n", WARNING)],
+    );
 }
 
 #[test]
@@ -386,8 +441,12 @@ fn a_cluster_shared_volume_may_hold_the_files() {
     check_all(
         "SYN003",
         &[
-            ("k2", volume, None),
-            ("k2", &volume.replace(r"'C:\ClusterStorage\Volume1\P", r"'C:\ClusterStorage\Volume2\P"), ERROR),
+            ("ssis-same-role", volume, None),
+            (
+                "ssis-same-role",
+                &volume.replace(r"'C:\ClusterStorage\Volume1\P", r"'C:\ClusterStorage\Volume2\P"),
+                ERROR,
+            ),
         ],
     );
 }
@@ -398,28 +457,31 @@ fn a_witness_belongs_to_the_cluster_alone_and_its_type_says_so() {
     check_all(
         "CLU017",
         &[
-            ("k2", &format!("{witness}group = \"SQLG\"\n"), WARNING),
+            ("ssis-same-role", &format!("{witness}group = \"SQLG\"\n"), WARNING),
             (
-                "k2",
+                "ssis-same-role",
                 "[[resource]]\nname = \"Log\"\ntype = \"Physical Disk\"\ngroup = \"Cluster Group\"\ndepends-on = [\"Witness\"]\n",
                 WARNING,
             ),
-            ("k2", &format!("{SHARE}'\\\\CLU1\\w'\n"), WARNING),
-            ("k2", &format!("{SHARE}'C:\\w'\n"), WARNING),
+            ("ssis-same-role", &format!("{SHARE}'\\\\CLU1\\w'\n"), WARNING),
+            ("ssis-same-role", &format!("{SHARE}'C:\\w'\n"), WARNING),
         ],
     );
     check_all(
         "SYN003",
         &[
-            ("k2", "[quorum]\nquorum-type = \"NodeMajority\"\n", ERROR),
-            ("k2", "[quorum]\nquorum-type = \"NodeAndFileShareMajority\"\n", ERROR),
-            ("k2", "[quorum]\nquorum-type = \"Majority\"\n", None),
+            ("ssis-same-role", "[quorum]\nquorum-type = \"NodeMajority\"\n", ERROR),
+            ("ssis-same-role", "[quorum]\nquorum-type = \"NodeAndFileShareMajority\"\n", ERROR),
+            ("ssis-same-role", "[quorum]\nquorum-type = \"Majority\"\n", None),
         ],
     );
     let cloud = "[quorum]\nunset = [\"quorum-type\"]\nquorum-resource = \"CW\"\n[[resource]]\nname = \"CW\"\ntype = \"Cloud Witness\"\ngroup = \"Cluster Group\"\n";
     check_all(
         "SYN011",
-        &[("k2", cloud, WARNING), ("k2", &format!("windows-server = \"2016\"\n{cloud}"), None)],
+        &[
+            ("ssis-same-role", cloud, WARNING),
+            ("ssis-same-role", &format!("windows-server = \"2016\"\n{cloud}"), None),
+        ],
     );
 }
 
@@ -432,8 +494,8 @@ fn a_site_that_holds_the_share_takes_it_along() {
             "windows-server = \"2019\"\n{SHARE}'\\\\FS1\\w'\n{nodes}[[share]]\npath = '\\\\FS1\\w'\nsite = \"{site}\"\n"
         )
     };
-    check_all("CLU007", &[("k2", &share("A"), WARNING), ("k2", &share("D"), None)]);
-    let message = &found("k2", &share("A"), "CLU007")[0].message;
+    check_all("CLU007", &[("ssis-same-role", &share("A"), WARNING), ("ssis-same-role", &share("D"), None)]);
+    let message = &found("ssis-same-role", &share("A"), "CLU007")[0].message;
     assert_eq!(message, "the cluster can stop if it loses site `A` with the witness in it");
 }
 
@@ -443,15 +505,15 @@ fn more_ways_to_write_what_is_refused() {
     check_all(
         "CLU019",
         &[
-            ("k2", &key(r"HKCU\SOFTWARE\App"), ERROR),
-            ("k2", &key(r"HKLM:\SOFTWARE\App"), ERROR),
-            ("k2", &key(r"Computer\HKEY_LOCAL_MACHINE\SOFTWARE\App"), ERROR),
-            ("k2", &key(""), ERROR),
-            ("k2", &key(r"SOFTWARE\App"), None),
+            ("ssis-same-role", &key(r"HKCU\SOFTWARE\App"), ERROR),
+            ("ssis-same-role", &key(r"HKLM:\SOFTWARE\App"), ERROR),
+            ("ssis-same-role", &key(r"Computer\HKEY_LOCAL_MACHINE\SOFTWARE\App"), ERROR),
+            ("ssis-same-role", &key(""), ERROR),
+            ("ssis-same-role", &key(r"SOFTWARE\App"), None),
         ],
     );
     let owners = "[[resource]]\nname = \"Disk S\"\npossible-owners = [\"N1\", \"N2\", \"N9\"]\n";
-    check_all("SYN006", &[("k2", owners, ERROR)]);
+    check_all("SYN006", &[("ssis-same-role", owners, ERROR)]);
     let start = |start: &str| {
         format!(
             "[[resource]]\nname = \"A\"\ntype = \"Generic Service\"\ngroup = \"G\"\nservice-name = \"App\"\n[[node]]\nname = \"N2\"\n[[node.service]]\nname = \"App\"\n{start}\n"
@@ -468,7 +530,7 @@ fn more_ways_to_write_what_is_refused() {
     );
     let disabled =
         "[[node]]\nname = \"N2\"\n[[node.service]]\nname = \"MsDtsServer130\"\nstart-type = \"Disabled\"\n";
-    check_all("SSIS035", &[("k2", disabled, ERROR), ("k2", "", None)]);
+    check_all("SSIS035", &[("ssis-same-role", disabled, ERROR), ("ssis-same-role", "", None)]);
 }
 
 #[test]
@@ -483,10 +545,10 @@ fn the_core_group_holds_the_clusters_own_names() {
     check_all(
         "CLU026",
         &[
-            ("k2", &own, None),
-            ("k2", &format!("{own}{}", name("App", "APP")), WARNING),
+            ("ssis-same-role", &own, None),
+            ("ssis-same-role", &format!("{own}{}", name("App", "APP")), WARNING),
             (
-                "k2",
+                "ssis-same-role",
                 "[[resource]]\nname = \"DNN\"\ntype = \"Distributed Network Name\"\ngroup = \"Cluster Group\"\nonline-time = \"1s\"\n",
                 None,
             ),
@@ -503,10 +565,10 @@ fn groups_kept_apart_are_counted_where_they_may_run() {
     check_all(
         "CLU018",
         &[
-            ("k2d", apart, WARNING),
-            ("k2d", &format!("{apart}{third}"), None),
-            ("k2d", &format!("{apart}{third}{}{}", owners("SSIS"), owners("SQL Server")), WARNING),
-            ("k2d", &apart.replace("2022", "2019"), None),
+            ("ssis-own-role", apart, WARNING),
+            ("ssis-own-role", &format!("{apart}{third}"), None),
+            ("ssis-own-role", &format!("{apart}{third}{}{}", owners("SSIS"), owners("SQL Server")), WARNING),
+            ("ssis-own-role", &apart.replace("2022", "2019"), None),
         ],
     );
 }
@@ -519,7 +581,7 @@ fn a_missing_ssis_service_is_told_with_what_was_probably_meant() {
 resource = [{ name = 'SSIS', service-name = 'MsDtsServer120' }]
 checkpoint = [{ resource = 'SSIS', key = 'SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS\ServiceConfigFile', remove = true }]
 ";
-    let of_release = help(found("k2", all_of_2014, "SSIS002"));
+    let of_release = help(found("ssis-same-role", all_of_2014, "SSIS002"));
     assert!(
         of_release.iter().all(|help| help.ends_with("correct `sql-server` if you use `MsDtsServer130`")),
         "{of_release:?}"
@@ -540,7 +602,10 @@ checkpoint = [{ resource = 'SSIS', key = 'SOFTWARE\Microsoft\Microsoft SQL Serve
 #[test]
 fn a_number_where_text_is_wanted_goes_into_quotes() {
     let helps = |value: &str| -> Vec<Option<String>> {
-        found("k2", &format!("name = {value}\n"), "SYN003").into_iter().map(|finding| finding.help).collect()
+        found("ssis-same-role", &format!("name = {value}\n"), "SYN003")
+            .into_iter()
+            .map(|finding| finding.help)
+            .collect()
     };
     assert_eq!(helps("2016"), [Some("write it in quotes: `\"2016\"`".to_owned())]);
     assert_eq!(helps("1.5"), [Some("write it in quotes: `\"1.5\"`".to_owned())]);
@@ -552,14 +617,17 @@ fn a_client_may_connect_to_the_address_of_a_network_name() {
     let connects_to = |typed: &str| format!("[[client]]\nname = \"C1\"\nconnects-to = \"{typed}\"\n");
     check_all(
         "SYN006",
-        &[("k2", &connects_to("192.0.2.10"), None), ("k2", &connects_to("192.0.2.11"), WARNING)],
+        &[
+            ("ssis-same-role", &connects_to("192.0.2.10"), None),
+            ("ssis-same-role", &connects_to("192.0.2.11"), WARNING),
+        ],
     );
 }
 
 #[test]
 fn a_file_off_its_disk_is_told_with_the_volumes_of_the_disk_as_people_write_them() {
     let patch = "[[resource]]\nname = \"Disk S\"\nvolumes = ['T:', 'C:\\ClusterStorage\\Volume1']\n";
-    let findings = found("k2", patch, "SYN003");
+    let findings = found("ssis-same-role", patch, "SYN003");
     let said = "is listed under `Disk S`, whose volumes are: `C:\\clusterstorage\\volume1`, `T:`";
     assert!(
         findings.len() == 2 && findings.iter().all(|finding| finding.message.ends_with(said)),

@@ -8,7 +8,7 @@ use callboard_validator::rules::RULES;
 use proptest::prelude::*;
 use serde_json::Value;
 
-const K2D: &str = "scenarios/estates/k2d.toml";
+const K2D: &str = "scenarios/estates/ssis-own-role.toml";
 const LETTER: &str = "scenarios/ssis/registry-key/s10-steps-to-the-letter.toml";
 
 fn validate(paths: &[&str], filters: &[&str]) -> Said {
@@ -76,9 +76,9 @@ fn a_file_can_be_spared_a_rule_by_its_name_or_its_path() {
 
 #[test]
 fn rules_that_were_not_checked_are_spared_with_the_file_that_was_given() {
-    let spared = codes(&validate(&[K2D], &["--per-file-ignore", "k2d.toml:CLU"]));
+    let spared = codes(&validate(&[K2D], &["--per-file-ignore", "ssis-own-role.toml:CLU"]));
     assert!(spared.1.contains("SSIS006") && !spared.1.contains("CLU004"));
-    let other = codes(&validate(&[K2D], &["--per-file-ignore", "k2.toml:CLU"]));
+    let other = codes(&validate(&[K2D], &["--per-file-ignore", "ssis-same-role.toml:CLU"]));
     assert!(other.1.contains("CLU004"));
 }
 

@@ -9,8 +9,11 @@ use callboard_validator::finding::Severity;
 fn on_k2(patch: &str, code: &str) -> Vec<Severity> {
     let mut files = Overlay::default();
     files.0.insert("scenarios/estates/patch.toml".to_owned(), patch.as_bytes().to_vec());
-    let report =
-        check::check_with_overrides(&files, "scenarios/estates/k2.toml", "scenarios/estates/patch.toml");
+    let report = check::check_with_overrides(
+        &files,
+        "scenarios/estates/ssis-same-role.toml",
+        "scenarios/estates/patch.toml",
+    );
     let of_code = report.findings.iter().filter(|finding| finding.code == code);
     of_code.map(|finding| finding.severity).collect()
 }
@@ -48,7 +51,7 @@ const ACCEPTED: &str =
 /// The severities with which two rules speak on K2 with an acknowledgement, on a day.
 fn on_a_day(text: &str, today: Option<&str>) -> (Vec<Severity>, Vec<Severity>) {
     let mut files = Overlay::default();
-    let k2 = String::from_utf8(files.read("scenarios/estates/k2.toml").unwrap()).unwrap();
+    let k2 = String::from_utf8(files.read("scenarios/estates/ssis-same-role.toml").unwrap()).unwrap();
     files.0.insert("scenarios/estates/accepted.toml".to_owned(), format!("{k2}\n{text}").into_bytes());
     let today = today.map(|day| day.parse().unwrap());
     let report = check::check_as_of(&files, "scenarios/estates/accepted.toml", today);
@@ -74,7 +77,7 @@ fn an_acknowledgement_without_a_reason_is_a_warning_and_one_without_a_date_that_
     assert_eq!((found, lapsed), (vec![Severity::Info], vec![Severity::Warning]));
     let no_date = ACCEPTED.replace("2027-06-30", "next summer");
     let mut files = Overlay::default();
-    let k2 = String::from_utf8(files.read("scenarios/estates/k2.toml").unwrap()).unwrap();
+    let k2 = String::from_utf8(files.read("scenarios/estates/ssis-same-role.toml").unwrap()).unwrap();
     files.0.insert("scenarios/estates/accepted.toml".to_owned(), format!("{k2}\n{no_date}").into_bytes());
     let report = check::check(&files, "scenarios/estates/accepted.toml");
     assert!(report.findings.iter().any(|finding| finding.message == "`next summer` is not a date"));

@@ -98,10 +98,10 @@ fn a_patch_is_printed_and_written_only_on_request() {
         std::fs::copy(estates.join(file), folder.join(file)).unwrap();
     }
     std::fs::copy(estates.join("k2/default.reg"), folder.join("k2/n2.reg")).unwrap();
-    let text = std::fs::read_to_string(estates.join("k2.toml")).unwrap();
+    let text = std::fs::read_to_string(estates.join("ssis-same-role.toml")).unwrap();
     let text =
         text.replace("service-name = \"MsDtsServer130\"", "service-name = \"MsDtsServer\" # as on the page");
-    let estate = folder.join("k2.toml");
+    let estate = folder.join("ssis-same-role.toml");
     std::fs::write(&estate, &text).unwrap();
     let path = estate.to_str().unwrap();
 

@@ -112,7 +112,7 @@ lasts = \"1h\"
 
 #[test]
 fn packages_have_the_fate_that_the_engine_gives_them_when_it_plays_each() {
-    for name in ["k2", "k2a", "k2d"] {
+    for name in ["ssis-same-role", "k2a", "ssis-own-role"] {
         let estate = estate(&format!("scenarios/estates/{name}.toml"), RATES);
         let study = SampledEstate::of(&estate, Availability::Quorum, Millis::hours(24 * 120)).unwrap();
         let mut without_service = 0;
@@ -151,7 +151,7 @@ fn packages_have_the_fate_that_the_engine_gives_them_when_it_plays_each() {
 #[test]
 fn packages_change_no_life_and_what_is_remembered_changes_no_package() {
     let bare = RATES.split_once("[[rates.package-run]]").unwrap().0;
-    for name in ["k2", "k2a", "k2d"] {
+    for name in ["ssis-same-role", "k2a", "ssis-own-role"] {
         let path = format!("scenarios/estates/{name}.toml");
         let (with, without) = (estate(&path, RATES), estate(&path, bare));
         let study = |estate: &Estate| {

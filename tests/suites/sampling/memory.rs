@@ -70,7 +70,7 @@ manual-restart = \"5min\"
 
 #[test]
 fn remembering_changes_no_life_of_the_shipped_estates() {
-    for name in ["k2", "k2d", "n3"] {
+    for name in ["ssis-same-role", "ssis-own-role", "n3"] {
         let path = format!("scenarios/estates/{name}.toml");
         for (rates, days) in [(STORMY, 60), ("[rates]\nmttf = \"500h\"\nmttr = \"4h\"\n", 3000)] {
             assert_same(name, &estate(&path, rates), days, 3);

@@ -119,7 +119,7 @@ fn mistakes_are_told_with_what_would_do() {
         (&[PAIR, "--years", "200"], "139 years"),
         (&[PAIR, "--years", "0"], "--years"),
         (&[PAIR, "--runs", "0"], "--runs"),
-        (&["scenarios/estates/k2.toml"], "[rates]"),
+        (&["scenarios/estates/ssis-same-role.toml"], "[rates]"),
     ] {
         let (code, err) = said(arguments);
         assert_eq!(code, 2, "{err}");
@@ -234,7 +234,7 @@ fn what_is_mended_by_itself_does_not_break_twice() {
 
 #[test]
 fn a_green_service_with_another_configuration_is_no_service() {
-    let estate = std::fs::read_to_string(workspace().join("scenarios/estates/k2.toml")).unwrap();
+    let estate = std::fs::read_to_string(workspace().join("scenarios/estates/ssis-same-role.toml")).unwrap();
     // The second node was never told: its registry is as it was shipped, and no checkpoint carries the first one's over.
     let wrong = estate.replace("registry = \"k2/n2.reg\"", "registry = \"k2/default.reg\"");
     assert_ne!(wrong, estate);

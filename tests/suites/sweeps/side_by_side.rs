@@ -184,7 +184,7 @@ fn a_client_couples_ssis_with_the_instance_that_it_serves() {
     let folder = workspace().join("scenarios/estates");
     let read = |name: &str| (name.to_owned(), std::fs::read(folder.join(name)).unwrap());
     let files = ["k2d/n1.reg", "k2d/n2.reg", "k2d/MsDtsSrvr.ini.xml", "k2/shipped-default.ini.xml"].map(read);
-    let two = String::from_utf8(read("k2d.toml").1).unwrap();
+    let two = String::from_utf8(read("ssis-own-role.toml").1).unwrap();
     let second = &two[two.find("[[node]]\nname = \"N2\"").unwrap()..two.find("[[group]]").unwrap()];
     let third = second.replace("\"N2\"", "\"N3\"").replace("node-id = 2", "node-id = 3");
     let text = two.replace("owner-node = \"N2\"", "owner-node = \"N1\"")

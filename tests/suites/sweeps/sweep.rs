@@ -16,7 +16,7 @@ use serde_json::Value;
 
 /// K2 with promises.
 fn k2(promises: &str) -> Overlay {
-    let k2 = std::fs::read_to_string(workspace().join("scenarios/estates/k2.toml")).unwrap();
+    let k2 = std::fs::read_to_string(workspace().join("scenarios/estates/ssis-same-role.toml")).unwrap();
     Overlay([("scenarios/estates/promising.toml".to_owned(), format!("{k2}{promises}").into_bytes())].into())
 }
 
@@ -61,7 +61,7 @@ fn a_sweep_obeys_its_schema_and_keeps_the_names_of_its_contract() {
 fn a_counter_example_is_facts_with_rules_and_breaks_the_same_promise_when_it_is_run() {
     let folder = PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join("counter-example");
     std::fs::create_dir_all(&folder).unwrap();
-    let k2 = std::fs::read_to_string(workspace().join("scenarios/estates/k2.toml")).unwrap();
+    let k2 = std::fs::read_to_string(workspace().join("scenarios/estates/ssis-same-role.toml")).unwrap();
     copy(&workspace().join("scenarios/estates/k2"), &folder.join("k2"));
     let promises = format!("{}{}", promise("30s", "any-one-loss"), promise("10min", "any-two-losses"));
     std::fs::write(folder.join("estate.toml"), format!("{k2}{promises}")).unwrap();
@@ -169,7 +169,7 @@ fn an_interruption_leaves_what_was_found_so_far() {
     let (mut out, mut err) = (Vec::new(), Vec::new());
     let stop = Arc::new(AtomicBool::new(true));
     let mut io = Io { files: Box::new(DiskFiles), stop, ..Io::captured(&mut out, &mut err) };
-    let arguments = ["callboard", "sweep", "scenarios/estates/k2.toml", "--format", "json"];
+    let arguments = ["callboard", "sweep", "scenarios/estates/ssis-same-role.toml", "--format", "json"];
     let code = callboard::run(arguments.map(Into::into), &mut io).code();
     drop(io);
     let found: Value = serde_json::from_slice(&out).unwrap();
@@ -278,8 +278,8 @@ fn twins_are_folded_and_said_to_be() {
 fn what_cannot_be_swept_is_said_in_one_line() {
     let code = |arguments: &[&str]| callboard(&[&["sweep"], arguments].concat()).code;
     assert_eq!(code(&["scenarios/estates/nowhere.toml"]), 2);
-    assert_eq!(code(&["scenarios/estates/k2.toml", "--only", "nodez"]), 2);
-    assert_eq!(code(&["scenarios/estates/k2.toml", "--faults", "0"]), 2);
+    assert_eq!(code(&["scenarios/estates/ssis-same-role.toml", "--only", "nodez"]), 2);
+    assert_eq!(code(&["scenarios/estates/ssis-same-role.toml", "--faults", "0"]), 2);
     let said = plain(&spooler(1, ""), &["--only", "witness"]);
     assert_eq!((said.code, said.err.contains("no fault of these classes")), (4, true), "{said:?}");
 }
@@ -289,7 +289,10 @@ fn the_page_names_every_class_of_faults_with_its_verbs() {
     let page = std::fs::read_to_string(workspace().join("docs/sweep.md")).unwrap();
     let row =
         |class: FaultClass| page.lines().find(|line| line.starts_with(&format!("| `{}` |", class.name())));
-    let report = check::estate(&DiskFiles, workspace().join("scenarios/estates/k2.toml").to_str().unwrap());
+    let report = check::estate(
+        &DiskFiles,
+        workspace().join("scenarios/estates/ssis-same-role.toml").to_str().unwrap(),
+    );
     for class in FaultClass::ALL_WITH_SITES {
         let row = row(class).unwrap_or_else(|| panic!("{}", class.name()));
         let faults = vocabulary::scenario(report.estate.as_deref().unwrap(), &[class]).unwrap();

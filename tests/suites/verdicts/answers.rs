@@ -20,7 +20,7 @@ fn shop() -> String {
         ("印刷", "N3", ""),
         ("Reports", "N3", "possible-owners = [\"N3\"]"),
     ];
-    let two_nodes = read("scenarios/estates/k2d-rates.toml")
+    let two_nodes = read("scenarios/estates/ssis-with-rates.toml")
         .replace("\ntype = \"SQL Server\"\n", "\ntype = \"SQL Server\"\npossible-owners = [\"N1\", \"N2\"]\n")
         .replace(
             "\ntype = \"Generic Service\"\n",
@@ -31,7 +31,7 @@ fn shop() -> String {
 
 /// Runs a command line, in which the words in capitals are files.
 fn ask(line: &str) -> Said {
-    let k2d = read("scenarios/estates/k2d.toml");
+    let k2d = read("scenarios/estates/ssis-own-role.toml");
     let unchecked = |text: String| {
         let mut table: toml::Table = text.parse().unwrap();
         table.remove("checkpoint").unwrap();

@@ -4,9 +4,9 @@ use callboard_tests::big_estate::{self, Size};
 use callboard_tests::{Overlay, Said, callboard, callboard_on, workspace};
 use serde_json::{Value, json};
 
-const K2: &str = "scenarios/estates/k2.toml";
-const K2D: &str = "scenarios/estates/k2d.toml";
-const ALONE: &str = "scenarios/estates/stand-alone.toml";
+const K2: &str = "scenarios/estates/ssis-same-role.toml";
+const K2D: &str = "scenarios/estates/ssis-own-role.toml";
+const ALONE: &str = "scenarios/estates/ssis-not-clustered.toml";
 
 fn read(path: &str) -> String {
     std::fs::read_to_string(workspace().join(path)).unwrap()

@@ -8,8 +8,8 @@ use callboard_validator::check;
 use proptest::prelude::*;
 use serde_json::{Value, json};
 
-const K2: &str = "scenarios/estates/k2.toml";
-const K2D: &str = "scenarios/estates/k2d.toml";
+const K2: &str = "scenarios/estates/ssis-same-role.toml";
+const K2D: &str = "scenarios/estates/ssis-own-role.toml";
 const MINE: &str = "scenarios/estates/mine.toml";
 const OTHER: &str = "scenarios/estates/other.toml";
 
@@ -119,7 +119,7 @@ fn what_cannot_be_compared_is_refused() {
         (K2, MINE, 4, "have nothing in common to compare"),
         ("empty.json", scenario, 4, "have nothing in common to compare"),
         (K2, scenario, 2, "is an estate and `scenarios/ssis/failover/s01-same-group-failover.toml` is not"),
-        (scenario, K2, 2, "`scenarios/estates/k2.toml` is an estate"),
+        (scenario, K2, 2, "`scenarios/estates/ssis-same-role.toml` is an estate"),
         ("findings.json", "empty.json", 2, "it is neither runs/1 nor what-if/1"),
         ("broken.json", "empty.json", 2, "it is neither runs/1 nor what-if/1"),
         (K2, "nowhere.toml", 2, "cannot read `nowhere.toml`"),

@@ -11,7 +11,7 @@ const B: &str = "scenarios/estates/b.toml";
 
 /// K2D with each of two changes.
 fn changed(a: &str, b: &str) -> Overlay {
-    let base = std::fs::read_to_string(workspace().join("scenarios/estates/k2d.toml")).unwrap();
+    let base = std::fs::read_to_string(workspace().join("scenarios/estates/ssis-own-role.toml")).unwrap();
     let base = base.replace("2012 R2", "2019");
     Overlay(
         [(A, a), (B, b)]

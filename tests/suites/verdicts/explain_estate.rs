@@ -7,7 +7,7 @@ use callboard_validator::check;
 use proptest::prelude::*;
 use serde_json::Value;
 
-const K2: &str = "scenarios/estates/k2.toml";
+const K2: &str = "scenarios/estates/ssis-same-role.toml";
 const MINE: &str = "scenarios/estates/mine.toml";
 
 /// Four nodes in two sites; `A` and `B` are to be kept apart, `B` runs on N4.

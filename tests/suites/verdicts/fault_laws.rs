@@ -202,9 +202,11 @@ fn rule_examples() -> Vec<Example> {
         let bad =
             examples(rule.page).into_iter().flatten().filter(|one| one.has("bad") && one.kind == "toml");
         for (number, block) in (1..).zip(bad) {
-            let base = block.word("base").unwrap_or("k2");
-            if !block.has("scenario") && ["ag", "k2", "k2d", "replica-pair"].contains(&base) {
-                let patch = block.text.replace("= \"k2", "= \"shipped:estates/k2");
+            let base = block.word("base").unwrap_or("ssis-same-role");
+            if !block.has("scenario")
+                && ["ag", "ssis-same-role", "ssis-own-role", "replica-pair"].contains(&base)
+            {
+                let patch = block.text.replace("= \"ssis-same-role", "= \"shipped:estates/k2");
                 all.push(Example {
                     code: rule.code,
                     file: format!("{}-{number}.toml", rule.code),

@@ -210,7 +210,8 @@ fn gate_compares_the_recorded_time_of_each_server() {
 fn a_service_that_the_plan_did_not_list_refuses_only_if_it_is_disabled() {
     let remove = "service = [{ name = 'MSSQLSERVER', remove = true }]";
     let unlisted = format!("node = [{{ name = 'N1', {remove} }}, {{ name = 'N2', {remove} }}]");
-    let change = TestFolder::of("k2", &unlisted, "group = [{ name = 'SQLG', owner-node = 'N2' }]");
+    let change =
+        TestFolder::of("ssis-same-role", &unlisted, "group = [{ name = 'SQLG', owner-node = 'N2' }]");
     let (_, plan) = change.plan("");
     for (name, start_type, code) in
         [("MSSQLSERVER", "Manual", 0), ("ClusSvc", "Automatic", 0), ("MSSQLSERVER", "Disabled", 2)]
@@ -219,7 +220,7 @@ fn a_service_that_the_plan_did_not_list_refuses_only_if_it_is_disabled() {
             r"service = [{{ name = '{name}', start-type = '{start_type}', account = 'CONTOSO\svc' }}]"
         );
         let fuller = format!("node = [{{ name = 'N1', {service} }}, {{ name = 'N2', {service} }}]");
-        let said = gate(&change, &plan, &estate("k2", &[&unlisted, &fuller]));
+        let said = gate(&change, &plan, &estate("ssis-same-role", &[&unlisted, &fuller]));
         assert_eq!(said.code, code, "{said:?}");
     }
 }
@@ -272,7 +273,7 @@ fn no_verdict_changes_if_an_object_has_the_name_of_another_kind_of_object() {
 #[test]
 fn a_second_folder_named_packages_changes_no_answer() {
     let disk = r"resource = [{ name = 'Disk A', type = 'Physical Disk', group = 'SQLG', volumes = ['A:'], folder = [{ path = 'A:\Packages' }] }]";
-    let change = TestFolder::between(&estate("k2", &[disk]), "");
+    let change = TestFolder::between(&estate("ssis-same-role", &[disk]), "");
     for (line, word) in
         [("what-if @current.toml patch", "YES"), ("plan @current.toml --change patch", "READY")]
     {

@@ -138,7 +138,7 @@ fn the_site_of_the_witness_decides_a_cut_between_sites() {
 
 #[test]
 fn the_witness_comes_online_on_a_paused_node() {
-    for estate in ["replica-pair", "k2"] {
+    for estate in ["replica-pair", "ssis-same-role"] {
         let line = format!("what-if shipped:{estate} drain N1 then lose N2 --show after");
         assert_says(&TestFolder::between("", ""), &line, "NO", "Cluster Group Online on N1");
     }

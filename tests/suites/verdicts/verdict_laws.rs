@@ -196,7 +196,7 @@ const HARMS: [&str; 3] = ["role-offline", "wrong-configuration", "order-failed"]
 #[test]
 fn a_wrong_configuration_is_found_on_whichever_node_has_it() {
     const ESTATE: &str = "scenarios/estates/four.toml";
-    let two = read("scenarios/estates/k2d.toml");
+    let two = read("scenarios/estates/ssis-own-role.toml");
     let between = |from: &str, to: &str| &two[two.find(from).unwrap()..two.find(to).unwrap()];
     let first = between("[[node]]\nname = \"N1\"", "[[node]]\nname = \"N2\"");
     let default_file = r"C:\\Program Files\\Microsoft SQL Server\\130\\DTS\\Binn\\MsDtsSrvr.ini.xml";

@@ -15,13 +15,13 @@ use callboard_validator::files::{Files, resolve};
 use proptest::prelude::*;
 use serde_json::Value;
 
-const K2: &str = "scenarios/estates/k2.toml";
+const K2: &str = "scenarios/estates/ssis-same-role.toml";
 const MINE: &str = "scenarios/estates/mine.toml";
 const SCENARIO: &str = "scenarios/mine.toml";
 /// No scenario of the library takes a checkpoint of an unchanged estate away.
 const REMOVED: &str = r#"
 title = "A key that is not replicated any more stays as it is"
-estate = "estates/k2.toml"
+estate = "estates/ssis-same-role.toml"
 [[script]]
 at = "5s"
 do = "checkpoint-remove"
@@ -464,7 +464,7 @@ fn more_verbs_than_anybody_types_are_refused() {
 
 #[test]
 fn an_estate_with_findings_is_played() {
-    let with_errors = "scenarios/estates/stand-alone.toml";
+    let with_errors = "scenarios/estates/ssis-not-clustered.toml";
     let bad = std::fs::read_to_string(workspace().join(K2))
         .unwrap()
         .replace(r"S:\SSIS\MsDtsSrvr", r"S:\Elsewhere\MsDtsSrvr");
@@ -508,7 +508,7 @@ fn what_waits_for_its_time_is_told_and_played_only_up_to_a_horizon() {
 
 #[test]
 fn the_same_line_and_seed_give_the_same_bytes_and_another_seed_other_ones() {
-    let k2d = "scenarios/estates/k2d.toml";
+    let k2d = "scenarios/estates/ssis-own-role.toml";
     let ask =
         |seed: &str| what_if(k2d, &format!("node-power-off N1 --at 7s --seed {seed} --format json")).out;
     assert_eq!(ask("7"), ask("7"));

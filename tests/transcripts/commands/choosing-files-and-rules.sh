@@ -37,12 +37,12 @@ callboard validate unclosed.ini.xml --only SSIS015 --format brief
 #> [exit 1]
 
 ## Other errors stay hidden when one rule about the configuration file is chosen
-take scenarios/estates/k2d.toml scenarios/estates/k2d scenarios/estates/k2
-sed -i '/^\[\[checkpoint/,/^key/d' k2d.toml
-callboard validate k2d.toml --only SSIS010 | head -1
-#> 1 ERROR  in k2d.toml
-callboard validate k2d.toml --only SSIS015 | head -1
-#> NO ERRORS  in k2d.toml, and 1 note
+take scenarios/estates/ssis-own-role.toml scenarios/estates/k2d scenarios/estates/k2
+sed -i '/^\[\[checkpoint/,/^key/d' ssis-own-role.toml
+callboard validate ssis-own-role.toml --only SSIS010 | head -1
+#> 1 ERROR  in ssis-own-role.toml
+callboard validate ssis-own-role.toml --only SSIS015 | head -1
+#> NO ERRORS  in ssis-own-role.toml, and 1 note
 
 ## A pattern of files ignores letter case, and has at most 64 pairs of braces
 printf "windows-server = '2019'\nnode = [{ name = 'N1' }]\n" > Lab.toml

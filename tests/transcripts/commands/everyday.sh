@@ -38,11 +38,11 @@ callboard what-if '/?' | head -n 1
 
 ## A missing file that is the name of an example gets its prefix
 callboard report contoso
-callboard validate k2.toml
+callboard validate ssis-same-role.toml
 callboard hop nothing
 #> error: cannot read `contoso`: there is no such file; did you mean `shipped:contoso`?
 #> [exit 2]
-#> error: cannot read `k2.toml`: there is no such file; did you mean `shipped:k2.toml`?
+#> error: cannot read `ssis-same-role.toml`: there is no such file; did you mean `shipped:ssis-same-role.toml`?
 #> [exit 2]
 #> error: cannot read `nothing`: there is no such file
 #> [exit 2]

@@ -50,8 +50,8 @@ done
 #> "import","linked-server.toml","users.csv","-o","estate"]
 
 ## A node that is down for its patch is still away when the next one fails
-callboard example k2 -o k2.toml >/dev/null 2>&1
-away=$(callboard menu k2.toml | sed -n '/"N1 is down for its patch"/,/]/s/^ *"\([^":]*\)",\?$/\1/p')
-callboard what-if k2.toml $away --then lose N2 | labelled Verdict Problem
+callboard example k2 -o ssis-same-role.toml >/dev/null 2>&1
+away=$(callboard menu ssis-same-role.toml | sed -n '/"N1 is down for its patch"/,/]/s/^ *"\([^":]*\)",\?$/\1/p')
+callboard what-if ssis-same-role.toml $away --then lose N2 | labelled Verdict Problem
 #> NO  the cluster does not survive if you drain N1, you shut down N1 and N2 loses power
 #> Problem  the whole cluster stops: role SQLG ("SQL Server" and SSIS) stays offline until you act

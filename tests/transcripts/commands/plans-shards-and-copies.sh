@@ -59,12 +59,12 @@ callboard plan now.toml desired.toml | without_basis
 #> Next     Copy the packages that you need to P:\Packages.
 
 ## A promise about a configuration that the estate does not show is unknown in a plan, not kept
-take scenarios/estates/k2.toml scenarios/estates/k2
-sed -i '/^registry/d; /^\[\[promise/,/^$/d' k2.toml
-printf '[[promise]]\nresource = "SSIS"\nis = "as-intended"\nafter = "any-one-loss"\n' >> k2.toml
-printf '[[promise]]\nresource = "SQL Server"\nis = "Online"\nafter = "any-one-loss"\n' >> k2.toml
-sed '/^name = "SQLG"/a failover-threshold = 5' k2.toml > desired.toml
-callboard plan k2.toml desired.toml | grep -o -e '[0-9]* recovery objectives* met' -e 'whether this objective.*'
+take scenarios/estates/ssis-same-role.toml scenarios/estates/k2
+sed -i '/^registry/d; /^\[\[promise/,/^$/d' ssis-same-role.toml
+printf '[[promise]]\nresource = "SSIS"\nis = "as-intended"\nafter = "any-one-loss"\n' >> ssis-same-role.toml
+printf '[[promise]]\nresource = "SQL Server"\nis = "Online"\nafter = "any-one-loss"\n' >> ssis-same-role.toml
+sed '/^name = "SQLG"/a failover-threshold = 5' ssis-same-role.toml > desired.toml
+callboard plan ssis-same-role.toml desired.toml | grep -o -e '[0-9]* recovery objectives* met' -e 'whether this objective.*'
 #> whether this objective is met in every case: SSIS is online as intended eventually after losing a node; run `callboard sweep` on the desired estate
 #> 1 recovery objective met
 

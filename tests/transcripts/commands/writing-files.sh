@@ -91,10 +91,10 @@ callboard validate estate.toml --suggest
 #> [exit 1]
 
 ## Two estates that share a file get one patch, and a warning if they need different ones
-take scenarios/estates/k2d.toml scenarios/estates/k2d scenarios/estates/k2
+take scenarios/estates/ssis-own-role.toml scenarios/estates/k2d scenarios/estates/k2
 sed -i 's/SQLV1/localhost/' k2d/MsDtsSrvr.ini.xml
-cp k2d.toml twin.toml
-callboard validate k2d.toml twin.toml --only SSIS015 --suggest | grep -v '^ '
+cp ssis-own-role.toml twin.toml
+callboard validate ssis-own-role.toml twin.toml --only SSIS015 --suggest | grep -v '^ '
 #> --- ./k2d/MsDtsSrvr.ini.xml
 #> +++ ./k2d/MsDtsSrvr.ini.xml
 #> @@ -5,7 +5,7 @@
@@ -104,7 +104,7 @@ callboard validate k2d.toml twin.toml --only SSIS015 --suggest | grep -v '^ '
 #> this changes only the files; `callboard explain CODE` shows how to change the cluster
 #> [exit 1]
 sed -i 's/SQLV1/SQLV2/' twin.toml
-callboard validate k2d.toml twin.toml --only SSIS015 --suggest | grep -v '^ '
+callboard validate ssis-own-role.toml twin.toml --only SSIS015 --suggest | grep -v '^ '
 #> note: two estates need different changes to k2d/MsDtsSrvr.ini.xml; the first is used
 #> --- ./k2d/MsDtsSrvr.ini.xml
 #> +++ ./k2d/MsDtsSrvr.ini.xml
@@ -116,9 +116,9 @@ callboard validate k2d.toml twin.toml --only SSIS015 --suggest | grep -v '^ '
 #> [exit 1]
 
 ## A patch quotes a file name as git does where it has unusual characters
-take scenarios/estates/k2d.toml scenarios/estates/k2d scenarios/estates/k2
-sed -i 's/"Manual"/"Automatic"/' k2d.toml
-header() { cp k2d.toml "$1"; callboard validate "$1" --only SSIS035 --suggest | grep -a '^---'; }
+take scenarios/estates/ssis-own-role.toml scenarios/estates/k2d scenarios/estates/k2
+sed -i 's/"Manual"/"Automatic"/' ssis-own-role.toml
+header() { cp ssis-own-role.toml "$1"; callboard validate "$1" --only SSIS035 --suggest | grep -a '^---'; }
 header 'the"new"_one.toml'
 #> --- "./the\042new\042_one.toml"
 header "$(printf 'no\342\200\213space.toml')"
@@ -128,11 +128,11 @@ header "$(printf 'z\374rich.toml')"
 
 ## A patch names a file outside the working folder so that it can be found
 mkdir estates work && cd estates
-take scenarios/estates/k2d.toml scenarios/estates/k2d scenarios/estates/k2
-sed -i 's/"Manual"/"Automatic"/' k2d.toml
+take scenarios/estates/ssis-own-role.toml scenarios/estates/k2d scenarios/estates/k2
+sed -i 's/"Manual"/"Automatic"/' ssis-own-role.toml
 cd ../work
-callboard validate "${PWD%/work}/estates/k2d.toml" --only SSIS035 --suggest | grep '^---'
-#> --- FOLDER/estates/k2d.toml
+callboard validate "${PWD%/work}/estates/ssis-own-role.toml" --only SSIS035 --suggest | grep '^---'
+#> --- FOLDER/estates/ssis-own-role.toml
 
 ## A file in UTF-16 gets a binary patch for `git apply`, below the change as a comment
 as_powershell_saves > estate.toml <<'END'
@@ -164,8 +164,8 @@ callboard validate estate.toml --only CLU012 --suggest | grep -v -e 'automatic f
 #> `estate.toml` is not plain UTF-8: `git apply` and `--write` can change it, `patch` can't
 
 ## A file with a control character near the change gets a binary patch too
-take scenarios/estates/k2d.toml scenarios/estates/k2d scenarios/estates/k2
-sed "0,/\"Manual\"/s//\"Automatic\" # $(printf '\342\200\256')/" k2d.toml > estate.toml
+take scenarios/estates/ssis-own-role.toml scenarios/estates/k2d scenarios/estates/k2
+sed "0,/\"Manual\"/s//\"Automatic\" # $(printf '\342\200\256')/" ssis-own-role.toml > estate.toml
 callboard validate estate.toml --only SSIS035 --suggest | grep -e start-type -e GIT
 #> # -start-type = "Automatic" # \u{202e}
 #> # +start-type = "Manual" # \u{202e}

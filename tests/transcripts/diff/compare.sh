@@ -1,9 +1,9 @@
 # `compare`: what it says about its own measurements.
 
 ## Of many client computers the first eight are named
-take scenarios/estates/k2.toml scenarios/estates/k2
-add() { for number; do printf "[[client]]\nname = 'C$number'\ncomputer = 'WS$number'\ngroups = ['CONTOSO\\\\OPS']\n" >> k2.toml; done; }
-named() { callboard compare k2.toml shipped:k2d --format json | grep -m1 '"what": ".*C1'; }
+take scenarios/estates/ssis-same-role.toml scenarios/estates/k2
+add() { for number; do printf "[[client]]\nname = 'C$number'\ncomputer = 'WS$number'\ngroups = ['CONTOSO\\\\OPS']\n" >> ssis-same-role.toml; done; }
+named() { callboard compare ssis-same-role.toml shipped:k2d --format json | grep -m1 '"what": ".*C1'; }
 add 2 3 4 5 6 7 8
 named
 #>             "what": "client computer C1, C2, C3, C4, C5, C6, C7, C8",
@@ -12,15 +12,15 @@ named
 #>             "what": "client computer C1, C10, C2, C3, C4, C5, C6, C7 and 2 more",
 
 ## A client computer and DCOM permissions that the estate lacks are assumed, and listed
-take scenarios/estates/k2.toml scenarios/estates/k2
-sed -i '/^\[\[client/,/^groups/d; /^dcom-access/d' k2.toml
-callboard compare k2.toml shipped:k2d --show measurements | grep -m1 'made with.*client computer'
+take scenarios/estates/ssis-same-role.toml scenarios/estates/k2
+sed -i '/^\[\[client/,/^groups/d; /^dcom-access/d' ssis-same-role.toml
+callboard compare ssis-same-role.toml shipped:k2d --show measurements | grep -m1 'made with.*client computer'
 #>     made with client computer = the estate has none outside the cluster, so callboard added one (assumed); DCOM permissions = not stated, so callboard assumes that every user has access (assumed); disk-challenge-wait = 6000 (assumed)
 
 ## The notes say which instances and SSIS services were not measured
-take scenarios/estates/k2.toml scenarios/estates/k2
-notes() { callboard compare k2.toml shipped:k2d --show measurements | grep '^note'; }
-cat >> k2.toml <<'END'
+take scenarios/estates/ssis-same-role.toml scenarios/estates/k2
+notes() { callboard compare ssis-same-role.toml shipped:k2d --show measurements | grep '^note'; }
+cat >> ssis-same-role.toml <<'END'
 [[group]]
 name = 'Test'
 [[resource]]
@@ -57,27 +57,27 @@ callboard compare shipped:k2 shipped:k2d estate.toml --show measurements | grep 
 #> note: standalone: SQL Server takes 15 s/1 s to come online/go offline, but 20 s/10 s in the first estate, so the times are not comparable
 
 ## The conditions say whether SQL Server failed over, and whether it ran without SSIS
-take scenarios/estates/k2.toml scenarios/estates/k2
-conditions() { callboard compare k2.toml shipped:k2d --show measurements | sed -n '/^4 /,/^  different/p' | grep '^    - .*appl'; }
+take scenarios/estates/ssis-same-role.toml scenarios/estates/k2
+conditions() { callboard compare ssis-same-role.toml shipped:k2d --show measurements | sed -n '/^4 /,/^  different/p' | grep '^    - .*appl'; }
 conditions
 #>     - does not apply in reverse: when SSIS fails once, SQL Server runs for 5.5 s without it
 #>     - applies when a restart on the same node fixes the failure
 # SQL Server is not restarted where it fails, and SSIS is back at once.
-sed -i "s/^packages = \[\"LoadSales\"\]/restart-threshold = 0/; s/^service-name.*/&\nrestart-delay = 0\nonline-time = 0/" k2.toml
+sed -i "s/^packages = \[\"LoadSales\"\]/restart-threshold = 0/; s/^service-name.*/&\nrestart-delay = 0\nonline-time = 0/" ssis-same-role.toml
 conditions
 #>     - applies when SQL Server fails over to N2, not when it restarts on the same node
 
 ## A small package is counted in whole KB, rounded up
-take scenarios/estates/k2d.toml scenarios/estates/k2d scenarios/estates/k2
-printf "[transfer]\npackage-size = 1025\nlink-speed = '1Gbps'\nround-trips = 10\nround-trip-time = 1\n" >> k2d.toml
-callboard compare shipped:k2 k2d.toml | grep KB
+take scenarios/estates/ssis-own-role.toml scenarios/estates/k2d scenarios/estates/k2
+printf "[transfer]\npackage-size = 1025\nlink-speed = '1Gbps'\nround-trips = 10\nround-trip-time = 1\n" >> ssis-own-role.toml
+callboard compare shipped:k2 ssis-own-role.toml | grep KB
 #> Network traffic per package           none       2 KB
 
 ## Sixteen figures of one run are shown, and further ones are left to the JSON
-take scenarios/estates/k2.toml scenarios/estates/k2
-without_engine k2.toml
-add() { for number; do printf "[[node]]\nname = 'N$number'\nnode-id = $number\nservice = [{ name = 'MsDtsServer130' }]\n" >> k2.toml; done; }
-last() { callboard compare k2.toml shipped:k2d --show measurements | grep -m1 'moves the role of SSIS: ' | sed 's/.*; //'; }
+take scenarios/estates/ssis-same-role.toml scenarios/estates/k2
+without_engine ssis-same-role.toml
+add() { for number; do printf "[[node]]\nname = 'N$number'\nnode-id = $number\nservice = [{ name = 'MsDtsServer130' }]\n" >> ssis-same-role.toml; done; }
+last() { callboard compare ssis-same-role.toml shipped:k2d --show measurements | grep -m1 'moves the role of SSIS: ' | sed 's/.*; //'; }
 add $(seq 3 17)
 last
 #> to N17 52 s
@@ -115,7 +115,7 @@ callboard compare shipped:k2 shipped:k2d estate.toml --show measurements | grep 
 #> note: standalone: a run was stopped because the cluster kept changing state, so its result is unknown
 
 ## Without a capacity, compare does not say that no node is overloaded
-take scenarios/estates/k2.toml scenarios/estates/k2
-sed -i '/^name = "SQL Server"$/a load = { cpu = 4 }' k2.toml
-callboard compare k2.toml shipped:k2d -v | grep -E '^Node overload|no node is overloaded' | uniq
+take scenarios/estates/ssis-same-role.toml scenarios/estates/k2
+sed -i '/^name = "SQL Server"$/a load = { cpu = 4 }' ssis-same-role.toml
+callboard compare ssis-same-role.toml shipped:k2d -v | grep -E '^Node overload|no node is overloaded' | uniq
 #> Node overload in normal operation     unknown (assumed)  no load stated

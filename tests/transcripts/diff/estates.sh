@@ -79,9 +79,9 @@ callboard diff a.toml b.toml --show differences | without_basis
 #> no difference in 20 of 20 cases
 
 ## `diff` shows a changed entry of SSIS also where it is a named value
-take scenarios/estates/k2.toml scenarios/estates/k2
+take scenarios/estates/ssis-same-role.toml scenarios/estates/k2
 for side in old new; do
-  sed "s|k2/n2.reg|$side.reg|" k2.toml > $side.toml
+  sed "s|k2/n2.reg|$side.reg|" ssis-same-role.toml > $side.toml
   cat > $side.reg <<END
 REGEDIT4
 [HKEY_LOCAL_MACHINE\\SOFTWARE\\Microsoft\\Microsoft SQL Server\\130\\SSIS]

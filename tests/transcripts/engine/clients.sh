@@ -26,9 +26,9 @@ asked service-hang MSSQLSERVER node=N1 then
 #> t=1000 client=C1 node=N1 action=client-answered to=unavailable rule=ssis:S-15,ssis:M-2
 
 ## Loading a package needs both List Folders and Read
-take scenarios/estates/k2d.toml scenarios/estates/k2d scenarios/estates/k2
+take scenarios/estates/ssis-own-role.toml scenarios/estates/k2d scenarios/estates/k2
 for rights in '"Read"' '"List Folders"' '"List Folders", "Read"'; do
-    sed "s/\"List Folders\", \"Read\", \"Write\"/$rights/" k2d.toml > estate.toml
+    sed "s/\"List Folders\", \"Read\", \"Write\"/$rights/" ssis-own-role.toml > estate.toml
     callboard what-if estate.toml client-load C1 store=file-system package=CleanUp --format lines | grep 'client='
 done
 #> t=0 client=C1 node=N2 action=client-answered to=denied-permission rule=ssis:S-14,seed:069
@@ -62,31 +62,31 @@ asked set 'Disk P' property=maintenance-mode value=2
 #> t=1000 client=C1 node=N2 action=client-answered to=unavailable rule=ssis:S-13,ssis:S-16
 
 ## A configuration file on a disk whose content is not listed is unknown, not wrong
-take scenarios/estates/k2d.toml scenarios/estates/k2d scenarios/estates/k2
-sed -i '/^\[\[resource.file/,/^rights = \["Modify/d' k2d.toml
-callboard what-if k2d.toml move ISG | labelled Verdict Unknown Caution Next
+take scenarios/estates/ssis-own-role.toml scenarios/estates/k2d scenarios/estates/k2
+sed -i '/^\[\[resource.file/,/^rights = \["Modify/d' ssis-own-role.toml
+callboard what-if ssis-own-role.toml move ISG | labelled Verdict Unknown Caution Next
 #> UNKNOWN  whether you can safely move role ISG
 #> Unknown  which configuration SSIS reads: file "P:\SSIS\MsDtsSrvr.ini.xml" was not collected
 #> Next     to collect it, run the collector on each node and import its output:
 #>            callboard import --collector -o collect.ps1
 #>            .\collect.ps1
-callboard what-if k2d.toml move ISG --format lines | grep configuration-read
+callboard what-if ssis-own-role.toml move ISG --format lines | grep configuration-read
 #> t=17000 service=MsDtsServer130 node=N1 action=configuration-read to="P:\\SSIS\\MsDtsSrvr.ini.xml: no known folder" rule=wsfc:W-GS-02,tension:T14
 # `hop` asks about a store, whatever the file says.
-callboard hop k2d.toml --client C1 --target msdb | grep '^client'
+callboard hop ssis-own-role.toml --client C1 --target msdb | grep '^client'
 #> client C1 on WS1  no (double hop)
 
 ## Where nobody has read the checkpoints, a wrong entry on the next owner is unknown
-take scenarios/estates/k2.toml scenarios/estates/k2
-sed -i 's/n2.reg/default.reg/; /^\[\[checkpoint/,+2d' k2.toml
-callboard what-if k2.toml move SQLG | labelled Verdict Unknown Caution Problem Cause Outage
+take scenarios/estates/ssis-same-role.toml scenarios/estates/k2
+sed -i 's/n2.reg/default.reg/; /^\[\[checkpoint/,+2d' ssis-same-role.toml
+callboard what-if ssis-same-role.toml move SQLG | labelled Verdict Unknown Caution Problem Cause Outage
 #> NO  do not move role SQLG yet
 #> Problem  SSIS starts on N2 with the wrong configuration, yet shows Online
 #> Cause    SSIS has no registry checkpoint for its configuration path, so each node can load a different file (SSIS010)
 #>          the configuration path on N2 is "C:\Program Files\Microsoft SQL Server\130\DTS\Binn\MsDtsSrvr.ini.xml", but on N1 it is "S:\SSIS\MsDtsSrvr.ini.xml" (SSIS018)
 #> Outage   SQLG is offline for about 55 s, N1 -> N2
-sed -i "1a unknown = ['checkpoint']" k2.toml
-callboard what-if k2.toml move SQLG | labelled Verdict Unknown Caution Next
+sed -i "1a unknown = ['checkpoint']" ssis-same-role.toml
+callboard what-if ssis-same-role.toml move SQLG | labelled Verdict Unknown Caution Next
 #> UNKNOWN  whether you can safely move role SQLG
 #> Unknown  which configuration SSIS reads: its checkpoint list was not collected
 #> Next     to collect it, run the collector on any node and import its output:
@@ -94,20 +94,20 @@ callboard what-if k2.toml move SQLG | labelled Verdict Unknown Caution Next
 #>            .\collect.ps1
 
 ## A checkpoint with a copy of its own is known without the registry of any node
-take scenarios/estates/k2.toml scenarios/estates/k2
+take scenarios/estates/ssis-same-role.toml scenarios/estates/k2
 echo 'Windows Registry Editor Version 5.00' > empty.reg
-sed -i "/^registry/d; /^\[\[checkpoint/a copy = 'empty.reg'" k2.toml
-callboard what-if k2.toml move SQLG --format lines | grep configuration-read
+sed -i "/^registry/d; /^\[\[checkpoint/a copy = 'empty.reg'" ssis-same-role.toml
+callboard what-if ssis-same-role.toml move SQLG --format lines | grep configuration-read
 #> t=47000 service=MsDtsServer130 node=N2 action=configuration-read to="default file C:\\Program Files\\Microsoft SQL Server\\130\\DTS\\Binn\\MsDtsSrvr.ini.xml: ServerName ., StorePath ..\\Packages" rule=tension:T13,tension:T14
-callboard explain state k2.toml SSIS --then move SQLG --format brief | head -1
+callboard explain state ssis-same-role.toml SSIS --then move SQLG --format brief | head -1
 #> State: at 52 s, resource "SSIS" would be Online on N2 (wrong configuration: default-file): it is online with the wrong configuration (default-file).
 
 ## With UseNetworkName a dot means the name that SSIS depends on, not another one
-take scenarios/estates/k2.toml scenarios/estates/k2
+take scenarios/estates/ssis-same-role.toml scenarios/estates/k2
 cp k2/server-is-dot.ini.xml k2/MsDtsSrvr.ini.xml
 cat > scenario.toml <<'END'
 title = 'Another service uses another name'
-estate = 'k2.toml'
+estate = 'ssis-same-role.toml'
 change.group = [{ name = 'Files' }]
 change.resource = [
     { name = 'SSIS', use-network-name = 1, depends-on = ['SQL Server', 'Disk S', 'SQLV1'] },

@@ -144,11 +144,11 @@ judged Spare 11s
 #>   NOT MET promise: G is Online once at rest after any-one-loss (broken at 10 s: G is Offline on N1)
 
 ## A promise about a configuration that the estate does not show is unknown, and one about the state alone is kept
-take scenarios/estates/k2.toml scenarios/estates/k2
-sed -i '/^registry/d' k2.toml
+take scenarios/estates/ssis-same-role.toml scenarios/estates/k2
+sed -i '/^registry/d' ssis-same-role.toml
 cat > scenario.toml <<'END'
 title = 'Nobody has exported the registry'
-estate = 'k2.toml'
+estate = 'ssis-same-role.toml'
 change.promise = [
     { resource = 'SSIS', is = 'as-intended', after = 'any-one-loss' },
     { resource = 'SSIS', is = 'Online (any configuration)', after = 'any-one-loss' },
@@ -165,11 +165,11 @@ callboard run scenario.toml --show expectations | sed -n '/^expect/,$p'
 #> [exit 1]
 
 ## A promise to a client is unknown if only the next owner's configuration is not shown
-take scenarios/estates/k2.toml scenarios/estates/k2
-sed -i '/n2.reg/d; /^\[\[checkpoint/,+2d' k2.toml
+take scenarios/estates/ssis-same-role.toml scenarios/estates/k2
+sed -i '/n2.reg/d; /^\[\[checkpoint/,+2d' ssis-same-role.toml
 cat > scenario.toml <<'END'
 title = 'Nobody has exported the registry of N2'
-estate = 'k2.toml'
+estate = 'ssis-same-role.toml'
 change.promise = [{ client = 'C1', can = 'list-msdb', after = 'any-one-loss' }]
 script = [{ at = '0s', do = 'node-power-off', target = 'N1' }]
 expect.promises = 'kept'

@@ -151,10 +151,10 @@ callboard what-if shipped:k2 offline SSIS then package-run SSIS package=CleanUp 
 #> t=6000 package=CleanUp action=refused verb=package-run
 
 ## A registry change is lost if the checkpoint is removed or the resource stops before it is saved
-take scenarios/estates/k2.toml scenarios/estates/k2
-echo "checkpoint-save-lag-ms = '10s'" >> k2.toml
+take scenarios/estates/ssis-same-role.toml scenarios/estates/k2
+echo "checkpoint-save-lag-ms = '10s'" >> ssis-same-role.toml
 key='SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS\ServiceConfigFile'
-saved() { callboard what-if k2.toml registry-edit N1 "key=$key" 'data=S:\New.xml' "$@" --format lines | grep checkpoint-saved || echo 'not saved'; }
+saved() { callboard what-if ssis-same-role.toml registry-edit N1 "key=$key" 'data=S:\New.xml' "$@" --format lines | grep checkpoint-saved || echo 'not saved'; }
 saved
 #> t=10000 checkpoint="SOFTWARE\\Microsoft\\Microsoft SQL Server\\130\\SSIS\\ServiceConfigFile" node=N1 action=checkpoint-saved rule=wsfc:W-CHK-02
 saved then offline SSIS at=1s
@@ -201,11 +201,11 @@ callboard what-if shipped:k2 set SSIS property=restart-delay value=10s then fail
 #>       20 s  N1   SSIS is not restarted (next try at 1 h 20 s): that node cannot bring the role online
 
 ## Where paused nodes may restart resources, the restart threshold is the reason for giving up
-take scenarios/estates/k2.toml scenarios/estates/k2
-reason() { callboard what-if k2.toml pause N1 then fail SSIS then fail SSIS --show timeline | grep 'not restarted'; }
+take scenarios/estates/ssis-same-role.toml scenarios/estates/k2
+reason() { callboard what-if ssis-same-role.toml pause N1 then fail SSIS then fail SSIS --show timeline | grep 'not restarted'; }
 reason
 #>        1 s  N1   SSIS is not restarted (next try at 1 h 1 s): its node is paused, so nothing can come online there
-echo "paused-node-allows-restart = 'true'" >> k2.toml
+echo "paused-node-allows-restart = 'true'" >> ssis-same-role.toml
 reason
 #>        7 s  N1   SSIS is not restarted (next try at 1 h 7 s): it reached its restart threshold (1) on this node {1638@N1}
 

@@ -248,7 +248,7 @@ callboard hop shipped:k2 --collector
 #>     @{ Host = 'web1.contoso.example'; Classes = 'HOST', 'HTTP' }
 #> )
 #>
-#> error: no chain of calls from a client in `shipped:estates/k2.toml`
+#> error: no chain of calls from a client in `shipped:estates/ssis-same-role.toml`
 #> [exit 4]
 
 ## A SQL Server without `account` is assumed to run as the holder of its SPN, so no fix moves that SPN

@@ -33,7 +33,7 @@ callboard validate n1.reg | head -1
 #> NO ERRORS  in n1.reg, and 1 note
 
 ## The entry of SSIS is found in any letter case, and its text ends at the first NUL
-take scenarios/estates/k2.toml scenarios/estates/k2
+take scenarios/estates/ssis-same-role.toml scenarios/estates/k2
 bytes=$(printf 'S:\\SSIS\\MsDtsSrvr.ini.xml\000old' | od -An -v -tx1 | xargs | tr ' ' ,)
 cat > k2/n2.reg <<END
 REGEDIT4
@@ -41,7 +41,7 @@ REGEDIT4
 "Port"=dword:00000087
 "serviceconfigfile"=hex(2):$bytes
 END
-sed 's/.ServiceConfigFile//' k2.toml > estate.toml
+sed 's/.ServiceConfigFile//' ssis-same-role.toml > estate.toml
 cp k2/n2.reg k2/n1.reg
 callboard validate estate.toml | labelled Verdict Error Warning
 #> 2 WARNINGS  in estate.toml; -v adds 3 notes
@@ -49,11 +49,11 @@ callboard validate estate.toml | labelled Verdict Error Warning
 #> Warning  SSIS027 estate.toml:123: `SSIS` shares the network name of `SQL Server`, but one Microsoft page asks for a separate name
 
 ## A key exists if the export has only a key below it
-take scenarios/estates/k2.toml scenarios/estates/k2
+take scenarios/estates/ssis-same-role.toml scenarios/estates/k2
 printf 'REGEDIT4\n[HKLM\\SOFTWARE\\Microsoft\\SQL Server Cryptographic Provider\\Vault]\n' > k2/n1.reg
 printf 'REGEDIT4\n[HKLM\\SOFTWARE\\Microsoft]\n' > k2/n2.reg
-callboard validate k2.toml | grep 'encryption provider'
-#> Warning  CLU029 k2.toml:36: the registry key of the encryption provider is on `N1` but not on `N2`, and no checkpoint of `SQL Server` covers it
+callboard validate ssis-same-role.toml | grep 'encryption provider'
+#> Warning  CLU029 ssis-same-role.toml:36: the registry key of the encryption provider is on `N1` but not on `N2`, and no checkpoint of `SQL Server` covers it
 
 ## `diff` shows the path of the configuration file from an export, and no other value
 for side in old new; do

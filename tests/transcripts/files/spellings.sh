@@ -129,22 +129,22 @@ callboard validate estate.toml | labelled Error
 
 ## Two spellings of a service account are one account, and two names in one domain are two
 accounts() {
-  take scenarios/estates/k2.toml scenarios/estates/k2
-  sed -i "s|^account = .*|account = '$2'|; 0,/^account = .*/s||account = '$1'|" k2.toml
-  callboard validate k2.toml | grep ' runs \(as\|under\)' || echo 'no finding'
+  take scenarios/estates/ssis-same-role.toml scenarios/estates/k2
+  sed -i "s|^account = .*|account = '$2'|; 0,/^account = .*/s||account = '$1'|" ssis-same-role.toml
+  callboard validate ssis-same-role.toml | grep ' runs \(as\|under\)' || echo 'no finding'
 }
 accounts HARBOR/etl etl@harbor.example
 #> no finding
 accounts HARBOR/etl HARBOR/load
-#> Warning  SSIS036 k2.toml:44: SSIS runs as `HARBOR\load` on `N2`, but as `HARBOR\etl` on `N1`
+#> Warning  SSIS036 ssis-same-role.toml:44: SSIS runs as `HARBOR\load` on `N2`, but as `HARBOR\etl` on `N1`
 accounts etl etl@.example
-#> Warning  SSIS036 k2.toml:44: SSIS runs as `etl@.example` on `N2`, but as `etl` on `N1`
+#> Warning  SSIS036 ssis-same-role.toml:44: SSIS runs as `etl@.example` on `N2`, but as `etl` on `N1`
 
 ## An access list admits a user by name, or as a user of the domain, and nobody else
 admits() {
-  take scenarios/estates/k2.toml scenarios/estates/k2
-  sed -i "s|^dcom-access = .*|dcom-access = ['$1']|; s|^user = .*|user = '$2'|" k2.toml
-  echo "$1, $2: $(callboard hop k2.toml --format brief | head -1)"
+  take scenarios/estates/ssis-same-role.toml scenarios/estates/k2
+  sed -i "s|^dcom-access = .*|dcom-access = ['$1']|; s|^user = .*|user = '$2'|" ssis-same-role.toml
+  echo "$1, $2: $(callboard hop ssis-same-role.toml --format brief | head -1)"
 }
 admits dba CONTOSO/dba
 admits 'Domain Users' CONTOSO/dba
@@ -168,9 +168,9 @@ callboard hop shipped:k2 --client 'Desk, old'
 #> [exit 2]
 
 ## A no-break space in the name of an account is a blank, in an access list or outside it
-take scenarios/estates/k2.toml scenarios/estates/k2
+take scenarios/estates/ssis-same-role.toml scenarios/estates/k2
 admits() {
-  sed "s|^dcom-access = .*|dcom-access = ['$1']|; s|^user = .*|user = '$2'|" k2.toml > estate.toml
+  sed "s|^dcom-access = .*|dcom-access = ['$1']|; s|^user = .*|user = '$2'|" ssis-same-role.toml > estate.toml
   callboard hop estate.toml --format brief | head -1
 }
 pasted=$(printf 'Night\302\240Shift')

@@ -141,7 +141,7 @@ callboard validate ssis.xml --show sources | grep -e '^warning\[' -e '^[0-9] |' 
 #>   = help: remove the `\` before each `<`: the example in the Microsoft documentation shows Markdown escapes that do not belong to the file; then restart SSIS
 
 ## The reason why the service rejects its file is the error in it, and not a warning above that
-take scenarios/estates/k2.toml scenarios/estates/k2
+take scenarios/estates/ssis-same-role.toml scenarios/estates/k2
 sed -i 's|<StopExecutingPackagesOnShutdown>true|<Owner/>&ish|' k2/MsDtsSrvr.ini.xml
-callboard what-if k2.toml restart SSIS | grep -i 'boolean\|<owner'
+callboard what-if ssis-same-role.toml restart SSIS | grep -i 'boolean\|<owner'
 #> Cause    "trueish" is not a boolean (SSIS021)

@@ -80,12 +80,12 @@ callboard what-if e.toml lose N2 | labelled Recover Try
 #>              ALTER DATABASE [Cards] SET HADR RESUME; ALTER DATABASE [Orders] SET HADR RESUME
 
 ## A wrong SSIS file is one problem with one fix, although it does harm both now and after a failover
-cp -R "$PROJECT/scenarios/estates/k2" "$PROJECT/scenarios/estates/k2.toml" .
+cp -R "$PROJECT/scenarios/estates/k2" "$PROJECT/scenarios/estates/ssis-same-role.toml" .
 sed -i 's/<ServerName>SQLV1</<ServerName>.</' k2/MsDtsSrvr.ini.xml
-callboard report k2.toml | labelled Verdict Problem Cause Fix Try
-callboard validate k2.toml | grep -c 'bring SSIS online'
+callboard report ssis-same-role.toml | labelled Verdict Problem Cause Fix Try
+callboard validate ssis-same-role.toml | grep -c 'bring SSIS online'
 sed -i 's/<\/DtsServiceConfiguration>//' k2/MsDtsSrvr.ini.xml
-callboard report k2.toml | labelled Verdict Problem Cause Fix Try
+callboard report ssis-same-role.toml | labelled Verdict Problem Cause Fix Try
 #> BROKEN NOW  K2 has 1 active problem
 #> Problem  broken now: SSIS runs with the wrong configuration: its configuration file points to a different server or folder
 #> Cause    ServerName "." means the node that runs SSIS; expected SQLV1 (SSIS015)

@@ -148,8 +148,8 @@ callboard sweep shipped:listener-with-two-accounts | labelled Problem Next
 #>            callboard hop shipped:listener-with-two-accounts
 
 ## A client that only makes calls is no user of SSIS
-take scenarios/estates/k2.toml scenarios/estates/k2
-cat >> k2.toml <<'END'
+take scenarios/estates/ssis-same-role.toml scenarios/estates/k2
+cat >> ssis-same-role.toml <<'END'
 [[client]]
 name = "Anna"
 [[service]]
@@ -160,7 +160,7 @@ computer = "WEB1"
 from = "Anna"
 to = "Shop"
 END
-callboard hop k2.toml | grep -i 'anna\|manage'
+callboard hop ssis-same-role.toml | grep -i 'anna\|manage'
 #> WORKS  Anna reaches Shop on WEB1 as Anna
 #> Path     Anna (Anna) --Kerberos--> Shop (WEB1)
 #> Result   client C1 can manage packages in every store listed below

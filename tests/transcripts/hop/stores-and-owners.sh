@@ -5,16 +5,16 @@ callboard hop shipped:k2d --client C1 --target msdb --target SQLV1 --as-stated -
 #> sequenceDiagram
 
 ## A node that has a client gets no second one, and a node that is down owns nothing
-take scenarios/estates/k2d.toml scenarios/estates/k2d scenarios/estates/k2
-sed -i 's/"WS1"/"N2"/' k2d.toml
-printf "[[node]]\nname = 'N3'\nstate = 'Down'\n" >> k2d.toml
-callboard hop k2d.toml --target msdb | sed -n '/^FROM/,/^$/p'
+take scenarios/estates/ssis-own-role.toml scenarios/estates/k2d scenarios/estates/k2
+sed -i 's/"WS1"/"N2"/' ssis-own-role.toml
+printf "[[node]]\nname = 'N3'\nstate = 'Down'\n" >> ssis-own-role.toml
+callboard hop ssis-own-role.toml --target msdb | sed -n '/^FROM/,/^$/p'
 #> FROM             msdb of SQLV1
 #> client C1 on N2  yes, until a failover
 #> node N1          probably not (double hop)
 #> node N3          no (not reachable)
 #>
-callboard hop k2d.toml --target msdb --client C1 --show exchanges | grep '^  ISG on'
+callboard hop ssis-own-role.toml --target msdb --client C1 --show exchanges | grep '^  ISG on'
 #>   ISG on N2, SQLG on N1
 #>   ISG on N2, SQLG on N2
 #>   ISG on N1, SQLG on N1
@@ -47,20 +47,20 @@ callboard hop estate.toml --client C1 --target 'msdb of N1' --show exchanges | g
 #>     token path: derived: works only while both services run on this node
 
 ## Where no file is the intended one, the folders of every valid configuration are tried
-take scenarios/estates/stand-alone.toml scenarios/estates/stand-alone scenarios/estates/k2/unclosed.ini.xml
+take scenarios/estates/ssis-not-clustered.toml scenarios/estates/stand-alone scenarios/estates/k2/unclosed.ini.xml
 sed -i 's|\.\.\\Packages|S:\\Packages|' stand-alone/MsDtsSrvr.ini.xml
-sed -i "/^computer = /a connects-to = 'N1'" stand-alone.toml
-sed -i "/^volumes = \[\"S:/a folder = [{ path = 'S:\\\\Packages' }, { path = 'S:\\\\Archive' }]\nfile = [{ path = 'S:\\\\old.ini.xml', from = 'unclosed.ini.xml' }]" stand-alone.toml
-callboard hop stand-alone.toml --client C1 --as-stated | sed -n '/^FROM/,/^$/p'
+sed -i "/^computer = /a connects-to = 'N1'" ssis-not-clustered.toml
+sed -i "/^volumes = \[\"S:/a folder = [{ path = 'S:\\\\Packages' }, { path = 'S:\\\\Archive' }]\nfile = [{ path = 'S:\\\\old.ini.xml', from = 'unclosed.ini.xml' }]" ssis-not-clustered.toml
+callboard hop ssis-not-clustered.toml --client C1 --as-stated | sed -n '/^FROM/,/^$/p'
 #> FROM              msdb of SQLV1    folder S:\Packages
 #> client C1 on WS1  no (double hop)  yes
 #>
 
 ## A network name that is offline lends the node no keys
-take scenarios/estates/k2d.toml scenarios/estates/k2d scenarios/estates/k2
-without_engine k2d.toml
-sed -i "/^computer = /a connects-to = 'N2'" k2d.toml
-cat >> k2d.toml <<'END'
+take scenarios/estates/ssis-own-role.toml scenarios/estates/k2d scenarios/estates/k2
+without_engine ssis-own-role.toml
+sed -i "/^computer = /a connects-to = 'N2'" ssis-own-role.toml
+cat >> ssis-own-role.toml <<'END'
 [[resource]]
 name = 'OLD'
 type = 'Network Name'
@@ -69,5 +69,5 @@ state = 'Offline'
 [directory]
 account = [{ name = 'OLD$', service-principal-name = ['RPCSS/N2'] }]
 END
-callboard hop k2d.toml --client C1 --target msdb --as-stated --show exchanges | grep 'front-accept ('
+callboard hop ssis-own-role.toml --client C1 --target msdb --as-stated --show exchanges | grep 'front-accept ('
 #>     4. front-accept (AP-REQ): dba -> RPCSS/N2 as dba, kerberos: refused: KRB_AP_ERR_MODIFIED: the service cannot decrypt the ticket because its SPN belongs to another account

@@ -9,11 +9,11 @@ callboard what-if shipped:erp.json offline 'Cluster Name' | labelled Problem
 #> Problem  the cluster can't be reached by its name: "Cluster Name" is offline
 
 ## A blocked plan leaves its steps to -v
-take scenarios/estates/k2.toml scenarios/estates/k2
-sed 's/\["SQL Server", "Disk S"\]/["Disk S"]/' k2.toml > new.toml
-callboard plan k2.toml new.toml | grep -e READY -e INTERRUPTS
+take scenarios/estates/ssis-same-role.toml scenarios/estates/k2
+sed 's/\["SQL Server", "Disk S"\]/["Disk S"]/' ssis-same-role.toml > new.toml
+callboard plan ssis-same-role.toml new.toml | grep -e READY -e INTERRUPTS
 #> NOT READY  blocked by a safety check; do not run this plan
-callboard plan k2.toml new.toml -v | grep -c '^steps'
+callboard plan ssis-same-role.toml new.toml -v | grep -c '^steps'
 #> 1
 
 ## What is broken in one role is no warning for the move of another

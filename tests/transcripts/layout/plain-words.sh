@@ -1,9 +1,9 @@
 # An answer says what happens to which object.
 
 ## A mistyped XML tag does not send the reader to the collector
-take scenarios/estates/k2.toml scenarios/estates/k2
+take scenarios/estates/ssis-same-role.toml scenarios/estates/k2
 sed -i 's|</ServerName>|</Servername>|' k2/MsDtsSrvr.ini.xml
-callboard validate k2.toml | labelled Note Unknown
+callboard validate ssis-same-role.toml | labelled Note Unknown
 #> Note     2 more rules can run once the XML is valid
 
 ## A resource that the question takes offline is the cause
@@ -11,12 +11,12 @@ callboard what-if shipped:ssis-same-role offline 'SQL Server' | labelled Cause
 #> Cause    you took "SQL Server" offline, and whatever depends on it stops too
 
 ## A paused node reads differently in each direction
-take scenarios/estates/k2.toml scenarios/estates/k2
-sed '0,/name = "N2"/s//&\nstate = "Paused"/' k2.toml > paused.toml
-callboard diff k2.toml paused.toml | labelled Verdict
-callboard diff paused.toml k2.toml | labelled Verdict
+take scenarios/estates/ssis-same-role.toml scenarios/estates/k2
+sed '0,/name = "N2"/s//&\nstate = "Paused"/' ssis-same-role.toml > paused.toml
+callboard diff ssis-same-role.toml paused.toml | labelled Verdict
+callboard diff paused.toml ssis-same-role.toml | labelled Verdict
 #> WORSE  new in paused.toml: N2 is paused, so no role can move to it
-#> BETTER  fixed in k2.toml: N2 is no longer paused
+#> BETTER  fixed in ssis-same-role.toml: N2 is no longer paused
 
 ## The table of a sweep has the time of its headline
 callboard sweep shipped:contoso | labelled Verdict Table

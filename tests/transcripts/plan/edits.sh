@@ -160,10 +160,10 @@ callboard what-if instance.toml set 'SQL Server' 'system-folders=["Z:\\System"]'
 #> UNKNOWN  whether the cluster survives if you set system-folders of "SQL Server" to "['Z:\\System']" and you restart "SQL Server"
 #> Unknown  whether every node can reach the new folders, and how long moving the files takes; only the restart is simulated
 ## SSIS may come online with the package folder that the desired estate intends
-take scenarios/estates/k2.toml scenarios/estates/k2
+take scenarios/estates/ssis-same-role.toml scenarios/estates/k2
 sed 's/S:\\Packages/S:\\ETL/' k2/MsDtsSrvr.ini.xml > k2/new.xml
-sed 's/S:\\Packages/S:\\ETL/; s,k2/MsDtsSrvr.ini.xml,k2/new.xml,' k2.toml > new.toml
+sed 's/S:\\Packages/S:\\ETL/; s,k2/MsDtsSrvr.ini.xml,k2/new.xml,' ssis-same-role.toml > new.toml
 printf '[ssis.intended]\nstore-path = "S:\\\\ETL"\n' >> new.toml
-callboard plan k2.toml new.toml | labelled Verdict Problem
+callboard plan ssis-same-role.toml new.toml | labelled Verdict Problem
 
 #> READY  5 steps, with an outage, can be rolled back

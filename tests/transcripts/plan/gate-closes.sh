@@ -342,17 +342,17 @@ callboard plan shipped:m2 --change patch --update KB1 --show gate | sed -n '/^ga
 #> [exit 1]
 
 ## A new role is not blamed for the wrong configuration of SSIS in another
-take scenarios/estates/k2.toml scenarios/estates/k2
+take scenarios/estates/ssis-same-role.toml scenarios/estates/k2
 cp k2/server-is-dot.ini.xml k2/MsDtsSrvr.ini.xml
-{ cat k2.toml; printf '%s\n' '[[group]]' "name = 'Reports'"; } > new.toml
-callboard plan k2.toml new.toml | head -n 1
+{ cat ssis-same-role.toml; printf '%s\n' '[[group]]' "name = 'Reports'"; } > new.toml
+callboard plan ssis-same-role.toml new.toml | head -n 1
 #> READY  1 step, no outage, takes about 1 s, can be rolled back
 
 ## A step in the role of SSIS that breaks a promise to a client says so
-take scenarios/estates/k2d.toml scenarios/estates/k2d scenarios/estates/k2
-printf '%s\n' '[[promise]]' "client = 'C1'" "can = 'list-file-system'" "after = 'any-one-loss'" >> k2d.toml
-sed "/^name = \"SSIS\"/a possible-owners = ['N2']" k2d.toml > new.toml
-callboard plan k2d.toml new.toml --show failures | grep -A1 'If you stop here'
+take scenarios/estates/ssis-own-role.toml scenarios/estates/k2d scenarios/estates/k2
+printf '%s\n' '[[promise]]' "client = 'C1'" "can = 'list-file-system'" "after = 'any-one-loss'" >> ssis-own-role.toml
+sed "/^name = \"SSIS\"/a possible-owners = ['N2']" ssis-own-role.toml > new.toml
+callboard plan ssis-own-role.toml new.toml --show failures | grep -A1 'If you stop here'
 #>      If you stop here: Nothing is offline. The cluster has 3 of 3 votes, and needs 2.
 #>        A recovery objective is missed: C1 can list packages in the package folder eventually after losing a node.
 

@@ -119,9 +119,9 @@ done
 #> [exit 3]
 #> NO STEPS  nothing to change by script; the rest is manual work
 ## No packages are copied to the local folder of a node whose registry is stale.
-take scenarios/estates/k2.toml scenarios/estates/k2 scenarios/estates/k2d.toml scenarios/estates/k2d
-sed -i 's|"k2d\?/n2.reg"|"k2/default.reg"|' k2.toml k2d.toml
-callboard plan k2.toml k2d.toml --format json | grep -c '"title": "Copy.* to C:'
+take scenarios/estates/ssis-same-role.toml scenarios/estates/k2 scenarios/estates/ssis-own-role.toml scenarios/estates/k2d
+sed -i 's|"k2d\?/n2.reg"|"k2/default.reg"|' ssis-same-role.toml ssis-own-role.toml
+callboard plan ssis-same-role.toml ssis-own-role.toml --format json | grep -c '"title": "Copy.* to C:'
 #> 0
 ## The script repeats that a client is cut off, for as long as it is.
 gzip -dc "$PROJECT/tests/tables/lived-in/erp.json.gz" > erp.json

@@ -84,9 +84,9 @@ callboard report replica-pair.toml | labelled Problem Cause Fix Try Risk
 #>              replication or CDC waits for replica N2 of Sales, and reads no changes of Stock until it synchronizes
 
 ## A node whose own SSIS service lists other stores is a problem
-take scenarios/estates/k2-before.toml scenarios/estates/k2
-sed -i '0,/shipped-default/s//relative-store/' k2-before.toml
-callboard report k2-before.toml | labelled Verdict Problem Cause Fix Try
+take scenarios/estates/ssis-before.toml scenarios/estates/k2
+sed -i '0,/shipped-default/s//relative-store/' ssis-before.toml
+callboard report ssis-before.toml | labelled Verdict Problem Cause Fix Try
 #> FIX NEEDED  "K2 before" does not survive the loss of N1
 #> Problem  if N1 fails, SSIS on N2 does not serve the packages in msdb of SQLV1
 #> Cause    SSIS on N2 has another ServerName, from C:\Program Files\Microsoft SQL Server\130\DTS\Binn\MsDtsSrvr.ini.xml
@@ -98,9 +98,9 @@ callboard report k2-before.toml | labelled Verdict Problem Cause Fix Try
 #>          this resolves it (simulated)
 
 ## Wrong possible owners hide neither the startup type of SSIS nor its DCOM access
-take scenarios/estates/k2.toml scenarios/estates/k2
-sed -i 's/^name = "SSIS"/&\npossible-owners = ["N1"]/; /^name = "N2"/,$ { s/"Manual"/"Automatic"/; s/^dcom-access.*/dcom-access = []/ }' k2.toml
-callboard report k2.toml | labelled Problem Cause Fix Try
+take scenarios/estates/ssis-same-role.toml scenarios/estates/k2
+sed -i 's/^name = "SSIS"/&\npossible-owners = ["N1"]/; /^name = "N2"/,$ { s/"Manual"/"Automatic"/; s/^dcom-access.*/dcom-access = []/ }' ssis-same-role.toml
+callboard report ssis-same-role.toml | labelled Problem Cause Fix Try
 #> Problem  SQLG stays offline if N1 fails
 #> Cause    the possible owners of SSIS are limited to N1
 #>          also: the startup type of MsDtsServer130 on N2 is Automatic, so SSIS starts at boot without its configuration file (SSIS035)
@@ -124,9 +124,9 @@ callboard what-if clustered-replica.toml lose N1 | labelled Cause
 #> Cause    the possible owners of Data are limited to N1
 
 ## A second wrong folder in the file of SSIS is new, and a malformed file fixes neither
-take scenarios/estates/k2.toml scenarios/estates/k2
+take scenarios/estates/ssis-same-role.toml scenarios/estates/k2
 sed 's/<\/TopLevelFolders>/<Folder xsi:type="SqlServerFolder"><Name>Old<\/Name><ServerName>N1<\/ServerName><\/Folder>&/' k2/server-is-dot.ini.xml > k2/two.ini.xml
-for name in server-is-dot two unclosed; do sed "s/k2\/MsDtsSrvr/k2\/$name/" k2.toml > $name.toml; done
+for name in server-is-dot two unclosed; do sed "s/k2\/MsDtsSrvr/k2\/$name/" ssis-same-role.toml > $name.toml; done
 changes server-is-dot.toml two.toml
 changes two.toml unclosed.toml
 changes unclosed.toml two.toml
@@ -141,9 +141,9 @@ changes unclosed.toml two.toml
 #> BETTER  since week.json: of 1 cluster, 1 has improved; 1 is still broken
 
 ## A restart policy is no fix for two resources of one service
-take scenarios/estates/k2.toml scenarios/estates/k2
-printf '[[resource]]\nname = "SSIS 2"\ntype = "Generic Service"\ngroup = "SQLG"\nservice-name = "MsDtsServer130"\ndepends-on = ["SQL Server", "Disk S"]\n' >> k2.toml
-callboard report k2.toml | labelled Problem Cause Fix Try | grep -A 1 SSIS023
+take scenarios/estates/ssis-same-role.toml scenarios/estates/k2
+printf '[[resource]]\nname = "SSIS 2"\ntype = "Generic Service"\ngroup = "SQLG"\nservice-name = "MsDtsServer130"\ndepends-on = ["SQL Server", "Disk S"]\n' >> ssis-same-role.toml
+callboard report ssis-same-role.toml | labelled Problem Cause Fix Try | grep -A 1 SSIS023
 #>          SSIS and "SSIS 2" use the same service and can both run on N1, N2, where the second one would fail (SSIS023)
 #> Try      keep one SSIS resource, and list the folders of both in its configuration file
 

@@ -32,8 +32,8 @@ callboard sample estate.toml --runs 1 --shard 0/1 | grep -o '"down":"[0-9]*"'
 #> "down":"36557100"
 
 ## A failure at the last moment of a run still aborts a package
-take scenarios/estates/k2.toml scenarios/estates/k2
-cat >> k2.toml <<'END'
+take scenarios/estates/ssis-same-role.toml scenarios/estates/k2
+cat >> ssis-same-role.toml <<'END'
 [rates]
 failure = [
   { do = 'dns-loss', mttf = { fixed = '200d' }, mttr = { fixed = '1h' } },
@@ -41,7 +41,7 @@ failure = [
 ]
 package-run = [{ target = 'SSIS', package = 'Load', every = '1d', lasts = '1d' }]
 END
-callboard sample k2.toml --runs 1 | labelled Note
+callboard sample ssis-same-role.toml --runs 1 | labelled Note
 #> Note     package runs that are aborted or can't start, per year: 1.0 of Load
 
 ## Packages find the service down for as long after many repairs as after the first

@@ -70,24 +70,24 @@ callboard sample estate.toml --runs 1 | without_next
 #> not working from the start  100 %              1.0             365 days
 
 ## SSIS that is online with the wrong configuration is down, and that time is shown apart
-take scenarios/estates/k2.toml scenarios/estates/k2
+take scenarios/estates/ssis-same-role.toml scenarios/estates/k2
 # Without the checkpoint N2 keeps the configuration that setup installed.
-sed -i '/^\[\[checkpoint/,/^key/d; s|k2/n2.reg|k2/default.reg|' k2.toml
-cat >> k2.toml <<'END'
+sed -i '/^\[\[checkpoint/,/^key/d; s|k2/n2.reg|k2/default.reg|' ssis-same-role.toml
+cat >> ssis-same-role.toml <<'END'
 [rates]
 failure = [{ do = 'node-power-off', target = 'N1', mttf = { fixed = '292d' }, mttr = { fixed = '1h' } }]
 END
-callboard sample k2.toml --runs 1 --show statistics | grep 'downtime a year\|wrong configuration'
+callboard sample ssis-same-role.toml --runs 1 --show statistics | grep 'downtime a year\|wrong configuration'
 #> SAMPLED  an estimated 73 days of downtime a year for SQLG: 80.0 % available
 #> Note     for 73 days a year, SSIS is online with the wrong configuration, which counts as downtime
 #> wrong configuration    0.2000 of the time: online with the wrong configuration
-callboard sample k2.toml --runs 1 --of SSIS,'SQL Server' --any | head -1
+callboard sample ssis-same-role.toml --runs 1 --of SSIS,'SQL Server' --any | head -1
 #> SAMPLED  an estimated 41.3 s of downtime a year for SSIS and "SQL Server" at once: 99.99987 % available
 
 ## With --any, a wrong configuration shows when nothing else is left to serve
-take scenarios/estates/k2.toml scenarios/estates/k2
-sed -i '/^\[\[checkpoint/,/^key/d; s|k2/n2.reg|k2/default.reg|' k2.toml
-cat >> k2.toml <<'END'
+take scenarios/estates/ssis-same-role.toml scenarios/estates/k2
+sed -i '/^\[\[checkpoint/,/^key/d; s|k2/n2.reg|k2/default.reg|' ssis-same-role.toml
+cat >> ssis-same-role.toml <<'END'
 [[resource]]
 name = 'Old loader'
 type = 'Generic Application'
@@ -96,7 +96,7 @@ state = 'Offline'
 [rates]
 failure = [{ do = 'node-power-off', target = 'N1', mttf = { fixed = '292d' }, mttr = { fixed = '1h' } }]
 END
-callboard sample k2.toml --runs 1 --of SSIS,'Old loader' --any | grep 'downtime a year\|wrong configuration'
+callboard sample ssis-same-role.toml --runs 1 --of SSIS,'Old loader' --any | grep 'downtime a year\|wrong configuration'
 #> SAMPLED  an estimated 73 days of downtime a year for SSIS and "Old loader" at once: 80.0 % available; however, "Old loader" of role SQLG is already offline
 #> Note     for 73 days a year, SSIS is online with the wrong configuration, which counts as downtime
 
@@ -164,7 +164,7 @@ sample --years 140
 #> error: invalid `--years`: a run is at most 139 years; ask for more `--runs`
 #> [exit 2]
 sample --runs 0
-#> error: no runs of `shipped:estates/k2d-rates.toml` were simulated: set `--runs` to 1 or more
+#> error: no runs of `shipped:estates/ssis-with-rates.toml` were simulated: set `--runs` to 1 or more
 #> [exit 2]
 
 ## --precision stops at the first check at which the interval is narrow enough

@@ -5,7 +5,7 @@ callboard what-if shipped:k2 lose N1 --save-scenario tests/s.toml | labelled Not
 #> Note     saved as the test tests/s.toml, which passes
 #> # Saved by `callboard what-if`. Test it with `callboard run`, or before a change with `plan --scenarios`.
 #> title = "The cluster survives if N1 loses power"
-#> estate = "shipped:estates/k2.toml"
+#> estate = "shipped:estates/ssis-same-role.toml"
 #>
 #> # Where the affected roles ran when saved. After a failover, the test is judged with them moved back.
 #> [hit-roles]

@@ -42,5 +42,5 @@ callboard run tests --confine-to tests | head -1
 
 ## An estate is not a scenario
 callboard run shipped:k2
-#> error: cannot read `shipped:estates/k2.toml`: it is not a scenario; to test an estate, use `callboard run SCENARIOS --estate shipped:estates/k2.toml` or `callboard validate shipped:estates/k2.toml`
+#> error: cannot read `shipped:estates/ssis-same-role.toml`: it is not a scenario; to test an estate, use `callboard run SCENARIOS --estate shipped:estates/ssis-same-role.toml` or `callboard validate shipped:estates/ssis-same-role.toml`
 #> [exit 2]

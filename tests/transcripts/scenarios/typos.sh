@@ -1,8 +1,8 @@
 # One typo gives one error, and hides no other finding.
 
 ## In an estate
-take scenarios/estates/k2.toml scenarios/estates/k2
-errors() { sed "$1" k2.toml > e.toml; callboard validate e.toml --show sources | grep -E '^error\[|help: did'; }
+take scenarios/estates/ssis-same-role.toml scenarios/estates/k2
+errors() { sed "$1" ssis-same-role.toml > e.toml; callboard validate e.toml --show sources | grep -E '^error\[|help: did'; }
 errors 's/\[\[group\]\]/[[role]]/'
 #> error[SYN002]: unknown key `role`
 #>    = help: did you mean `group`?

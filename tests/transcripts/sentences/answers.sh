@@ -21,16 +21,16 @@ callboard report shipped:m2 -o report.html
 
 ## Findings have their severity, code and place
 callboard validate shipped:k2
-#> 2 warnings in shipped:estates/k2.toml; -v adds 3 notes.
-#> Warning: SSIS001 shipped:estates/k2.toml:123: Integration Services is clustered (resource `SSIS`), which Microsoft does not recommend
+#> 2 warnings in shipped:estates/ssis-same-role.toml; -v adds 3 notes.
+#> Warning: SSIS001 shipped:estates/ssis-same-role.toml:123: Integration Services is clustered (resource `SSIS`), which Microsoft does not recommend
 #> Try: weigh the three layouts with `callboard compare`, or accept it in callboard-accepted.toml
-#> Warning: SSIS027 shipped:estates/k2.toml:123: `SSIS` shares the network name of `SQL Server`, but one Microsoft page asks for a separate name
+#> Warning: SSIS027 shipped:estates/ssis-same-role.toml:123: `SSIS` shares the network name of `SQL Server`, but one Microsoft page asks for a separate name
 #> Try: let SSIS depend on a Network Name with an IP Address of its own, or accept it in callboard-accepted.toml
-#> SSIS033 shipped:estates/k2.toml:14: SSIS is installed on N1, N2: each node needs a SQL Server license
+#> SSIS033 shipped:estates/ssis-same-role.toml:14: SSIS is installed on N1, N2: each node needs a SQL Server license
 #> Try: check your licenses; include passive nodes, and nodes that only run packages
-#> SSIS029 shipped:estates/k2.toml:123: `SSIS` keeps its configuration file and packages on `Disk S`, a disk of SQL Server
+#> SSIS029 shipped:estates/ssis-same-role.toml:123: `SSIS` keeps its configuration file and packages on `Disk S`, a disk of SQL Server
 #> Try: move these files to a separate disk, as Microsoft recommends, and update their paths and dependencies
-#> SSIS028 shipped:estates/k2.toml:127: `SSIS` does not depend on `SQL Server Agent`, which Microsoft recommends instead of SQL Server
+#> SSIS028 shipped:estates/ssis-same-role.toml:127: `SSIS` does not depend on `SQL Server Agent`, which Microsoft recommends instead of SQL Server
 #> Try: let SSIS depend on `SQL Server Agent`; SSIS then also goes offline when Agent fails
 #> Only files were checked, not your cluster.
 
@@ -116,7 +116,7 @@ callboard what-if shipped:k2d lose N2 --format brief
 #> Packages in msdb from C1: denied (double hop), as before.
 #> Risk: until N2 is back, the whole cluster would stop if N1 or the witness failed.
 #> Bring N2 back; this failure needs no other manual recovery.
-#> Simulated from shipped:estates/k2d.toml; your cluster was not touched.
+#> Simulated from shipped:estates/ssis-own-role.toml; your cluster was not touched.
 
 ## A brief answer has at most 2,000 characters: the ends of long sentences give way
 brief() {

@@ -62,27 +62,27 @@ callboard sweep estate.toml --only resources --mode settled --format lines | sed
 #> [exit 1]
 
 ## Faults after which SSIS runs with the wrong configuration come first
-take scenarios/estates/k2.toml scenarios/estates/k2
+take scenarios/estates/ssis-same-role.toml scenarios/estates/k2
 # Without the checkpoint N2 keeps the configuration that setup installed.
-sed -i '/^\[\[checkpoint/,/^key/d; s|k2/n2.reg|k2/default.reg|' k2.toml
-callboard sweep k2.toml --only nodes --show outages | grep -i 'wrong'
+sed -i '/^\[\[checkpoint/,/^key/d; s|k2/n2.reg|k2/default.reg|' ssis-same-role.toml
+callboard sweep ssis-same-role.toml --only nodes --show outages | grep -i 'wrong'
 #> WEAK POINTS  0 of 4 single faults would leave a role offline, and 2 would leave SSIS with the wrong configuration; other outages end within about 50 s
 #> N1 loses power (+1 similar)  SSIS in SQLG  online, wrong configuration
 #>   online, wrong configuration: wrong-file SSIS             after node-power-off N1 [wsfc:W-HB-02]
 #>   online, wrong configuration: wrong-file SSIS             after node-power-off N1 lasts 1s [wsfc:W-HB-02]
 
 ## A wrong configuration on one of the nodes that Windows could pick is found
-take scenarios/estates/k2.toml scenarios/estates/k2
-without_engine k2.toml
-sed -i '/^\[\[checkpoint/,/^key/d' k2.toml
-cat >> k2.toml <<'END'
+take scenarios/estates/ssis-same-role.toml scenarios/estates/k2
+without_engine ssis-same-role.toml
+sed -i '/^\[\[checkpoint/,/^key/d' ssis-same-role.toml
+cat >> ssis-same-role.toml <<'END'
 [[node]]
 name = 'N3'
 node-id = 3
 registry = 'k2/default.reg'
 service = [{ name = 'MsDtsServer130', start-type = 'Manual' }]
 END
-callboard sweep k2.toml --only nodes --show outages | grep 'SSIS  *after'
+callboard sweep ssis-same-role.toml --only nodes --show outages | grep 'SSIS  *after'
 #>   online, wrong configuration: wrong-file SSIS             after node-power-off N1 [wsfc:W-HB-02]
 #>   online, wrong configuration: wrong-file SSIS             after node-power-off N1 lasts 1s [wsfc:W-HB-02]
 

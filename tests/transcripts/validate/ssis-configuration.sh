@@ -238,21 +238,21 @@ check SYN shipped:stand-alone "change.ssis.intended = { store-path = 'S:\Package
 #> Note     SYN003 s.toml:3: `S:\Packages` is not checked, because no resource runs SSIS
 #> Try      for SSIS outside the cluster, state only `server-name`, with a failover cluster instance of the estate
 ## An instance name that only the name of the resource shows is no mistake
-take scenarios/estates/k2.toml scenarios/estates/k2
-without_engine k2.toml
-sed -i 's/name = "SQL Server"/name = "SQL Server (FIN)"/; /depends-on/s/"SQL Server"/"SQL Server (FIN)"/' k2.toml
+take scenarios/estates/ssis-same-role.toml scenarios/estates/k2
+without_engine ssis-same-role.toml
+sed -i 's/name = "SQL Server"/name = "SQL Server (FIN)"/; /depends-on/s/"SQL Server"/"SQL Server (FIN)"/' ssis-same-role.toml
 sed -i 's/>SQLV1</>SQLV1\\FIN</' k2/MsDtsSrvr.ini.xml
-callboard validate k2.toml | grep -c SSIS015
+callboard validate ssis-same-role.toml | grep -c SSIS015
 sed -i 's/FIN/HR/' k2/MsDtsSrvr.ini.xml
-callboard validate k2.toml | grep -c SSIS015
+callboard validate ssis-same-role.toml | grep -c SSIS015
 
 #> 0
 #> 1
 ## A local package folder leads to the plan that moves it
-take scenarios/estates/k2.toml scenarios/estates/k2
+take scenarios/estates/ssis-same-role.toml scenarios/estates/k2
 sed -i 's/>S:/>C:/' k2/MsDtsSrvr.ini.xml
-sed -i 's/S:.Packages/S:\\Logs/' k2.toml
-callboard plan k2.toml --change fix | grep 'callboard plan'
-callboard report k2.toml -o page.html | grep 'callboard plan'
-#>            callboard plan k2.toml --change ssis --ssis same-role
-#>            callboard plan k2.toml --change ssis --ssis same-role
+sed -i 's/S:.Packages/S:\\Logs/' ssis-same-role.toml
+callboard plan ssis-same-role.toml --change fix | grep 'callboard plan'
+callboard report ssis-same-role.toml -o page.html | grep 'callboard plan'
+#>            callboard plan ssis-same-role.toml --change ssis --ssis same-role
+#>            callboard plan ssis-same-role.toml --change ssis --ssis same-role

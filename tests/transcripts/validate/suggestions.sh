@@ -1,9 +1,9 @@
 # What `validate --suggest` changes in estates, configuration files and exports, and what it leaves as it is.
 
 ## A missing dependency is added in the form in which the others are written
-take scenarios/estates/k2.toml scenarios/estates/k2
+take scenarios/estates/ssis-same-role.toml scenarios/estates/k2
 with() {
-    sed "s/^depends-on = \[\"SQL Server\", \"Disk S\"\]/depends-on = $1/" k2.toml > e.toml
+    sed "s/^depends-on = \[\"SQL Server\", \"Disk S\"\]/depends-on = $1/" ssis-same-role.toml > e.toml
     suggested e.toml --only SSIS007 | tail -1
 }
 with "['SQL IP', 'SQLV1']"
@@ -96,9 +96,9 @@ tail -3 e.toml | sed -n l
 #> deadlock-timeout = 600000$
 
 ## Several values of one configuration file are corrected at once
-take scenarios/estates/k2.toml scenarios/estates/k2
+take scenarios/estates/ssis-same-role.toml scenarios/estates/k2
 configuration k2/MsDtsSrvr.ini.xml server=. 'store=..\Packages' server=N2
-suggested k2.toml --only SSIS015,SSIS016
+suggested ssis-same-role.toml --only SSIS015,SSIS016
 #> +++ ./k2/MsDtsSrvr.ini.xml
 #> -<Folder xsi:type="SqlServerFolder"><Name>F1</Name><ServerName>.</ServerName></Folder>
 #> -<Folder xsi:type="FileSystemFolder"><Name>F2</Name><StorePath>..\Packages</StorePath></Folder>
@@ -117,30 +117,30 @@ suggested escaped-brackets.ini.xml | grep ^+ | cut -c1-50
 #> +    <Folder xsi:type="FileSystemFolder">
 
 ## Only the export whose entry is wrong is corrected, not one that spells the right path differently
-take scenarios/estates/k2.toml scenarios/estates/k2
-sed -i 's|^resource = "SSIS"|&\ncopy = "k2/n1.reg"|' k2.toml
+take scenarios/estates/ssis-same-role.toml scenarios/estates/k2
+sed -i 's|^resource = "SSIS"|&\ncopy = "k2/n1.reg"|' ssis-same-role.toml
 entry k2/n1.reg 's:\ssis\msdtssrvr.ini.xml'
 entry k2/n2.reg 'C:\SSIS\MsDtsSrvr.ini.xml'
-suggested k2.toml
+suggested ssis-same-role.toml
 #> +++ ./k2/n2.reg
 #> -@="C:\\SSIS\\MsDtsSrvr.ini.xml"
 #> +@="S:\\SSIS\\MsDtsSrvr.ini.xml"
 
 ## Two findings that want the same dependency, or the same key, change it once
-take scenarios/estates/k2.toml scenarios/estates/k2
-sed -i -e 's/^service-name = .*/service-name = "MsDtsServer120"/' -e 's/^depends-on = \["SQL Server", "Disk S"\]/depends-on = ["Disk S"]/' k2.toml
-suggested k2.toml --only SSIS006,SSIS009,SSIS022
-#> +++ ./k2.toml
+take scenarios/estates/ssis-same-role.toml scenarios/estates/k2
+sed -i -e 's/^service-name = .*/service-name = "MsDtsServer120"/' -e 's/^depends-on = \["SQL Server", "Disk S"\]/depends-on = ["Disk S"]/' ssis-same-role.toml
+suggested ssis-same-role.toml --only SSIS006,SSIS009,SSIS022
+#> +++ ./ssis-same-role.toml
 #> -service-name = "MsDtsServer120"
 #> -depends-on = ["Disk S"]
 #> +service-name = "MsDtsServer130"
 #> +depends-on = ["Disk S", "SQL Server Agent"]
 
 ## A value that two findings correct is replaced once, wherever the other values stand
-take scenarios/estates/k2-before.toml scenarios/estates/k2
+take scenarios/estates/ssis-before.toml scenarios/estates/k2
 configuration k2/shipped-default.ini.xml server=localhost 'server=(local)'
 printf '%s\n' '<!-- \<b> stays -->' >> k2/shipped-default.ini.xml
-suggested k2-before.toml
+suggested ssis-before.toml
 #> +++ ./k2/shipped-default.ini.xml
 #> -<Folder xsi:type="SqlServerFolder"><Name>F1</Name><ServerName>localhost</ServerName></Folder>
 #> -<Folder xsi:type="SqlServerFolder"><Name>F2</Name><ServerName>(local)</ServerName></Folder>
@@ -153,10 +153,10 @@ callboard validate estate.toml --only CLU012 --suggest | grep automatic
 #> 1 of 1 finding has an automatic fix, 1 file to change
 
 ## An `or` list gets its parentheses also if a name has some
-take scenarios/estates/k2.toml scenarios/estates/k2
+take scenarios/estates/ssis-same-role.toml scenarios/estates/k2
 sed -i -e 's/"SQL IP"/"SQL IP Address 1 (SQLV1)"/' \
-    -e "s/^depends-on = \[\"SQL Server\", \"Disk S\"\]/depends-on = '[SQL IP Address 1 (SQLV1)] or [SQLV1]'/" k2.toml
-suggested k2.toml --only SSIS007
-#> +++ ./k2.toml
+    -e "s/^depends-on = \[\"SQL Server\", \"Disk S\"\]/depends-on = '[SQL IP Address 1 (SQLV1)] or [SQLV1]'/" ssis-same-role.toml
+suggested ssis-same-role.toml --only SSIS007
+#> +++ ./ssis-same-role.toml
 #> -depends-on = '[SQL IP Address 1 (SQLV1)] or [SQLV1]'
 #> +depends-on = "([SQL IP Address 1 (SQLV1)] or [SQLV1]) and [Disk S]"

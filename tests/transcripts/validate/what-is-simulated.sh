@@ -84,20 +84,20 @@ check SYN shipped:k2 "change.node = [{ name = 'N1', unknown = ['service'] }]"
 #> NO ERRORS
 
 ## SQL Server runs under the account that a possible owner states for its service, not that of another node
-take scenarios/estates/k2d.toml scenarios/estates/k2 scenarios/estates/k2d
-without_engine k2d.toml
-sed -i 's/^packages = \["LoadSales"\]/&\npossible-owners = ["N1", "N2"]/' k2d.toml
-printf "[[node]]\nname = 'N3'\nservice = [{ name = 'MSSQLSERVER', account = 'svc-test' }]\n" >> k2d.toml
-callboard hop k2d.toml -v | grep 'are registered'
+take scenarios/estates/ssis-own-role.toml scenarios/estates/k2 scenarios/estates/k2d
+without_engine ssis-own-role.toml
+sed -i 's/^packages = \["LoadSales"\]/&\npossible-owners = ["N1", "N2"]/' ssis-own-role.toml
+printf "[[node]]\nname = 'N3'\nservice = [{ name = 'MSSQLSERVER', account = 'svc-test' }]\n" >> ssis-own-role.toml
+callboard hop ssis-own-role.toml -v | grep 'are registered'
 #>   the SPNs of SQL Server on `SQLV1` are registered for `account of SQL Server`: MSSQLSvc/SQLV1, MSSQLSvc/SQLV1:1433
-sed -i 's/"N1", "N2"\]/"N1", "N2", "N3"]/' k2d.toml
-callboard hop k2d.toml -v | grep 'are registered'
+sed -i 's/"N1", "N2"\]/"N1", "N2", "N3"]/' ssis-own-role.toml
+callboard hop ssis-own-role.toml -v | grep 'are registered'
 #>   the SPNs of SQL Server on `SQLV1` are registered for `svc-test`: MSSQLSvc/SQLV1, MSSQLSvc/SQLV1:1433
 
 ## An empty domain is no domain, so hosts keep their short names
-take scenarios/estates/k2d.toml scenarios/estates/k2 scenarios/estates/k2d
-printf "[directory]\ndomain = ''\n" >> k2d.toml
-callboard hop k2d.toml -v | grep 'are registered'
+take scenarios/estates/ssis-own-role.toml scenarios/estates/k2 scenarios/estates/k2d
+printf "[directory]\ndomain = ''\n" >> ssis-own-role.toml
+callboard hop ssis-own-role.toml -v | grep 'are registered'
 #>   the SPNs of SQL Server on `SQLV1` are registered for `svc-engine`: MSSQLSvc/SQLV1, MSSQLSvc/SQLV1:1433
 
 ## A counterexample expects the errors that its estate has, so that only the promise fails

@@ -41,11 +41,11 @@ callboard report sales.toml --format json | grep '"key": "node-'
 #>           "key": "node-down/n3",
 
 ## SSIS that waits for a failed disk is not blamed on a missing start, and explain names it before general advice
-take scenarios/estates/k2.toml scenarios/estates/k2
+take scenarios/estates/ssis-same-role.toml scenarios/estates/k2
 sed -i -E '/^name = "Disk S"/a state = "Failed"
-/^name = "(SSIS|SQL Server|SQL Server Agent)"/a state = "Offline"' k2.toml
-callboard explain ssis-no-connection k2.toml | labelled Cause
-callboard explain slow-failover k2.toml | head -n 3
+/^name = "(SSIS|SQL Server|SQL Server Agent)"/a state = "Offline"' ssis-same-role.toml
+callboard explain ssis-no-connection ssis-same-role.toml | labelled Cause
+callboard explain slow-failover ssis-same-role.toml | head -n 3
 #> Cause        "SQL Server" and SSIS of role SQLG are offline; "Disk S" has failed
 #> NO CAUSE FOUND  your files do not show why a failover or a recovery takes long
 #>

@@ -105,9 +105,9 @@ callboard what-if estate.toml offline Own | grep transactions
 #> Impact   while Own is offline, distributed transactions of "SQL Server" may fail (8501)
 
 ## An unread configuration does not pass for the intended one
-take scenarios/estates/k2.toml scenarios/estates/k2
-sed -i '/^registry = /d' k2.toml
-expect() { printf 'title = "t"\nestate = "k2.toml"\nscript = [{ at = "0s", do = "move", target = "SQLG", to = "N2" }]\n[expect]\n%s\n' "$1" > s.toml; callboard run s.toml | head -1; }
+take scenarios/estates/ssis-same-role.toml scenarios/estates/k2
+sed -i '/^registry = /d' ssis-same-role.toml
+expect() { printf 'title = "t"\nestate = "ssis-same-role.toml"\nscript = [{ at = "0s", do = "move", target = "SQLG", to = "N2" }]\n[expect]\n%s\n' "$1" > s.toml; callboard run s.toml | head -1; }
 expect 'final = { SSIS = "Online@N2" }'
 expect 'by = [{ object = "SSIS", state = "Online@N2", within = "5m" }]'
 expect 'never = [{ object = "SSIS", state = "Online@N2" }]'

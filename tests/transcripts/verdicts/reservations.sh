@@ -8,9 +8,9 @@ callboard what-if contoso.toml lose SQL3 | labelled Verdict
 callboard what-if contoso.toml move Documents to SQL1 | labelled Verdict
 #> YES  you can move role Documents to SQL1
 ## A service that can start on no node gets a no, and the answer has the reason.
-take scenarios/estates/k2.toml scenarios/estates/k2
-sed -i 's/service-name = "MsDtsServer130"/service-name = "MsDtsServer"/' k2.toml
-callboard what-if k2.toml lose N1 | labelled Verdict Problem Cause Note
+take scenarios/estates/ssis-same-role.toml scenarios/estates/k2
+sed -i 's/service-name = "MsDtsServer130"/service-name = "MsDtsServer"/' ssis-same-role.toml
+callboard what-if ssis-same-role.toml lose N1 | labelled Verdict Problem Cause Note
 #> NO  if N1 loses power, SSIS of role SQLG is still offline
 #> Problem  broken now: SSIS of role SQLG is offline
 #> Cause    the SSIS resource has the service name MsDtsServer, but the service of this version is MsDtsServer130 (SSIS009)
@@ -24,9 +24,9 @@ callboard what-if erp.json service-hang SQLSERVERAGENT node=ERP1 lasts=72h | lab
 #> YES  the cluster survives if SQLSERVERAGENT on ERP1 hangs for 72 h; however, jobs stop on ERP1
 #> Impact   the cluster does not watch SQL Server Agent on ERP1; until it works again, no job runs there, not even a log backup
 ## If only SSIS stays offline, the problem does not say that its whole role does.
-take scenarios/estates/k2.toml scenarios/estates/k2
-sed -i '/name = "N2"/,/MSSQLSERVER/s/start-type = "Manual"/start-type = "Disabled"/' k2.toml
-callboard validate k2.toml | labelled Problem
+take scenarios/estates/ssis-same-role.toml scenarios/estates/k2
+sed -i '/name = "N2"/,/MSSQLSERVER/s/start-type = "Manual"/start-type = "Disabled"/' ssis-same-role.toml
+callboard validate ssis-same-role.toml | labelled Problem
 #> Problem  SSIS in SQLG stays offline if N1 fails
 ## A cluster that is broken now keeps that reason in its row beside a new problem.
 take scenarios/estates/contoso.toml scenarios/estates/contoso
@@ -47,8 +47,8 @@ sed "/^type = .SQL Server Agent.$/a virtual-server-name = 'SQLOLD'" contoso.toml
 callboard what-if e.toml lose SQL1 | grep -c 'VirtualServerName SQLOLD'
 #> 1
 ## Without a `dns-name`, the name of the resource counts, unless the key was not read or the name is only a label.
-take scenarios/estates/k2.toml scenarios/estates/k2
-sed "/^type = .SQL Server.$/a virtual-server-name = 'SQLOLD'" k2.toml > stale.toml
+take scenarios/estates/ssis-same-role.toml scenarios/estates/k2
+sed "/^type = .SQL Server.$/a virtual-server-name = 'SQLOLD'" ssis-same-role.toml > stale.toml
 sed 's/SQLOLD/sqlv1/' stale.toml > right.toml
 sed '/^name = "SQLV1"/a unknown = ["dns-name"]' stale.toml > unread.toml
 sed 's/"SQLV1"/"SQL Network Name (SQLV1)"/' stale.toml > label.toml
@@ -58,8 +58,8 @@ for estate in stale right unread label; do echo "$estate $(callboard validate $e
 #> unread 0
 #> label 0
 ## A missing dependency in the same role does not hide it.
-take scenarios/estates/k2.toml scenarios/estates/k2
-sed "/^type = .SQL Server.$/a virtual-server-name = 'SQLOLD'" k2.toml | sed '/^depends-on = \["SQL Server"\]/d' > e.toml
+take scenarios/estates/ssis-same-role.toml scenarios/estates/k2
+sed "/^type = .SQL Server.$/a virtual-server-name = 'SQLOLD'" ssis-same-role.toml | sed '/^depends-on = \["SQL Server"\]/d' > e.toml
 callboard validate e.toml | grep -o 'VirtualServerName `SQLOLD`\|does not depend on `SQL Server`' | LC_ALL=C sort
 #> VirtualServerName `SQLOLD`
 #> does not depend on `SQL Server`

@@ -144,7 +144,10 @@ mod tests {
 
     #[test]
     fn paths_resolve_relative_to_the_referring_file() {
-        assert_eq!(resolve("scenarios/s01.toml", "../estates/k2.toml"), "estates/k2.toml");
+        assert_eq!(
+            resolve("scenarios/s01.toml", "../estates/ssis-same-role.toml"),
+            "estates/ssis-same-role.toml"
+        );
         assert_eq!(resolve("//files/share/e.toml", "n1.reg"), "//files/share/n1.reg");
         assert_eq!(resolve("s01.toml", "k2/n1.reg"), "k2/n1.reg");
         assert_eq!(resolve("/a/b/c.toml", "../x.reg"), "/a/x.reg");
@@ -156,9 +159,12 @@ mod tests {
     #[test]
     fn paths_in_a_built_in_file_stay_built_in() {
         let scenario = "shipped:ssis/failover/s01.toml";
-        assert_eq!(resolve(scenario, "../../estates/k2.toml"), "shipped:estates/k2.toml");
-        assert_eq!(resolve("shipped:k2.toml", "k2/n1.reg"), "shipped:k2/n1.reg");
+        assert_eq!(
+            resolve(scenario, "../../estates/ssis-same-role.toml"),
+            "shipped:estates/ssis-same-role.toml"
+        );
+        assert_eq!(resolve("shipped:ssis-same-role.toml", "k2/n1.reg"), "shipped:k2/n1.reg");
         assert_eq!(resolve("mine/s.toml", "shipped:k2d"), "shipped:k2d");
-        assert_eq!(resolve(scenario, "/mine/k2.toml"), "/mine/k2.toml");
+        assert_eq!(resolve(scenario, "/mine/ssis-same-role.toml"), "/mine/ssis-same-role.toml");
     }
 }

@@ -90,7 +90,10 @@ fn bytes_of(block: &Block) -> Vec<u8> {
 
 /// The base estate of an example, by its name in the project.
 pub fn base_of(example: &[Block]) -> String {
-    format!("scenarios/estates/{}.toml", example.iter().find_map(|block| block.word("base")).unwrap_or("k2"))
+    format!(
+        "scenarios/estates/{}.toml",
+        example.iter().find_map(|block| block.word("base")).unwrap_or("ssis-same-role")
+    )
 }
 
 /// An example that is a scenario, with the files it replaces.
