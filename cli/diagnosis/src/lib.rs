@@ -1,6 +1,7 @@
 //! Finds a cluster's problems, their causes and their fixes, as data. Begin with [`checkup::Checkup`].
 //!
-//! This crate uses the simulator, the validator and `callboard-text`, and reads no disk. Each module answers one question:
+//! This crate uses the simulator, the validator, the shipped scenarios and `callboard-text`, and reads no disk.
+//! Each module answers one question:
 //!
 //! * `checkup` makes the one list of problems, with their causes and fixes.
 //! * `outages` selects the present outages that concern a question.

@@ -8,7 +8,8 @@
 //! `commands` also has the T-SQL. `script` writes and verifies `apply.ps1`, whose runner is in
 //! `cli/plan/apply`. `stops` decides where a change that has begun may stop. `advice` is the gate that proves each fix.
 //!
-//! The title of a step is in `planner/tasks`, and the instruction of a manual step in `commands`.
+//! Most titles of steps are in `planner/tasks`; those of repairs are in `callboard_text::repairs`. The instruction of a
+//! manual step is in `commands`.
 //!
 //! This crate uses the simulator, the validator, `callboard-diagnosis` and `callboard-text`.
 

@@ -6,7 +6,8 @@
 //! `instances` merges what each SQL Server reports, by source, time and completeness. `chain` imports the facts
 //! about a chain of calls. `outage` reads an export that was taken during one. The collector `collect.ps1` and the replica query `query.sql` are in this folder too.
 //!
-//! [`redact`] copies an estate without its names. This crate uses `callboard-check`, `callboard-logs` and `callboard-tsql`.
+//! [`redact`] copies an estate without its names. This crate uses the simulator,
+//! `callboard-check`, `callboard-logs` and `callboard-tsql`.
 
 mod answers;
 mod archive;

@@ -1,7 +1,7 @@
 //! Every rule page is executed: a `bad` example adds the page's code to a base estate, a `good` one adds nothing.
 //!
 //! A page's fenced blocks carry `bad` or `good` in their info string, and these words besides:
-//! `base=ssis-same-role` (an estate of `scenarios/estates`; the default is `k2`; `base=patch` makes the block the whole estate), `also=CODE,CODE` (other codes that come with it).
+//! `base=ssis-same-role` (an estate of `scenarios/estates`; the default is `ssis-same-role`; `base=patch` makes the block the whole estate), `also=CODE,CODE` (other codes that come with it).
 //! Kinds: `toml` (a patch), `toml scenario` (a scenario; its estate is the base), `xml path=S:\...` (replaces that
 //! file's copy), `reg node=N1` (replaces that node's export), `hex node=N1` (the same, as bytes), `bytes node=N1`
 //! (the same, as a file of that many blanks). Blocks that follow each other without text between them are one example.
