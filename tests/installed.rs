@@ -103,7 +103,7 @@ fn a_shipped_file_can_be_copied_and_still_finds_what_it_names() {
 #[test]
 fn a_wrong_name_says_what_is_near() {
     for (name, told) in [
-        ("shipped:k2e", "did you mean `shipped:k2`?"),
+        ("shipped:ssis-own-rol", "did you mean `shipped:ssis-own-role`?"),
         ("shipped:s01-same-group-fialover", "did you mean `shipped:s01-same-group-failover`?"),
         ("shipped:quorun", "did you mean `shipped:quorum`?"),
         ("shipped:zzz", "these folders ship with callboard: shipped:"),

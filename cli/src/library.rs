@@ -81,6 +81,12 @@ fn renamed(name: &str) -> Option<&'static str> {
     EARLIER_NAMES.iter().position(|earlier| *earlier == name).map(|at| SSIS_LAYOUTS[at].1)
 }
 
+/// Returns the present path of an SSIS layout in a copy of the folder `estates`.
+fn renamed_on_disk(path: &str) -> Option<String> {
+    let (before, file) = path.rsplit_once("estates/")?;
+    Some(format!("{before}{}", renamed(file.strip_suffix(".toml")?)?))
+}
+
 /// Replaces the paths of the examples in a text by the names under which they are listed.
 pub(crate) fn with_listed_names(text: String) -> String {
     if !text.contains(BUILT_IN_FILE_PREFIX) {
@@ -121,7 +127,8 @@ impl Files for BuiltInOverlayReader<'_> {
         if name.starts_with(BUILT_IN_FILE_PREFIX) {
             BuiltInFileReader.open(name, origin)
         } else {
-            fall_back_to_alias(name, self.0.open(name, origin))
+            let open_renamed = || self.0.open(&renamed_on_disk(name)?, origin).ok();
+            fall_back_to_alias(name, self.0.open(name, origin).or_else(|why| open_renamed().ok_or(why)))
         }
     }
 

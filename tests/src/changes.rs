@@ -17,7 +17,7 @@ pub const FCI: &str = "tests/fixtures/fci.toml";
 /// A shipped estate with some things changed, by their names. `remove = true` takes one out, and `false` a key.
 pub fn estate(shipped: &str, patches: &[&str]) -> String {
     let path = if shipped == FCI { FCI.to_owned() } else { format!("scenarios/estates/{shipped}.toml") };
-    let text = fresh::read(&path).replace("= \"ssis-same-role", "= \"shipped:estates/k2");
+    let text = fresh::read(&path).replace("= \"k2", "= \"shipped:estates/k2");
     let mut estate: Table = text.parse().expect("an estate is TOML");
     for patch in patches {
         lay_over(&mut estate, patch.parse().expect("a patch is TOML"));

@@ -132,8 +132,7 @@ fn assert_exports_agree(is_chosen: impl Fn(&Rule) -> bool, count: usize) {
             if NOT_SHOWN.contains(&label.as_str()) || states_what_no_server_knows(&example[0].text) {
                 continue;
             }
-            let text = String::from_utf8_lossy(&files.0[&name])
-                .replace("= \"ssis-same-role", "= \"shipped:estates/k2");
+            let text = String::from_utf8_lossy(&files.0[&name]).replace("= \"k2", "= \"shipped:estates/k2");
             let change = TestFolder::between(&text, "");
             if !change.run("what-if @current.toml patch --format json").out.contains("what-if/") {
                 continue;

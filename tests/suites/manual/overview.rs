@@ -81,7 +81,7 @@ fn unlisted_examples(text: &str) -> Vec<&str> {
 
 #[test]
 fn the_manual_calls_examples_by_their_listed_names() {
-    assert_eq!(unlisted_examples("shipped:k2d, shipped:contoso"), ["ssis-own-role"]);
+    assert_eq!(unlisted_examples("shipped:k2a, shipped:contoso"), ["k2a"]);
     for page in hand_written_pages().into_iter().chain(["README.md".to_owned()]) {
         assert_eq!(unlisted_examples(&read(&page)), [""; 0], "{page}");
     }

@@ -206,7 +206,7 @@ fn rule_examples() -> Vec<Example> {
             if !block.has("scenario")
                 && ["ag", "ssis-same-role", "ssis-own-role", "replica-pair"].contains(&base)
             {
-                let patch = block.text.replace("= \"ssis-same-role", "= \"shipped:estates/k2");
+                let patch = block.text.replace("= \"k2", "= \"shipped:estates/k2");
                 all.push(Example {
                     code: rule.code,
                     file: format!("{}-{number}.toml", rule.code),
