@@ -192,9 +192,25 @@ failover-mode = "AUTOMATIC"
 END
 callboard report stale.toml -o stale.html | labelled Recover Or
 callboard explain "nobody can connect to the databases" stale.toml | sed -n 1,3p
+#> Recover      follow these steps; Sales is then online with no data loss (simulated):
+#>              1 read the present state; in your files, N2 is Down and no node is Paused; if that differs, run the collector again; run on N1:
+#>                  Get-ClusterNode | Format-Table Name, State; Get-ClusterGroup | Format-Table Name, State, OwnerNode
+#>              2 manual step: bring N2 back
+#>              3 check that Sales is Online; if not, collect again (after error 41125, which follows forced quorum, only a forced failover helps); run on N1:
+#>                  Get-ClusterGroup
+#>              this assumes that the databases on N2 are intact
+#> Or           as a last resort, follow these steps; Sales is then online, but committed data can be lost (simulated):
+#>              1 manual step: prevent split brain: make sure N2 is down and clients cannot reach it (not simulated)
+#>              2 force a failover of Sales to N1; run on N1:
+#>                  ALTER AVAILABILITY GROUP [Sales] FORCE_FAILOVER_ALLOW_DATA_LOSS
+#>              3 check that Sales is Online; if not, collect again; run on N1:
+#>                  Get-ClusterGroup
+#>              at risk: the commits in Orders that had not reached N1; only the old primary can tell how many
+#>              afterwards, save the commits on N2, then resume data movement, then fail back; for these steps, add --show recovery
 #> CHOOSE  your words can mean several symptoms
 #>
-#> Steps    run the command of the one that you see:
+#> Recover  follow these steps; Sales is then online with no data loss (simulated):
 sed 's/owner-node = "N2", persistent-state = 1/owner-node = "N1", persistent-state = 0/' stale.toml > stopped.toml
 callboard report stopped.toml -o stale.html | labelled Try Fix | head -n 2
-#>
+#> Try          find out why Sales is offline, and bring it online once that is repaired; `callboard explain` reads the cluster log
+#> Try          find out why N2 is down, and start it
