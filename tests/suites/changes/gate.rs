@@ -105,7 +105,7 @@ fn a_replica_that_the_script_would_wait_for_in_vain_stops_the_plan() {
     let change = groups::between(&[], &[&primary("N2")]);
     let suspended = groups::with_keys(["", "", "synchronization-state = 'NOT SYNCHRONIZING'"]);
     let today = groups::between(&[&suspended], &[]).read("current.toml");
-    assert_no_go(&gate(&change, "", &today), r#"Replica N3 of "Orders AG""#);
+    assert_no_go(&gate(&change, "", &today), "Replica N3 of Orders AG is suspended");
 }
 
 #[test]

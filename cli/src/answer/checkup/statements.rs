@@ -1,7 +1,10 @@
 //! The statements about a problem: what is wrong, why, and its fix.
 
+use std::collections::BTreeSet;
+
 use callboard_diagnosis::proof::SsisPlan;
 use callboard_plan::advice::{Proved, proof_of_fix_plan, proof_of_problem};
+use callboard_sim::impact::cause::CauseId;
 use callboard_text::phrases::quote_argument;
 use callboard_validator::finding::ACCEPT_IT;
 
@@ -62,9 +65,10 @@ pub(crate) fn add_problems(answer: &mut Answer, path: &str, problems: &Described
     answer.problems = Some(problems.to_json());
 }
 
-/// Returns the problems that get lines of their own.
-pub(crate) fn list_first(problems: &DescribedProblems) -> Vec<&DescribedProblem> {
-    problems.shown().into_iter().flat_map(|list| list.iter().take(MAX_LISTED)).collect()
+/// Returns the causes of the problems that a short answer has room for.
+pub(crate) fn list_first_causes(problems: &DescribedProblems) -> BTreeSet<CauseId> {
+    let first = problems.shown().into_iter().flat_map(|list| list.iter().take(MAX_LISTED));
+    first.flat_map(|one| one.origin.causes.iter().cloned()).collect()
 }
 
 /// Gives the command for the plan of `--change ssis`, if that would end one of the problems. `output` is the user's

@@ -9,18 +9,19 @@ use callboard_text::count_with_noun;
 use callboard_text::line::{GROUP, Line};
 use callboard_text::phrases::{quote_argument, rough_duration, singular_or_plural};
 
-use crate::answer::checkup::DescribedProblem;
 use crate::answer::{Halves, Statement, Subject};
 use crate::json::parts::{CommandV1, LabelV1};
 
-/// States a reason against a plan. A cause gets a line of its own, unless one of the `listed` problems has it.
-pub(crate) fn state_blocker(reason: &PlanReason, listed: &[&DescribedProblem]) -> Vec<Statement> {
+/// States a reason against a plan. A cause gets a line of its own, unless the answer has `listed` it as a problem.
+pub(crate) fn state_blocker(reason: &PlanReason, listed: &BTreeSet<CauseId>) -> Vec<Statement> {
     let statement = match &reason.parts {
         ReasonParts::Clauses { clauses, .. } if let [problem, causes @ ..] = &clauses[..] => {
             let causes = causes.iter().map(|cause| Statement::new(LabelV1::Cause, cause));
             return [Statement::new(LabelV1::Problem, problem)].into_iter().chain(causes).collect();
         }
-        ReasonParts::Unready { effect, causes } if are_listed(causes, listed) => {
+        ReasonParts::Unready { effect, causes }
+            if !causes.is_empty() && causes.iter().all(|one| listed.contains(one)) =>
+        {
             Statement::verbatim(LabelV1::Problem, reason.text()).briefly(effect.to_string())
         }
         ReasonParts::Gaps { effect, server, why, causes } => {
@@ -36,11 +37,6 @@ pub(crate) fn state_blocker(reason: &PlanReason, listed: &[&DescribedProblem]) -
         _ => state_reason(LabelV1::Problem, reason),
     };
     vec![statement]
-}
-
-fn are_listed(causes: &[CauseId], problems: &[&DescribedProblem]) -> bool {
-    let is_listed = |cause| problems.iter().any(|problem| problem.origin.causes.contains(cause));
-    !causes.is_empty() && causes.iter().all(is_listed)
 }
 
 /// States a reason in the words of the plan file, with its command as data.

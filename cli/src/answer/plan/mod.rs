@@ -95,7 +95,7 @@ pub(crate) fn plan_answer(
     add_stored(&mut answer, LabelV1::Caution, &document.safety_override_notice());
     let reasons = PlanReason::fold(document.gate.reasons(), &document.groups);
     let explained = remaining.filter(|_| !document.gate.open && document.origin.problems.is_none());
-    let listed = explained.map_or_default(|left| checkup::list_first(&left.blocking));
+    let listed = explained.map_or_default(|left| checkup::list_first_causes(&left.blocking));
     answer.add_first(MAX_LISTED, reasons.iter().map(|reason| state_blocker(reason, &listed)).collect());
     answer.add_all(summarize_scenarios(&document.scenarios));
     add_stored(&mut answer, LabelV1::Caution, &document.left_out.to_lines());
