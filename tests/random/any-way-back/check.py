@@ -13,15 +13,18 @@ from pathlib import Path
 HERE = Path(__file__).resolve().parent
 sys.path += [str(HERE.parent), str(HERE.parent / "any-outage")]
 
-from following import follow
-from laws import Miss, reasons, spelled
-from nights import GROUP, Event, Night, draw_cluster
-from runs import ESTATE, Run, Trial, host_of
-from seeds import Json, NoAnswer, Outcome, check_seeds, has
+from following import follow  # noqa: E402
+from laws import Miss, reasons, spelled  # noqa: E402
+from nights import GROUP, Event, Night, Step, draw_cluster  # noqa: E402
+from runs import ESTATE, Run, Trial, host_of  # noqa: E402
+from seeds import Json, NoAnswer, Outcome, check_seeds, has  # noqa: E402
 
 
 class WideNight(Night):
     """Also has failed disks, stopped instances and lost databases. No fault ends by itself."""
+
+    steps: list[Step]
+    repairs: list[Step]
 
     def faults(self, kind: str) -> Iterator[Event]:
         yield from super().faults(kind)
