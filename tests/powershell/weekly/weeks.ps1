@@ -47,7 +47,7 @@ Open-Week 4
 
 $env:CALLBOARD_CLUSTER = 'shipped:k2'
 Open-Cluster
-Assert-Said (Invoke-Job . -Server SQLV1) '^2 .*failover cluster instance.*--collector' 'NAME,PORT'
+Assert-Said (Invoke-Job . -Server SQLV1) '^0 Read: SQLV1, with its cluster' 'NAME,PORT'
 Set-Content alone.toml "windows-server = '2022'", "sql-server = '2022'", "node = [{ name = 'N1' }]"
 Assert-Said (Invoke-Week 5 alone '') '^2 .*It answered, but it has no availability group'
 
