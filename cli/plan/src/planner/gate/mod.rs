@@ -335,9 +335,7 @@ impl SafetyGate {
     fn check_end_state(&mut self, differences: &Differences, end: &LiveCluster, workloads: &WorkloadIndex) {
         for (setting, wanted) in differences.changes.iter().chain(&differences.groups.results).cloned() {
             let found = read_setting_even_offline(end, &setting);
-            if !found.is_equivalent_to(&wanted)
-                && !is_state_of_standby_address(&differences.current, &setting)
-            {
+            if !found.is_equivalent_to(&wanted) {
                 self.hard_blockers.push(HardPlanBlocker::DesiredValueNotReached { setting, found, wanted });
             }
         }
@@ -403,9 +401,4 @@ impl SafetyGate {
             }
         }
     }
-}
-
-/// The address of another subnet comes online when its role moves there, whatever the desired estate has kept.
-fn is_state_of_standby_address(cluster: &LiveCluster, setting: &Setting) -> bool {
-    matches!(setting, Setting::State(name) if cluster.resource(name).is_ok_and(|id| cluster.estate().is_standby_address(id)))
 }
