@@ -53,9 +53,11 @@ class Rollback(Walk):
     def follow(self, step: Table) -> None:
         super().follow(step)
         # Before SQL Server 2025, only the cluster can take an address from a listener.
-        for call in (change["do"] for change in step["changes"] if change["do"]["command"] == "Remove-ClusterResource"):
+        for change in (change for change in step["changes"] if change["do"]["command"] == "Remove-ClusterResource"):
+            # The desired estate can give the resource a name with another address.
+            added = re.match(r"Addition of (\S+) to the listener", change["what"])
             for group in self.now.groups.values():
-                group.addresses.discard(call["input"]["parameters"]["Name"].rpartition("_")[2])
+                group.addresses.discard(added[1] if added else change["do"]["input"]["parameters"]["Name"].rpartition("_")[2])
 
     def judge_spns(self) -> None:
         """In this direction, SPNs move right before their restart."""

@@ -30,6 +30,7 @@ class Walk:
     stopped: set[str] = field(default_factory=set)
     """The servers that this step restarts."""
     filled: set[str] = field(default_factory=set)
+    started: set[str] = field(default_factory=set)
     """The disks that a step has moved files from or to."""
     is_announced: bool = False
     """Whether the plan has said by now that there is no way back."""
@@ -118,7 +119,7 @@ class Walk:
             self.add_database(name, database)
 
     def require_up(self, server: str) -> None:
-        if host(server) in self.now.down:
+        if host(server) in self.now.down - self.started:
             self.miss("c-down", f"{host(server)} is down")
 
     def restart(self, servers: set[str]) -> None:
@@ -299,6 +300,8 @@ class Walk:
             self.judge_spns()
         for change in step["changes"]:
             task = (change.get("do") or {}).get("parameters", {}).get("Task", "")
+            for node in re.findall(r"First start (\S+), which is down", task):
+                self.started.add(node)
             for action in change.get("sql", []):
                 if action.get("statement"):
                     self.require_up(action["server"])

@@ -165,3 +165,10 @@ callboard apply plan.json --backend script > /dev/null
 grep -o "[A-Za-z]*Check = 'Before SQL Server goes offline.* drive letter" apply.ps1
 #> FinalCheck = 'Before SQL Server goes offline, give master and the error log their new drive letter
 #> UndoCheck = 'Before SQL Server goes offline, give master and the error log their old drive letter
+
+## The rollback of a removed replica begins with the start of its server, if that is down
+group_estate 2019 | sed 's/{ name = "N2"/&, state = "Down"/' > now.toml
+grep -v 'server-name = "N2"' now.toml > desired.toml
+callboard plan now.toml desired.toml --override test -o plan.json > /dev/null
+grep -o -m 1 'First start [^.]*' plan.json
+#> First start N2, which is down

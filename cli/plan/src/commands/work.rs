@@ -137,6 +137,12 @@ impl<'a> GroupWork<'a> {
 
     /// Joins a secondary to the group, and gives it every database.
     pub(super) fn join(&mut self, replica: &str) {
+        if let Ok((view, id)) = self.after.find_replica(self.group, replica)
+            && let node = &view.estate.cluster.nodes[view.replica_node(id)]
+            && !node.starts_up
+        {
+            self.work.note(format!("First start {}, which is down.", node.name));
+        }
         self.work.run(replica, alter_group(self.group, "JOIN"), Some(self.reads.has_joined(replica)));
         let all_joined = self.reads.databases_have_joined(replica, None);
         match self.reads.databases() {
