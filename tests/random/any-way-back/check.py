@@ -60,7 +60,7 @@ def survivors(night: Night, run: Run) -> list[str]:
     cut = [step[1] for step in night.steps if step[0] == "network-cut" and ("network-heal",) in night.repairs]
     if not run.up and any(one["name"] in cut for one in night.estate.get("network", [])):
         return []
-    return run.up or [node for node in night.powered if node not in hung + cut]
+    return [node for node in run.up if node not in hung] if run.up else [node for node in night.powered if node not in hung + cut]
 
 
 def draw_outage(chance: random.Random, trial: Trial) -> tuple[Night, Run] | None:
@@ -148,6 +148,10 @@ def judge(trial: Trial, night: Night, run: Run, folder: str, survivor: str) -> I
     if not broken:
         return
     answer = ask(trial, "report", folder)
+    # A secondary cannot see the databases of its primary, and a stopped instance answers no query.
+    text = json.dumps(answer["parts"])
+    if folder == "query" and answer["parts"]["word"] == "UNKNOWN" and has("run the query on the primary", text):
+        return
     if answer["parts"]["word"] != "BROKEN NOW":
         yield "a-no-problem", f"{folder}: {answer['sentences'][0]}"
         return
@@ -167,6 +171,8 @@ def judge(trial: Trial, night: Night, run: Run, folder: str, survivor: str) -> I
         restored |= roles_of(night, way)
 
     told = " ".join(one["text"] for one in answer["problems"]["broken_now"])
+    if folder == "query" and has("its availability groups were not read; run the query there too", text):
+        broken &= {one["name"] for one in night.resources(GROUP) if one["name"] in text}
     if untold := [role for role in broken - restored if role not in told and not has("has no quorum|have no quorum", told)]:
         yield "c-works", f"{folder}: nothing is said of {untold}"
 

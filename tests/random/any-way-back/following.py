@@ -73,6 +73,8 @@ def follow(night: Night, way: Json) -> list[Step]:
         if has("Invoke-Command|Set-Service|Set-Cluster|REQUIRED_SYNC|MODIFY REPLICA", command or ""):
             steps += islice(settings, 1)
             continue
+        if command and has("bring .* back", one["text"]):
+            steps += [step for step in night.repairs if step[0] == "network-heal" and step not in steps]
         new = by_command(night, one["server"], command) if command else by_hand(night, one["text"])
         steps += [step for step in new if command or step not in steps]
     return steps
