@@ -295,6 +295,7 @@ fn import_cluster(
         report_several_domains(&exports, &mut notes);
     }
     let new_listings = instances::read_listings(&exports, &last.listings, &mut notes);
+    let rounds = results::Rounds::new(&exports, &last.listings);
     let (newest, earlier) = exports.split_at_mut(present_count);
     results::drop_superseded(newest, &last.listings, &mut notes);
     let mut inventory = merge::merge_exports(newest, &name_index, options.node.as_deref(), &mut notes);
@@ -322,7 +323,7 @@ fn import_cluster(
     notes.harmless_gaps.extend(collector_parts::harmless(unread, &inventory));
     collector_parts::note_skipped(&exports, &mut inventory, &mut notes);
     health::report_unhealthy_states(&inventory, &mut notes);
-    replica_states::complete(&mut inventory, &mut notes);
+    replica_states::complete(&mut inventory, &rounds, &mut notes);
     last.listings.extend(new_listings);
     last.links.update(&exports);
     last.listings =

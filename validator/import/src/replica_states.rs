@@ -14,6 +14,7 @@ use super::notes::{Note, Notes};
 use super::outage::NO_PRIMARY_PROPERTY;
 use super::record::ObjectKind;
 use super::replicas::{ONLY_ITSELF_PROPERTY, PRIMARY_REPLICA_PROPERTY};
+use super::results::{Answered, Rounds};
 
 /// The imported property that marks a group whose rows come from the query.
 pub(super) const QUERIED_PROPERTY: &str = "Queried";
@@ -32,7 +33,7 @@ const STATE: &str = "synchronization-state";
 const LAG: &str = "estimated-data-loss";
 pub(super) const MOVING_LAG: &str = "moving-lag";
 
-pub(super) fn complete(inventory: &mut Inventory, notes: &mut Notes) {
+pub(super) fn complete(inventory: &mut Inventory, rounds: &Rounds, notes: &mut Notes) {
     for replica in inventory.objects_of_kind_mut(ObjectKind::Replica) {
         apply_readiness(replica);
         apply_progress(replica);
@@ -54,7 +55,10 @@ pub(super) fn complete(inventory: &mut Inventory, notes: &mut Notes) {
             notes.push_finding(&only.at, text);
         }
         if group.has_fact(QUERIED_PROPERTY) && !is_known_by_one && !has_no_primary(group, inventory) {
-            report_unread_lag(group, inventory, notes);
+            match find_unread_lag(group, inventory) {
+                Some(Note { place, text }) => notes.push_finding(&place, text),
+                None => report_unread_primary(group, inventory, rounds, notes),
+            }
         }
     }
 }
@@ -146,19 +150,39 @@ fn apply_progress(replica: &mut InventoryObject) {
     replica.facts.remove(OWN_COMMIT_PROPERTY);
 }
 
-fn report_unread_lag(group: &InventoryObject, inventory: &Inventory, notes: &mut Notes) {
+fn find_unread_lag(group: &InventoryObject, inventory: &Inventory) -> Option<Note> {
     let primary = group.text_fact(PRIMARY_REPLICA_PROPERTY);
     let mut unread = inventory.children_of(ObjectKind::Replica, &[group.name()]);
     unread.retain(|replica| {
         !replica.has_fact(LAG) && !primary.is_some_and(|name| same_name(name, replica.name()))
     });
-    if let Some(first) = unread.first() {
-        let text = format!(
-            "the lag of {} in `{}` was not read, because a secondary does not report it; run the query on the primary{}",
-            join_names(unread.iter().map(|replica| replica.name())),
-            group.name(),
-            primary.map_or_default(|name| format!(", `{name}`"))
-        );
-        notes.push_finding(&first.at, text);
+
+    let place = unread.first()?.at.clone();
+    let text = format!(
+        "the lag of {} in `{}` was not read, because a secondary does not report it; run the query on the primary{}",
+        join_names(unread.iter().map(|replica| replica.name())),
+        group.name(),
+        primary.map_or_default(|name| format!(", `{name}`"))
+    );
+    Some(Note { place, text })
+}
+
+/// A secondary can look healthy while its primary has lost a database, so only the primary shows that a group works.
+fn report_unread_primary(group: &InventoryObject, inventory: &Inventory, rounds: &Rounds, notes: &mut Notes) {
+    let Some(primary) = group.text_fact(PRIMARY_REPLICA_PROPERTY) else { return };
+    if is_node_down(inventory, host_of_server_name(primary))
+        || notes.gaps_of_servers.values().any(|server| same_name(server, primary))
+    {
+        return;
     }
+
+    let gap = match rounds.answered(primary) {
+        Answered::InNewestRound => return,
+        Answered::Earlier => "has only an older result",
+        Answered::Never => "was not read",
+    };
+    let text = format!(
+        "`{primary}` {gap}, and no secondary shows whether its databases are online; run the query on the primary, `{primary}`"
+    );
+    notes.push_gap_of_server(primary, &group.at, text);
 }

@@ -1,6 +1,7 @@
 //! Tells the results of the query apart: one for each server and run, however they are spread over files.
 
 mod renamed;
+mod rounds;
 mod superseded;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -8,6 +9,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use callboard_check::words::names::{folded, same_name};
 
 pub(super) use self::renamed::correct_server_names;
+pub(super) use self::rounds::{Answered, Rounds};
 pub(super) use self::superseded::drop_superseded;
 use super::origin::Origin;
 use super::record::{ExportRecord, ParsedExport, PropertyValue};

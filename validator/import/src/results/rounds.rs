@@ -1,0 +1,51 @@
+//! Tells whether an instance has answered in the newest round of the query.
+
+use std::collections::BTreeMap;
+
+use callboard_check::words::names::folded;
+
+use super::split;
+use crate::instances::Listing;
+use crate::origin::SECONDS_PER_DAY;
+use crate::record::ParsedExport;
+
+/// The seconds from which a second result of an instance begins another round. An earlier one checks a correction.
+const NEW_ROUND: i64 = 60 * 60;
+
+/// The Unix times of all results by the folded name of their instance. A result without a time adds none.
+pub(crate) struct Rounds(BTreeMap<String, Vec<i64>>);
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Answered {
+    InNewestRound,
+    Earlier,
+    Never,
+}
+
+impl Rounds {
+    /// `earlier` has the listings of the imports before this one.
+    pub(crate) fn new(exports: &[ParsedExport], earlier: &[Listing]) -> Rounds {
+        let new =
+            exports.iter().flat_map(split).filter_map(|result| Some((result.server?, result.origin.time)));
+        let stored = earlier.iter().map(|listing| (listing.server.clone(), listing.origin.time));
+
+        let mut times: BTreeMap<String, Vec<i64>> = BTreeMap::new();
+        for (server, time) in new.chain(stored) {
+            times.entry(folded(&server)).or_default().extend(time);
+        }
+        Rounds(times)
+    }
+
+    /// One round over all instances may take a day, because people run the query by hand. It ends sooner when an
+    /// instance is asked again.
+    pub(crate) fn answered(&self, server: &str) -> Answered {
+        let Some(own) = self.0.get(&folded(server)) else { return Answered::Never };
+        let Some(&last) = own.iter().max() else { return Answered::InNewestRound };
+
+        let is_in_later_round = |times: &Vec<i64>| {
+            let Some((&first, &newest)) = times.iter().min().zip(times.iter().max()) else { return false };
+            newest - last > SECONDS_PER_DAY || newest - last.max(first) > NEW_ROUND
+        };
+        if self.0.values().any(is_in_later_round) { Answered::Earlier } else { Answered::InNewestRound }
+    }
+}
