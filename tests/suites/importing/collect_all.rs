@@ -174,6 +174,26 @@ fn one_run_of_the_collector_gives_the_verdicts_of_the_cluster() {
 }
 
 #[test]
+#[ignore = "slow: in .ci/run"]
+fn slow_a_replica_with_the_name_of_a_clustered_instance_is_read_while_that_is_down() {
+    let change = TestFolder::between(&estate("clustered-replica", &[]), "");
+    change.write("collect.ps1", EXPORT_SCRIPT_TEXT);
+    let outage = "Stop-Computer N2 -Force; Start-Sleep 120; Stop-Computer N1 -Force; Start-Sleep 120; $env:COMPUTERNAME = 'N3'";
+    if !run_script_or_skip(&change, &collector_script(&change, "outage", outage)) {
+        return;
+    }
+
+    let said = change.read("outage.said");
+    assert!(said.contains("The instance SQLV1") && !said.contains("No instance showed"), "{said}");
+    let report = change.run("report @outage --format json").out;
+    assert!(report.contains("ALTER AVAILABILITY GROUP [Sales AG] F"), "{report}");
+    assert!(
+        report.contains("the databases on N1 are intact") && !report.contains("is not installed"),
+        "{report}"
+    );
+}
+
+#[test]
 #[ignore = "long: in .ci/full"]
 fn the_collector_lists_what_it_cannot_reach_and_goes_on() {
     let change = TestFolder::between(&estate("replica-pair", &[]), "");

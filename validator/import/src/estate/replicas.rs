@@ -13,6 +13,8 @@ use super::EstateBuilder;
 use super::roles::resource_type_of;
 use super::section::EstateSection;
 use super::server_objects::GroupWriter;
+use super::services::is_possible_owner;
+use crate::health::is_node_down;
 use crate::hosts::{host_of_server_name, stand_alone_node};
 use crate::inventory::{FactValue, Inventory, InventoryObject};
 use crate::notes::Notes;
@@ -169,13 +171,20 @@ fn resolve_replica<'a>(
     })
 }
 
-/// Returns the node of a replica. For a failover cluster instance, that is the owner of its role.
+/// Returns the node of a replica. For a failover cluster instance, that is the owner of its role. The cluster leaves a
+/// role that can run nowhere on any node, so then it is a possible owner, and one that is down if there is any.
 pub(crate) fn node_of_replica<'a>(inventory: &'a Inventory, replica: &'a InventoryObject) -> Option<&'a str> {
     let resolved = resolve_replica(inventory, replica).ok()?;
-    match resolved.clustered_instance {
-        Some(instance) => role_of_resource(inventory, instance)?.text_fact("owner-node"),
-        None => Some(resolved.host),
-    }
+    let Some(instance) = resolved.clustered_instance else { return Some(resolved.host) };
+
+    let role = role_of_resource(inventory, instance)?;
+    let mut members = inventory.objects_of_kind(ObjectKind::Resource);
+    members.retain(|one| one.text_fact("group").is_some_and(|group| same_name(group, role.name())));
+    let can_host = |node: &&str| members.iter().all(|member| is_possible_owner(member, node));
+    let nodes = inventory.objects_of_kind(ObjectKind::Node).into_iter().map(InventoryObject::name);
+
+    let owner = role.text_fact("owner-node").filter(can_host);
+    owner.or_else(|| nodes.filter(can_host).min_by_key(|node| !is_node_down(inventory, node)))
 }
 
 /// Finds the SQL Server resource whose network name is `host`, by its `VirtualServerName` or else by the

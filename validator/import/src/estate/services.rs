@@ -20,7 +20,7 @@ const FOLDER_KEYS: [(&str, &str); 3] = [
     ("DataFolders", "data-folders"),
 ];
 
-fn is_possible_owner(resource: &InventoryObject, node: &str) -> bool {
+pub(super) fn is_possible_owner(resource: &InventoryObject, node: &str) -> bool {
     let owners = resource.list_fact("possible-owners").unwrap_or_default();
     owners.is_empty() || owners.iter().any(|owner| same_name(owner, node))
 }

@@ -73,7 +73,9 @@ impl<'a> FlawSearch<'a> {
     }
 
     fn service_on_owner(&self, role: usize, name: &str) -> Option<&'a ServiceDocument> {
-        Some(self.find_service(self.owner_of(role)?, name)?.1)
+        // A role that can run nowhere lies on any node, which may have a stand-alone instance of the same name.
+        let owner = self.owner_of(role).filter(|owner| self.intended_owners(role).contains(owner))?;
+        Some(self.find_service(owner, name)?.1)
     }
 
     /// Returns the nodes on which a clustered instance is checked. If one list of possible owners leaves its role nowhere
