@@ -378,6 +378,12 @@ impl Estate {
         found.ok().map(|position| &self.availability_groups[position])
     }
 
+    /// Returns whether a resource is an availability group whose replicas the estate does not list.
+    #[doc(hidden)]
+    pub fn is_group_without_replicas(&self, resource: ResourceId) -> bool {
+        self.resources[resource].is_availability_group() && self.availability_group(resource).is_none()
+    }
+
     /// Returns the availability group in a clustered role, if the estate lists its replicas.
     #[inline]
     pub fn availability_group_in_role(&self, role: GroupId) -> Option<&AvailabilityGroup> {

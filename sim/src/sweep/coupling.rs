@@ -193,9 +193,7 @@ fn roles_sharing_sql_instances(estate: &Estate) -> Vec<Vec<GroupId>> {
             }
         }
     }
-    let lacks_replicas = |resource: &ResourceId| {
-        estate.resources[*resource].is_availability_group() && estate.availability_group(*resource).is_none()
-    };
+    let lacks_replicas = |resource: &ResourceId| estate.is_group_without_replicas(*resource);
     let unstated: Vec<GroupId> = estate.resources.ids().filter(lacks_replicas).map(role).collect();
     if let Some(first) = unstated.first().copied() {
         let instances: Vec<ServiceId> =

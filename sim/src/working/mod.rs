@@ -65,10 +65,14 @@ pub fn condition(estate: &Estate, world: &World, role: GroupId) -> Condition {
         return Condition::Broken(defects);
     }
 
+    let unrepaired = unrepaired_resources(estate, world, role);
+    if unrepaired.is_empty() { Condition::Works } else { Condition::Unknown(unrepaired) }
+}
+
+/// Lists the resources of [`Condition::Unknown`], which a role can have beside its defects.
+pub(crate) fn unrepaired_resources(estate: &Estate, world: &World, role: GroupId) -> Vec<ResourceId> {
     let members = estate.groups[role].resources.iter().copied();
-    let restarted =
-        members.filter(|one| has_unexplained_failure(estate, *one) && world.serving(estate, *one));
-    Some(Vec::from_iter(restarted)).filter(|all| !all.is_empty()).map_or(Condition::Works, Condition::Unknown)
+    members.filter(|one| has_unexplained_failure(estate, *one) && world.serving(estate, *one)).collect()
 }
 
 /// Lists what keeps clients from a role although its resources may all be Online.
@@ -178,6 +182,8 @@ fn has_unexplained_failure(estate: &Estate, id: ResourceId) -> bool {
     let lacks_instance = estate.availability_group(id).is_some_and(|group| {
         group.is_primary_stopped() || estate.replicas[group.initial_primary].health.is_instance_stopped
     });
+    let lacks_adapter = matches!(resource.kind, ResourceKind::IpAddress { network: Some(network) }
+        if estate.cluster.networks[network].failed_adapters.contains(owner));
     let awaits_forced_failover = estate.cluster.starts_forced && resource.is_availability_group();
 
     is_needed_by_clients(estate, id)
@@ -186,5 +192,6 @@ fn has_unexplained_failure(estate: &Estate, id: ResourceId) -> bool {
         && !estate.is_outside_subnet(id, owner)
         && !lacks_service
         && !lacks_instance
+        && !lacks_adapter
         && !awaits_forced_failover
 }

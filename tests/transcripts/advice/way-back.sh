@@ -214,3 +214,90 @@ sed 's/owner-node = "N2", persistent-state = 1/owner-node = "N1", persistent-sta
 callboard report stopped.toml -o stale.html | labelled Try Fix | head -n 2
 #> Try          find out why Sales is offline, and bring it online once that is repaired; `callboard explain` reads the cluster log
 #> Try          find out why N2 is down, and start it
+## The repair of a failed disk is a step, also if the role has another defect
+finance -e '/name = "Data Disk"/s/ },$/, state = "Failed" },/'
+sed -i 's/E:\\\\SSIS/E:\\\\Gone/' ssis.reg
+callboard report estate.toml -o page.html | labelled Recover | grep -v Get-Cluster
+
+#> Recover      follow these steps; Finance is then online (simulated); this works only once "Data Disk" is repaired; SSIS would have the wrong configuration:
+#>              1 read the present state; in your files, every node is Up; if that differs, run the collector again; run on N1:
+#>              2 manual step: find out why "Data Disk" has failed, and repair it; `callboard explain` reads the cluster log (not simulated)
+#>              3 bring Finance online; run on N1:
+#>                  Start-ClusterGroup -Name 'Finance'
+#>              4 check that Finance is Online; if not, collect again; run on N1:
+## A failed adapter is repaired first, by report as by what-if
+finance -e '/name = "SQL IP"/s/ },$/, network = "LAN", state = "Failed" },/'
+sed -i '1i network = [{ name = "LAN", nodes = ["N1", "N2"], failed-adapters = ["N1", "N2"] }, { name = "Private", role = 1, nodes = ["N1", "N2"] }]' estate.toml
+callboard report estate.toml -o page.html | labelled Recover | tee report.txt | grep -v Get-Cluster
+callboard what-if estate.toml clock time-of-day=12:00 | labelled Recover | diff -w report.txt -
+
+#> Recover      follow these steps; Finance is then online (simulated):
+#>              1 read the present state; in your files, every node is Up; if that differs, run the collector again; run on N1:
+#>              2 manual step: repair network LAN
+#>              3 bring Finance online; run on N1:
+#>                  Start-ClusterGroup -Name 'Finance'
+#>              4 check that Finance is Online; if not, collect again; run on N1:
+## A group without its replicas is promised only once every server that may be its primary is back
+cat > unlisted.toml <<'END'
+windows-server = "2019"
+quorum = { quorum-resource = "Witness" }
+node = [{ name = "N1" }, { name = "N2", state = "Down" }]
+group = [{ name = "Cluster Group", owner-node = "N1" }, { name = "Sales", owner-node = "N1", persistent-state = 1 }]
+resource = [
+    { name = "Witness", type = "File Share Witness", group = "Cluster Group", share-path = '\\FS1\wit' },
+    { name = "Sales", type = "SQL Server Availability Group", group = "Sales", state = "Offline", persistent-state = 1 },
+]
+END
+callboard report unlisted.toml -o page.html | labelled Recover Or | grep -v Get-Cluster
+
+#> Recover  follow these steps; Sales is then online (simulated):
+#>          1 read the present state; in your files, N2 is Down and no node is Paused; if that differs, run the collector again; run on N1:
+#>          2 manual step: bring N2 back
+#>          3 bring Sales online; run on N1:
+#>              Start-ClusterGroup -Name 'Sales'
+#>          4 check that Sales is Online; if not, collect again; run on N1:
+#>          the replicas of Sales were not collected, so these steps wait for every server that may be the primary; for a failover, add the result of `callboard import --query` from an instance that runs
+## A stopped instance is started too, because it may have been the primary
+cat > both.toml <<'END'
+windows-server = "2019"
+quorum = { quorum-resource = "Witness" }
+node = [{ name = "N1", service = [{ name = "MSSQLSERVER", stopped = 1 }] }, { name = "N2", state = "Down" }]
+group = [{ name = "Cluster Group", owner-node = "N1" }, { name = "Sales", owner-node = "N2", persistent-state = 1 }]
+resource = [
+    { name = "Witness", type = "File Share Witness", group = "Cluster Group", share-path = '\\FS1\wit' },
+    { name = "Sales", type = "SQL Server Availability Group", group = "Sales", databases = ["Orders"], state = "Offline", persistent-state = 1 },
+]
+replica = [
+    { availability-group = "Sales", replica-server-name = "N1", availability-mode = "SYNCHRONOUS_COMMIT", failover-mode = "AUTOMATIC", synchronization-state = "NOT SYNCHRONIZING" },
+    { availability-group = "Sales", replica-server-name = "N2", availability-mode = "SYNCHRONOUS_COMMIT", failover-mode = "AUTOMATIC" },
+]
+END
+callboard report both.toml -o page.html | labelled Recover | grep -v Get-Cluster
+
+#> Recover      follow these steps; Sales is then online with no data loss (simulated):
+#>              1 read the present state; in your files, N2 is Down and no node is Paused; if that differs, run the collector again; run on N1:
+#>              2 manual step: bring N2 back
+#>              3 start SQL Server on N1; run on N1:
+#>                  Start-Service -Name 'MSSQLSERVER'
+#>              4 bring Sales online; run on N2:
+#>                  Start-ClusterGroup -Name 'Sales'
+#>              5 check that Sales is Online; if not, collect again (after error 41125, which follows forced quorum, only a forced failover helps); run on N1:
+#>              this assumes that the databases on N2 are intact
+## A secondary alone gives no all-clear, nor beside the results of an earlier round
+# dated FILE TIME: a result of the pair, as if it had been read then.
+dated() { sed "s/\(WAS_READ\t-\t\)-/\12026-05-04T$2:00Z/" "$PROJECT/tests/fixtures/replicas/$1"; }
+ask() { callboard report "$1" -o page.html | labelled Verdict Caution | cut -c1-180; }
+mkdir alone slow again
+dated pair-n2.txt 10:00 > alone/n2.txt
+ask alone
+dated pair-n1.txt 10:00 | tee slow/n1.txt > again/n1.txt
+dated pair-n2.txt 15:00 | tee slow/n2.txt > again/n2-now.txt
+ask slow
+cp alone/n2.txt again
+ask again
+
+#> UNKNOWN  no problem found in CLU1, but some facts are missing
+#> Caution      import warning at alone/n2.txt:3: `N1` was not read, and no secondary shows whether its databases are online; run the query on the primary, `N1`
+#> FIX NEEDED  CLU1 does not survive the loss of N1
+#> FIX NEEDED  CLU1 does not survive the loss of N1
+#> Caution      import warning at again/n1.txt:3: `N1` has only an older result, and no secondary shows whether its databases are online; run the query on the primary, `N1`

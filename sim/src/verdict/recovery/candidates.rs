@@ -5,6 +5,7 @@ use crate::decisions::{affinity, placement};
 use crate::model::availability_group::ReplicaInstance;
 use crate::model::estate::Estate;
 use crate::model::ids::{GroupId, NodeId, NodeSet, ReplicaId};
+use crate::model::network::LinkSelection;
 use crate::model::replica_health::ReportedRole;
 use crate::model::resource::ResourceKind;
 use crate::model::scenario::ScriptStep;
@@ -23,10 +24,11 @@ pub(super) struct Candidates<'a> {
 }
 
 impl<'a> Candidates<'a> {
-    /// Returns the repairs of everything but nodes. They come from the script, which names what failed.
+    /// Returns the repairs of everything but nodes. The script and the estate name what has failed.
     pub(super) fn repairs(self, script: &[ScriptStep]) -> Vec<Action> {
         let mut repairs = Vec::new();
-        for end in script.iter().filter_map(|step| step.action.action_ending_fault()) {
+        let scripted = script.iter().filter_map(|step| step.action.action_ending_fault());
+        for end in self.repairs_of_stated_adapters().into_iter().chain(scripted) {
             let applies = match end {
                 Action::NetworkHeal(_) => !self.world.links.is_intact(),
                 // A person ends a hung service instead.
@@ -39,6 +41,19 @@ impl<'a> Candidates<'a> {
         }
         repairs.extend((!self.world.witness_reachable).then_some(Action::WitnessReturn));
         repairs
+    }
+
+    fn repairs_of_stated_adapters(self) -> Vec<Action> {
+        let mut links = Vec::new();
+        for (id, network) in self.estate.cluster.networks.pairs() {
+            let failed = network.failed_adapters;
+            if failed.len() > 1 && failed == network.nodes {
+                links.push(LinkSelection::Network(id));
+            } else {
+                links.extend(failed.iter().map(|node| LinkSelection::Adapters { node, on: Some(id) }));
+            }
+        }
+        links.into_iter().map(Action::NetworkHeal).collect()
     }
 
     pub(super) fn power_ons(self, how: StartKind) -> Vec<Action> {

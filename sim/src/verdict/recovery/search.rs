@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::candidates::Candidates;
 use super::fixes::Assignment;
-use super::stated::possible_primaries;
+use super::stated::{may_await_primary, possible_primaries};
 use super::{Path, Step, Way};
 use crate::decisions::availability::AvailabilityGroupView;
 use crate::impact;
@@ -16,7 +16,7 @@ use crate::model::scenario::Scenario;
 use crate::model::verb::{Action, ServiceTarget, Setting, SettingTarget, StartKind};
 use crate::run::Run;
 use crate::verdict::trial::{Sequel, Settled};
-use crate::working::{Condition, condition, defects_while_online};
+use crate::working::{Condition, condition, defects_while_online, unrepaired_resources};
 use crate::world::World;
 
 /// The engine steps that one phase may spend on further attempts, or on dropping actions.
@@ -213,6 +213,10 @@ impl<'a> Search<'a> {
         self.take(path, self.candidates(path).power_ons(how));
         if !self.estate.nodes_without_quorum().is_empty() {
             self.take(path, self.candidates(path).cluster_service_starts());
+        }
+        // The last primary may as well be a stopped instance as a server that has just come back.
+        if self.is_stated && !path.steps.is_empty() {
+            self.take(path, self.candidates(path).instance_starts());
         }
     }
 
@@ -476,16 +480,15 @@ impl<'a> Search<'a> {
             self.resume_all(&mut path);
             way_back = self.way_back(&path);
         }
+        if self.is_stated && !path.uses_force() {
+            self.confirm_starts(&mut path, &restores);
+        }
         // Without its replicas, nothing shows that a group has all its data on the nodes that were forced.
-        let is_unlisted = |one: &ResourceId| {
-            estate.resources[*one].is_availability_group() && estate.availability_group(*one).is_none()
-        };
-        let has_unlisted_group =
-            restores.iter().any(|role| estate.groups[*role].resources.iter().any(is_unlisted));
-        let conditions = restores.iter().map(|role| (*role, condition(estate, &path.end, *role)));
+        let mut members = restores.iter().flat_map(|role| &estate.groups[*role].resources);
+        let has_unlisted_group = members.any(|one| estate.is_group_without_replicas(*one));
         Way {
             loses_data: path.loses_data() || path.forces_quorum() && has_unlisted_group,
-            shortcomings: conditions.filter(|(_, one)| *one != Condition::Works).collect(),
+            shortcomings: restores.iter().flat_map(|role| shortcomings(estate, &path.end, *role)).collect(),
             interrupts: self.interrupted_services(&path).into_iter().collect(),
             left_offline: self.offline_roles(&path.end),
             reunion: None,
@@ -493,6 +496,27 @@ impl<'a> Search<'a> {
             restores,
             way_back,
         }
+    }
+
+    /// Starts the availability groups that have come online by themselves, if the path starts an instance. Had that
+    /// instance been the primary, its group would stay Failed until the next retry.
+    fn confirm_starts(&mut self, path: &mut Path, roles: &[GroupId]) {
+        if !path.actions().any(|action| matches!(action, Action::ServiceStart(_))) {
+            return;
+        }
+        let is_started = |role: GroupId| {
+            path.actions().any(|action| match *action {
+                Action::OnlineGroup(one) => one == role,
+                Action::OnlineResource(one) | Action::Failover { availability_group: one, .. } => {
+                    self.estate.resources[one].group == role
+                }
+                _ => false,
+            })
+        };
+        let groups =
+            roles.iter().copied().filter(|role| self.estate.availability_group_in_role(*role).is_some());
+        let starts = groups.filter(|role| !is_started(*role)).map(Action::OnlineGroup).collect();
+        self.take(path, starts);
     }
 
     /// Returns the services that work at the start, and that a path takes offline for a while.
@@ -608,7 +632,21 @@ pub(super) fn is_usable(estate: &Estate, world: &World, resource: ResourceId) ->
         let view = AvailabilityGroupView { estate, world, group };
         view.has_damaged_database(view.primary())
     };
-    world.serving(estate, resource) && !estate.availability_group(resource).is_some_and(is_damaged)
+    world.serving(estate, resource)
+        && !estate.availability_group(resource).is_some_and(is_damaged)
+        && !may_await_primary(estate, world, resource)
+}
+
+/// Lists why a role is not known to work. A defect must not hide that a failed resource needs a repair.
+fn shortcomings(estate: &Estate, world: &World, role: GroupId) -> Vec<(GroupId, Condition)> {
+    match condition(estate, world, role) {
+        Condition::Works => Vec::new(),
+        broken @ Condition::Broken(_) => {
+            let failed = Some(unrepaired_resources(estate, world, role)).filter(|all| !all.is_empty());
+            failed.map(Condition::Unknown).into_iter().chain([broken]).map(|one| (role, one)).collect()
+        }
+        other @ (Condition::Off | Condition::Unknown(_)) => vec![(role, other)],
+    }
 }
 
 /// Returns whether two actions differ at most in their targets, so that one command line has both.

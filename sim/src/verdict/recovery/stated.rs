@@ -4,11 +4,12 @@ use std::collections::BTreeSet;
 
 use super::Recovery;
 use super::search::is_usable;
+use crate::chain::{self, WhatIfSequence};
 use crate::model::estate::Estate;
 use crate::model::ids::{GroupId, NodeSet, ResourceId};
 use crate::model::resource::ResourceKind;
 use crate::model::scenario::Scenario;
-use crate::run::{Run, run};
+use crate::run::Run;
 use crate::working::{Condition, Defect, condition, services};
 use crate::world::choices::Nominal;
 use crate::world::{ResourceState, World};
@@ -20,9 +21,10 @@ impl Recovery {
         if outages.is_empty() {
             return None;
         }
-        // No time passes, so that no retry heals what the export shows as failed.
-        let scenario = Scenario::without_script(estate.clone());
-        Recovery::find_with_outages(&scenario, &run(&scenario, &mut Nominal), &[], outages)
+        // The cluster only settles, as on a failed adapter. No retry heals what the export shows as failed.
+        let idle = WhatIfSequence::idle(estate.clone());
+        let settled = chain::simulate(&idle, &mut Nominal).ok()?;
+        Recovery::find_with_outages(&idle.scenario, &settled.run, &[], outages)
     }
 
     /// Like [`Recovery::find`], but also ends those of the stated `outages` that outlast the run. If nothing is known
@@ -84,8 +86,36 @@ fn missed_resources(estate: &Estate, start: &World, outage: &Defect) -> Vec<Reso
         }
         Defect::Offline(role, _) if should_run(role) => outage.resources_missed_by_clients(estate),
         Defect::DatabaseUnusable(primary, _) => vec![estate.replicas[*primary].availability_group],
-        _ => Vec::new(),
+        // No start and no failover ends these.
+        Defect::Offline(..)
+        | Defect::WrongConfiguration(..)
+        | Defect::BrokenChains(_)
+        | Defect::NodeDown(_)
+        | Defect::WitnessOffline(_)
+        | Defect::ReplicaWithoutData(_)
+        | Defect::ReplicaBehind(_)
+        | Defect::NodePaused(_)
+        | Defect::ForcedQuorum
+        | Defect::ReplicaFarBehind(_)
+        | Defect::LongRedo(_)
+        | Defect::BrokenLink(..)
+        | Defect::LogFull(..)
+        | Defect::LogNearlyFull(..)
+        | Defect::LockedOut(..)
+        | Defect::PackagesUnserved(_)
+        | Defect::PartnerStopped(..) => Vec::new(),
     }
+}
+
+/// Returns whether a resource is a group that the estate shows as down without listing its replicas, and a node that may
+/// have its last primary is missing. The simulation starts such a group anywhere, and SQL Server only on that primary.
+/// After forced quorum, a forced failover follows instead.
+pub(super) fn may_await_primary(estate: &Estate, world: &World, resource: ResourceId) -> bool {
+    let stated = &estate.resources[resource];
+    estate.is_group_without_replicas(resource)
+        && !stated.starts_online
+        && !world.forced
+        && !stated.possible_owners.difference(world.working_members()).is_empty()
 }
 
 /// Returns the nodes of which any may have the primary of a group that is down. No export shows which it was, so a

@@ -117,9 +117,17 @@ pub(super) fn of_recovery(estate: &Estate, way: &Way) -> Vec<Instruction> {
     }
 
     // A repair takes long, so only the roles that others need come before the rest.
-    let (first, last): (Vec<_>, Vec<_>) =
+    let (first, mut last): (Vec<_>, Vec<_>) =
         failed_resources(way).partition(|(role, _)| is_provider(estate, *role));
     commands.extend(first.iter().map(|(_, failed)| repair(estate, failed)));
+    // Without its replicas, a group may need any instance, also a clustered one.
+    let unlisted = groups_down_without_replicas(estate, way);
+    for role in unlisted.iter().filter(|_| !way.path.forces_quorum()) {
+        if last.iter().all(|(other, _)| other != role) {
+            last.push((*role, &[]));
+        }
+    }
+
     let mut path = way.path.clone();
     for step in &mut path.steps {
         step.actions.retain(|action| last.iter().all(|(role, _)| !starts(estate, action, *role)));
@@ -127,9 +135,11 @@ pub(super) fn of_recovery(estate: &Estate, way: &Way) -> Vec<Instruction> {
     commands.extend(of_path(estate, &path, |world, action| {
         snapshot_before(estate, world, action).or_else(|| cause_before(estate, world, action))
     }));
+    if !unlisted.is_empty() {
+        commands.extend(starts_of_silent_instances(estate));
+    }
     for (role, failed) in last {
-        commands.extend(starts_of_stopped_instances(estate, failed));
-        commands.push(repair(estate, failed));
+        commands.extend((!failed.is_empty()).then(|| repair(estate, failed)));
         let start = Action::OnlineGroup(role);
         let text = phrases::describe(estate, &way.path.end, std::slice::from_ref(&start));
         commands.push(simulated(&text, for_action(estate, &way.path.end, &start)));
@@ -159,11 +169,15 @@ fn starts(estate: &Estate, action: &Action, role: GroupId) -> bool {
         || matches!(*action, Action::OnlineResource(one) if estate.resources[one].group == role)
 }
 
-/// Without its replicas, a group may be on any instance that should run, and has not answered.
-fn starts_of_stopped_instances(estate: &Estate, failed: &[ResourceId]) -> Vec<Instruction> {
-    let is_unlisted = |one: &ResourceId| {
-        estate.resources[*one].is_availability_group() && estate.availability_group(*one).is_none()
-    };
+/// Lists the roles of a way whose availability group the estate shows as down, without listing its replicas.
+pub(super) fn groups_down_without_replicas(estate: &Estate, way: &Way) -> Vec<GroupId> {
+    let is_down =
+        |one: &ResourceId| estate.is_group_without_replicas(*one) && !estate.resources[*one].starts_online;
+    way.restores.iter().copied().filter(|role| estate.groups[*role].resources.iter().any(is_down)).collect()
+}
+
+/// Returns the starts of the instances that should run, and have not answered.
+fn starts_of_silent_instances(estate: &Estate) -> Vec<Instruction> {
     let is_silent = |service: &Service| {
         let node = &estate.cluster.nodes[service.node];
         let Some(instance) = instance_of_engine_service(&service.name).filter(|_| node.starts_up) else {
@@ -180,9 +194,10 @@ fn starts_of_stopped_instances(estate: &Estate, failed: &[ResourceId]) -> Vec<In
             .filter_map(|warning| warning.server.as_ref())
             .any(|own| same_name(own, &server))
     };
-    let stopped = estate.services.iter().filter(|service| {
-        is_silent(service) && service.start_type == StartType::Automatic && failed.iter().any(is_unlisted)
-    });
+    let stopped = estate
+        .services
+        .iter()
+        .filter(|service| is_silent(service) && service.start_type == StartType::Automatic);
     let start = |service: &Service| {
         let call = (
             estate.cluster.nodes[service.node].name.clone(),

@@ -200,12 +200,11 @@ fn label_of_way(at: usize) -> LabelV1 {
     if at == 0 { LabelV1::Recover } else { LabelV1::Or }
 }
 
-/// Returns true for a way without a repair that follows one with a repair, unless it only makes fixes, and for one
-/// that loses the data which the first keeps.
+/// Returns true for a forced way without a repair that follows one with a repair, and for one that loses the data which
+/// the first keeps.
 fn is_last_resort(recovery: &Recovery, at: usize) -> bool {
     let path = &recovery.ways[at].path;
-    let is_harmless_fix = path.steps.iter().any(|step| step.fix.is_some()) && !path.uses_force();
-    recovery.ways[0].path.needs_repair() && !path.needs_repair() && !is_harmless_fix
+    recovery.ways[0].path.needs_repair() && !path.needs_repair() && path.uses_force()
         || recovery.ways[at].loses_data && !recovery.ways[0].loses_data
 }
 

@@ -98,15 +98,29 @@ pub(super) fn describe_data(estate: &Estate, way: &Way) -> Vec<String> {
     let more = way.path.incomplete_primaries().count() - clauses.len();
     clauses.extend((more > 0).then(|| format!("the same holds for {more} more")));
 
-    let primaries = groups_of(estate, way).map(|view| view.replica_node(view.primary())).collect::<NodeSet>();
-    let unseen: NodeSet = primaries.iter().filter(|node| !estate.cluster.nodes[*node].starts_up).collect();
-    let unseen = unseen.difference(estate.nodes_without_quorum());
+    let unseen = groups_of(estate, way).filter(|view| is_primary_unseen(*view));
+    let unseen: NodeSet = unseen.map(|view| view.replica_node(view.primary())).collect();
     clauses.extend(
         (!unseen.is_empty()).then(|| {
             format!("this assumes that the databases on {} are intact", format_nodes(estate, unseen))
         }),
     );
+
+    let unlisted = commands::groups_down_without_replicas(estate, way);
+    if !unlisted.is_empty() && way.path.needs_repair() {
+        clauses.push(format!(
+            "the replicas of {} were not collected, so these steps wait for every server that may be the primary; for a failover, add the result of `callboard import --query` from an instance that runs",
+            format_roles(estate, &unlisted)
+        ));
+    }
     clauses
+}
+
+/// Returns whether the export could not show the databases of a primary, because its node was down or its instance stopped.
+fn is_primary_unseen(view: AvailabilityGroupView<'_>) -> bool {
+    let (estate, node) = (view.estate, view.replica_node(view.primary()));
+    let has_answered = estate.cluster.nodes[node].starts_up || estate.nodes_without_quorum().contains(node);
+    !has_answered || view.group.stopped_instances.contains(&view.primary())
 }
 
 /// Iterates over the availability groups that a way brings back, in the state at its end.
