@@ -131,12 +131,13 @@ def roles_of(night: Night, way: Json) -> set[str]:
     return {one["group"] for one in night.resources(GROUP) if one["name"] in way["restores"]} | set(way["restores"])
 
 
-def foresees(answer: Json, way: Json, run: Run, after: Run) -> bool:
+def foresees(answer: Json, way: Json, night: Night, after: Run) -> bool:
     """Whether a way has told the reader to find out or repair the very thing for which it fails."""
     steps = " ".join(one["text"] for one in way["commands"])
     first = ways_of(answer)[0]["commands"][0]["text"]
+    is_paused = any(step[0] == "resume" for step in night.repairs)
     return (
-        bool(run.paused) and has("no node is Paused|every node is Up", first + steps)
+        is_paused and has("no node is Paused|every node is Up", first + steps)
         or "41125" in after.text and "41125" in steps
         or has("does not start on|is not running on", after.text) and has("find out why .* failed", steps)
         or any(one["detail"] == "database-lost" for one in reasons(after, "not-working")) and "are intact" in way["text"]
@@ -150,10 +151,10 @@ def judge(trial: Trial, night: Night, run: Run, folder: str, survivor: str) -> I
     answer = ask(trial, "report", folder)
     # A secondary cannot see the databases of its primary, and a stopped instance answers no query.
     text = json.dumps(answer["parts"])
-    if folder == "query" and answer["parts"]["word"] == "UNKNOWN" and has("run the query on the primary", text):
-        return
+    asks_for_primary = folder.startswith("query") and has("run the query on the primary", text)
     if answer["parts"]["word"] != "BROKEN NOW":
-        yield "a-no-problem", f"{folder}: {answer['sentences'][0]}"
+        if answer["parts"]["word"] == "NOTHING TO FIX" or not asks_for_primary:
+            yield "a-no-problem", f"{folder}: {answer['sentences'][0]}"
         return
 
     ways, restored = ways_of(answer), set()
@@ -166,28 +167,38 @@ def judge(trial: Trial, night: Night, run: Run, folder: str, survivor: str) -> I
         # Steps that were not simulated promise a running cluster, of which a second export tells the rest.
         if not way["simulated"]:
             restored |= broken if after.up else set()
-        elif (failed := broken & roles_of(night, way) & broken_roles(after)) and not foresees(answer, way, run, after):
+        elif (failed := broken & roles_of(night, way) & broken_roles(after)) and not foresees(answer, way, night, after):
             yield "c-works", f"{folder}: way {number} leaves {sorted(failed)} broken: {spelled(follow(night, way))}"
         restored |= roles_of(night, way)
 
     told = " ".join(one["text"] for one in answer["problems"]["broken_now"])
+    if asks_for_primary:
+        broken &= run.offline
     if folder == "query" and has("its availability groups were not read; run the query there too", text):
         broken &= {one["name"] for one in night.resources(GROUP) if one["name"] in text}
     if untold := [role for role in broken - restored if role not in told and not has("has no quorum|have no quorum", told)]:
         yield "c-works", f"{folder}: nothing is said of {untold}"
 
-    # Nothing is cut in an export, so this step changes nothing.
-    for words in (("what-if", folder, "network-heal"), ("explain", "cluster-down", folder)):
+    # Setting the clock changes no state.
+    for words in (("what-if", folder, "clock", "time-of-day=12:00"), ("explain", "cluster-down", folder)):
         other = first_steps(ask(trial, *words))
         # A run can outlast a failure, and then says that it assumes the recovery.
         if first_steps(answer) != other and (other or words[0] == "explain"):
             yield "d-agree", f"{folder}: {words[0]} begins with other steps than report"
 
 
-def ends_alike(trial: Trial, run: Run) -> bool:
-    """In the mock more time passes, in which a retry can end an outage, or a lost witness can be noticed."""
+def ends_alike(trial: Trial, night: Night, run: Run) -> bool:
+    """In the mock more time passes, in which a retry can end an outage, or a lost witness can be noticed. And where chance
+    decides, the mock takes the typical outcome and `what-if` the worst, so a group can end on another primary.
+    """
     state = json.loads((trial.folder / "state.json").read_text(encoding="utf-8"))
-    return set(filter(None, state["members"])) == set(run.up) and not run.offline & set(state["online"])
+    roles = {one["name"]: one for one in filter(None, state["roles"])}
+    running = {one["group"] for one in night.resources(GROUP)} & set(roles) - run.offline
+    return (
+        set(filter(None, state["members"])) == set(run.up)
+        and all(roles[name]["state"] != "Online" for name in run.offline & set(roles))
+        and all(roles[name]["state"].endswith("Online") and roles[name]["owner"] == run.owner(name) for name in running)
+    )
 
 
 def play(program: Path, seed: int, folder: Path) -> Outcome:
@@ -204,7 +215,7 @@ def play(program: Path, seed: int, folder: Path) -> Outcome:
         survivor = chance.choice(survivors(night, run))
         try:
             exports = export(trial, night, survivor)
-            if not ends_alike(trial, run):
+            if not ends_alike(trial, night, run):
                 continue
             misses = [miss for name in exports for miss in judge(trial, night, run, name, survivor)]
         except (NoAnswer, NotImplementedError, subprocess.TimeoutExpired) as error:

@@ -22,7 +22,7 @@ Start-Sleep 1000
 
 $env:COMPUTERNAME = $Survivor
 $members = try { @(Get-ClusterNode -ErrorAction Stop | Where-Object State -in 'Up', 'Paused').Name } catch { @() }
-$online = try { @(Get-ClusterGroup -ErrorAction Stop | Where-Object State -eq 'Online').Name } catch { @() }
-@{ members = @($members); online = @($online) } | ConvertTo-Json | Set-Content "$PWD/state.json"
+$roles = try { Get-ClusterGroup -ErrorAction Stop | ForEach-Object { @{ name = $_.Name; state = "$($_.State)"; owner = "$($_.OwnerNode)" } } } catch { @() }
+@{ members = @($members); roles = @($roles) } | ConvertTo-Json | Set-Content "$PWD/state.json"
 ./collect.ps1 -All -Folder "$PWD/collector"
 foreach ($instance in $Instances -split ',' -ne '') { Save-Result $instance 'query' }

@@ -30,6 +30,8 @@ def by_hand(night: Night, text: str) -> Iterator[Step]:
     if has("find out why .* failed", text):
         yield from (step for step in repairs("repair") if has(re.escape(step[1]), text))
         yield from repairs("network-heal")
+    elif has("repair (the )?network", text) and not has("bring .* back", text):
+        yield from repairs("network-heal")
     elif has("bring .* back", text) and (nodes := named_nodes(night, text.partition(", so that")[0])):
         yield from repairs("network-heal")
         yield from (step for step in repairs("repair") if step[1] in nodes)
