@@ -157,9 +157,13 @@ fn separate_subnet(cluster: &LiveCluster, node: NodeId) -> Option<Subnet> {
 }
 
 fn adapter_state(cluster: &LiveCluster, network: NetworkId, node: NodeId) -> &'static str {
-    if cluster.estate().cluster.networks[network].failed_adapters.contains(node) {
+    let world = cluster.simulation().world();
+    let is_member = world.view.contains(node);
+    if cluster.estate().cluster.networks[network].failed_adapters.contains(node)
+        || is_member && world.networks[network].failed.contains(node)
+    {
         "Failed"
-    } else if cluster.simulation().world().view.contains(node) {
+    } else if is_member {
         "Up"
     } else {
         "Unavailable"
