@@ -7,7 +7,7 @@ use callboard_sim::model::cluster::Cluster;
 use callboard_sim::model::group::{ColdStartSetting, FailbackWindow, Group, Priority};
 use callboard_sim::model::group_set::GroupSet;
 use callboard_sim::model::ids::*;
-use callboard_sim::model::resource::Resource;
+use callboard_sim::model::resource::{Resource, ResourceKind};
 use callboard_sim::model::time::Millis;
 use callboard_sim::model::version::WindowsVersion;
 
@@ -60,10 +60,8 @@ impl Lowering<'_, '_> {
         let mut members: Vec<ResourceId> =
             facts.members.iter().map(|member| self.ids.resources[*member]).collect();
         members.sort();
-        let was_online = members.is_empty()
-            || members
-                .iter()
-                .any(|resource| resources[*resource].starts_online || resources[*resource].starts_failed);
+        let should_run =
+            members.is_empty() || members.iter().any(|member| shows_running_role(&resources[*member]));
         let is_machine =
             |resource: &ResourceId| same_name(&resources[*resource].type_name, VIRTUAL_MACHINE.name);
         let classes = document.anti_affinity_class_names.value().map_or(&[][..], Vec::as_slice);
@@ -92,7 +90,7 @@ impl Lowering<'_, '_> {
                 .any(|name| same_name(name, &facts.name.value)),
             resiliency_period: self.lower_resiliency_period(document),
             priority: self.variant_or_default(Key::Priority, &document.priority, &ROLE_PRIORITIES),
-            persistent_state: self.flag_or_default(&document.persistent_state, was_online),
+            persistent_state: self.flag_or_default(&document.persistent_state, should_run),
             cold_start_setting: self.variant_or_default(
                 Key::ColdStartSetting,
                 &document.cold_start_setting,
@@ -202,4 +200,12 @@ impl Lowering<'_, '_> {
                 .help("set `owner-node` to a node that is up");
         }
     }
+}
+
+/// Returns whether a resource shows that nobody has taken its role offline. The query tells the state of a group without
+/// a primary, but not that of its role. An address proves nothing by its persistent state, which a standby one keeps.
+fn shows_running_role(resource: &Resource) -> bool {
+    resource.starts_online
+        || resource.starts_failed
+        || resource.persistent_state && !matches!(resource.kind, ResourceKind::IpAddress { .. })
 }
