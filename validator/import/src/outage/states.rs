@@ -1,5 +1,6 @@
 //! Writes an outage as the states of nodes, roles and replicas.
 
+use callboard_check::document::keys::Key;
 use callboard_check::words::names::same_name;
 use callboard_sim::model::availability_group::SynchronizationState;
 use callboard_sim::model::unknown::{WarnedState, WarningKind};
@@ -85,7 +86,11 @@ fn stop_group(inventory: &mut Inventory, name: &str) {
     if let Some(owner) = owner {
         set(inventory.get_or_insert(ObjectKind::Group, &[&role], ""), "owner-node", FactValue::Text(owner));
     }
-    // Without a primary every replica is NOT SYNCHRONIZING, but the cluster knows which have all commits.
+    // Without a primary every replica is NOT SYNCHRONIZING, but the cluster knows which have all commits. After forced
+    // quorum it may not: the forced node can have missed that the primary went on without a replica.
+    if inventory.cluster().and_then(|cluster| cluster.number_fact(Key::FixQuorum.name())) == Some(1) {
+        return;
+    }
     for replica in
         inventory.objects_of_kind_mut(ObjectKind::Replica).filter(|one| same_name(one.parent_name(), name))
     {
