@@ -51,8 +51,8 @@ callboard report failed.toml -o failed.html 2>/dev/null | labelled Recover
 callboard what-if failed.toml lose FIN1 FIN2 | labelled Recover
 
 #> Recover      follow these steps; Finance is then online (simulated); this works only once "Log disk" is repaired:
-#>              1 read the present state; in your files, every node is Up; if that differs, run the collector again; run on FIN1:
-#>                  Get-ClusterNode | Format-Table Name, State; Get-ClusterGroup | Format-Table Name, State, OwnerNode
+#>              1 read the present state; in your files, every node is Up; if that differs or an adapter has failed, run the collector again; run on FIN1:
+#>                  Get-ClusterNode | Format-Table Name, State; Get-ClusterGroup | Format-Table Name, State, OwnerNode; Get-ClusterNetworkInterface | Format-Table Node, Network, State
 #>              2 manual step: find out why "Log disk" has failed, and repair it; `callboard explain` reads the cluster log (not simulated)
 #>              3 bring Finance online; run on FIN1:
 #>                  Start-ClusterGroup -Name 'Finance'
@@ -65,8 +65,8 @@ callboard what-if failed.toml lose FIN1 FIN2 | labelled Recover
 #>          3 manual step: find out why "Log disk" has failed, and repair it; `callboard explain` reads the cluster log (not simulated)
 #>          4 bring Finance online; run on FIN1:
 #>              Start-ClusterGroup -Name 'Finance'
-#>          5 check that Finance is Online; if not, collect again; run on FIN1:
-#>              Get-ClusterGroup
+#>          5 check that Finance is Online and no node is Paused; if not, collect again; run on FIN1:
+#>              Get-ClusterNode | Format-Table Name, State; Get-ClusterGroup | Format-Table Name, State, OwnerNode
 ## A stopped instance is started before the failover to it
 cat > stopped.toml <<'END'
 windows-server = "2019"
@@ -193,11 +193,11 @@ END
 callboard report stale.toml -o stale.html | labelled Recover Or
 callboard explain "nobody can connect to the databases" stale.toml | sed -n 1,3p
 #> Recover      follow these steps; Sales is then online with no data loss (simulated):
-#>              1 read the present state; in your files, N2 is Down and no node is Paused; if that differs, run the collector again; run on N1:
-#>                  Get-ClusterNode | Format-Table Name, State; Get-ClusterGroup | Format-Table Name, State, OwnerNode
+#>              1 read the present state; in your files, N2 is Down and no node is Paused; if that differs or an adapter has failed, run the collector again; run on N1:
+#>                  Get-ClusterNode | Format-Table Name, State; Get-ClusterGroup | Format-Table Name, State, OwnerNode; Get-ClusterNetworkInterface | Format-Table Node, Network, State
 #>              2 manual step: bring N2 back
-#>              3 check that Sales is Online; if not, collect again (after error 41125, which follows forced quorum, only a forced failover helps); run on N1:
-#>                  Get-ClusterGroup
+#>              3 check that Sales is Online and no node is Paused; if not, collect again (after error 41125, which follows forced quorum, only a forced failover helps); run on N1:
+#>                  Get-ClusterNode | Format-Table Name, State; Get-ClusterGroup | Format-Table Name, State, OwnerNode
 #>              this assumes that the databases on N2 are intact
 #> Or           as a last resort, follow these steps; Sales is then online, but committed data can be lost (simulated):
 #>              1 manual step: prevent split brain: make sure N2 is down and clients cannot reach it (not simulated)
@@ -220,7 +220,7 @@ sed -i 's/E:\\\\SSIS/E:\\\\Gone/' ssis.reg
 callboard report estate.toml -o page.html | labelled Recover | grep -v Get-Cluster
 
 #> Recover      follow these steps; Finance is then online (simulated); this works only once "Data Disk" is repaired; SSIS would have the wrong configuration:
-#>              1 read the present state; in your files, every node is Up; if that differs, run the collector again; run on N1:
+#>              1 read the present state; in your files, every node is Up; if that differs or an adapter has failed, run the collector again; run on N1:
 #>              2 manual step: find out why "Data Disk" has failed, and repair it; `callboard explain` reads the cluster log (not simulated)
 #>              3 bring Finance online; run on N1:
 #>                  Start-ClusterGroup -Name 'Finance'
@@ -251,11 +251,11 @@ END
 callboard report unlisted.toml -o page.html | labelled Recover Or | grep -v Get-Cluster
 
 #> Recover  follow these steps; Sales is then online (simulated):
-#>          1 read the present state; in your files, N2 is Down and no node is Paused; if that differs, run the collector again; run on N1:
+#>          1 read the present state; in your files, N2 is Down and no node is Paused; if that differs or an adapter has failed, run the collector again; run on N1:
 #>          2 manual step: bring N2 back
 #>          3 bring Sales online; run on N1:
 #>              Start-ClusterGroup -Name 'Sales'
-#>          4 check that Sales is Online; if not, collect again; run on N1:
+#>          4 check that Sales is Online and no node is Paused; if not, collect again; run on N1:
 #>          the replicas of Sales were not collected, so these steps wait for every server that may be the primary; for a failover, add the result of `callboard import --query` from an instance that runs
 ## A stopped instance is started too, because it may have been the primary
 cat > both.toml <<'END'
@@ -275,14 +275,21 @@ END
 callboard report both.toml -o page.html | labelled Recover | grep -v Get-Cluster
 
 #> Recover      follow these steps; Sales is then online with no data loss (simulated):
-#>              1 read the present state; in your files, N2 is Down and no node is Paused; if that differs, run the collector again; run on N1:
+#>              1 read the present state; in your files, N2 is Down and no node is Paused; if that differs or an adapter has failed, run the collector again; run on N1:
 #>              2 manual step: bring N2 back
 #>              3 start SQL Server on N1; run on N1:
 #>                  Start-Service -Name 'MSSQLSERVER'
 #>              4 bring Sales online; run on N2:
 #>                  Start-ClusterGroup -Name 'Sales'
-#>              5 check that Sales is Online; if not, collect again (after error 41125, which follows forced quorum, only a forced failover helps); run on N1:
+#>              5 check that Sales is Online and no node is Paused; if not, collect again (after error 41125, which follows forced quorum, only a forced failover helps); run on N1:
 #>              this assumes that the databases on N2 are intact
+## The query of a RESOLVING secondary gives the steps; after forced quorum, a replica that is called ready can lack commits
+sed -e '/^N2\tSYNC/s/SECONDARY/RESOLVING/' -e 's/\tSYNCHRONIZED/\tNOT SYNCHRONIZING/' -e '/^N1\t0\tCLUSTER_NODE/s/1\tUP/0\tDOWN/' \
+    -e '/^Sales\tN1/{s/N1/NULL/; s/ONLINE/OFFLINE/}' "$PROJECT/tests/fixtures/replicas/pair-n2.txt" > normal.txt
+sed 's/NORMAL_QUORUM/FORCED_QUORUM/' normal.txt > forced.txt
+for result in normal.txt forced.txt; do callboard report $result -o page.html | grep -E '^(Recover|Or) '; done
+
+#>
 ## A secondary alone gives no all-clear, nor beside the results of an earlier round
 # dated FILE TIME: a result of the pair, as if it had been read then.
 dated() { sed "s/\(WAS_READ\t-\t\)-/\12026-05-04T$2:00Z/" "$PROJECT/tests/fixtures/replicas/$1"; }

@@ -5,6 +5,7 @@ use callboard_plan::export_age::readings;
 use callboard_sim::decisions::availability::AvailabilityGroupView;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{NodeId, NodeSet, ReplicaId};
+use callboard_sim::model::resource::ResourceKind;
 use callboard_sim::verdict::recovery::Way;
 use callboard_text::phrases::{display_host, name_few, quoted_name, singular_or_plural};
 use callboard_text::powershell::string_literal_for_console as literal;
@@ -19,6 +20,7 @@ use crate::json::parts::LabelV1;
 const MAX_REMARKS: usize = 3;
 const READ_STATE: &str =
     "Get-ClusterNode | Format-Table Name, State; Get-ClusterGroup | Format-Table Name, State, OwnerNode";
+const READ_ADAPTERS: &str = "Get-ClusterNetworkInterface | Format-Table Node, Network, State";
 
 /// Puts the steps of a way between a look at the present state and one at the result.
 pub(super) fn frame(estate: &Estate, way: &Way, steps: Vec<Instruction>, is_first: bool) -> Vec<Instruction> {
@@ -27,8 +29,8 @@ pub(super) fn frame(estate: &Estate, way: &Way, steps: Vec<Instruction>, is_firs
     all.extend(steps);
 
     let are = singular_or_plural(way.restores.len(), "is", "are");
-    // Without quorum, a node does not show that it is paused.
-    let (unpaused, command) = match estate.nodes_without_quorum().is_empty() {
+    // Only a member shows that it is paused.
+    let (unpaused, command) = match start.working_members() == way.path.end.working_members() {
         true => ("", "Get-ClusterGroup"),
         false => (" and no node is Paused", READ_STATE),
     };
@@ -53,11 +55,14 @@ fn read_state(estate: &Estate, members: NodeSet) -> Vec<Instruction> {
         format!("the export of {}", time.strftime("%Y-%m-%d %H:%M UTC"))
     });
     if let Some(node) = members.iter().next() {
+        // The query does not show adapters, and no role comes online behind a failed one.
+        let has_failed = estate.cluster.networks.iter().any(|network| !network.failed_adapters.is_empty());
+        let adapter = if has_failed { "" } else { " or an adapter has failed" };
         let text = format!(
-            "read the present state; in {source}, {}; if that differs, run the collector again",
+            "read the present state; in {source}, {}; if that differs{adapter}, run the collector again",
             describe_nodes(estate)
         );
-        return vec![simulated(&text, Some(call(estate, node, READ_STATE)))];
+        return vec![simulated(&text, Some(call(estate, node, &format!("{READ_STATE}; {READ_ADAPTERS}"))))];
     }
 
     let server = if estate.is_known_only_without_quorum() {
@@ -105,6 +110,16 @@ pub(super) fn describe_data(estate: &Estate, way: &Way) -> Vec<String> {
             format!("this assumes that the databases on {} are intact", format_nodes(estate, unseen))
         }),
     );
+
+    let mut members = way.restores.iter().flat_map(|role| &estate.groups[*role].resources);
+    if !estate.nodes_without_quorum().is_empty()
+        && members.any(|one| estate.resources[*one].kind == ResourceKind::PhysicalDisk)
+    {
+        clauses.push(
+            "no node without quorum shows the cluster's disks, so check first that the storage works"
+                .to_owned(),
+        );
+    }
 
     let unlisted = commands::groups_down_without_replicas(estate, way);
     if !unlisted.is_empty() && way.path.needs_repair() {
