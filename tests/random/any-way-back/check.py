@@ -51,7 +51,7 @@ class WideNight(Night):
 
 
 def broken_roles(run: Run) -> set[str]:
-    return run.offline | {one["role"] for one in reasons(run, "not-working") if one["detail"] == "database-lost"}
+    return run.offline - {"Available Storage"} | {one["role"] for one in reasons(run, "not-working") if one["detail"] == "database-lost"}
 
 
 def survivors(night: Night, run: Run) -> list[str]:
@@ -135,9 +135,11 @@ def foresees(answer: Json, way: Json, night: Night, after: Run) -> bool:
     """Whether a way has told the reader to find out or repair the very thing for which it fails."""
     steps = " ".join(one["text"] for one in way["commands"])
     first = ways_of(answer)[0]["commands"][0]["text"]
-    is_paused = any(step[0] == "resume" for step in night.repairs)
+    is_paused = bool(after.paused) or any(step[0] == "resume" for step in night.repairs)
     return (
         is_paused and has("no node is Paused|every node is Up", first + steps)
+        or has("network interface for this address has failed|has no network", after.text) and "an adapter has failed" in first
+        or has("no path to the disk|corrupt", after.text) and "check first that the storage works" in way["text"]
         or "41125" in after.text and "41125" in steps
         or has("does not start on|is not running on", after.text) and has("find out why .* failed", steps)
         or any(one["detail"] == "database-lost" for one in reasons(after, "not-working")) and "are intact" in way["text"]
@@ -152,8 +154,9 @@ def judge(trial: Trial, night: Night, run: Run, folder: str, survivor: str) -> I
     # A secondary cannot see the databases of its primary, and a stopped instance answers no query.
     text = json.dumps(answer["parts"])
     asks_for_primary = folder.startswith("query") and has("run the query on the primary", text)
+    asks_for_instance = folder == "query" and has("its availability groups were not read; run the query there too", text)
     if answer["parts"]["word"] != "BROKEN NOW":
-        if answer["parts"]["word"] == "NOTHING TO FIX" or not asks_for_primary:
+        if answer["parts"]["word"] == "NOTHING TO FIX" or not (asks_for_primary or asks_for_instance):
             yield "a-no-problem", f"{folder}: {answer['sentences'][0]}"
         return
 
@@ -174,10 +177,12 @@ def judge(trial: Trial, night: Night, run: Run, folder: str, survivor: str) -> I
     told = " ".join(one["text"] for one in answer["problems"]["broken_now"])
     if asks_for_primary:
         broken &= run.offline
-    if folder == "query" and has("its availability groups were not read; run the query there too", text):
+    if asks_for_instance:
         broken &= {one["name"] for one in night.resources(GROUP) if one["name"] in text}
     if untold := [role for role in broken - restored if role not in told and not has("has no quorum|have no quorum", told)]:
         yield "c-works", f"{folder}: nothing is said of {untold}"
+    elif (stranded := broken & run.offline - restored) and not has("no simulated repair or restart brings", text):
+        yield "c-works", f"{folder}: there are no steps for {sorted(stranded)}"
 
     # Setting the clock changes no state.
     for words in (("what-if", folder, "clock", "time-of-day=12:00"), ("explain", "cluster-down", folder)):
