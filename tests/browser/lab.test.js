@@ -114,6 +114,40 @@ test("Try next leads through every task with its answer, and ends at the five qu
     assert.equal(await page.locator(".checks li:visible").count(), 5);
   }));
 
+test("an exercise seats the user at the SSIS node, which works", () =>
+  withPage(browser, LAB, {}, async (page) => {
+    await page.getByRole("link", { name: "SSIS", exact: true }).first().click();
+    for (const question of ["Can she list the packages?", "the node of SQL Server"]) {
+      await shown(page, ".question").getByText(question).waitFor();
+      await predict(page, "Nobody: it works");
+      await shown(page, ".suggestion").click();
+    }
+    await shown(page, ".question").getByText("the node of SSIS").waitFor();
+    await predict(page, "Nobody: it works");
+    assert.equal(await shown(page, ".grade").textContent(), "Correct: nobody refuses.");
+  }));
+
+test("step by step stays chosen in the next chain", () =>
+  withPage(browser, LAB, {}, async (page) => {
+    await page.getByRole("link", { name: "Web site" }).first().click();
+    await page.getByRole("checkbox").check();
+    await page.getByRole("link", { name: "SSIS", exact: true }).first().click();
+    assert.ok(await page.locator('[data-experiment="ssis"] .stepwise').isChecked());
+  }));
+
+test("a mistyped address says what is shown instead", () =>
+  withPage(browser, LAB, {}, async (page) => {
+    const noticeAt = (address) =>
+      page.evaluate((hash) => {
+        history.replaceState(null, "", hash);
+        dispatchEvent(new Event("hashchange"));
+        return document.querySelector("#mistyped:not([hidden])")?.textContent ?? "";
+      }, address);
+    assert.match(await noticeAt("#web/WS1.computer.constraned.none"), /does not know this address.*default settings/);
+    assert.match(await noticeAt("#wbe"), /does not know this address.*start page/);
+    for (const known of ["#", "#start", "#method", "#web", "#web/WS1.computer.constrained.none"]) assert.equal(await noticeAt(known), "", known);
+  }));
+
 test("a term in a result shows its definition", () =>
   withPage(browser, LAB, {}, async (page) => {
     await page.getByRole("link", { name: "Web site" }).first().click();

@@ -19,9 +19,7 @@ const LANES = 4;
 const TRAVEL_TIME = 750;
 /** Milliseconds to read an exchange before the next one starts. */
 const READING_TIME = 1300;
-/** The command line adds this to a cause that rests on a default. In the lab, the settings are the whole truth. */
-const FILE_HEDGE = ", as far as the file says";
-const SESSION_IDS = "`-li` chooses whose old tickets are deleted: `0x3e7` is the computer's own session, and `0x3e4` that of Network Service.";
+const SESSION_IDS = "In `klist purge`, `-li` chooses whose old tickets are deleted: `0x3e7` is the computer's own session, and `0x3e4` that of Network Service.";
 
 const reducedMotion = matchMedia("(prefers-reduced-motion: reduce)");
 
@@ -366,7 +364,7 @@ class Bench {
     const answer = this.task ? [element("p", "answer", element("b", "", ...prose(this.task.question)), " ", ...prose(this.task.answer))] : [];
     const questions = checks.map((id) => find(document, `[data-check="${id}"] span`).textContent).join(" ");
     this.part(".causes").replaceChildren(
-      ...(causes.length ? [paragraph(causes.join(" ").replaceAll(FILE_HEDGE, ""))] : []),
+      ...(causes.length ? [paragraph(causes.join(" "))] : []),
       ...answer,
       ...(caveat ? [warning(caveat, "Assumed.")] : []),
       ...this.options.flatMap((option) => (option.warning ? [warning(option.warning)] : [])),
@@ -399,8 +397,7 @@ class Bench {
     if (!fix) return;
     const commands = fix.powershell ? [element("pre", "", fix.powershell)] : [];
     const cautions = fix.cautions.map((caution) => warning(caution, "Side effect:"));
-    const sessions = fix.afterwards?.includes(" -li ") ? [SESSION_IDS] : [];
-    const afterwards = fix.afterwards ? [fix.afterwards, ...sessions] : [];
+    const afterwards = fix.afterwards ? [fix.afterwards, SESSION_IDS] : [];
     find(details, "div").replaceChildren(paragraph(fix.change), ...cautions, ...commands, ...afterwards.map(paragraph));
   }
 
@@ -436,11 +433,20 @@ class Bench {
 
 const benches = data.experiments.map((experiment) => new Bench(experiment));
 
+// "Step by step" is one choice for all chains.
+const stepwiseBoxes = /** @type {HTMLInputElement[]} */ (findAll(document, ".stepwise"));
+for (const box of stepwiseBoxes) {
+  box.addEventListener("change", () => stepwiseBoxes.forEach((other) => (other.checked = box.checked)));
+}
+
 /** Shows what the address names: `#web`, `#web/WS1.missing.none.none`, `#method`, or else the start. */
 function route() {
   const [id, key = ""] = location.hash.slice(1).split("/");
   const shown = benches.find((bench) => bench.experiment.id === id);
   const page = shown || id === "method" ? `#${id}` : "#start";
+  const isKnown = shown ? !key || Object.hasOwn(shown.experiment.states, key) : ["", "start", "method"].includes(id);
+  find(document, "#mistyped").hidden = isKnown;
+  find(document, "#mistyped span").textContent = shown ? "this chain with its default settings" : "the start page";
   for (const other of ["#start", "#method"]) find(document, other).hidden = other !== page;
   for (const bench of benches) {
     bench.section.hidden = bench !== shown;
