@@ -48,7 +48,7 @@ class Panel {
         "aria-pressed": String(other === id),
       }),
     );
-    const closeButton = createButton("Close", () => close(true), { class: "close" });
+    const closeButton = createButton("Close", dismiss, { class: "close" });
     const buttons = create("div", { class: "choices" }, ...(choices.length > 1 ? choices : []), closeButton);
     const content = create("div", { class: "panel" }, buttons, replay);
     const columns = [...row.cells].reduce((sum, cell) => sum + cell.colSpan, 0);
@@ -79,7 +79,9 @@ let panel = null;
  * @param {string} id
  */
 function open(link, id) {
-  close(false);
+  // The first replay gets an entry in the history, so that Back closes it.
+  if (location.hash !== `#${id}`) history[panel ? "replaceState" : "pushState"](null, "", `#${id}`);
+  panel?.remove();
   link.closest("details")?.setAttribute("open", "");
   panel = new Panel(link, id);
   link.closest("tr")?.scrollIntoView();
@@ -87,11 +89,17 @@ function open(link, id) {
   return panel;
 }
 
-/** @param {boolean} returnsFocus */
-function close(returnsFocus) {
-  if (returnsFocus) panel?.link.focus();
+function close() {
+  panel?.link.focus();
   panel?.remove();
   panel = null;
+}
+
+/** Closes the open replay, and puts its estate into the address. */
+function dismiss() {
+  if (!panel) return;
+  history.replaceState(null, "", `#${panel.link.closest("article")?.id}`);
+  close();
 }
 
 /** Shows the estate, and opens the replay, that the address names. */
@@ -103,17 +111,13 @@ function followAddress() {
   for (const tab of all(document, ".tabs a")) tab.ariaCurrent = tab.getAttribute("href") === `#${shown.id}` ? "true" : null;
   const link = all(document, "[data-replays]").find((candidate) => replaysOf(candidate).includes(id));
   if (link) open(link, id).focus();
-  else close(true);
+  else close();
+  // The browser could not scroll to an estate that was hidden.
+  if (id === shown?.id) scrollTo(0, 0);
 }
 
 for (const link of all(document, "[data-replays]")) {
-  const toggle = () => {
-    if (panel?.link === link) return close(true);
-    // A replay gets an entry in the history, so that Back closes it.
-    const id = replaysOf(link)[0];
-    if (location.hash !== `#${id}`) history[panel ? "replaceState" : "pushState"](null, "", `#${id}`);
-    open(link, id);
-  };
+  const toggle = () => (panel?.link === link ? dismiss() : open(link, replaysOf(link)[0]));
   link.role = "button";
   link.ariaExpanded = "false";
   link.addEventListener("click", (event) => {
@@ -130,7 +134,7 @@ for (const link of all(document, ".to-replay")) {
   // A link to the current address causes no `hashchange`.
   link.addEventListener("click", () => link.getAttribute("href") === location.hash && followAddress());
 }
-addEventListener("keydown", (event) => event.key === "Escape" && close(true));
+addEventListener("keydown", (event) => event.key === "Escape" && dismiss());
 addEventListener("hashchange", followAddress);
 addEventListener("beforeprint", () => panel?.player.jump(panel.player.end));
 document.documentElement.classList.add("scripted");
