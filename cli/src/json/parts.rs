@@ -64,6 +64,12 @@ pub(crate) struct LineV1 {
     pub label: LabelV1,
     /// The idea in words; empty if the commands or the steps say it all.
     pub text: String,
+    /// The text for a page, if `text` names an option of the terminal; empty if a page leaves the line out.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub page_text: Option<String>,
+    /// Whether its commands or steps end an outage that exists now, so that a page does not fold them.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_urgent: bool,
     /// The commands that follow the text, in order.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub commands: Vec<CommandV1>,
@@ -84,6 +90,9 @@ pub(crate) struct LineV1 {
 pub(crate) struct StepV1 {
     /// What to do, and where.
     pub text: String,
+    /// The text for a page, if `text` names an option of the terminal.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub page_text: Option<String>,
     /// The commands that do it, in order.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub commands: Vec<CommandV1>,

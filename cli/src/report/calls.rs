@@ -12,7 +12,7 @@ use super::estate_display_name;
 use super::findings::FindingGroupsV1;
 use super::fleet::row::Row;
 use crate::answer::{Answer, Headline, Priority, Statement, chains, hop};
-use crate::json::parts::{LabelV1, ToneV1};
+use crate::json::parts::{LabelV1, PartsV1, ToneV1};
 
 /// The report of an estate without a cluster: its connections and its findings.
 #[derive(Serialize, JsonSchema)]
@@ -21,22 +21,28 @@ pub(crate) struct ServiceCallsReportV1 {
     name: String,
     /// The path of the estate file.
     pub(super) path: String,
+    /// The top of the page, which is what `report` prints for this estate alone.
+    #[schemars(default)]
+    parts: PartsV1,
     connections: ConnectionsV1,
     findings: FindingGroupsV1,
 }
 
 impl ServiceCallsReportV1 {
     pub(crate) fn new(path: String, estate: &Estate, report: &Report) -> ServiceCallsReportV1 {
-        ServiceCallsReportV1 {
+        let mut calls = ServiceCallsReportV1 {
             name: estate_display_name(estate, &path),
+            parts: PartsV1::default(),
             connections: ConnectionsV1::from_estate(&path, estate),
             findings: FindingGroupsV1::from_validation(estate, report, &[]),
             path,
-        }
+        };
+        calls.parts = calls.to_answer().finish().parts;
+        calls
     }
 
     pub(crate) fn to_row(&self, estate: &Estate) -> Row {
-        Row::of_calls(&self.name, estate, &self.to_answer().finish().parts)
+        Row::of_calls(&self.name, estate, &self.parts)
     }
 
     /// Returns the worst connection path as an answer, with its reason and its first fix.

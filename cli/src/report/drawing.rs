@@ -5,7 +5,7 @@ use callboard_sim::impact;
 use callboard_sim::model::availability_group::{ReplicaInstance, SynchronizationState};
 use callboard_sim::model::cluster::WitnessKind;
 use callboard_sim::model::estate::Estate;
-use callboard_sim::model::ids::{GroupId, NodeId, NodeSet};
+use callboard_sim::model::ids::{GroupId, Id, NodeId, NodeSet, ReplicaId};
 use callboard_sim::model::resource::ResourceKind;
 use callboard_sim::model::unknown::UnknownFact;
 use callboard_sim::world::World;
@@ -13,6 +13,7 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::lanes::{LabeledState, UserVisibleState};
+use super::replica_states::ReplicaState;
 use super::roles;
 
 /// Maximum roles, and maximum replicas, that are drawn on one node.
@@ -75,6 +76,12 @@ struct DrawnReplicaV1 {
     gets_no_data: bool,
     #[schemars(default)]
     is_primary: bool,
+    /// The number by which a replay refers to the replica.
+    #[schemars(default)]
+    number: usize,
+    /// Its role and its modes, in words.
+    #[schemars(default)]
+    label: String,
 }
 
 #[derive(Serialize, JsonSchema)]
@@ -119,19 +126,31 @@ impl ClusterDrawingV1 {
     }
 }
 
+/// Lists the replicas that the drawing of a cluster shows.
+pub(super) fn drawn_replicas(estate: &Estate, world: &World) -> Vec<ReplicaId> {
+    let nodes = estate.cluster.nodes.ids();
+    nodes.flat_map(|node| hosted_replicas(estate, world, node).take(MAX_DRAWN_ITEMS_PER_NODE)).collect()
+}
+
+fn hosted_replicas(estate: &Estate, world: &World, node: NodeId) -> impl Iterator<Item = ReplicaId> {
+    estate.replicas.ids().filter(move |replica| match estate.replicas[*replica].instance {
+        ReplicaInstance::StandAlone(service) => estate.services[service].node == node,
+        ReplicaInstance::Clustered(instance) => world.owner_of(estate, instance) == node,
+    })
+}
+
 fn draw_node(estate: &Estate, world: &World, roles: &[GroupId], node: NodeId) -> DrawnNodeV1 {
     let owned: Vec<GroupId> =
         roles.iter().copied().filter(|role| world.groups[*role].owner == node).collect();
-    let hosted = estate.replicas.pairs().filter(|(_, replica)| match replica.instance {
-        ReplicaInstance::StandAlone(service) => estate.services[service].node == node,
-        ReplicaInstance::Clustered(instance) => world.owner_of(estate, instance) == node,
-    });
+    let hosted = hosted_replicas(estate, world, node).map(|id| (id, &estate.replicas[id]));
     let mut replicas: Vec<DrawnReplicaV1> = hosted
         .map(|(id, replica)| DrawnReplicaV1 {
             role: estate.groups[estate.resources[replica.availability_group].group].name.clone(),
             is_primary: estate
                 .availability_group(replica.availability_group)
                 .is_some_and(|group| AvailabilityGroupView { estate, world, group }.primary() == id),
+            number: id.index(),
+            label: ReplicaState::of(estate, world, id).map_or_default(ReplicaState::label),
             is_synchronous: world.replica(id).modes.is_synchronous(),
             is_automatic: world.replica(id).modes.is_automatic(),
             gets_no_data: replica.synchronization_state == SynchronizationState::NotSynchronizing,

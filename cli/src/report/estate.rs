@@ -31,6 +31,7 @@ use super::drawing::ClusterDrawingV1;
 use super::findings::FindingGroupsV1;
 use super::first_action::MostUrgentActionV1;
 use super::fleet::row::Row;
+use super::fleet::urgency::Urgency;
 use super::recoveries::RecoveriesV1;
 use super::recovery_table;
 use super::roles::{self, RoleSummaryV1};
@@ -44,6 +45,7 @@ use crate::answer::phrases::unknown;
 use crate::answer::simulation::harms::PLAN_WORDING;
 use crate::answer::{self, Answer, Unknown, checkup};
 use crate::json::accepted::{AcceptancesV1, OfferedEntryV1};
+use crate::json::advice::{AdviceKindV1, AdviceV1};
 use crate::json::answer::AnswerV1;
 use crate::json::parts::PartsV1;
 use crate::json::sweep::SweepV1;
@@ -78,6 +80,9 @@ pub(crate) struct EstateReportV1 {
     /// The top of the page, which is what `report` prints for this estate alone.
     #[schemars(default)]
     parts: PartsV1,
+    /// The ways to recover from what is broken now, with all their steps; missing if there is none.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    outage_recoveries: Vec<AdviceV1>,
     /// The statements that answer "Would we survive?".
     pub(super) verdict: Vec<VerdictStatementV1>,
     data: DataLossRiskV1,
@@ -179,10 +184,12 @@ impl EstateReportV1 {
         let recoveries = RecoveriesV1::new(&checkup.exam, estate, &parts, &failures, &answer.table);
         // No further failure matters until the cluster runs.
         let answer = short.unwrap_or(answer);
-        let AnswerV1 { parts: top, unknown, .. } = answer.clone().finish();
+        let AnswerV1 { parts: top, unknown, mut advice, .. } = answer.clone().finish();
+        advice.retain(|one| one.kind == AdviceKindV1::Recovery);
 
         let mut row =
             Row::of_cluster(estate, &checkup, &diagnosis.problems, &top).with_headroom(estate, &outlook);
+        row.urgency = Urgency::of(&to_do);
         row.add_acknowledged(&checkup, stop);
         if let Some(review) = review {
             row.add_accepted(&checkup, review, accepted.clone());
@@ -193,6 +200,7 @@ impl EstateReportV1 {
             offered_entries: row.offered_entries.clone(),
             row,
             parts: top,
+            outage_recoveries: advice,
             name,
             path: swept.path.clone(),
             source: SourceV1::of(estate),

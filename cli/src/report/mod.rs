@@ -29,6 +29,7 @@ pub(crate) mod plan;
 mod recoveries;
 mod recovery_table;
 mod replay;
+mod replica_states;
 mod roles;
 pub(crate) mod runs;
 mod source;
@@ -64,7 +65,7 @@ use crate::cluster_exports::export_behind;
 use crate::json::accepted::OfferedEntryV1;
 use crate::json::answer::AnswerV1;
 use crate::json::fleet::ClusterRowV1;
-use crate::json::parts::PartsV1;
+use crate::json::parts::{LineV1, PartsV1};
 use crate::render::fitting::fits_console;
 
 const REPORT_PAGE_TEMPLATE: PageTemplate = PageTemplate {
@@ -240,16 +241,18 @@ pub(crate) fn render_what_if_page(
         assumptions: Vec<AssumptionV1>,
         drawing: ClusterDrawingV1,
         replay: FailureTimelineV1,
+        /// The lines of `-v`, which has what the short answer only counts.
+        details: Vec<LineV1>,
     }
     let estate = chain.scenario.estate_version(played.before.estate);
+    let run = WhatIfSimulation { action_sequence: chain, outcome: played, assessment, seed };
+    let replay = FailureTimelineV1::from_run(&run, answer);
     WHAT_IF_PAGE_TEMPLATE.render(&WhatIfPageData {
         name: estate_display_name(estate, path),
         source: SourceV1::of(estate),
         assumptions: assessment.assumptions.iter().map(|one| AssumptionV1::new(estate, *one)).collect(),
         drawing: ClusterDrawingV1::from_cluster_state(estate, &played.before),
-        replay: FailureTimelineV1::from_run(
-            &WhatIfSimulation { action_sequence: chain, outcome: played, assessment, seed },
-            answer,
-        ),
+        details: replay.answer.detailed.lines().cloned().collect(),
+        replay,
     })
 }

@@ -11,7 +11,7 @@ use callboard_sim::model::ids::{NodeId, NodeSet};
 use callboard_sim::model::scenario::Scenario;
 use callboard_sim::model::time::{Millis, SimTime};
 use callboard_sim::record::RecordKind;
-use callboard_sim::run;
+use callboard_sim::run::{self, SplitBrainPeriod};
 use callboard_sim::verdict::Assessment;
 use callboard_sim::world::World;
 use callboard_text::phrases::{display_duration, join_list, quoted_name, to_sentence};
@@ -19,8 +19,11 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::axis::{AXIS_WIDTH, TimeAxisV1};
+use super::drawing::drawn_replicas;
 use super::lanes::{LabeledState, TimelineLane, TimelineLaneObject, UserVisibleState};
+use super::replica_states::{ReplicaChangeV1, ReplicaTrack};
 use crate::answer::phrases::actions;
+use crate::answer::phrases::wording::format_node;
 use crate::answer::simulation::timeline;
 use crate::answer::{Answer, Unknown};
 use crate::json::answer::AnswerV1;
@@ -55,6 +58,12 @@ pub(super) struct FailureTimelineV1 {
     phases: Option<String>,
     axis: TimeAxisV1,
     lanes: Vec<TimelineLaneV1>,
+    /// The states of the drawn replicas that change.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    replicas: Vec<ReplicaChangeV1>,
+    /// The periods in which a second node runs a role that has a lane.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    second_owners: Vec<SecondOwnerV1>,
     events: Vec<TimelineEventV1>,
     /// The number of interrupted roles that have no lane in the timeline.
     more_roles: usize,
@@ -84,6 +93,16 @@ struct TimelineSegmentV1 {
     status: LabeledState,
 }
 
+/// A period in which a removed node keeps running a role that the cluster has given to another node.
+#[derive(Serialize, JsonSchema)]
+struct SecondOwnerV1 {
+    role: String,
+    node: String,
+    from_ms: u64,
+    /// The end of the period; null if it lasts to the end of the run.
+    to_ms: Option<u64>,
+}
+
 #[derive(Serialize, JsonSchema)]
 #[schemars(rename = "EventV1")]
 struct TimelineEventV1 {
@@ -97,18 +116,35 @@ impl FailureTimelineV1 {
         let interrupted = run.affected_roles();
         let roles = &interrupted[..interrupted.len().min(MAX_ROLES_IN_TIMELINE)];
         let nodes = run.choose_timeline_nodes(roles);
-        let lanes = run.record_timeline_lanes(nodes, roles);
-        let mut events = run.collect_events(nodes, roles, &lanes);
+        let (lanes, replicas) = run.record_states(nodes, roles);
+        let mut overlaps = answer.overlaps.clone();
+        overlaps.retain(|overlap| roles.iter().any(|hit| hit.role == overlap.role));
+        let mut events = run.collect_events(nodes, roles, &lanes, &overlaps);
         let more_events = events.split_off(events.len().min(MAX_LISTED_EVENTS)).len();
+
         let changes = lanes.iter().flat_map(|lane| &lane.state_changes).map(|(at, _)| *at);
-        let axis =
-            TimeAxisV1::from_times(&changes.chain(events.iter().map(|(at, _)| *at)).collect::<BTreeSet<_>>());
+        let mut times = BTreeSet::from_iter(changes.chain(events.iter().map(|(at, _)| *at)));
+        // The replay must not end before the last replica has settled.
+        let settled = replicas.iter().filter_map(ReplicaTrack::last_change).max();
+        times.extend(settled.max(times.last().copied()));
+        let axis = TimeAxisV1::from_times(&times);
+
         FailureTimelineV1 {
             unknown: answer.unknown.clone(),
             worst_result: answer.first_sentence(&[LabelV1::Problem, LabelV1::Caution, LabelV1::Data]),
             answer: answer.finish(),
             phases: lanes.iter().find_map(|lane| describe_outage_phases(estate, lane)),
             lanes: lanes.iter().map(|lane| TimelineLaneV1::from_lane(estate, lane, &axis)).collect(),
+            replicas: replicas.iter().flat_map(|track| track.to_json(estate)).collect(),
+            second_owners: overlaps
+                .iter()
+                .map(|overlap| SecondOwnerV1 {
+                    role: estate.groups[overlap.role].name.clone(),
+                    node: estate.cluster.nodes[overlap.node].name.clone(),
+                    from_ms: overlap.from.0,
+                    to_ms: overlap.to.map(|to| to.0),
+                })
+                .collect(),
             events: events
                 .into_iter()
                 .map(|(at, text)| TimelineEventV1 { at_ms: at.0, text: to_sentence(&text) })
@@ -199,9 +235,9 @@ impl WhatIfSimulation<'_> {
             .collect()
     }
 
-    /// Repeats the simulation to record the state of each node and role after every step, which the trace
-    /// does not hold.
-    fn record_timeline_lanes(&self, nodes: NodeSet, roles: &[RoleImpact]) -> Vec<TimelineLane> {
+    /// Repeats the simulation to record the state of each node, role and drawn replica after every step, which
+    /// the trace does not hold.
+    fn record_states(&self, nodes: NodeSet, roles: &[RoleImpact]) -> (Vec<TimelineLane>, Vec<ReplicaTrack>) {
         let (estate, before) = (self.final_estate(), &self.outcome.before);
         let role_subject = |hit: &RoleImpact| {
             let mut used = impact::services(estate, hit.role);
@@ -214,13 +250,19 @@ impl WhatIfSimulation<'_> {
             nodes.iter().map(TimelineLaneObject::Node).chain(witness).chain(roles.iter().map(role_subject));
         let mut lanes: Vec<TimelineLane> =
             subjects.map(|subject| TimelineLane::new(subject, estate, before)).collect();
+        let first_estate = self.action_sequence.scenario.estate_version(before.estate);
+        let drawn = drawn_replicas(first_estate, before).into_iter();
+        let mut replicas = Vec::from_iter(drawn.filter_map(|id| ReplicaTrack::new(first_estate, before, id)));
+
         let script = self.action_sequence.script(&self.outcome.starts);
         let start = script.first().map_or(SimTime::START, |step| step.at);
         let scenario =
             Scenario { script, horizon: self.outcome.run.last.now, ..self.action_sequence.scenario.clone() };
         let observe = |world: &World| {
-            for lane in lanes.iter_mut().filter(|_| world.now >= start) {
-                lane.record_status(scenario.estate_version(world.estate), world);
+            if world.now >= start {
+                let estate = scenario.estate_version(world.estate);
+                lanes.iter_mut().for_each(|lane| lane.record_status(estate, world));
+                replicas.iter_mut().for_each(|track| track.record(estate, world));
             }
         };
         match self.seed {
@@ -230,7 +272,7 @@ impl WhatIfSimulation<'_> {
         lanes.retain(|lane| {
             !matches!(lane.tracked_object, TimelineLaneObject::Witness) || !lane.state_changes.is_empty()
         });
-        lanes
+        (lanes, replicas)
     }
 
     /// Lists the events of a simulated failure in order: the injected faults and commands, the cluster's
@@ -240,6 +282,7 @@ impl WhatIfSimulation<'_> {
         nodes: NodeSet,
         roles: &[RoleImpact],
         lanes: &[TimelineLane],
+        overlaps: &[SplitBrainPeriod],
     ) -> Vec<(SimTime, String)> {
         let estate = self.final_estate();
         let script = self.action_sequence.script(&self.outcome.starts);
@@ -268,6 +311,14 @@ impl WhatIfSimulation<'_> {
                 | UserVisibleState::Offline
                 | UserVisibleState::Unknown => None,
             }));
+        }
+        for overlap in overlaps {
+            let node = format_node(estate, overlap.node);
+            let role = quoted_name(&estate.groups[overlap.role].name);
+            events.push((overlap.from, format!("split brain: {node} still runs role {role}")));
+            events.extend(
+                overlap.to.map(|to| (to, format!("split brain ends: {node} stops running role {role}"))),
+            );
         }
         events.sort_by_key(|(at, _)| *at);
         events.dedup();

@@ -137,7 +137,8 @@ impl Subject {
             assert!(shown.contains(&format!("data-verdict=\"{verdict}\"")));
             let blocks = items(&answer["parts"]["blocks"]).iter();
             let lines = blocks.flat_map(|block| block["lines"].as_array().into_iter().flatten());
-            for said in lines.map(|line| &line["text"]).chain([&answer["parts"]["clause"]]) {
+            let on_page = lines.map(|line| line.get("page_text").unwrap_or(&line["text"]));
+            for said in on_page.chain([&answer["parts"]["clause"]]) {
                 assert!(text(shown).contains(string(said)), "{said}: {}", text(shown));
             }
             assert_lanes_show_outages(&case["replay"]);

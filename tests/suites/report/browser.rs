@@ -66,6 +66,19 @@ fn clicks_and_keys_work_without_a_request_or_a_script_error() {
 }
 
 #[test]
+fn pages_tell_the_story_of_the_terminal() {
+    let folder = callboard_tests::scratch::folder();
+    let stopped = edited_example(&[("type = \"File Server\"", "type = \"File Server\"\nstate = \"Failed\"")]);
+    let pages = [
+        ("other-side.html", page(&["shipped:other-side"])),
+        ("outage.html", page_on(stopped, &[CONTOSO])),
+        ("blocked.html", page(&[&plan(&folder, &[CONTOSO, "--change", "patch"])])),
+        ("fleet.html", page(&[CONTOSO, "shipped:second-node", "shipped:other-side"])),
+    ];
+    browser::run("answers.test.js", &pages);
+}
+
+#[test]
 #[ignore = "axe-core takes seconds for each page; .ci/run runs it"]
 fn slow_every_page_is_accessible_and_prints() {
     let folder = callboard_tests::scratch::folder();

@@ -146,6 +146,9 @@ fn the_page_of_a_plan_has_what_a_board_decides_on_in_order() {
     assert_eq!(answer.as_object_mut().unwrap().remove("parts").unwrap()["word"], "READY");
     assert_eq!(answer, stored["answer"]);
     let shown = text(between(&page(&[&path]), "<main>", "</main>"));
+    // The answer at the top has some of the same words.
+    let (top, shown) = shown.split_once("Purpose").unwrap();
+    assert!(top.contains("Outage SSIS is offline") && top.contains(string(&stored["hash"])), "{top}");
     let parts = [
         "10. Bring SSIS online",
         "Risks and approval",

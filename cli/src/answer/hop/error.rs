@@ -152,7 +152,8 @@ fn causes_answer(
                 Proved::by_hop(),
                 LabelV1::Fix,
                 format!("{condition}{}; -v shows the steps and their risks", fix.change),
-            );
+            )
+            .on_page(format!("{condition}{}", fix.change));
             answer.add_all(question.is_none().then(|| brief.weighing(Prominence::Count).without_advice()));
         }
         Some(fix) if question.is_some() => {
@@ -368,7 +369,7 @@ fn add_causes(answer: &mut Answer, causes: &[DescribedCause], shows_checks: bool
 
     let mut hidden = 0;
     for (number, cause) in (1..).zip(causes).skip(shown) {
-        let StepV1 { text, commands } = check(cause);
+        let StepV1 { text, commands, .. } = check(cause);
         let label = if is_settled && !cause.json.is_stated { "possible: " } else { "" };
         let statement =
             Statement::new(LabelV1::Cause, format!("({number}) {label}{text}")).with_commands(commands);
@@ -379,7 +380,7 @@ fn add_causes(answer: &mut Answer, causes: &[DescribedCause], shows_checks: bool
 
     // The checks are work for the reader, so scripts find them in `to_do`.
     let count =
-        Statement::new(LabelV1::Cause, format!("{} (-v)", count_with_noun(hidden, "other possible cause")));
+        Statement::new(LabelV1::Cause, count_with_noun(hidden, "other possible cause")).with_option("-v");
     let count = (is_settled && hidden > 0).then(|| count.weighing(Prominence::Count).without_advice());
     answer.add_group(
         group.into_iter().map(|cause| cause.with_advice(AdviceV1::default())).chain(count).collect(),

@@ -145,7 +145,8 @@ pub(crate) fn handover(fix: &FixClauses) -> Statement {
         return Statement::next(
             Priority::Proceed,
             "hand the fix to your administrators; --show fixes says who can do each step",
-        );
+        )
+        .on_page("hand the fix to your administrators");
     }
     let is_covered = |who: &str| {
         who.split_once(", or ").is_some_and(|(first, _)| fix.who.iter().any(|other| other == first))
@@ -161,8 +162,13 @@ pub(super) fn add_fix(answer: &mut Answer, chain: &DescribedChain, best: &FixCla
         let has_transition = !best.allows_protocol_transition
             && chain.clauses.fixes.iter().any(|fix| fix.allows_protocol_transition);
         let example = if has_transition { ", including protocol transition" } else { "" };
-        let count = format!("{}{example} (--show fixes)", count_with_noun(others, "more option"));
-        group.push(Statement::new(LabelV1::Or, count).weighing(Prominence::Count).without_advice());
+        let count = format!("{}{example}", count_with_noun(others, "more option"));
+        group.push(
+            Statement::new(LabelV1::Or, count)
+                .with_option("--show fixes")
+                .weighing(Prominence::Count)
+                .without_advice(),
+        );
     }
     for (rank, (fix, clauses)) in chain.json.fixes.iter().zip(&chain.clauses.fixes).enumerate().skip(1) {
         // A switch in the client is often the quickest fix, so it is offered wherever it ranks.

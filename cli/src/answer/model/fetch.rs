@@ -7,8 +7,8 @@ use callboard_text::phrases::join_list;
 use callboard_text::phrases::name_few;
 use callboard_validator::keys::ExportSource;
 
-use super::Unknown;
-use crate::json::parts::CommandV1;
+use super::{Statement, Unknown};
+use crate::json::parts::{CommandV1, LabelV1};
 
 /// The most facts without a common source that an answer shows.
 const MAX_SINGLE_FACTS: usize = 3;
@@ -30,8 +30,7 @@ pub(crate) enum Source {
 
 /// One thing to fetch.
 pub(super) struct Errand {
-    /// A text for each line.
-    pub(super) what: Vec<String>,
+    pub(super) what: Vec<Statement>,
     pub(super) source: Source,
 }
 
@@ -154,8 +153,8 @@ pub(super) fn detailed_errands(mut facts: Vec<Unknown>) -> Vec<Errand> {
     let mut errands: Vec<Errand> = Vec::new();
     for fact in facts {
         match errands.iter_mut().find(|known| known.source == fact.source) {
-            Some(errand) => errand.what.push(fact.to_phrase()),
-            None => errands.push(Errand { what: vec![fact.to_phrase()], source: fact.source }),
+            Some(errand) => errand.what.push(state(fact.to_phrase())),
+            None => errands.push(Errand { what: vec![state(fact.to_phrase())], source: fact.source }),
         }
     }
     errands.sort_by_key(|errand| errand.source == Source::None);
@@ -182,23 +181,28 @@ pub(super) fn errands(mut facts: Vec<Unknown>) -> Vec<Errand> {
             subjects.push(subject);
         }
     }
+    let mut singles = Vec::from_iter(singles.into_iter().map(state));
     if singles.len() > MAX_SINGLE_FACTS {
         let more = singles.split_off(MAX_SINGLE_FACTS).len();
-        singles.push(format!("{} (-v)", count_with_noun(more, "more fact")));
+        singles.push(state(count_with_noun(more, "more fact")).with_option("-v"));
     }
     let shared =
         by_source.into_iter().map(|(source, subjects)| Errand { what: vec![join(subjects)], source });
     shared.chain(singles.into_iter().map(|what| Errand { what: vec![what], source: Source::None })).collect()
 }
 
+fn state(fact: String) -> Statement {
+    Statement::new(LabelV1::Unknown, fact)
+}
+
 /// Joins subjects, which may be lists themselves.
-fn join(mut subjects: Vec<String>) -> String {
+fn join(mut subjects: Vec<String>) -> Statement {
     const MAX_SUBJECTS: usize = 4;
     if subjects.len() > MAX_SUBJECTS {
         let more = subjects.split_off(MAX_SUBJECTS - 1).len();
-        subjects.push(format!("{more} more facts (-v)"));
+        return state(format!("{}; {more} more facts", subjects.join("; "))).with_option("-v");
     }
-    subjects.join("; ")
+    state(subjects.join("; "))
 }
 
 /// Names the objects that a fact is about. More than a few are counted.

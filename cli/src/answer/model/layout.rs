@@ -39,7 +39,9 @@ impl Layout<'_> {
         }
 
         self.add_errands(fetch::errands(deciding.to_vec()));
-        let next = self.take_next_step("read the details with -v");
+        let next = self.take_next_step(
+            Statement::new(LabelV1::Next, "read the details with -v").on_page("read the details below"),
+        );
         self.into_parts(next)
     }
 
@@ -48,7 +50,7 @@ impl Layout<'_> {
         self.keep(|statement| !matches!(statement.weight, Prominence::Count | Prominence::SentenceOnly));
         repeated_causes::move_reason_to_cause(&mut self.groups);
         self.add_errands(fetch::detailed_errands(self.unknown.to_vec()));
-        let mut next = self.take_next_step("read the details");
+        let mut next = self.take_next_step(Statement::new(LabelV1::Next, "read the details"));
 
         for statement in self.groups.iter_mut().flatten() {
             if statement.label == LabelV1::Next && statement.to_line() == next {
@@ -97,9 +99,7 @@ impl Layout<'_> {
         let mut is_next_free =
             self.headline.tone == ToneV1::Unknown && strongest.is_none_or(|claim| claim > Priority::Fetch);
         let purpose = if errands.len() > 1 { "to collect the first of these" } else { "to collect it" };
-        for Errand { what, source } in errands {
-            let mut group =
-                Vec::from_iter(what.into_iter().map(|fact| Statement::new(LabelV1::Unknown, fact)));
+        for Errand { what: mut group, source } in errands {
             if let Some((how, commands)) = source.instruction() {
                 let step = if std::mem::take(&mut is_next_free) {
                     Statement::next(Priority::Fetch, format!("{purpose}, {how}"))
@@ -115,7 +115,7 @@ impl Layout<'_> {
 
     /// Chooses the next step. Advice that becomes the next step loses its own line. `last_resort` is the step
     /// after bad news for which none is known.
-    fn take_next_step(&mut self, last_resort: &str) -> LineV1 {
+    fn take_next_step(&mut self, last_resort: Statement) -> LineV1 {
         let has_unknown = self.groups.iter().any(|group| group[0].label == LabelV1::Unknown);
         let shows =
             |label| self.groups.iter().flatten().any(|one| one.label == label && one.weight.has_line());
@@ -138,10 +138,12 @@ impl Layout<'_> {
             return make_next_step(best);
         }
 
-        let clause = if self.headline.tone >= ToneV1::Unknown {
-            // That callboard knows no step must not read as if all were well.
-            last_resort
-        } else if has_unknown {
+        // That callboard knows no step must not read as if all were well.
+        if self.headline.tone >= ToneV1::Unknown {
+            return last_resort.to_line();
+        }
+
+        let clause = if has_unknown {
             "check what is unknown above"
         } else if has_problem {
             "review the problems above"
@@ -212,14 +214,26 @@ impl Statement {
             ..LineV1::default()
         };
         let sequence = self.numbered_sequence().map(|step| LineV1 { is_step: true, ..remark(&step) });
-        [self.to_line()].into_iter().chain(sequence).chain(self.remarks.iter().map(remark)).collect()
+        let remarks = self.remarks.iter().enumerate().map(|(at, clause)| LineV1 {
+            page_text: self.page_remarks.get(&at).map(|text| self.shown(text)),
+            ..remark(clause)
+        });
+        [self.to_line()].into_iter().chain(sequence).chain(remarks).collect()
     }
 
     fn to_line(&self) -> LineV1 {
-        let step = |step: &StepV1| StepV1::new(self.shown(&step.text), step.commands.clone());
+        let step = |step: &StepV1| StepV1 {
+            page_text: step.page_text.as_ref().map(|text| self.shown(text)),
+            ..StepV1::new(self.shown(&step.text), step.commands.clone())
+        };
+        let is_recovery = self.advice.as_ref().is_some_and(|advice| advice.kind == AdviceKindV1::Recovery);
+        let is_present =
+            self.weight == Prominence::Alarm || is_recovery && self.claim == Some(Priority::Objection);
         LineV1 {
             label: self.label,
             text: self.shown(&self.cited_clause()),
+            page_text: self.page_clause.as_ref().map(|text| self.shown(text)),
+            is_urgent: is_present && !(self.commands.is_empty() && self.steps.is_empty()),
             is_remark: false,
             is_step: false,
             commands: self.commands.clone(),

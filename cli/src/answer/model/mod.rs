@@ -18,6 +18,7 @@ mod unknown;
 use std::collections::BTreeSet;
 
 use callboard_sim::impact::cause::CauseId;
+use callboard_sim::run::SplitBrainPeriod;
 use callboard_sim::verdict::SettingInfluence;
 use callboard_text::count_with_noun;
 
@@ -52,6 +53,8 @@ pub(crate) struct Answer {
     /// A sentence for the closing line about what the facts cannot show.
     pub(crate) scope: Option<&'static str>,
     pub(crate) problems: Option<ProblemsV1>,
+    /// The periods in which both sides of a network split run a role.
+    pub(crate) overlaps: Vec<SplitBrainPeriod>,
     pub(super) verdict: Option<Verdict>,
     pub(super) reasons: Vec<VerdictReasonV1>,
     pub(super) roles: Vec<InterruptedRoleV1>,
@@ -106,7 +109,7 @@ impl Answer {
         let rest = groups.split_off(if hides_one_line { groups.len() } else { limit.min(groups.len()) });
         groups.into_iter().for_each(|group| self.add_group(group));
         let Some(label) = rest.first().map(|group| group[0].label) else { return };
-        let count = Statement::new(label, format!("{} more (-v)", rest.len()));
+        let count = Statement::new(label, format!("{} more", rest.len())).with_option("-v");
         let mut group = vec![count.weighing(Prominence::Count).without_advice()];
         group.extend(rest.into_iter().flatten().map(|statement| statement.weighing(Prominence::Verbose)));
         self.groups.push(group);

@@ -1,6 +1,6 @@
 //! One thing that an answer says. Its line, its sentence and its entry in JSON are all drawn from it.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use callboard_plan::advice::Proved;
 use callboard_sim::impact::Gap;
@@ -137,6 +137,10 @@ pub(crate) struct Statement {
     pub(super) brief: Option<String>,
     /// Whether the short answer says that `-v` has more.
     pub(super) points_to_details: bool,
+    /// The clause for a page, which has no options; empty if a page leaves the statement out.
+    pub(super) page_clause: Option<String>,
+    /// The same for the remarks, by their positions.
+    pub(super) page_remarks: BTreeMap<usize, String>,
 }
 
 /// The causes that a statement is made from, and what it says of them.
@@ -269,6 +273,22 @@ impl Statement {
         Statement { points_to_details, ..self }
     }
 
+    /// Sets the clause that a page shows, because the terminal's names an option.
+    pub(crate) fn on_page(self, clause: impl Into<String>) -> Statement {
+        Statement { page_clause: Some(clause.into()), ..self }
+    }
+
+    /// Ends the clause with the option that shows more, except on a page.
+    pub(crate) fn with_option(self, option: &str) -> Statement {
+        Statement { clause: format!("{} ({option})", self.clause), page_clause: Some(self.clause), ..self }
+    }
+
+    /// Adds a remark that names an option, and the one that a page shows instead.
+    pub(crate) fn with_terminal_remark(mut self, remark: String, on_page: String) -> Statement {
+        self.page_remarks.insert(self.remarks.len(), on_page);
+        self.with_remarks([remark])
+    }
+
     /// Gives it the words of the short answer.
     pub(super) fn shorten(&mut self) {
         if let Some(brief) = self.brief.take() {
@@ -276,6 +296,7 @@ impl Statement {
             self.is_verbatim = false;
         }
         if self.points_to_details {
+            self.page_clause = Some(self.clause.clone());
             self.clause += " (-v)";
         }
     }
@@ -400,7 +421,12 @@ impl Statement {
 impl StepV1 {
     /// Creates a numbered step. Its clause names the server on which the commands run.
     pub(crate) fn new(clause: impl Into<String>, commands: impl IntoIterator<Item = CommandV1>) -> StepV1 {
-        StepV1 { text: clause.into(), commands: commands.into_iter().collect() }
+        StepV1 { text: clause.into(), page_text: None, commands: commands.into_iter().collect() }
+    }
+
+    /// Ends the text with the option that shows more, except on a page.
+    pub(crate) fn with_option(self, option: &str) -> StepV1 {
+        StepV1 { text: format!("{} ({option})", self.text), page_text: Some(self.text), ..self }
     }
 }
 

@@ -28,7 +28,7 @@ pub(crate) fn describe_risks(
     running: NodeSet,
     until: &str,
     is_certain: bool,
-) -> Vec<String> {
+) -> Vec<Statement> {
     const MAX_RISK_CLAUSES: usize = 3;
     let period_of = |risk: &Risk| (risk.away, risk.lasts);
     let mut periods: Vec<(NodeSet, bool)> = Vec::new();
@@ -84,11 +84,13 @@ pub(crate) fn describe_risks(
         }
         risk == same
     });
-    let mut clauses = Vec::from_iter(risks_by_time.into_iter().map(|(when, risk)| format!("{when}, {risk}")));
+    let state = |clause| Statement::new(LabelV1::Risk, clause);
+    let mut statements =
+        Vec::from_iter(risks_by_time.into_iter().map(|(when, risk)| state(format!("{when}, {risk}"))));
     if let more @ 1.. = periods.len().saturating_sub(MAX_RISK_CLAUSES) {
-        clauses.push(format!("{more} more (--show risks)"));
+        statements.push(state(format!("{more} more")).with_option("--show risks"));
     }
-    clauses
+    statements
 }
 
 /// Words each consequence with the failures that have it, the worst first. Beyond a limit, the mildest are joined.

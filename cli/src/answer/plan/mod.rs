@@ -145,7 +145,9 @@ pub(crate) fn plan_answer(
     } else {
         let may_be_accepted = document.gate.unread.is_empty() && document.gate.obstacles.is_empty();
         let or_accept = if may_be_accepted { ", or accept it with `--override REASON`" } else { "" };
-        answer.add(Statement::next(Priority::Proceed, format!("fix the problem and plan again{or_accept}")));
+        let or_on_page = if may_be_accepted { ", or override the check and give your reason" } else { "" };
+        let step = Statement::next(Priority::Proceed, format!("fix the problem and plan again{or_accept}"));
+        answer.add(step.on_page(format!("fix the problem and plan again{or_on_page}")));
     }
     steps::add_tables(&mut answer, plan, document);
     add_assumptions(&mut answer, plan);
@@ -159,9 +161,10 @@ pub(crate) fn plan_answer(
 }
 
 fn describe_basis(plan: &Plan, document: &PlanDocument) -> String {
-    let met = match plan.safety_gate.kept_promise_count {
-        0 => String::new(),
-        count => format!(" {} met.", count_with_noun(count, "recovery objective")),
+    let met = match (plan.safety_gate.kept_promise_count, plan.safety_gate.broken_promise_count) {
+        (0, 0) => String::new(),
+        (met, 0) => format!(" {} met.", count_with_noun(met, "recovery objective")),
+        (met, missed) => format!(" {} met, {missed} missed.", count_with_noun(met, "recovery objective")),
     };
     if document.steps.is_empty() {
         return format!("Your cluster was not touched.{met}");
@@ -217,7 +220,7 @@ fn add_approval(
         answer.add(Statement::new(LabelV1::Approve, purpose).weighing(Prominence::LineOnly));
         if document.scenarios.is_empty() {
             let hint = "to test it with your own scenarios, add --scenarios FOLDER";
-            answer.add(Statement::new(LabelV1::Note, hint).weighing(Prominence::LineOnly));
+            answer.add(Statement::new(LabelV1::Note, hint).on_page("").weighing(Prominence::LineOnly));
         }
     }
 

@@ -10,8 +10,10 @@ use callboard_sim::world::reason::Reason;
 use callboard_text::phrases::{display_duration, display_host, singular_or_plural};
 
 use super::AssessedRun;
+use crate::answer::Statement;
 use crate::answer::phrases::actions::describe_action;
 use crate::answer::phrases::wording::{format_node, format_nodes};
+use crate::json::parts::LabelV1;
 
 const MAX_ABSENCES: usize = 3;
 
@@ -65,7 +67,7 @@ fn describe_delay(assessed: &AssessedRun<'_>, at: SimTime) -> String {
 }
 
 /// Says why nodes, replicas or the witness are away at the end.
-pub(super) fn describe_absences(assessed: &AssessedRun<'_>) -> Vec<String> {
+pub(super) fn describe_absences(assessed: &AssessedRun<'_>) -> Vec<Statement> {
     let mut clauses = Vec::new();
     for clause in assessed.absences().iter().map(|absence| describe_absence(assessed, absence)) {
         // One instance can have the replicas of many groups.
@@ -73,11 +75,14 @@ pub(super) fn describe_absences(assessed: &AssessedRun<'_>) -> Vec<String> {
             clauses.push(clause);
         }
     }
-    if clauses.len() > MAX_ABSENCES {
-        let more = clauses.split_off(MAX_ABSENCES - 1).len();
-        clauses.push(format!("{more} more components stay down (--show after)"));
+
+    let state = |clause| Statement::new(LabelV1::Effect, clause);
+    let mut statements = Vec::from_iter(clauses.into_iter().map(state));
+    if statements.len() > MAX_ABSENCES {
+        let more = statements.split_off(MAX_ABSENCES - 1).len();
+        statements.push(state(format!("{more} more components stay down")).with_option("--show after"));
     }
-    clauses
+    statements
 }
 
 fn describe_absence(assessed: &AssessedRun<'_>, absence: &Absence) -> String {

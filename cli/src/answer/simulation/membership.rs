@@ -100,6 +100,7 @@ pub(super) fn add_split_brain_note(assessed: &AssessedRun<'_>, answer: &mut Answ
     else {
         return;
     };
+    answer.overlaps = overlaps.iter().map(|overlap| **overlap).collect();
     let roles: BTreeSet<String> = overlaps.iter().map(|overlap| format_role(estate, overlap.role)).collect();
     answer.add(Statement::new(
         LabelV1::Effect,

@@ -79,7 +79,7 @@ impl AssessedRun<'_> {
         uncertainty::add_random_outcomes(&mut answer, estate, assessment);
         answer.add_all(self.ways_out.recovery.iter().flat_map(|found| recovery::statements(estate, found)));
         answer.state(LabelV1::Effect, events::deciding_event(self));
-        answer.state(LabelV1::Effect, events::describe_absences(self));
+        answer.add_all(events::describe_absences(self));
         answer.state_first(MAX_EFFECTS_PER_KIND, LabelV1::Effect, self.lost_coordinators());
         answer.state(LabelV1::Effect, self.stale_configurations());
         answer.state_first(MAX_EFFECTS_PER_KIND, LabelV1::Effect, self.failed_starts());
@@ -252,10 +252,13 @@ impl AssessedRun<'_> {
         worth_saying.retain(|risk| risk.away.intersection(second_cluster).is_empty());
         let mut unread = self.assessment.unknown_settings.iter();
         let is_certain = unread.all(|one| one.influence != SettingInfluence::DecidesFurtherFailureRisk);
-        answer.state(
-            LabelV1::Risk,
-            risks::describe_risks(estate, &worth_saying, self.run.last.working_members(), until, is_certain),
-        );
+        answer.add_all(risks::describe_risks(
+            estate,
+            &worth_saying,
+            self.run.last.working_members(),
+            until,
+            is_certain,
+        ));
         answer.risks = found.iter().map(|risk| risks::risk_to_json(estate, risk)).collect();
     }
 

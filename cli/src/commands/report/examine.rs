@@ -145,10 +145,9 @@ fn examine_side_by_side(
 
     let rank = |at: usize, outcome: &Outcome| {
         let row = &outcome.row.json;
-        outcome
-            .report
-            .as_ref()
-            .map(|_| (row.status, row.unknown.is_empty(), row.name.clone(), row.path.clone(), at))
+        outcome.report.as_ref().map(|_| {
+            (row.status, outcome.row.urgency, row.unknown.is_empty(), row.name.clone(), row.path.clone(), at)
+        })
     };
     for (at, _) in targets {
         outcomes.remove(at);

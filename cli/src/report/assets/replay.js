@@ -62,9 +62,19 @@ function formatClock(ms) {
 
 /** Shows the status of each lane in a drawing. */
 class Drawing {
-  /** @param {HTMLElement} element */
-  constructor(element) {
+  /**
+   * @param {HTMLElement} element
+   * @param {HTMLElement} timeline
+   */
+  constructor(element, timeline) {
     this.element = element;
+    this.replicaChanges = all(timeline, "[data-of-replica]");
+    this.secondOwners = all(timeline, "[data-second-owner]").map((period) => {
+      const parts = [create("b", {}, period.textContent ?? ""), create("span", { class: "status" }, "still runs here")];
+      return { period: period.dataset, copy: create("li", { class: "role second", "data-state": "wrong" }, ...parts) };
+    });
+    // A role without a lane would seem to stay online, although it may be among those that are interrupted.
+    if ("lacksRoles" in timeline.dataset) for (const role of all(element, ".role")) role.remove();
   }
 
   /** @param {string | undefined} name */
@@ -95,6 +105,33 @@ class Drawing {
   }
 
   /**
+   * Shows what has no lane: the replicas, and the roles that run on both sides of a split.
+   * @param {number} ms The moment; -1 before the first.
+   */
+  showMoment(ms) {
+    const past = this.replicaChanges.filter((change) => Number(change.dataset.from) <= ms);
+    for (const [number, change] of new Map(past.map((change) => [change.dataset.ofReplica, change]))) {
+      const replica = one(this.element, `[data-replica="${number}"]`);
+      if (!replica) continue;
+      one(replica, "small").textContent = change.textContent;
+      this.place(replica, change.dataset.on);
+    }
+    for (const { period, copy } of this.secondOwners) {
+      if (Number(period.from) <= ms && ms < Number(period.to)) this.place(copy, period.secondOwner);
+      else copy.remove();
+    }
+  }
+
+  /**
+   * @param {HTMLElement} part
+   * @param {string | undefined} name The name of a node.
+   */
+  place(part, name) {
+    const node = this.node(name);
+    if (node && !node.contains(part)) one(node, ".owned").prepend(part);
+  }
+
+  /**
    * @param {HTMLElement} role
    * @param {HTMLElement} owner
    */
@@ -115,7 +152,7 @@ class Player {
    * @param {HTMLElement} drawing
    */
   constructor(timeline, drawing) {
-    this.drawing = new Drawing(drawing);
+    this.drawing = new Drawing(drawing, timeline);
     this.points = (timeline.dataset.axis ?? "").trim().split(" ").map((point) => {
       const [ms, position] = point.split(":").map(Number);
       return { ms, position };
@@ -195,6 +232,7 @@ class Player {
       this.drawing.show(lane.dataset, (current ?? segments[0]).dataset);
     }
     const ms = this.timeAt(this.position);
+    this.drawing.showMoment(ms ?? -1);
     const past = this.events.filter((event) => ms !== null && Number(event.dataset.ms) <= ms);
     const current = past.filter((event) => event.dataset.ms === past[past.length - 1].dataset.ms);
     for (const event of this.events) {

@@ -11,3 +11,4 @@ pub(crate) mod row;
 pub(crate) mod since;
 pub(crate) mod stored;
 mod unknown;
+pub(crate) mod urgency;

@@ -18,6 +18,7 @@ use callboard_validator::words::names::{folded, same_name, short_computer_name};
 use jiff::Timestamp;
 
 use super::stored::Signs;
+use super::urgency::Urgency;
 use crate::answer::Statement;
 use crate::answer::broken_chains::describe_call;
 use crate::answer::checkup;
@@ -35,6 +36,7 @@ use crate::json::parts::{PartsV1, ToneV1};
 pub(crate) struct Row {
     pub(crate) json: ClusterRowV1,
     pub(crate) notes: ClusterNotes,
+    pub(crate) urgency: Urgency,
     pub(super) evidence: Evidence,
     pub(super) inventory: Inventory,
     pub(super) idle_jobs: Vec<IdleJob>,
@@ -89,6 +91,7 @@ impl Row {
         Row {
             json,
             notes: ClusterNotes::default(),
+            urgency: Urgency::default(),
             evidence: Evidence::default(),
             inventory: Inventory::default(),
             idle_jobs: Vec::new(),

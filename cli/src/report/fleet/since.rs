@@ -58,8 +58,14 @@ pub(crate) fn compare(rows: Vec<Row>, earlier: &[EarlierRow], is_one_collection:
         }
         all.push(row);
     }
-    all.sort_by_cached_key(|Row { json, .. }| {
-        let interest = (json.is_worse(), !json.causes.is_empty(), json.lacks_comparison, json.warnings > 0);
+    all.sort_by_cached_key(|Row { json, urgency, .. }| {
+        let interest = (
+            json.is_worse(),
+            Reverse(*urgency),
+            !json.causes.is_empty(),
+            json.lacks_comparison,
+            json.warnings > 0,
+        );
         (json.status, Reverse(interest), folded(&json.name), json.nodes.clone(), json.path.clone())
     });
     all

@@ -64,6 +64,7 @@ pub struct SafetyGate {
     /// The errors of the current estate that the plan does not fix.
     pub preexisting_errors: Vec<Finding>,
     pub kept_promise_count: usize,
+    pub broken_promise_count: usize,
     pub unproven_promises: BTreeSet<String>,
     /// The results of `--scenarios`, which `scenarios::guard` adds to the finished plan.
     pub scenarios: Vec<ScenarioRun>,
@@ -362,6 +363,7 @@ impl SafetyGate {
             after.findings.iter().filter(|finding| is_unacknowledged_error(finding)).cloned().collect();
         let new = after.clone().without_preexisting_problems(before);
         self.preexisting_errors.retain(|finding| !new.findings.contains(finding));
+        self.broken_promise_count = after.broken_promises.len();
         self.kept_promise_count = new.kept_promises.difference(&new.unproven_promises).count();
         self.unproven_promises = new.unproven_promises;
         self.warnings.extend(new.client_refusals.into_iter().map(PlanWarning::ClientRequestRefused));

@@ -86,10 +86,8 @@ pub(super) fn to_steps(instructions: &[Instruction]) -> Vec<StepV1> {
             alike.iter().flat_map(|one| &one.call).map(|(_, command)| CommandV1::on_server(command));
         match alike.len() {
             ..=MAX_SHOWN_COMMANDS => StepV1::new(clause, commands),
-            count => StepV1::new(
-                format!("{clause}, for each of them (--show recovery has all {count})"),
-                commands.take(1),
-            ),
+            count => StepV1::new(format!("{clause}, for each of them"), commands.take(1))
+                .with_option(&format!("--show recovery has all {count}")),
         }
     };
     instructions

@@ -80,7 +80,7 @@ fn describe_way(estate: &Estate, recovery: &Recovery, at: usize, pointer: &str) 
     if steps.len() > MAX_SHOWN_STEPS && !is_present {
         fixes.clear();
         let more = steps.split_off(MAX_SHOWN_STEPS - 1).len();
-        steps.push(StepV1::new(format!("{more} more steps (--show recovery)"), []));
+        steps.push(StepV1::new(format!("{more} more steps"), []).with_option("--show recovery"));
     }
     let label = label_of_way(at);
     let lead = introduce_way(estate, recovery, at);
@@ -95,13 +95,16 @@ fn describe_way(estate: &Estate, recovery: &Recovery, at: usize, pointer: &str) 
     }
     let mut remarks = if is_present { present::describe_data(estate, way) } else { Vec::new() };
     remarks.extend(describe_damage(estate, way));
-    remarks.extend(way.way_back.as_ref().map(|back| match is_present {
-        true => {
-            format!("afterwards, {}; for these steps, {pointer}", describe_afterwards(estate, &back.path))
-        }
-        false => format!("for the failback steps, {pointer}"),
-    }));
-    statement.weighing(Prominence::First).with_remarks(remarks).with_advice(AdviceV1 {
+    statement = statement.with_remarks(remarks);
+    if let Some(back) = &way.way_back {
+        statement = if is_present {
+            let afterwards = format!("afterwards, {}", describe_afterwards(estate, &back.path));
+            statement.with_terminal_remark(format!("{afterwards}; for these steps, {pointer}"), afterwards)
+        } else {
+            statement.with_terminal_remark(format!("for the failback steps, {pointer}"), String::new())
+        };
+    }
+    statement.weighing(Prominence::First).with_advice(AdviceV1 {
         text: String::new(),
         kind: AdviceKindV1::Recovery,
         simulated: true,
