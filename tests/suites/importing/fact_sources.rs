@@ -57,8 +57,8 @@ callboard explain CLU043
 
 ## Checks
 
-| Check | Name | Facts from |
-|---|---|---|
+| Facts from | Checks, which `callboard rules` describes |
+|---|---|
 ";
 
 const PARTS: &str = "
@@ -74,14 +74,11 @@ So is a part that could decide and did not run, because its block was deleted or
 #[test]
 fn the_page_of_checks_is_fresh() {
     let mut page = INTRODUCTION.to_owned();
-    for rule in RULES {
-        let source = match source_of(rule) {
-            Some(Source::Query) => "query",
-            Some(Source::Collector) => "collector",
-            Some(Source::Typed) => "typed",
-            None => continue,
-        };
-        page += &format!("| {} | `{}` | {source} |\n", rule.code, rule.name);
+    for (source, name) in
+        [(Source::Query, "query"), (Source::Collector, "collector"), (Source::Typed, "typed")]
+    {
+        let rules = RULES.iter().filter(|rule| source_of(rule) == Some(source));
+        page += &format!("| {name} | {} |\n", Vec::from_iter(rules.map(|rule| rule.code)).join(", "));
     }
     page += PARTS;
     for part in COLLECTOR_PARTS {
