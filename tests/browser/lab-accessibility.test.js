@@ -13,7 +13,7 @@ for (const [colorScheme, viewport] of [["light", DESKTOP], ["dark", PHONE]]) {
     withPage(browser, LAB, { colorScheme, viewport }, async (page) => {
       await assertAccessible(page);
       await page.goto(`${page.url()}#linked-server/WS1.N2.missing.unconstrained`);
-      await page.locator(".flag").waitFor();
+      await page.locator(".notes .flag").waitFor();
       await assertAccessible(page);
       await page.getByRole("button", { name: "Sales, at hop 2" }).click();
       await assertAccessible(page);

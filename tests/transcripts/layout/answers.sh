@@ -133,7 +133,7 @@ callboard plan shipped:contoso --change patch | sed '/^# /,/^$/d'
 #>
 #> Next     plan the fix:
 #>            callboard plan shipped:contoso --change fix
-#> Simulated: each step, its failures and its rollback; your cluster was not touched. 2 recovery objectives met. Assumed: 5 default values. More: -v
+#> Simulated: each step, its failures and its rollback; your cluster was not touched. 2 recovery objectives met, 1 missed. Assumed: 5 default values. More: -v
 #> [exit 1]
 
 ## An import names its gaps in the user's words, and the facts of one collector are one thing to fetch
