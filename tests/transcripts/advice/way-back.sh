@@ -289,7 +289,9 @@ sed -e '/^N2\tSYNC/s/SECONDARY/RESOLVING/' -e 's/\tSYNCHRONIZED/\tNOT SYNCHRONIZ
 sed 's/NORMAL_QUORUM/FORCED_QUORUM/' normal.txt > forced.txt
 for result in normal.txt forced.txt; do callboard report $result -o page.html | grep -E '^(Recover|Or) '; done
 
-#>
+#> Recover      follow these steps; Sales is then online with no data loss (simulated):
+#> Recover      follow these steps; Sales is then online with no data loss (simulated):
+#> Or           as a last resort, follow these steps; Sales is then online, but committed data can be lost (simulated):
 ## A secondary alone gives no all-clear, nor beside the results of an earlier round
 # dated FILE TIME: a result of the pair, as if it had been read then.
 dated() { sed "s/\(WAS_READ\t-\t\)-/\12026-05-04T$2:00Z/" "$PROJECT/tests/fixtures/replicas/$1"; }
