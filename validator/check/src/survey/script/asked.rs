@@ -30,8 +30,6 @@ pub(super) fn report_unknown_verb(word: Located<&String>, survey: &Survey, reade
     let verbs = EVERYDAY_WORDS.iter().copied().chain(VERBS.iter().map(|info| info.name));
     let is_target =
         [Survey::node, Survey::group, Survey::resource].iter().any(|find| find(survey, word.value).is_some());
-    let lower = word.value.to_lowercase();
-    let means_power_on = lower.contains("pow") && (lower.ends_with("on") || lower.ends_with("up"));
 
     let help = match nearest(word.value, verbs) {
         _ if word.value.trim().contains(' ') => {
@@ -39,13 +37,22 @@ pub(super) fn report_unknown_verb(word: Located<&String>, survey: &Survey, reade
         }
         _ if is_target => format!("the verb comes first, as in `lose {}`", word.value),
         // The nearest verb would do the opposite.
-        _ if means_power_on => "did you mean `node-start`?".to_owned(),
+        _ if means_power_on(word.value) => "did you mean `node-start`?".to_owned(),
         Some(near) => format!("did you mean `{near}`?"),
         None => {
             format!("try {} or failover; `callboard what-if --help` lists all", EVERYDAY_WORDS.join(", "))
         }
     };
     reader.report("SYN006", word.value, word.place, format!("no verb is named `{}`", word.value)).help(help);
+}
+
+/// Recognizes `power-on`, `PowerUp` and `powering-back-on`, but no word that only ends so, as `power-interruption` does.
+fn means_power_on(word: &str) -> bool {
+    let lower = word.to_lowercase();
+    let Some(start) = lower.strip_suffix("on").or(lower.strip_suffix("up")) else { return false };
+    let is_own_word = start.ends_with(['-', '_'])
+        || ["power", "powered", "powering", "back"].iter().any(|end| start.ends_with(end));
+    start.contains("pow") && is_own_word
 }
 
 /// The command-line arguments whose values are parsed as TOML instead of being taken as strings.
