@@ -258,7 +258,9 @@ fn merge_estate_file(
     let removals = leftovers::comment_out_dangling_references(generated, &edited, &mut text);
     let removed: BTreeSet<&String> =
         removals.iter().filter_map(|removal| removal.table_name.as_ref()).collect();
-    for update::MergeConflict { object_name: name, key, message: text, .. } in disagreements {
+    for conflict in disagreements {
+        let text = conflict.describe("the export");
+        let update::MergeConflict { object_name: name, key, .. } = conflict;
         // A table that has become a comment does not stay after all.
         if removed.contains(&name) {
             continue;

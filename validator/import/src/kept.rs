@@ -3,7 +3,7 @@
 use callboard_check::source::files::MemoryFiles;
 use callboard_check::source::text::decode;
 
-use super::estate::{ESTATE_FILE_NAME, append_warnings};
+use super::estate::{ESTATE_FILE_NAME, append_warnings, to_stored_text};
 use super::notes::{Note, Notes};
 use super::update::{self, ConflictKind, IMPORT_WARNING};
 
@@ -62,12 +62,12 @@ pub(super) fn record_values(last: &str, edited: &[u8], generated: &mut MemoryFil
 
     let mut warnings = Notes::default();
     for conflict in merged.into_iter().flat_map(|(_, conflicts)| conflicts) {
-        let text = format!("in {ESTATE_FILE_NAME}, {}", conflict.message);
+        let text = format!("in {ESTATE_FILE_NAME}, {}", conflict.describe("the export"));
         let note = Note { place: ESTATE_FILE_NAME.to_owned(), text };
         match conflict.kind {
             ConflictKind::Warning => {}
-            // The estate has only the beginning of a long text.
-            ConflictKind::Overruled if !open.iter().any(|known| note.text.starts_with(known)) => {
+            // An estate file knows a warning only by its text.
+            ConflictKind::Overruled if !open.contains(&to_stored_text(&note.text)) => {
                 warnings.exclusions.push(note);
             }
             ConflictKind::Overruled | ConflictKind::ExportChanged => warnings.findings.push(note),

@@ -24,7 +24,10 @@ pub(super) struct MergeConflict {
     /// The name of the object that the conflict is about. Empty for the cluster.
     pub(super) object_name: String,
     pub(super) key: String,
-    pub(super) message: String,
+    /// What stays in the estate, as a clause.
+    ours: String,
+    /// What the source of the new estate says instead, without a subject.
+    theirs: String,
     pub(super) kind: ConflictKind,
 }
 
@@ -40,17 +43,23 @@ pub(super) enum ConflictKind {
 }
 
 impl MergeConflict {
-    fn new(table: &Table, key: &str, kind: ConflictKind, text: String) -> Self {
+    fn new(table: &Table, key: &str, kind: ConflictKind, ours: String, theirs: String) -> Self {
         MergeConflict {
             object_name: table.get("name").and_then(Item::as_str).unwrap_or_default().to_owned(),
             key: key.to_owned(),
-            message: text,
+            ours,
+            theirs,
             kind: if table.contains_key("source") && table.contains_key("text") {
                 ConflictKind::Warning
             } else {
                 kind
             },
         }
+    }
+
+    /// Words the conflict. `source` is what the new estate was made of, such as "the export".
+    pub(super) fn describe(&self, source: &str) -> String {
+        format!("{}, but {source} {}", self.ours, self.theirs)
     }
 }
 
@@ -69,6 +78,7 @@ pub(super) fn merge_three_way(last: &str, edited: &str, new: &str) -> Option<(St
         &last.unwrap_or_default(),
         &mut edited,
         new.as_table(),
+        None,
         "the estate",
         &domains,
         &mut disagreements,
@@ -80,6 +90,7 @@ fn merge_tables(
     last: &Table,
     edited: &mut Table,
     new: &Table,
+    array_key: Option<&str>,
     table_label: &str,
     domains: &Trusts,
     disagreements: &mut Vec<MergeConflict>,
@@ -94,7 +105,7 @@ fn merge_tables(
         if sample.is_table() {
             let [old_item, mut table, new_item] = [old_item, Some(&item), new_item]
                 .map(|item| item.and_then(|item| item.clone().into_table().ok()).unwrap_or_default());
-            merge_tables(&old_item, &mut table, &new_item, &format!("[{key}]"), domains, disagreements);
+            merge_tables(&old_item, &mut table, &new_item, None, &format!("[{key}]"), domains, disagreements);
             item = if table.is_empty() { Item::None } else { Item::Table(table) };
         } else if [old_item, Some(&item), new_item].into_iter().flatten().any(Item::is_array_of_tables) {
             // An empty list is written as `file = []`, and becomes an array of tables once it has an entry.
@@ -110,10 +121,10 @@ fn merge_tables(
                 key.leaf_decor_mut().clear();
             }
             item = if merged.is_empty() { empty } else { Item::ArrayOfTables(merged) };
-        } else if key == "name" && table_label.starts_with("account ") && !item.is_none() {
+        } else if key == "name" && array_key == Some("account") && !item.is_none() {
             // The tables were matched by it, so both spellings mean one account.
             continue;
-        } else if key == NEEDED && table_label.starts_with(SERVER_OBJECT) {
+        } else if key == NEEDED && array_key == Some(SERVER_OBJECT) {
             // An import can find evidence that an object is needed, but none that it is not.
             if new_item.is_some() && !last.contains_key("unknown")
                 || format_value(Some(&item)) != format_value(old_item)
@@ -134,7 +145,7 @@ fn merge_tables(
                         .collect()
                 });
             // The lists of an account come from the export even there.
-            let is_by_hand = was_written_by_hand && !table_label.starts_with("account ");
+            let is_by_hand = was_written_by_hand && array_key != Some("account");
             if old_item == new_item || is_by_hand {
                 continue;
             }
@@ -154,7 +165,8 @@ fn merge_tables(
                     new,
                     key,
                     if has_changed { ConflictKind::ExportChanged } else { ConflictKind::Overruled },
-                    format!("`{key}` of {table_label} stays {now}, but the export has {after}"),
+                    format!("`{key}` of {table_label} stays {now}"),
+                    format!("has {after}"),
                 ));
                 continue;
             }
@@ -228,6 +240,7 @@ fn merge_table_arrays(
                     old_table.copied().unwrap_or(&Table::new()),
                     &mut table,
                     new_table,
+                    Some(kind),
                     &table_label,
                     domains,
                     disagreements,
@@ -242,9 +255,8 @@ fn merge_table_arrays(
                 &table,
                 "",
                 ConflictKind::ExportChanged,
-                format!(
-                    "{table_label} stays because it was changed by hand, but the export does not have it"
-                ),
+                format!("{table_label} stays because it was changed by hand"),
+                "does not have it".to_owned(),
             )),
             (None, None) => {}
         }
@@ -258,7 +270,8 @@ fn merge_table_arrays(
                 table,
                 "",
                 ConflictKind::Overruled,
-                format!("{kind} `{}` stays removed, but the export has it", name(table)),
+                format!("{kind} `{}` stays removed", name(table)),
+                "has it".to_owned(),
             )),
             false => merged.push(clear_document_position(table.clone())),
         }

@@ -190,7 +190,7 @@ fn merge_description(
                 let (merged, conflicts) = update::merge_three_way(&last, present, &text)
                     .ok_or_else(|| format!("`{ESTATE_FILE_NAME}` is not valid TOML; correct it first"))?;
                 for conflict in conflicts {
-                    let message = conflict.message.replace("the export", "this file");
+                    let message = conflict.describe("this file");
                     notes.push_finding(name, format!("in {ESTATE_FILE_NAME}, {message}"));
                 }
                 Ok(merged)

@@ -128,13 +128,14 @@ pub(super) fn generate_estate(inventory: &Inventory, notes: &mut Notes) -> (Memo
     (files, unknown)
 }
 
+/// An estate takes no control characters, and no text of any length.
+pub(super) fn to_stored_text(text: &str) -> String {
+    text.replace(char::is_control, " ").chars().take(MAX_WARNING_LENGTH).collect()
+}
+
 /// Adds the findings that no other key records, so that a report of the estate is that of its exports.
 pub(super) fn append_warnings(files: &mut MemoryFiles, notes: &Notes) {
     let Some(estate) = files.0.get_mut(ESTATE_FILE_NAME) else { return };
-    // An estate takes no control characters, and no text of any length.
-    let clean = |text: &str| -> String {
-        text.replace(char::is_control, " ").chars().take(MAX_WARNING_LENGTH).collect()
-    };
     let findings = notes.findings_not_in_estate();
     let mut down_nodes = BTreeSet::new();
     let findings = findings.iter().filter_map(|note| {
@@ -154,8 +155,8 @@ pub(super) fn append_warnings(files: &mut MemoryFiles, notes: &Notes) {
     let exclusions = notes.exclusions.iter().map(|note| (note, note.text.clone(), false));
     for (note, text, could_decide) in findings.chain(exclusions).take(MAX_FINDINGS) {
         let mut section = EstateSection::new("[[import-warning]]", &note.place);
-        section.set_text("source", Some(&clean(&note.place)));
-        section.set_text("text", Some(&clean(&text)));
+        section.set_text("source", Some(&to_stored_text(&note.place)));
+        section.set_text("text", Some(&to_stored_text(&text)));
         if !could_decide {
             section.set_value("could-decide", FactValue::Flag(false));
         }
@@ -166,12 +167,12 @@ pub(super) fn append_warnings(files: &mut MemoryFiles, notes: &Notes) {
             .map(|node| WarnedState::of_node(WarningKind::Down, node));
         if let Some(state) = down.as_ref().or(notes.states.get(&note.text)) {
             section.set_text("kind", Some(state.kind.name()));
-            section.set_text("object", Some(&clean(&state.object)));
+            section.set_text("object", Some(&to_stored_text(&state.object)));
             if let Some(group) = &state.availability_group {
-                section.set_text("availability-group", Some(&clean(group)));
+                section.set_text("availability-group", Some(&to_stored_text(group)));
             }
         } else if let Some(server) = notes.gaps_of_servers.get(&note.text).filter(|_| could_decide) {
-            section.set_text("object", Some(&clean(server)));
+            section.set_text("object", Some(&to_stored_text(server)));
         }
         for (_, line) in section.to_toml_lines() {
             estate.extend(line.bytes().chain(*b"\n"));
