@@ -1,7 +1,7 @@
 //! The one summary of a change. The script's header and preview, the checklist and the page only lay it out.
 
 use callboard_text::line::Line;
-use callboard_text::phrases::{capitalize, join_list, to_sentence};
+use callboard_text::phrases::{join_list, to_sentence};
 
 use super::document::folds::ShownStep;
 use crate::file::{SettingChangeV1, SqlActionV1, SqlFactV1};
@@ -54,7 +54,7 @@ pub struct Action {
 
 impl<'a> ChangeSummary<'a> {
     pub fn of(plan: &'a PlanDocument) -> ChangeSummary<'a> {
-        let mut follow_ups = Vec::from_iter(plan.follow_ups.iter().map(|task| below_heading(task)));
+        let mut follow_ups = plan.follow_ups.clone();
         let mut downtime = plan.interruption_lines();
         if plan.sets_up_ssis {
             downtime.push("Your failover test afterwards takes the whole role offline once more.".to_owned());
@@ -75,23 +75,9 @@ impl<'a> ChangeSummary<'a> {
     }
 }
 
-/// The terminal lists a task without the heading "Afterwards", so the task may begin with that word.
-fn below_heading(task: &str) -> String {
-    task.strip_prefix("Afterwards")
-        .map_or_else(|| task.to_owned(), |rest| capitalize(rest.trim_start_matches([',', ' '])))
-}
-
-/// Lists the problems after a step that are still there at the end of the plan.
-pub fn lasting_problems<'a>(
-    plan: &'a PlanDocument,
-    step: &'a ScriptStep,
-) -> impl Iterator<Item = &'a String> {
-    step.checks.iter().filter(|problem| plan.steps.last().is_some_and(|last| last.checks.contains(problem)))
-}
-
 /// Says between which steps the cluster has problems that a later step clears; `None` if it never has.
 fn describe_unsafe_stops(plan: &PlanDocument) -> Option<String> {
-    let is_unfinished = |step: &&ScriptStep| lasting_problems(plan, step).count() < step.checks.len();
+    let is_unfinished = |step: &&ScriptStep| step.problems.iter().any(|problem| !problem.lasts);
     let unfinished = Vec::from_iter(plan.steps.iter().filter(is_unfinished).map(|step| step.id));
     if unfinished.is_empty() {
         return None;

@@ -5,7 +5,7 @@ use callboard_plan::file::{SettingChangeV1, SqlActionV1};
 use callboard_plan::model::{PlanDocument, PlanReason, ScriptStep, WarningWeight, WeightedWarning};
 use callboard_plan::planner::Plan;
 use callboard_plan::script::script_checksum;
-use callboard_plan::summary::{Action, ChangeSummary, StepSummary, changed_values, lasting_problems};
+use callboard_plan::summary::{Action, ChangeSummary, StepSummary, changed_values};
 use callboard_text::line::{GROUP, Line};
 use callboard_validator::change::{Key, LiveCluster};
 use schemars::JsonSchema;
@@ -215,7 +215,7 @@ impl PlanReportV1 {
             source: SourceV1::of(plan.initial_cluster.estate()),
             data_loss: document.groups.fold(answer.data_loss.iter().map(describe_data_loss)),
             answer,
-            shown_steps: summary.steps.into_iter().map(|step| PlanStepV1::shown(document, step)).collect(),
+            shown_steps: summary.steps.into_iter().map(PlanStepV1::shown).collect(),
             hash: has_script.then(|| document.hash.clone()),
             script_sha256: has_script.then(|| script_checksum(document)),
             purpose: summary.purpose.to_vec(),
@@ -279,7 +279,7 @@ fn describe_risks(document: &PlanDocument, unsafe_stops: Option<String>) -> Vec<
 }
 
 impl PlanStepV1 {
-    fn shown(plan: &PlanDocument, summary: StepSummary<'_>) -> PlanStepV1 {
+    fn shown(summary: StepSummary<'_>) -> PlanStepV1 {
         let StepSummary { shown, actions, rollback, rollback_actions } = summary;
         let mut step = PlanStepV1 {
             number: shown.number(),
@@ -290,7 +290,7 @@ impl PlanStepV1 {
             waits_after: shown
                 .sentences(|step| step.results.iter().filter_map(|one| one.ask.clone()).collect()),
             failures: shown.failures(),
-            checks: lasting_problems(plan, shown.first()).cloned().collect(),
+            checks: shown.first().lasting_problems().cloned().collect(),
             changes: changed_values(shown),
             undo: rollback,
             actions: actions.into_iter().map(StepActionV1::from).collect(),

@@ -146,10 +146,10 @@ impl<'a> Gate<'a> {
 /// Returns whether the cause of a target still shows, even as a milder finding. Others of its rule may stay.
 pub(super) fn does_cause_remain(targets: &[&Finding], before: &[Finding], after: &[Finding]) -> bool {
     let is_like = |one: &Finding, other: &Finding| one.is_same(other) && one.severity == other.severity;
+    // Not every rule tells its findings about one object apart, so they are counted.
     let is_bystander = |finding: &Finding| {
-        before
-            .iter()
-            .any(|old| is_like(old, finding) && targets.iter().all(|target| target.message != old.message))
+        let count = |all: &[Finding]| all.iter().filter(|one| is_like(one, finding)).count();
+        count(after) + targets.iter().filter(|target| is_like(target, finding)).count() <= count(before)
     };
     let mut left = after.iter().filter(|one| one.severity > Severity::Info);
     left.any(|one| targets.iter().any(|target| target.is_same(one)) && !is_bystander(one))

@@ -4,15 +4,13 @@ mod safeguards;
 mod steps;
 pub mod stored;
 
-use std::collections::BTreeSet;
-
 use callboard_text::like_groups::MIN_FOLDED_GROUPS;
 use callboard_text::phrases::sort_naturally;
 use callboard_text::printable;
 use callboard_text::tsql::health_query_of_all_groups;
 
 use super::script::{RELEASE, script_checksum};
-use super::summary::{ChangeSummary, lasting_problems};
+use super::summary::ChangeSummary;
 use crate::model::{PlanDocument, ScriptCondition, WeightedWarning};
 
 const DCOM_INSTRUCTIONS: &str = "To set DCOM permissions, open Component Services, Computers, My Computer, DCOM Config, \
@@ -251,11 +249,10 @@ fn risk_lines(plan: &PlanDocument, summary: &ChangeSummary<'_>) -> Vec<String> {
     let older = plan.older_errors.iter().map(|error| error.to_line().between("Existing error ", ""));
     let warnings = plan.warnings_by_weight().into_iter().map(WeightedWarning::to_line).chain(older);
     let warnings = plan.groups.fold(warnings).into_iter().map(|line| line.replace('`', "\""));
-    let step_checks =
-        plan.steps.iter().flat_map(|step| lasting_problems(plan, step).map(move |check| (step.id, check)));
-    let mut seen = BTreeSet::new();
-    let step_checks = step_checks.filter(|(_, check)| seen.insert(*check));
-    let step_checks = step_checks.map(|(id, check)| format!("After step {id}: {}", check.replace('`', "\"")));
+    let step_checks = plan.steps.iter().flat_map(|step| {
+        let problems = step.problems.iter().filter(|problem| problem.is_new && problem.lasts);
+        problems.map(|problem| format!("After step {}: {}", step.id, problem.sentence.replace('`', "\"")))
+    });
     let mut lines: Vec<String> =
         accepted.chain(warnings).chain(plan.held_log.clone()).chain(step_checks).collect();
     lines.extend(plan.canceled_packages.clone());

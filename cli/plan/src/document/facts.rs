@@ -179,26 +179,41 @@ pub(super) fn preconditions(plan: &Plan, origin: &PlanInputsV1) -> Vec<ScriptCon
             && !planned.contains(&setting.identity())
     };
     let nodes = plan.initial_cluster.description().names(Kind::Node).into_iter().map(Setting::Node);
-    let unchanged = nodes.chain(states).filter(is_unchanged).map(|setting| {
-        let fact = script_condition(
-            &StepCondition::SettingHasValue(setting.clone(), plan.final_cluster.read(&setting)),
-            plan,
-            origin,
-        );
-        ScriptCondition { only_at_start: !plan.is_patch_night(), ..fact }
-    });
-    let of_later_steps = initial_placement_conditions(plan)
-        .map(|one| script_condition(&one, plan, origin))
-        .chain(unaltered_conditions(plan).into_iter().map(|one| script_condition(one, plan, origin)))
-        .map(|one| ScriptCondition { only_at_start: true, ..one });
+    let unchanged = Vec::from_iter(nodes.chain(states).filter(is_unchanged).map(|setting| {
+        let value = plan.final_cluster.read(&setting);
+        StepCondition::SettingHasValue(setting, value)
+    }));
+    let placement = Vec::from_iter(initial_placement_conditions(plan));
+    let of_later_steps = placement.iter().chain(unaltered_conditions(plan));
+
     let mut seen = BTreeSet::new();
     let replicas = sql::health_conditions(plan, &plan.initial_cluster).into_iter();
-    unchanged
-        .chain(of_later_steps)
-        .filter(|one| seen.insert(one.what.to_string()))
+    (unchanged.iter().map(|one| (one, !plan.is_patch_night())))
+        .chain(of_later_steps.map(|one| (one, true)))
+        .filter(|(one, _)| Subject::of(one).is_none_or(|subject| seen.insert(subject)))
+        .map(|(one, only_at_start)| ScriptCondition { only_at_start, ..script_condition(one, plan, origin) })
         .chain(initial_version_conditions(plan))
         .chain(replicas.map(|one| ScriptCondition { only_at_start: true, ..one }))
         .collect()
+}
+
+/// The subject of a precondition that several steps can have. The start of a plan checks each once.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+enum Subject<'a> {
+    Setting(String),
+    PendingRestart(&'a str),
+    Commits { node: &'a str, primary: &'a str },
+}
+
+impl Subject<'_> {
+    fn of(condition: &StepCondition) -> Option<Subject<'_>> {
+        match condition {
+            StepCondition::SettingHasValue(setting, _) => Some(Subject::Setting(setting.identity())),
+            StepCondition::NoPendingRestart(node) => Some(Subject::PendingRestart(node)),
+            StepCondition::CommitsWithout { node, primary, .. } => Some(Subject::Commits { node, primary }),
+            _ => None,
+        }
+    }
 }
 
 /// Returns the preconditions of later plan steps on which node owns which role, so that the script can check

@@ -2,25 +2,28 @@
 
 use std::collections::BTreeSet;
 
+use callboard_sim::model::availability_group::ModeChange;
 use callboard_text::like_groups::{Groups, MIN_FOLDED_GROUPS, describe_mode};
 use callboard_text::line::{GROUP, Line};
 use callboard_text::phrases::display_duration;
 use callboard_text::tsql_blocks;
-use callboard_validator::change::Setting;
+use callboard_validator::change::{ReplicaOperation, Setting, Value};
 
 use super::join_with_and;
 use crate::file::SqlActionV1;
 use crate::model::{Fold, FoldKind, PlanDocument, ScriptStep};
-use crate::planner::Plan;
 use crate::planner::rehearsal::conditions::MAX_REDO_TIME;
 use crate::planner::series::{self, Turn, Work};
+use crate::planner::{Plan, SimulatedStep};
 
 pub(super) fn find(plan: &Plan, steps: &[ScriptStep]) -> Vec<Fold> {
     // A group stands out if anything about its steps differs but the server that they run on.
     let looks = |turn: &Turn| {
-        Vec::from_iter(steps[turn.steps.clone()].iter().map(|step| {
-            let outage = step.downtime.map(display_duration);
-            (outage, step.interrupts.len(), &step.undo, &step.checks, step.requires.len(), step.results.len())
+        Vec::from_iter(turn.steps.clone().map(|at| {
+            let (step, rehearsed) = (&steps[at], &plan.steps[at]);
+            let outage = (step.downtime.map(display_duration), step.interrupts.len());
+            let conditions = (step.requires.len(), step.results.len());
+            (outage, conditions, undo_target(step, rehearsed), Vec::from_iter(rehearsed.checks.problems()))
         }))
     };
     let mut folds = Vec::new();
@@ -28,7 +31,9 @@ pub(super) fn find(plan: &Plan, steps: &[ScriptStep]) -> Vec<Fold> {
         for turns in series.chunk_by(|one, next| looks(one) == looks(next)) {
             let range = turns[0].steps.start..turns[turns.len() - 1].steps.end;
             if turns.len() >= MIN_FOLDED_GROUPS && steps[range.clone()].iter().all(is_one_statement) {
+                let rollbacks = Vec::from_iter(looks(&turns[0]).into_iter().map(|(_, _, target, _)| target));
                 folds.push(Fold {
+                    has_one_rollback: rollbacks.iter().all(|target| *target == rollbacks[0]),
                     title: title(&turns[0].work, turns.len(), steps[range.start].is_on_way_back),
                     groups: turns.iter().map(|turn| turn.group.clone()).collect(),
                     kind: match turns[0].work[0] {
@@ -44,16 +49,39 @@ pub(super) fn find(plan: &Plan, steps: &[ScriptStep]) -> Vec<Fold> {
         title: format!("{}, once for {} groups", same[0].title, same.len()),
         groups: Vec::new(),
         kind: FoldKind::Repeats,
+        has_one_rollback: true,
         steps: same[0].id - 1..same[same.len() - 1].id,
     }));
     folds
 }
 
+/// The state to which the rollback of a step in a series returns its group.
+#[derive(PartialEq)]
+enum UndoTarget<'a> {
+    Impossible,
+    /// The step is part of a failback, which is finished instead.
+    End,
+    Mode(ModeChange),
+    Owner(&'a Value),
+}
+
+fn undo_target<'a>(step: &ScriptStep, rehearsed: &'a SimulatedStep) -> UndoTarget<'a> {
+    let change = rehearsed.step.last_change();
+    match &change.setting {
+        _ if step.no_way_back.is_some() => UndoTarget::Impossible,
+        _ if step.is_on_way_back => UndoTarget::End,
+        Setting::ReplicaTaskDone(task) if let ReplicaOperation::SetMode { from, .. } = task.operation => {
+            UndoTarget::Mode(from)
+        }
+        _ => UndoTarget::Owner(&change.from),
+    }
+}
+
 fn is_repeated_by(step: &ScriptStep, next: &ScriptStep) -> bool {
     let ([one], [other]) = (&step.changes[..], &next.changes[..]) else { return false };
-    step.title == next.title
-        && !one.sql.is_empty()
-        && (&one.sql, &one.undo_sql, &step.undo) == (&other.sql, &other.undo_sql, &next.undo)
+    !one.sql.is_empty()
+        && (&one.sql, &one.undo_sql) == (&other.sql, &other.undo_sql)
+        && step.undo_obstacle().is_some() == next.undo_obstacle().is_some()
         && [step, next].iter().all(|step| step.simulated && step.interrupts.is_empty())
 }
 
@@ -177,9 +205,8 @@ impl<'a> ShownStep<'a> {
 
     /// Says how its steps are taken back, without who does it.
     pub fn undo_summary(self) -> &'a str {
-        let first = &self.first().undo_summary;
-        if self.steps.iter().all(|step| step.undo_summary == *first) {
-            first
+        if self.fold.is_none_or(|fold| fold.has_one_rollback) {
+            &self.first().undo_summary
         } else {
             "back to the old modes"
         }

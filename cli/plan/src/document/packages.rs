@@ -42,9 +42,8 @@ pub(super) fn with_jobs(plan: &Plan, mut follow_ups: Vec<String>) -> Vec<String>
     };
 
     // An old folder is needed until the jobs run without it.
-    if let Some(cleanup) = &plan.cleanup {
-        follow_ups.retain(|one| one != cleanup);
-        task = format!("{task} {cleanup}");
+    if let Some(at) = plan.cleanup {
+        task = format!("{task} {}", follow_ups.remove(at));
     }
     follow_ups.push(task);
     follow_ups

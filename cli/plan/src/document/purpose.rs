@@ -1,5 +1,6 @@
 //! Says what a change is for.
 
+use callboard_text::phrases::to_sentence;
 use callboard_validator::change::Setting;
 
 use super::{join_in_order, procedure, releases, setting_changes};
@@ -44,9 +45,9 @@ fn list_causes(problem: &ProblemV1) -> Vec<String> {
         return vec![describe_cure(problem)];
     }
 
-    let causes = problem.cause.iter().chain(&problem.further_causes);
+    let first = problem.cause.iter().map(|cause| format!("Cause: {cause}."));
     let mut sentences =
-        Vec::from_iter(causes.map(|cause| format!("Cause: {}.", cause.trim_start_matches("also: "))));
+        Vec::from_iter(first.chain(problem.further_causes.iter().map(|cause| to_sentence(cause))));
     if sentences.len() > MAX_CAUSES {
         let more = sentences.split_off(MAX_CAUSES - 1).len();
         sentences.push(format!("It has {more} more causes."));

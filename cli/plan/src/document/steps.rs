@@ -5,7 +5,6 @@ use std::collections::BTreeMap;
 use callboard_sim::model::time::Millis;
 use callboard_text::phrases::{display_duration, singular_or_plural};
 use callboard_validator::change::{Kind, Setting, Value};
-use callboard_validator::finding::Severity;
 use callboard_validator::rule::RuleEffect;
 
 use super::folds::name_setting;
@@ -16,18 +15,28 @@ use crate::commands::{self, SettingTransition, by_hand, sql};
 use crate::file::{
     ManualInstructionsV1, PlanChangeV1, PlanInputsV1, PowerShellCall, SideEffectV1, StepOutlineV1,
 };
-use crate::model::{ScriptChange, ScriptStep};
-use crate::planner::rehearsal::checks::Checks;
+use crate::model::{ScriptChange, ScriptStep, StepProblem};
+use crate::planner::rehearsal::checks::StateProblem;
 use crate::planner::rehearsal::conditions::StepCondition;
 use crate::planner::rehearsal::failures::{FailureResult, Recovery};
 use crate::planner::step::{Lifecycle, PlanStep, SettingChange, owning_object, time_between};
 use crate::planner::{Plan, SimulatedStep};
 
 pub(super) fn script_steps(plan: &Plan, origin: &PlanInputsV1, objectives: &Objectives) -> Vec<ScriptStep> {
-    (1..)
-        .zip(&plan.steps)
-        .map(|(id, rehearsed)| script_step(id, rehearsed, plan, origin, objectives))
-        .collect()
+    let lasting = Vec::from_iter(plan.steps.last().into_iter().flat_map(|last| last.checks.problems()));
+    let mut earlier = Vec::new();
+    let mut steps = Vec::new();
+    for (id, rehearsed) in (1..).zip(&plan.steps) {
+        let new = Vec::from_iter(rehearsed.checks.problems().filter(|problem| !earlier.contains(problem)));
+        let problems = rehearsed.checks.problems().map(|problem| StepProblem {
+            sentence: describe_problem(problem, objectives),
+            is_new: new.contains(&problem),
+            lasts: lasting.contains(&problem),
+        });
+        steps.push(script_step(id, rehearsed, problems.collect(), plan, origin));
+        earlier.extend(new);
+    }
+    steps
 }
 
 fn to_setting_transition(change: &SettingChange) -> SettingTransition<'_> {
@@ -43,10 +52,10 @@ fn to_setting_transition(change: &SettingChange) -> SettingTransition<'_> {
 
 fn script_step(
     id: usize,
-    SimulatedStep { step, checks, failures, conditions }: &SimulatedStep,
+    SimulatedStep { step, failures, conditions, .. }: &SimulatedStep,
+    problems: Vec<StepProblem>,
     plan: &Plan,
     origin: &PlanInputsV1,
-    objectives: &Objectives,
 ) -> ScriptStep {
     let changes: Vec<ScriptChange> =
         step.changes.iter().map(|change| script_change(change, step, plan, origin)).collect();
@@ -142,7 +151,7 @@ fn script_step(
                 .unwrap_or(main),
         ))
         .risk,
-        checks: describe_problems_after_step(checks, objectives),
+        checks: problems.iter().map(|problem| problem.sentence.clone()).collect(),
         failures: match step.is_simulated {
             true => results,
             false => vec!["The step, its failures and its rollback are not simulated.".to_owned()],
@@ -161,6 +170,7 @@ fn script_step(
 
     ScriptStep {
         stored,
+        problems,
         downtime,
         undo_summary,
         undo_interrupts,
@@ -176,26 +186,18 @@ fn script_step(
     }
 }
 
-/// Returns a sentence for each validation error, broken promise and refused client request after a plan step.
-fn describe_problems_after_step(checks: &Checks, objectives: &Objectives) -> Vec<String> {
-    let errors = checks.findings.iter().filter(|finding| finding.severity == Severity::Error);
-    errors
-        .map(|finding| {
-            // The message of such a rule speaks of the end of a script, and a later step may start the resource.
-            if finding.effect() == RuleEffect::Offline {
-                format!("Error {}: `{}` is not online.", finding.code, finding.object)
-            } else {
-                format!("Error {}: {}.", finding.code, finding.message)
-            }
-        })
-        .chain(
-            checks
-                .broken_promises
-                .iter()
-                .map(|promise| format!("A recovery objective is missed: {}.", objectives.describe(promise))),
-        )
-        .chain(checks.client_refusals.iter().map(|refusal| format!("{refusal}.")))
-        .collect()
+fn describe_problem(problem: StateProblem<'_>, objectives: &Objectives) -> String {
+    match problem {
+        // The message of such a rule speaks of the end of a script, and a later step may start the resource.
+        StateProblem::Error(finding) if finding.effect() == RuleEffect::Offline => {
+            format!("Error {}: `{}` is not online.", finding.code, finding.object)
+        }
+        StateProblem::Error(finding) => format!("Error {}: {}.", finding.code, finding.message),
+        StateProblem::BrokenPromise(promise) => {
+            format!("A recovery objective is missed: {}.", objectives.describe(promise))
+        }
+        StateProblem::Refusal(refusal) => format!("{refusal}."),
+    }
 }
 
 /// Returns where a step must be run, judged by its main change: `any-node`, `node:NAME` or `owner-of:ROLE`.

@@ -18,6 +18,7 @@ pub(crate) use self::condition::ScriptCondition;
 pub(crate) use self::reason::SafetyChecks;
 pub use self::reason::{PlanReason, ReasonParts, WarningWeight, WeightedWarning};
 use self::safeguards::LazySafeguards;
+pub(crate) use self::step::StepProblem;
 pub use self::step::{ScriptChange, ScriptStep};
 
 use super::file::{
@@ -83,6 +84,8 @@ pub struct Fold {
     pub(crate) groups: Vec<String>,
     pub(crate) title: String,
     pub(crate) kind: FoldKind,
+    /// Whether the rollbacks of all its steps restore the same value.
+    pub(crate) has_one_rollback: bool,
 }
 
 #[derive(Clone, Copy, PartialEq)]

@@ -16,6 +16,8 @@ pub struct ScriptStep {
     pub(crate) undo_requires: Vec<ScriptCondition>,
     pub results: Vec<ScriptCondition>,
     pub changes: Vec<ScriptChange>,
+    /// What is wrong after the step, and was not before the plan.
+    pub(crate) problems: Vec<StepProblem>,
     /// Whether the script copies packages, whose size is not known.
     pub copies_packages: bool,
     /// The longest outage; `None` if there is none, or it is not fixed.
@@ -26,6 +28,14 @@ pub struct ScriptStep {
     pub(crate) undo_interrupts: bool,
     /// Whether the step is part of the failback of a DR test.
     pub(crate) is_on_way_back: bool,
+}
+
+pub(crate) struct StepProblem {
+    pub(crate) sentence: String,
+    /// Whether no earlier step has it.
+    pub(crate) is_new: bool,
+    /// Whether it is still there at the end of the plan.
+    pub(crate) lasts: bool,
 }
 
 impl Deref for ScriptStep {
@@ -44,6 +54,11 @@ impl ScriptStep {
 
     pub fn is_manual(&self) -> bool {
         self.who == "person"
+    }
+
+    /// Lists the problems after the step that are still there at the end of the plan.
+    pub fn lasting_problems(&self) -> impl Iterator<Item = &String> {
+        self.problems.iter().filter(|problem| problem.lasts).map(|problem| &problem.sentence)
     }
 
     /// Returns true if `-RunSql` does all that the step otherwise leaves to a person.

@@ -114,8 +114,8 @@ pub struct Plan {
     /// A sentence for each difference between the estates that the plan leaves to the operator.
     pub(crate) manual_follow_ups: Vec<String>,
     pub(crate) leftovers: Leftovers,
-    /// The follow-up that deletes the files and folders that are left behind.
-    pub(crate) cleanup: Option<String>,
+    /// The position of the follow-up that deletes the files and folders that are left behind.
+    pub(crate) cleanup: Option<usize>,
     /// The package folders that SSIS gets in place of others.
     pub(crate) store_moves: Vec<StoreMove>,
     pub safety_gate: SafetyGate,
@@ -254,7 +254,7 @@ pub fn build_plan(current: ClusterDescription, goal: &PlanGoal) -> Result<Plan, 
         assessed_moves: rehearsal.moves,
         outages,
         overwritten_registry_edits: order.overwritten_edits,
-        cleanup: differences.cleanup(),
+        cleanup: differences.cleanup,
         leftovers,
         store_moves: differences.current.store_moves(&differences.desired),
         manual_preparations,

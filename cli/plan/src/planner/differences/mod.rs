@@ -72,6 +72,8 @@ pub(super) struct Differences {
     pub(super) manual_follow_ups: Vec<String>,
     /// The files and folders that the desired estate lacks, and that no step deletes.
     pub(super) left_behind: Vec<String>,
+    /// The position of the follow-up that deletes them.
+    pub(super) cleanup: Option<usize>,
     /// The releases that cannot follow the current ones. If there is one, `changes` has no release.
     pub(super) release_obstacles: BTreeSet<ReleaseObstacle>,
     pub(super) subnet_moves: Vec<SubnetMove>,
@@ -185,6 +187,7 @@ impl Differences {
             subnet_moves,
             manual_follow_ups: not_included,
             left_behind: Vec::new(),
+            cleanup: None,
             release_obstacles: BTreeSet::new(),
             package_copies: Vec::new(),
             store_moves: Vec::new(),
@@ -207,7 +210,10 @@ impl Differences {
             }
             differences.note_manual_work(&setting);
         }
-        differences.manual_follow_ups.extend(differences.cleanup());
+        if let Some(cleanup) = differences.describe_cleanup() {
+            differences.cleanup = Some(differences.manual_follow_ups.len());
+            differences.manual_follow_ups.push(cleanup);
+        }
         differences.compare_releases();
         if differences.changes.len() > MAX_CHANGES {
             return Err(Refusal(format!(
@@ -246,6 +252,7 @@ impl Differences {
             manual_preparations: Vec::new(),
             manual_follow_ups: Vec::new(),
             left_behind: Vec::new(),
+            cleanup: None,
             release_obstacles: BTreeSet::new(),
             subnet_moves: Vec::new(),
             package_copies: Vec::new(),
@@ -539,7 +546,7 @@ impl Differences {
         self.manual_follow_ups.push(note);
     }
 
-    pub(super) fn cleanup(&self) -> Option<String> {
+    fn describe_cleanup(&self) -> Option<String> {
         Some(match &self.left_behind[..] {
             [] => return None,
             [only] => format!("Delete {only} when nobody needs it."),

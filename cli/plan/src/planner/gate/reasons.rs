@@ -18,6 +18,7 @@ use callboard_validator::words::names::same_name;
 use super::releases::ReleaseWarning;
 use crate::planner::cloud::PortUse;
 use crate::planner::differences::releases::ReleaseObstacle;
+use crate::planner::rehearsal::checks::RefusedListing;
 use crate::planner::rehearsal::end_state::BadOwner;
 use crate::planner::rehearsal::failures::FailureEvent;
 use crate::planner::rehearsal::side_effects::StepSideEffect;
@@ -190,7 +191,7 @@ pub(crate) enum OverridableBlocker {
 #[derive(PartialEq)]
 pub enum PlanWarning {
     PromiseNotKept(String),
-    ClientRequestRefused(String),
+    ClientRequestRefused(RefusedListing),
     /// After the plan, the loss of this node takes resources or services down that survive it today.
     NewSinglePointOfFailure {
         node: String,

@@ -2,6 +2,7 @@
 
 use std::borrow::Cow;
 use std::collections::{BTreeSet, VecDeque};
+use std::fmt;
 use std::sync::Arc;
 use std::sync::atomic::AtomicBool;
 
@@ -47,12 +48,44 @@ pub(crate) struct Checks {
     /// The estate's promises that are not fully tested, because they cover longer fault sequences than were
     /// tried or depend on facts that the estate lacks.
     pub(crate) unproven_promises: BTreeSet<String>,
-    /// A sentence for each client request that is refused.
-    pub(crate) client_refusals: BTreeSet<String>,
+    pub(crate) client_refusals: BTreeSet<RefusedListing>,
     /// The quorum votes: held, total, and needed for a majority.
     pub(crate) quorum_votes: [u32; 3],
     /// The databases in availability groups, which tell a later state's new databases from the old ones.
     pub(crate) databases: Arc<BTreeSet<String>>,
+}
+
+/// A client that cannot list the packages in a store.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub struct RefusedListing {
+    client: String,
+    store: StoreName,
+}
+
+impl fmt::Display for RefusedListing {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let place = if self.store == StoreName::Msdb { "msdb" } else { "the file system" };
+        write!(f, "{} cannot list the packages in {place}", self.client)
+    }
+}
+
+/// One thing that is wrong in a state of the cluster.
+#[derive(Clone, Copy)]
+pub(crate) enum StateProblem<'a> {
+    Error(&'a Finding),
+    BrokenPromise(&'a String),
+    Refusal(&'a RefusedListing),
+}
+
+impl PartialEq for StateProblem<'_> {
+    fn eq(&self, other: &Self) -> bool {
+        match (*self, *other) {
+            (Self::Error(one), Self::Error(other)) => one.covers(other) && other.covers(one),
+            (Self::BrokenPromise(one), Self::BrokenPromise(other)) => one == other,
+            (Self::Refusal(one), Self::Refusal(other)) => one == other,
+            _ => false,
+        }
+    }
 }
 
 /// Checks one state of a cluster after the other. Validation and fault tests take nearly all the time, so
@@ -139,16 +172,16 @@ pub(super) fn quorum_votes(cluster: &LiveCluster) -> [u32; 3] {
     [held, world.votes.total(), world.votes.needed()]
 }
 
-fn client_refusals(cluster: &LiveCluster) -> BTreeSet<String> {
+fn client_refusals(cluster: &LiveCluster) -> BTreeSet<RefusedListing> {
     let (estate, world, mut refusals) = (cluster.estate(), cluster.simulation().world(), BTreeSet::new());
     for (id, client) in estate.clients.pairs() {
-        for (store, place) in [(StoreName::Msdb, "msdb"), (StoreName::FileSystem, "the file system")] {
+        for store in [StoreName::Msdb, StoreName::FileSystem] {
             let request = Request { action: RequestAction::List, store, package: None };
             let answer = decide_request(estate, world, id, request).answer;
             // A shop need not have both kinds of store, and the gate names one that a plan takes away.
             let has_no_such_store = answer.connect == ConnectOutcome::Ok && answer.location.is_none();
             if answer.verdict.is_refusal() && !has_no_such_store {
-                refusals.insert(format!("{} cannot list the packages in {place}", client.name));
+                refusals.insert(RefusedListing { client: client.name.clone(), store });
             }
         }
     }
@@ -170,11 +203,12 @@ pub(super) fn keep_new_problems(
 }
 
 impl Checks {
-    pub(super) fn errors(&self) -> impl Iterator<Item = &String> {
-        self.findings
-            .iter()
-            .filter(|finding| finding.severity == Severity::Error)
-            .map(|finding| &finding.message)
+    pub(crate) fn problems(&self) -> impl Iterator<Item = StateProblem<'_>> {
+        let errors = self.findings.iter().filter(|finding| finding.severity == Severity::Error);
+        errors
+            .map(StateProblem::Error)
+            .chain(self.broken_promises.iter().map(StateProblem::BrokenPromise))
+            .chain(self.client_refusals.iter().map(StateProblem::Refusal))
     }
 
     fn test_promises(&mut self, estate: &Estate, depth: Depth<'_>, suspects: &[GroupId]) {

@@ -123,7 +123,7 @@ impl Rehearsal {
         let mut checked: Vec<Checks> = checked.into_iter().flatten().collect();
         // If a series brings or ends an error, only its steps can tell which of them does.
         for range in inner {
-            if !checked[range.start - 1].errors().eq(checked[range.end].errors()) {
+            if !checked[range.start - 1].problems().eq(checked[range.end].problems()) {
                 let mut checker = Checker::default();
                 range.for_each(|at| checked[at] = checker.check_step(&steps[at]));
             }
