@@ -31,6 +31,7 @@ struct EstateWriter<'a> {
     description: &'a ClusterDescription,
     toml: String,
     files: MemoryFiles,
+    /// The generated name of each written file, with its path on the cluster.
     cluster_paths_by_file: Vec<(String, String)>,
     /// The byte ranges of optional entries, which are omitted if they refer to an object that does not exist.
     optional_entry_spans: Vec<std::ops::Range<usize>>,
@@ -49,8 +50,6 @@ pub(super) enum FileSharing {
 /// The files of a description.
 pub(super) struct WrittenEstate {
     pub(super) files: MemoryFiles,
-    /// The generated name of each written file, with its path on the cluster.
-    cluster_paths_by_file: Vec<(String, String)>,
     allows_shortcuts: bool,
     ignores_stopped_primaries: bool,
 }
@@ -62,12 +61,6 @@ impl WrittenEstate {
             estate.allows_shortcuts = self.allows_shortcuts;
             if self.ignores_stopped_primaries {
                 estate.ignore_stopped_primaries();
-            }
-        }
-        // Users never see the generated file names, so messages get the paths on the cluster instead.
-        for finding in report.findings.iter_mut().filter(|finding| finding.message.contains("files/")) {
-            for (name, path) in &self.cluster_paths_by_file {
-                finding.message = finding.message.replace(name, path);
             }
         }
         report
@@ -179,7 +172,6 @@ impl ClusterDescription {
             if dangling.is_empty() {
                 let written = WrittenEstate {
                     files: writer.files,
-                    cluster_paths_by_file: writer.cluster_paths_by_file,
                     allows_shortcuts: !self.forbids_shortcuts,
                     ignores_stopped_primaries: self.ignores_stopped_primaries,
                 };

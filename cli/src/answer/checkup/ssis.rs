@@ -79,10 +79,8 @@ pub(crate) fn add_remedy(answer: &mut Answer, path: &str, checkup: &Checkup, lab
 
 /// Says once how many mistakes the user has made by following Microsoft's procedure.
 pub(crate) fn note_outdated_page<'a>(findings: impl IntoIterator<Item = &'a Finding>) -> Option<Statement> {
-    let count = findings
-        .into_iter()
-        .filter(|one| one.severity > Severity::Info && one.is_from_outdated_page())
-        .count();
+    let count =
+        findings.into_iter().filter(|one| one.severity > Severity::Info && one.is_from_outdated_page).count();
     let mistakes = match count {
         1 => "one mistake above comes".to_owned(),
         _ => format!("{count} of these mistakes come"),

@@ -5,8 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use callboard_check::document::keys::{Key, StringKind, TableKind, ValueType, table_header};
 use callboard_check::document::spelling::normalize_table;
 use callboard_check::reader::Reader;
-use callboard_check::source::Place;
 use callboard_check::source::files::{Files, resolve};
+use callboard_check::source::{Located, Place};
 use callboard_check::survey::{keys, paths};
 use callboard_check::syntax::tree::{Node, Tree};
 use callboard_check::words::keywords;
@@ -230,8 +230,9 @@ fn ssis_configuration_settings(
             ComparableValue { display_form: text.to_owned(), comparison_form: paths::canonical(text) },
         )
     };
-    let Some(configuration) =
-        reader.load_ssis_configuration(name, Some(place)).and_then(|file| file.configuration)
+    let Some(configuration) = reader
+        .load_ssis_configuration(name, Some(Located::new(name, place)))
+        .and_then(|file| file.configuration)
     else {
         return vec![setting("content", "unreadable")];
     };

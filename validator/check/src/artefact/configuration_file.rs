@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use super::service_configuration::{self, Folder, FolderKind, ServiceConfiguration};
 use super::{Problem, ProblemClass, declared_encoding};
-use crate::source::{Place, Source, SourceId};
+use crate::source::{Located, Place, Source, SourceId};
 
 /// The result of parsing an SSIS configuration file.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -41,12 +41,12 @@ impl ConfigurationFile {
 
     /// Creates the result for a file that is not an SSIS configuration at all. The error points to the place
     /// in the estate that names the file.
-    pub(crate) fn not_a_configuration(name: &str, source: SourceId, place: Place) -> Self {
-        let message = format!("`{name}` is not a configuration file of the SSIS service");
+    pub(crate) fn not_a_configuration(name: &str, source: SourceId, asked: Located<&str>) -> Self {
+        let message = format!("`{}` is not a configuration file of the SSIS service", asked.value);
         let help = Some(
             "use a copy of `MsDtsSrvr.ini.xml`, whose root element is `<DtsServiceConfiguration>`".to_owned(),
         );
-        let problems = [Problem { class: ProblemClass::Malformed, place, message, help }].into();
+        let problems = [Problem::new(ProblemClass::Malformed, asked.place, message, help)].into();
         ConfigurationFile { name: name.to_owned(), source, configuration: None, problems }
     }
 

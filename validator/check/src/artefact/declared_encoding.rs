@@ -45,7 +45,7 @@ pub(super) fn find_encoding_error(id: SourceId, source: &Source) -> Option<Probl
         return None;
     };
     let help = Some("save the file as UTF-8, with `encoding=\"utf-8\"` in its first line".to_owned());
-    Some(Problem { class: ProblemClass::Invalid, place: Place::new(id, span), message, help })
+    Some(Problem::new(ProblemClass::Invalid, Place::new(id, span), message, help))
 }
 
 /// Warns of a file that declares a code page but is saved as UTF-8, so that the service reads other letters
@@ -64,6 +64,7 @@ pub(super) fn check_misread_characters(id: SourceId, source: &Source) -> Option<
     );
     let help = Some("write `encoding=\"utf-8\"` in its first line".to_owned());
     Some(Problem {
+        is_escaped_bracket: false,
         class: ProblemClass::Suspicious,
         place: Place::new(id, at..at + read.len()),
         message,

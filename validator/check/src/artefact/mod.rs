@@ -12,8 +12,6 @@ pub mod registry_values;
 pub mod service_configuration;
 mod xml;
 
-pub(crate) use xml::ESCAPED_BRACKETS_HELP;
-
 use crate::source::Place;
 
 pub use crate::source::text;
@@ -29,6 +27,14 @@ pub struct Problem {
     pub message: String,
     /// Advice on how to fix the problem.
     pub help: Option<String>,
+    /// Whether the offending text is the backslash of a Markdown escape.
+    pub(crate) is_escaped_bracket: bool,
+}
+
+impl Problem {
+    fn new(class: ProblemClass, place: Place, message: String, help: Option<String>) -> Problem {
+        Problem { class, place, message, help, is_escaped_bracket: false }
+    }
 }
 
 impl ProblemClass {

@@ -50,11 +50,18 @@ impl ProblemCollector {
         let place = self.place_of_span(span);
         let problem = if self.problems.len() == MAX_PROBLEMS {
             let message = format!("more than {MAX_PROBLEMS} problems; the rest are not listed");
-            Problem { class, place, message, help: None }
+            Problem::new(class, place, message, None)
         } else {
-            Problem { class, place, message: message.to_string(), help: Some(help.to_string()) }
+            Problem::new(class, place, message.to_string(), Some(help.to_string()))
         };
         self.problems.push(problem);
+    }
+
+    /// Marks the problem that was added last as the backslash of a Markdown escape.
+    pub(super) fn blame_escaped_bracket(&mut self) {
+        if let Some(problem) = self.problems.last_mut() {
+            problem.is_escaped_bracket = true;
+        }
     }
 }
 

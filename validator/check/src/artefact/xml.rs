@@ -27,7 +27,7 @@ const MAX_DEPTH: usize = 64;
 const ONE_ROOT_HELP: &str = "an XML file must have one root element, with only comments around it";
 
 /// The help text for a backslash before a `<`, which results from copying Markdown source.
-pub(crate) const ESCAPED_BRACKETS_HELP: &str = "remove the `\\` before each `<`: the example in the Microsoft \
+pub(super) const ESCAPED_BRACKETS_HELP: &str = "remove the `\\` before each `<`: the example in the Microsoft \
     documentation shows Markdown escapes that do not belong to the file";
 
 /// An event of the XML pull parser.
@@ -67,13 +67,20 @@ pub(super) struct XmlError {
     pub(super) span: Range<usize>,
     pub(super) message: String,
     pub(super) help: String,
+    pub(super) is_escaped_bracket: bool,
     /// Whether parsing can continue after this error.
     is_recoverable: bool,
 }
 
 impl XmlError {
     fn new(at: Range<usize>, message: impl Into<String>, help: impl Into<String>) -> Self {
-        XmlError { span: at, message: message.into(), help: help.into(), is_recoverable: false }
+        XmlError {
+            span: at,
+            message: message.into(),
+            help: help.into(),
+            is_escaped_bracket: false,
+            is_recoverable: false,
+        }
     }
 
     fn into_recoverable(self) -> Self {
@@ -271,8 +278,9 @@ impl<'a> XmlReader<'a> {
         let at = start + lead..start + lead + content.len();
         let side = if self.root_seen { "after" } else { "before" };
         let message = format!("unexpected `{}` {side} the root element", EscapedExcerpt(content));
-        let help = if content == "\\" { ESCAPED_BRACKETS_HELP } else { ONE_ROOT_HELP };
-        Err(XmlError::new(at, message, help).into_recoverable())
+        let is_escaped_bracket = content == "\\";
+        let help = if is_escaped_bracket { ESCAPED_BRACKETS_HELP } else { ONE_ROOT_HELP };
+        Err(XmlError { is_escaped_bracket, ..XmlError::new(at, message, help).into_recoverable() })
     }
 
     fn check_inside_root(&self, at: &Range<usize>) -> Result<(), XmlError> {

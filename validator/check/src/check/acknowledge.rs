@@ -28,9 +28,13 @@ pub(crate) fn check_acknowledgments(survey: &Survey, reader: &mut Reader<'_>) {
     for (acknowledge, is_expired) in in_force.chain(expired) {
         let Some(rule) = acknowledge.value.rule.text() else {
             let help = "name the rule: `rule = \"SSIS001\"`";
-            reader
-                .report("SYN005", "acknowledge", acknowledge.place, "an acknowledgment has no `rule`")
-                .help(help);
+            reader.report_missing(
+                &["rule"],
+                "acknowledge",
+                acknowledge.place,
+                "an acknowledgment has no `rule`",
+                help,
+            );
             continue;
         };
         if acknowledge.value.reason.text().is_none_or(|reason| reason.trim().is_empty()) {

@@ -205,14 +205,14 @@ fn require_cluster(document: &ScenarioDocument, survey: &Survey, reader: &mut Re
     if !survey.has_cluster() {
         let place = document.estate.place().unwrap_or(survey.place);
         let help = "a scenario needs a cluster; `callboard hop` follows the calls of an estate without one";
-        reader.report("SYN005", "node", place, "the estate has no node").help(help);
+        reader.report_missing(&["node"], "node", place, "the estate has no node", help);
     }
 }
 
 fn require_title(document: &ScenarioDocument, place: Place, reader: &mut Reader<'_>) {
     if document.title.text().is_none_or(|title| title.trim().is_empty()) {
         let help = "add a `title` that says what the scenario shows";
-        reader.report("SYN005", "title", place, "the scenario has no `title`").help(help);
+        reader.report_missing(&["title"], "title", place, "the scenario has no `title`", help);
     }
 }
 
@@ -228,7 +228,7 @@ fn load_estate(
     let Some(written) = document.estate.located() else {
         let help = "add `estate = \"...\"`, relative to this file";
         let place = Place::new(source, 0..0);
-        reader.report("SYN005", "estate", place, "the scenario names no estate").help(help);
+        reader.report_missing(&["estate"], "estate", place, "the scenario names no estate", help);
         return None;
     };
     let name = resolve(&reader.sources.get(written.place.source).name, written.value);

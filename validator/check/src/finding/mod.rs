@@ -152,6 +152,9 @@ pub struct Finding {
     /// The wording for a short answer, if `message` lists more objects than a reader needs.
     #[doc(hidden)]
     pub brief: Option<String>,
+    /// Whether the user got the wrong value from Microsoft's procedure.
+    #[doc(hidden)]
+    pub is_from_outdated_page: bool,
 }
 
 /// One object of a finding, which a user can accept without the others.
@@ -190,8 +193,6 @@ pub fn how_to_accept(code: &str, has_cause: bool) -> String {
 }
 
 /// The label of a wrong value that Microsoft's procedure prescribes.
-const FROM_OUTDATED_PAGE: &str = "this comes from Microsoft's instructions, which are out of date";
-
 impl Finding {
     /// Creates a finding with the default severity, grade and sources of a rule.
     pub(crate) fn with_defaults(
@@ -224,6 +225,7 @@ impl Finding {
             accepted: None,
             follows_from: Vec::new(),
             brief: None,
+            is_from_outdated_page: false,
         }
     }
 
@@ -249,13 +251,8 @@ impl Finding {
 
     /// Labels the wrong value at `place`, if there is one, as a value that Microsoft's procedure prescribes.
     pub(crate) fn blame_outdated_page(&mut self, place: Option<Place>) -> &mut Self {
-        self.add_related(place, FROM_OUTDATED_PAGE)
-    }
-
-    /// Returns whether the user got the wrong value from Microsoft's procedure.
-    #[doc(hidden)]
-    pub fn is_from_outdated_page(&self) -> bool {
-        self.related.iter().any(|(_, label)| label == FROM_OUTDATED_PAGE)
+        self.is_from_outdated_page |= place.is_some();
+        self.add_related(place, "this comes from Microsoft's instructions, which are out of date")
     }
 
     /// Adds one of several objects that the message lists.

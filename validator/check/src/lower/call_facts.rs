@@ -171,9 +171,13 @@ impl Lowering<'_, '_> {
     fn lower_check(&mut self, table: &Located<LogonCheckDocument>) -> Option<LogonCheck> {
         let document = &table.value;
         if document.kind.0.is_none() || document.passed.0.is_none() {
-            self.reader
-                .report("SYN005", "logon-check", table.place, "a logon check needs `kind` and `passed`")
-                .help("write, for example, `kind = \"clock\"` and `passed = true`");
+            self.reader.report_missing(
+                &["kind", "passed"],
+                "logon-check",
+                table.place,
+                "a logon check needs `kind` and `passed`",
+                "write, for example, `kind = \"clock\"` and `passed = true`",
+            );
         }
         Some(LogonCheck {
             kind: self.parse_optional_keyword(&document.kind, CheckKind::NAMED)?,

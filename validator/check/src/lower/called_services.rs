@@ -39,7 +39,7 @@ impl Lowering<'_, '_> {
         let document = &service.value;
         let Some(name) = document.name.text().map(str::trim).filter(|name| !name.is_empty()) else {
             let help = "add a `name`, by which calls refer to it";
-            self.reader.report("SYN005", "service", service.place, "a service has no `name`").help(help);
+            self.reader.report_missing(&["name"], "service", service.place, "a service has no `name`", help);
             return None;
         };
         let service_type = self.parse_service_type(document, name, service.place)?;
@@ -48,7 +48,7 @@ impl Lowering<'_, '_> {
             self.report_missing_service_key(
                 name,
                 service.place,
-                "`service-class`",
+                "service-class",
                 "set it to the part of its SPN before the slash",
             );
             return None;
@@ -86,7 +86,7 @@ impl Lowering<'_, '_> {
             }
             (false, None) => {
                 let help = "set `computer` to where it runs, or `resource` to a resource of the cluster";
-                self.report_missing_service_key(name, service.place, "`computer`", help);
+                self.report_missing_service_key(name, service.place, "computer", help);
             }
         }
         if let Some(account) =
@@ -134,7 +134,7 @@ impl Lowering<'_, '_> {
             SERVICE_TYPES.iter().map(|row| (row.name, row.service_type)).collect();
         if document.kind.0.is_none() {
             let names: Vec<&str> = words.iter().map(|(word, _)| *word).collect();
-            self.report_missing_service_key(name, place, "`kind`", &format!("one of: {}", names.join(", ")));
+            self.report_missing_service_key(name, place, "kind", &format!("one of: {}", names.join(", ")));
         }
         let service_type = self.parse_optional_keyword(&document.kind, &words)?;
         let iis_key_place = document.use_kernel_mode.place().or(document.use_app_pool_credentials.place());
@@ -152,8 +152,8 @@ impl Lowering<'_, '_> {
     }
 
     fn report_missing_service_key(&mut self, service: &str, place: Place, key: &str, help: &str) {
-        let message = format!("the service `{service}` has no {key}");
-        self.reader.report("SYN005", service, place, message).help(help.to_owned());
+        let message = format!("the service `{service}` has no `{key}`");
+        self.reader.report_missing(&[key], service, place, message, help);
     }
 
     /// Lets a service that is called through a listener follow the primary replica. Its `account` counts for its

@@ -184,7 +184,13 @@ impl Lowering<'_, '_> {
         let document = &call.value;
         let (Some(from), Some(to)) = (document.from.located(), document.to.located()) else {
             let help = "set `from` to a client or a service, and `to` to a service";
-            self.reader.report("SYN005", "call", call.place, "a call needs `from` and `to`").help(help);
+            self.reader.report_missing(
+                &["from", "to"],
+                "call",
+                call.place,
+                "a call needs `from` and `to`",
+                help,
+            );
             return None;
         };
         let (from, to) = (self.resolve_call_origin(from, origins), self.resolve_call_target(to, origins));
@@ -243,7 +249,8 @@ impl Lowering<'_, '_> {
     ) -> Option<CallAccount> {
         let word = self.parse_optional_keyword(&document.acts_as, &CALL_IDENTITY_KEYWORDS);
         let login = document.login.text().map(str::trim).filter(|login| !login.is_empty());
-        let (code, message, help) = match (word, login) {
+        let place = document.acts_as.place().unwrap_or(place);
+        let (message, help) = match (word, login) {
             (None, None) => return None,
             (None | Some(CallIdentityKeyword::StoredLogin), Some(login)) if login.contains(['\\', '@']) => {
                 return Some(CallAccount::WindowsLogin(parse_process_identity(
@@ -259,21 +266,20 @@ impl Lowering<'_, '_> {
             (Some(CallIdentityKeyword::Service), None) if !is_from_client => {
                 return Some(CallAccount::OwnServiceAccount);
             }
-            (Some(CallIdentityKeyword::Service), None) => (
-                "SYN003",
-                "a client has no service account to call with",
-                "use \"caller\" or \"stored-login\"",
-            ),
+            (Some(CallIdentityKeyword::Service), None) => {
+                ("a client has no service account to call with", "use \"caller\" or \"stored-login\"")
+            }
             (Some(CallIdentityKeyword::StoredLogin), None) => {
-                ("SYN005", "the call has no `login`", r"set `login` to a SQL login, or to 'DOMAIN\user'")
+                let help = r"set `login` to a SQL login, or to 'DOMAIN\user'";
+                self.reader.report_missing(&["login"], "call", place, "the call has no `login`", help);
+                return None;
             }
             (Some(_), Some(_)) => (
-                "SYN003",
                 "the call has a `login` and does not use it",
                 "set `as` to \"stored-login\", or remove `login`",
             ),
         };
-        self.reader.report(code, "call", document.acts_as.place().unwrap_or(place), message).help(help);
+        self.reader.report("SYN003", "call", place, message).help(help);
         None
     }
 

@@ -25,7 +25,13 @@ fn lower_fixed_random_choice(
         (document.number.value(), document.what.located(), document.takes.value())
     else {
         let message = "a choice needs `number`, `what` and `takes`";
-        reader.report("SYN005", "choice", choice.place, message).help("see docs/scenario.md");
+        reader.report_missing(
+            &["number", "what", "takes"],
+            "choice",
+            choice.place,
+            message,
+            "see docs/scenario.md",
+        );
         return None;
     };
     let Some((_, site)) = ChoicePoint::NAMED.iter().find(|(name, _)| name == what.value) else {

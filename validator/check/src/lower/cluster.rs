@@ -233,9 +233,13 @@ impl Lowering<'_, '_> {
             .is_some_and(|kind| !same_name(kind, "NodeMajority") && !same_name(kind, "Majority"));
         if let (true, false, Some(place)) = (needs_witness, has_witness, written.place()) {
             let help = "add `quorum-resource = \"...\"`, a resource of `Cluster Group`";
-            self.reader
-                .report("SYN005", "quorum", place, "this quorum type needs a `quorum-resource`")
-                .help(help);
+            self.reader.report_missing(
+                &["quorum-resource"],
+                "quorum",
+                place,
+                "this quorum type needs a `quorum-resource`",
+                help,
+            );
         }
         disk_only
     }

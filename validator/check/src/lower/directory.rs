@@ -151,9 +151,13 @@ impl Lowering<'_, '_> {
         let Some((name, wanted)) = document.value.name.located().zip(known.resolve_account(&document.value))
         else {
             let help = "set `name` to its sAMAccountName";
-            self.reader
-                .report("SYN005", "account", document.place, "an account of the directory has no `name`")
-                .help(help);
+            self.reader.report_missing(
+                &["name"],
+                "account",
+                document.place,
+                "an account of the directory has no `name`",
+                help,
+            );
             return None;
         };
         if !names.insert(folded(&wanted)) {

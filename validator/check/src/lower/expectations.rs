@@ -141,9 +141,9 @@ impl ExpectationLowering<'_, '_> {
         PromisesExpectation::NAMED.iter().find(|(word, _)| *word == meant).map(|(_, value)| *value)
     }
 
-    fn report_missing_keys(&mut self, what: &str, place: crate::source::Place, keys: &str) {
-        let message = format!("an expectation of `{what}` needs {keys}");
-        self.reader.report("SYN005", what, place, message).help("see docs/scenario.md");
+    fn report_missing_keys(&mut self, what: &str, place: crate::source::Place, keys: &[&str], wanted: &str) {
+        let message = format!("an expectation of `{what}` needs {wanted}");
+        self.reader.report_missing(keys, what, place, message, "see docs/scenario.md");
     }
 
     fn lower_state_expectation(
@@ -154,7 +154,7 @@ impl ExpectationLowering<'_, '_> {
     ) -> Option<StateExpectation> {
         let (Some(name), Some(state)) = (name, state) else {
             let place = name.or(state).map_or(self.survey.place, |written| written.place);
-            self.report_missing_keys(what, place, "an `object` and a `state`");
+            self.report_missing_keys(what, place, &["object", "state"], "an `object` and a `state`");
             return None;
         };
         let subject = self.resolve_node_role_or_resource(name)?;
@@ -316,7 +316,7 @@ impl ExpectationLowering<'_, '_> {
                 (TimeConstraint::Within(within), format!("within {within}"), within)
             }
             _ => {
-                self.report_missing_keys("by", by.place, "either `at` or `within`");
+                self.report_missing_keys("by", by.place, &["at", "within"], "either `at` or `within`");
                 return None;
             }
         };
@@ -334,7 +334,12 @@ impl ExpectationLowering<'_, '_> {
         let (Some(at), Some(name), Some(verdict)) =
             (at, document.client.located(), document.verdict.located())
         else {
-            self.report_missing_keys("client", client.place, "`at`, `client` and `verdict`");
+            self.report_missing_keys(
+                "client",
+                client.place,
+                &["at", "client", "verdict"],
+                "`at`, `client` and `verdict`",
+            );
             return None;
         };
         if let Some(place) = document.request.place() {
@@ -409,7 +414,7 @@ impl ExpectationLowering<'_, '_> {
     ) -> Option<OutageExpectation> {
         let document = &outage.value;
         let Some(name) = document.object.located() else {
-            self.report_missing_keys("outage", outage.place, "an `object`");
+            self.report_missing_keys("outage", outage.place, &["object"], "an `object`");
             return None;
         };
         let index = self.survey.resource(name.value);
@@ -420,7 +425,7 @@ impl ExpectationLowering<'_, '_> {
         let from = parse_sim_time(self.reader, &document.from);
         let to = parse_sim_time(self.reader, &document.to);
         if from.is_none() && document.to.0.is_some() {
-            self.report_missing_keys("outage", outage.place, "a `from` with its `to`");
+            self.report_missing_keys("outage", outage.place, &["from", "to"], "a `from` with its `to`");
             return None;
         }
         self.expectation_times.extend(from.into_iter().chain(to));

@@ -23,9 +23,13 @@ pub(super) fn lower_event_expectation(
     reader: &mut Reader<'_>,
 ) -> Option<EventExpectation> {
     let (Some(&id), Some(name)) = (written.value.id.value(), written.value.node.located()) else {
-        reader
-            .report("SYN005", "event", written.place, "an expectation of `event` needs an `id` and a `node`")
-            .help("for example { id = 1135, node = \"N1\" }");
+        reader.report_missing(
+            &["id", "node"],
+            "event",
+            written.place,
+            "an expectation of `event` needs an `id` and a `node`",
+            "for example { id = 1135, node = \"N1\" }",
+        );
         return None;
     };
     let (from, to) = (parse_sim_time(reader, &written.value.from), parse_sim_time(reader, &written.value.to));

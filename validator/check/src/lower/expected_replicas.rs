@@ -31,7 +31,13 @@ pub(super) fn lower_replica_expectation(
     else {
         let message = "an expectation of `replica` needs an `object`, a `node`, and a `role` or a `synchronization-state`";
         let help = "for example { object = \"Sales AG\", node = \"N2\", role = \"PRIMARY\" }";
-        reader.report("SYN005", "replica", written.place, message).help(help);
+        reader.report_missing(
+            &["object", "node", "role", "synchronization-state"],
+            "replica",
+            written.place,
+            message,
+            help,
+        );
         return None;
     };
     let facts = find_replica(group, name, survey, reader)?;

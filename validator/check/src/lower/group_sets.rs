@@ -140,7 +140,7 @@ impl Lowering<'_, '_> {
     ) {
         let Some(written) = name.located() else {
             let message = format!("this {kind} has no `name`");
-            self.reader.report("SYN005", kind, table_place, message).help("add `name = \"...\"`");
+            self.reader.report_missing(&["name"], kind, table_place, message, "add `name = \"...\"`");
             return;
         };
         if names.count(written.value) > 1 {
@@ -202,9 +202,13 @@ impl Lowering<'_, '_> {
             self.check_unique_name("affinity rule", &rule.value.name, rule.place, &names);
             if rule.value.kind.0.is_none() {
                 let message = "an affinity rule has no `type`";
-                self.reader
-                    .report("SYN005", "type", rule.place, message)
-                    .help("one of: SameNode, DifferentNode, SameFaultDomain, DifferentFaultDomain");
+                self.reader.report_missing(
+                    &["type"],
+                    "type",
+                    rule.place,
+                    message,
+                    "one of: SameNode, DifferentNode, SameFaultDomain, DifferentFaultDomain",
+                );
             }
             let kind = self.keyword_or_default(&rule.value.kind, &AFFINITY_KINDS, AffinityKind::SameNode);
             let groups = self.resolve_roles(&rule.value.groups);

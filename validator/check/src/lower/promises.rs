@@ -54,8 +54,12 @@ impl Lowering<'_, '_> {
         };
         let conditions: Vec<(String, Condition)> = is?.into_iter().chain(can?).collect();
         if conditions.is_empty() {
-            let keys = "`client` and `can`, or `resource` or `group` and `is`";
-            self.report_missing_promise_keys(keys, written.place);
+            let wanted = "`client` and `can`, or `resource` or `group` and `is`";
+            self.report_missing_promise_keys(
+                &["client", "can", "resource", "group", "is"],
+                wanted,
+                written.place,
+            );
             return None;
         }
         let after = after?;
@@ -66,9 +70,9 @@ impl Lowering<'_, '_> {
         Some(Promise { text, conditions, within, after })
     }
 
-    fn report_missing_promise_keys(&mut self, keys: &str, place: Place) {
-        let message = format!("a promise needs {keys}");
-        self.reader.report("SYN005", "promise", place, message).help("see docs/sweep.md");
+    fn report_missing_promise_keys(&mut self, keys: &[&str], wanted: &str, place: Place) {
+        let message = format!("a promise needs {wanted}");
+        self.reader.report_missing(keys, "promise", place, message, "see docs/sweep.md");
     }
 
     /// Parses the state that a promise demands of a role or resource. `Some(None)` if it demands none, and
@@ -89,7 +93,11 @@ impl Lowering<'_, '_> {
                 (Subject::Group(self.ids.groups[self.survey.group(name.value)?]), name)
             }
             _ => {
-                self.report_missing_promise_keys("`is` with either `resource` or `group`", place);
+                self.report_missing_promise_keys(
+                    &["is", "resource", "group"],
+                    "`is` with either `resource` or `group`",
+                    place,
+                );
                 return None;
             }
         };
@@ -134,7 +142,7 @@ impl Lowering<'_, '_> {
             (None, None) if document.package.0.is_none() => return Some(None),
             (Some(client), Some(can)) => (client, can),
             _ => {
-                self.report_missing_promise_keys("`client` and `can` together", place);
+                self.report_missing_promise_keys(&["client", "can"], "`client` and `can` together", place);
                 return None;
             }
         };
@@ -143,7 +151,7 @@ impl Lowering<'_, '_> {
         let (word, action, store) = CLIENT_REQUESTS[known];
         let package = document.package.text();
         if package.is_none() && action != RequestAction::List {
-            self.report_missing_promise_keys(&format!("a `package` to {word}"), place);
+            self.report_missing_promise_keys(&["package"], &format!("a `package` to {word}"), place);
             return None;
         }
         let index = self.survey.client(client.value)?;
@@ -159,7 +167,7 @@ impl Lowering<'_, '_> {
 
     fn parse_covered_faults(&mut self, document: &PromiseDocument, place: Place) -> Option<CoveredFaults> {
         let Some(written) = document.after.located() else {
-            self.report_missing_promise_keys("`after`", place);
+            self.report_missing_promise_keys(&["after"], "`after`", place);
             return None;
         };
         let words = CoveredFaults::ALL_WITH_SITES.map(|after| after.word);

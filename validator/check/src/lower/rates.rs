@@ -112,7 +112,7 @@ impl RatesLowering<'_, '_> {
     fn report_missing_mttf_or_mttr(&mut self, object: &str, place: Place) {
         let message = format!("the rates of {object} have only one of `mttf` and `mttr`");
         let help = "set both the mean time to failure (`mttf`) and the mean time to repair (`mttr`)";
-        self.reader.report("SYN005", object, place, message).help(help);
+        self.reader.report_missing(&["mttf", "mttr"], object, place, message, help);
     }
 
     fn lower_failure(&mut self, written: &Located<FailureDocument>) -> Option<Failure> {
@@ -199,7 +199,7 @@ impl RatesLowering<'_, '_> {
 
     fn report_missing_mttf(&mut self, name: &str, place: Place) {
         let message = format!("the failure `{name}` has no `mttf`");
-        self.reader.report("SYN005", name, place, message).help("set its mean time to failure");
+        self.reader.report_missing(&["mttf"], name, place, message, "set its mean time to failure");
     }
 
     /// Builds the simulator action that injects a recurring failure, one for each object that the failure

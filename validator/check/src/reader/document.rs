@@ -5,7 +5,7 @@ use serde::de::DeserializeOwned;
 use super::Reader;
 use crate::document::spelling::normalize_table;
 use crate::finding::{Finding, Severity};
-use crate::source::Located;
+use crate::source::{Located, Place};
 use crate::syntax::decode::decode_with_rejected_keys;
 use crate::syntax::nearest::nearest;
 use crate::syntax::tree::{Node, Tree};
@@ -82,23 +82,26 @@ impl Reader<'_> {
         self.report("SYN003", file, place, message).severity(Severity::Warning).help(help);
     }
 
-    /// Whether a finding may only follow from an unknown key or a rejected value, which has its own error.
+    /// Whether a finding may only follow from an unknown key, which has its own error.
     pub(crate) fn follows_from_other_error(&self, finding: &Finding) -> bool {
         match finding.code {
             "SYN002" | "SYN003" => false,
             "SYN006" => self.misread.skipped_names.contains(&folded(&finding.object)),
-            _ => {
-                finding.place.is_some_and(|place| self.misread.incomplete_tables.contains(&place))
-                    || self.is_about_invalid_value(finding)
-            }
+            _ => finding.place.is_some_and(|place| self.misread.incomplete_tables.contains(&place)),
         }
     }
 
-    /// Whether a "missing key" finding is about a key that is present but was rejected for its value.
-    fn is_about_invalid_value(&self, finding: &Finding) -> bool {
-        let is_about =
-            |key: &&str| finding.object == *key || finding.message.split(['`', '=']).any(|part| part == *key);
-        finding.code == "SYN005"
-            && self.keys_with_invalid_values.iter().filter(|key| !key.is_empty()).any(is_about)
+    /// Reports that a table lacks one of `keys`, unless such a key is present and has its own error for its value.
+    pub(crate) fn report_missing(
+        &mut self,
+        keys: &[&str],
+        object: &str,
+        place: Place,
+        message: impl Into<String>,
+        help: &str,
+    ) {
+        if !keys.iter().any(|key| self.keys_with_invalid_values.contains(*key)) {
+            self.report("SYN005", object, place, message).help(help);
+        }
     }
 }

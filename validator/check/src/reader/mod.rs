@@ -20,7 +20,7 @@ use crate::finding::{Finding, NotChecked, Severity, codes};
 use crate::source::files::{FileNameOrigin, Files, MAX_FILE_SIZE};
 use crate::source::input::{self, FileFormat, ReadError};
 use crate::source::today::Today;
-use crate::source::{Place, SourceId, Sources};
+use crate::source::{Located, Place, SourceId, Sources};
 use crate::syntax::Complaint;
 use crate::syntax::decode::decode;
 use crate::syntax::misspelled::Misread;
@@ -249,22 +249,23 @@ impl<'a> Reader<'a> {
     }
 
     /// Parses an SSIS configuration file. Its problems are stored in the result instead of being reported.
+    /// `asked_at` is the place that refers to the file, with the name under which the user knows the file there.
     pub fn load_ssis_configuration(
         &mut self,
         name: &str,
-        asked_at: Option<Place>,
+        asked_at: Option<Located<&str>>,
     ) -> Option<ConfigurationFile> {
         if let Some(known) = self.ssis_configuration_cache.get(name) {
             return known.clone();
         }
-        let file = self.load_text(name, asked_at).map(|id| {
+        let file = self.load_text(name, asked_at.map(|asked| asked.place)).map(|id| {
             let source = self.sources.get(id);
             match asked_at {
-                Some(place)
+                Some(asked)
                     if !source.text.trim().is_empty()
                         && !recognition::looks_like_ssis_configuration(&source.text) =>
                 {
-                    ConfigurationFile::not_a_configuration(name, id, place)
+                    ConfigurationFile::not_a_configuration(name, id, asked)
                 }
                 _ => ConfigurationFile::from_source(id, source),
             }

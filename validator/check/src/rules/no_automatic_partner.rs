@@ -42,20 +42,20 @@ fn check_automatic_failover(survey: &Survey, findings: &mut Findings<'_>) {
         let accept = how_to_accept(RULE.code, has_secondary);
         let set_modes = &format!("{SET_MODES_HELP}; if manual failover is intended, {accept}")[..];
 
-        let (reason, help) = if survey.is_primary_unknown(resource) {
+        let (reason, advice) = if survey.is_primary_unknown(resource) {
             let automatic =
                 survey.replicas_of(resource).filter(|one| one.availability_and_failover_modes.is_automatic());
             if automatic.count() > 1 {
                 findings.not_checked(name, SkipReason::Unknown, "`owner-node` was not read");
                 continue;
             }
-            ("no two of its replicas have the failover mode AUTOMATIC".to_owned(), set_modes)
+            ("no two of its replicas have the failover mode AUTOMATIC".to_owned(), None)
         } else if !primary.availability_and_failover_modes.is_automatic() {
-            (format!("its primary `{}` has the failover mode MANUAL", primary.name.value), set_modes)
+            (format!("its primary `{}` has the failover mode MANUAL", primary.name.value), None)
         } else if partners.is_empty() {
-            ("no secondary has the failover mode AUTOMATIC".to_owned(), set_modes)
+            ("no secondary has the failover mode AUTOMATIC".to_owned(), None)
         } else if reasons.len() == partners.len() {
-            (reasons.join(", and "), advice[0])
+            (reasons.join(", and "), Some(advice[0]))
         } else {
             if partners.iter().all(|partner| {
                 partner.is_sync_state_unknown || explain_unready_partner(survey, partner).is_some()
@@ -66,9 +66,9 @@ fn check_automatic_failover(survey: &Survey, findings: &mut Findings<'_>) {
         };
         let place = survey.document.replica[primary.document_index].value.failover_mode.place();
         let message = format!("`{name}` cannot fail over automatically, because {reason}");
-        let finding = findings.report(name, place, message).help(help);
+        let finding = findings.report(name, place, message).help(advice.unwrap_or(set_modes));
         if let [partner] = partners[..]
-            && help != set_modes
+            && advice.is_some()
         {
             finding.follows_from.extend(find_state_of(survey, name, partner));
         }

@@ -1,7 +1,7 @@
 //! SSIS021: the configuration file must be valid XML with the elements that SSIS reads.
 
+use crate::artefact::ProblemClass;
 use crate::artefact::configuration_file::ConfigurationFile;
-use crate::artefact::{ESCAPED_BRACKETS_HELP, ProblemClass};
 use crate::finding::suggestion::Edit;
 use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
@@ -39,7 +39,7 @@ fn check_configuration_syntax(file: &ConfigurationFile, findings: &mut Findings<
             let link = if edit.ends_with('?') { " Correct it," } else { ";" };
             format!("{edit}{link} then restart SSIS")
         });
-        if problem.help.as_deref() == Some(ESCAPED_BRACKETS_HELP) {
+        if problem.is_escaped_bracket {
             finding.suggest(Edit::Unescape(file.source));
         }
     }

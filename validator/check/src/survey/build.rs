@@ -163,9 +163,13 @@ impl Survey {
             } else {
                 "add the release, for example `windows-server = \"2012 R2\"`; heartbeats, quorum and defaults depend on it"
             };
-            reader
-                .report("SYN005", "windows-server", self.place, "the estate has no `windows-server`")
-                .help(help);
+            reader.report_missing(
+                &["windows-server"],
+                "windows-server",
+                self.place,
+                "the estate has no `windows-server`",
+                help,
+            );
         }
     }
 
@@ -197,7 +201,7 @@ impl Survey {
     fn resolve_nodes(&mut self, document: &EstateDocument, reader: &mut Reader<'_>) {
         if document.node.is_empty() && callers::has_cluster(document) {
             let help = "add a `[[node]]` with a `name`";
-            reader.report("SYN005", "node", self.place, "the estate has no node").help(help);
+            reader.report_missing(&["node"], "node", self.place, "the estate has no node", help);
         }
         if document.node.len() > NodeSet::CAPACITY {
             let place = document.node[NodeSet::CAPACITY].place;
@@ -268,9 +272,13 @@ impl Survey {
         let mut names = BTreeSet::new();
         for service in services {
             let Some(name) = service.value.name.located() else {
-                reader
-                    .report("SYN005", "service", service.place, "a service has no `name`")
-                    .help("set `name` to the service name, not the display name");
+                reader.report_missing(
+                    &["name"],
+                    "service",
+                    service.place,
+                    "a service has no `name`",
+                    "set `name` to the service name, not the display name",
+                );
                 known.push(ServiceFacts { name: Located::new(String::new(), service.place) });
                 continue;
             };
@@ -387,7 +395,7 @@ impl Survey {
         let Some(written) = group.located() else {
             let message = format!("the resource `{}` has no `group`", resource.value);
             let help = "set `group` to the name of its role";
-            reader.report("SYN005", &resource.value, resource.place, message).help(help);
+            reader.report_missing(&["group"], &resource.value, resource.place, message, help);
             return None;
         };
         let known = self.group(written.value);
@@ -414,7 +422,7 @@ impl Survey {
             }
             let message = format!("the resource `{}` has no `type`", resource.value);
             let help = "use the display name, for example \"Generic Service\"";
-            reader.report("SYN005", &resource.value, resource.place, message).help(help);
+            reader.report_missing(&["type"], &resource.value, resource.place, message, help);
             return ResourceType::Other;
         };
         let known = ResourceType::named(written.value);
@@ -438,7 +446,13 @@ impl Survey {
                 (checkpoint.value.resource.located(), checkpoint.value.key.located())
             else {
                 let message = "a checkpoint needs a `resource` and a `key`";
-                reader.report("SYN005", "checkpoint", checkpoint.place, message).help("add both keys");
+                reader.report_missing(
+                    &["resource", "key"],
+                    "checkpoint",
+                    checkpoint.place,
+                    message,
+                    "add both keys",
+                );
                 continue;
             };
             let known = self.resource(resource.value);

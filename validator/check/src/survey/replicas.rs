@@ -246,7 +246,7 @@ impl Survey {
             ("failover-mode", &document.failover_mode, "use AUTOMATIC or MANUAL"),
         ];
         for (key, _, help) in required.into_iter().filter(|(_, field, _)| field.0.is_none()) {
-            reader.report("SYN005", key, written.place, format!("a replica has no `{key}`")).help(help);
+            reader.report_missing(&[key], key, written.place, format!("a replica has no `{key}`"), help);
         }
         let resource = document
             .availability_group

@@ -56,7 +56,7 @@ pub(super) fn parse_kinds(written: &[Located<String>], reader: &mut Reader<'_>) 
 
 fn require_keys(table: &str, place: Place, keys: &[(&str, &Field<String>)], reader: &mut Reader<'_>) {
     for (key, _) in keys.iter().filter(|(_, field)| field.0.is_none()) {
-        reader.report("SYN005", *key, place, format!("a {table} has no `{key}`")).help("add it");
+        reader.report_missing(&[*key], key, place, format!("a {table} has no `{key}`"), "add it");
     }
 }
 

@@ -29,7 +29,13 @@ pub(super) fn resolve(document: &EstateDocument, reader: &mut Reader<'_>) -> Tru
     let Some(own) = dns_name(&document.directory.domain) else {
         if let Some(first) = tables.first() {
             let help = "set `directory.domain` to the DNS name of the domain in which names without one are";
-            reader.report("SYN005", "trust", first.place, "a trust needs `directory.domain`").help(help);
+            reader.report_missing(
+                &["domain"],
+                "trust",
+                first.place,
+                "a trust needs `directory.domain`",
+                help,
+            );
         }
         return Trusts::default();
     };
@@ -42,7 +48,10 @@ pub(super) fn resolve(document: &EstateDocument, reader: &mut Reader<'_>) -> Tru
         let checked = read_trust(&table.value, &own).and_then(|trust| check_against(trust, &valid));
         match checked {
             Ok(trust) => valid.push(trust),
-            Err((code, message, help)) => {
+            Err(TrustProblem::Missing(key, help)) => {
+                reader.report_missing(&[key], "trust", table.place, format!("a trust has no `{key}`"), help);
+            }
+            Err(TrustProblem::Other(code, message, help)) => {
                 reader.report(code, "trust", table.place, message).help(help);
             }
         }
@@ -52,21 +61,24 @@ pub(super) fn resolve(document: &EstateDocument, reader: &mut Reader<'_>) -> Tru
     trusts
 }
 
-/// The code, message and help of a finding about a trust.
-type TrustProblem = (&'static str, String, &'static str);
+enum TrustProblem {
+    /// The key, and the help.
+    Missing(&'static str, &'static str),
+    /// The code, message and help of a finding.
+    Other(&'static str, String, &'static str),
+}
 
 fn read_trust(table: &TrustDocument, own: &str) -> Result<Trust, TrustProblem> {
     const KINDS: &str = "set `kind` to \"within-forest\", \"forest\" or \"external\"";
-    let missing = |key: &str, help| ("SYN005", format!("a trust has no `{key}`"), help);
     let trusted = dns_name(&table.trusted)
-        .ok_or_else(|| missing("trusted", "set it to the DNS name of the users' domain"))?;
-    let word = table.kind.text().ok_or_else(|| missing("kind", KINDS))?;
+        .ok_or(TrustProblem::Missing("trusted", "set it to the DNS name of the users' domain"))?;
+    let word = table.kind.text().ok_or(TrustProblem::Missing("kind", KINDS))?;
     let Some((_, kind)) = TrustKind::NAMED.into_iter().find(|(name, _)| same_name(name, word)) else {
-        return Err(("SYN003", format!("`{word}` is not a kind of trust"), KINDS));
+        return Err(TrustProblem::Other("SYN003", format!("`{word}` is not a kind of trust"), KINDS));
     };
     let trusting = dns_name(&table.trusting).unwrap_or_else(|| own.to_owned());
     if let Some(name) = [&trusted, &trusting].into_iter().find(|name| name.contains(['\\', '/', '@', ' '])) {
-        return Err((
+        return Err(TrustProblem::Other(
             "SYN003",
             format!("`{name}` is not the DNS name of a domain"),
             "write it like west.example",
@@ -74,7 +86,7 @@ fn read_trust(table: &TrustDocument, own: &str) -> Result<Trust, TrustProblem> {
     }
     if trusted == trusting {
         let help = "set `trusted` to the users' domain, and `trusting` to the servers'";
-        return Err(("SYN003", format!("both ends of the trust are `{trusted}`"), help));
+        return Err(TrustProblem::Other("SYN003", format!("both ends of the trust are `{trusted}`"), help));
     }
     let is_set = |flag: &Field<Flag>| flag.value().is_some_and(|flag| flag.0);
     let suffixes = table.name_suffixes.value().into_iter().flatten();
@@ -95,11 +107,11 @@ fn check_against(trust: Trust, earlier: &[Trust]) -> Result<Trust, TrustProblem>
     let opposite = trust.direction.reversed();
     if earlier.iter().any(|other| other.direction == trust.direction) {
         let message = format!("the trust of `{trusting}` in `{trusted}` is listed twice");
-        return Err(("SYN003", message, "list each direction once"));
+        return Err(TrustProblem::Other("SYN003", message, "list each direction once"));
     }
     if earlier.iter().any(|other| other.direction == opposite && other.kind != trust.kind) {
         let message = format!("the two directions between `{trusted}` and `{trusting}` differ in `kind`");
-        return Err(("SYN003", message, "give both the same kind"));
+        return Err(TrustProblem::Other("SYN003", message, "give both the same kind"));
     }
     Ok(trust)
 }

@@ -91,13 +91,16 @@ impl ConfigurationParser {
     }
 
     pub(super) fn report_xml_error(&mut self, error: XmlError) {
-        let XmlError { span: at, message, help, .. } = error;
+        let XmlError { span: at, message, help, is_escaped_bracket, .. } = error;
         self.problems.push_problem(
             ProblemClass::Malformed,
             at,
             format_args!("{message}"),
             format_args!("{help}"),
         );
+        if is_escaped_bracket {
+            self.problems.blame_escaped_bracket();
+        }
     }
 
     pub(super) fn finish(self) -> (Option<ServiceConfiguration>, Vec<Problem>) {
@@ -278,6 +281,7 @@ impl ConfigurationParser {
         let span = if exact { at.start + lead..at.start + lead + trimmed.len() } else { at };
         if trimmed.ends_with('\\') {
             self.report_likely_mistake(&span, message, format_args!("{ESCAPED_BRACKETS_HELP}"));
+            self.problems.blame_escaped_bracket();
         } else {
             self.report_likely_mistake(
                 &span,

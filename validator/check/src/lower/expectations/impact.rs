@@ -32,7 +32,12 @@ impl ExpectationLowering<'_, '_> {
 
     fn lower_downtime(&mut self, written: &Located<DowntimeDocument>) -> Option<ImpactExpectation> {
         let Some((name, limit)) = written.value.object.located().zip(written.value.at_most.located()) else {
-            self.report_missing_keys("downtime", written.place, "an `object` and `at-most`");
+            self.report_missing_keys(
+                "downtime",
+                written.place,
+                &["object", "at-most"],
+                "an `object` and `at-most`",
+            );
             return None;
         };
         let of = self.resolve_workload(name);
@@ -68,13 +73,23 @@ impl ExpectationLowering<'_, '_> {
     fn lower_access(&mut self, written: &Located<ClientExpectDocument>) -> Option<ImpactExpectation> {
         let document = &written.value;
         if document.connect.0.is_some() || document.kdc.0.is_some() {
-            self.report_missing_keys("client", written.place, "`at` to check `connect` or `kdc`");
+            self.report_missing_keys(
+                "client",
+                written.place,
+                &["at", "connect", "kdc"],
+                "`at` to check `connect` or `kdc`",
+            );
             return None;
         }
         let (Some(name), Some(store), Some(verdict)) =
             (document.client.located(), document.store.located(), document.verdict.located())
         else {
-            self.report_missing_keys("client", written.place, "`client`, `verdict`, and `store` or `at`");
+            self.report_missing_keys(
+                "client",
+                written.place,
+                &["client", "verdict", "store", "at"],
+                "`client`, `verdict`, and `store` or `at`",
+            );
             return None;
         };
         let request = match document.request.located() {

@@ -106,7 +106,7 @@ impl RatesLowering<'_, '_> {
         let Some(written) = field.located() else {
             let message = format!("a recurring package needs `{}`", allowed.key_name);
             let help = "set how often it starts (`every`) and how long it runs (`lasts`)";
-            self.reader.report("SYN005", "package-run", line, message).help(help);
+            self.reader.report_missing(&[allowed.key_name], "package-run", line, message, help);
             return None;
         };
         let fits = |timing: &Timing| match *timing {

@@ -85,12 +85,12 @@ impl Survey {
             let content = match file.value.from.located() {
                 Some(from) => {
                     let name = resolve(&reader.sources.get(from.place.source).name, from.value);
-                    reader.load_ssis_configuration(&name, Some(from.place))
+                    reader.load_ssis_configuration(&name, Some(Located::new(&path.value, from.place)))
                 }
                 None => {
                     let message = format!("the file `{}` has no local copy to read", path.value);
                     let help = "add `from = \"...\"`, relative to this file";
-                    reader.report("SYN005", &path.value, path.place, message).help(help);
+                    reader.report_missing(&["from"], &path.value, path.place, message, help);
                     None
                 }
             };
@@ -220,9 +220,13 @@ fn path_or_report_missing(
 ) -> Option<Located<String>> {
     let written = path.located().map(|path| path.map(Clone::clone));
     if written.is_none() {
-        reader
-            .report("SYN005", "path", table_place, "a file or folder has no `path`")
-            .help("add its full path");
+        reader.report_missing(
+            &["path"],
+            "path",
+            table_place,
+            "a file or folder has no `path`",
+            "add its full path",
+        );
     }
     written
 }

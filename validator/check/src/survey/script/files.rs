@@ -46,7 +46,7 @@ impl StepParser<'_, '_> {
             None => None,
             Some(from) => {
                 let name = resolve(&self.reader.sources.get(from.place.source).name, from.value);
-                Some(self.reader.load_ssis_configuration(&name, Some(from.place))?)
+                Some(self.reader.load_ssis_configuration(&name, Some(Located::new(&name, from.place)))?)
             }
         };
         Some(Step::FileEdit { at, path: target.value.clone(), content })

@@ -89,7 +89,7 @@ impl StepParser<'_, '_> {
             Some(verb) => (verb, self.syntax.missing_key_message(verb, key)),
             None => ("a step", format!("a step needs the key `{key}`")),
         };
-        self.reader.report("SYN005", verb, self.step_document.place, message).help(help);
+        self.reader.report_missing(&[key], verb, self.step_document.place, message, help);
     }
 
     pub(super) fn report_invalid_step(&mut self, place: Place, message: String) -> &mut Finding {
