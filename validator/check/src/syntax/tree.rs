@@ -116,6 +116,11 @@ pub(crate) fn parse_value(text: &str, place: Place) -> Option<Tree> {
 
 /// Parses with the `toml` crate, which recovers from errors.
 fn parse_with_recovery(text: &str, values: &mut NodeFactory) -> Table {
+    // This keeps only the first error, so a valid file is spared the count of them.
+    if let Ok(table) = DeTable::parse(text) {
+        return values.convert_table(table.into_inner());
+    }
+
     let (table, errors) = DeTable::parse_recoverable(truncate_after_error_limit(text));
     let mut lines = Vec::new();
     for error in errors.iter().take(MAX_SYNTAX_ERRORS) {
