@@ -126,7 +126,11 @@ fn is_query_row(record: &ExportRecord) -> bool {
 }
 
 fn is_named(cell: &RecordProperty, column: &str) -> bool {
-    cell.normalized_name.bytes().eq(column.bytes().filter(|byte| *byte != b'_'))
+    // Each cell is compared with many columns, and most differ at one end.
+    let (name, column) = (cell.normalized_name.as_bytes(), column.as_bytes());
+    name.first() == column.first()
+        && name.last() == column.last()
+        && name.iter().eq(column.iter().filter(|byte| **byte != b'_'))
 }
 
 fn is_null(text: &str) -> bool {

@@ -41,14 +41,23 @@ impl TicketCache {
     }
 }
 
+const LOGON_ID_MARK: &str = " 0:0x";
+const REALM_MARK: &str = " @ ";
+const MIT_PRINCIPAL_MARK: &str = "Default principal:";
+
+/// Whether a text can be a listing at all. Every input is asked, and this is far cheaper than parsing its lines.
+pub(super) fn has_marks(text: &str) -> bool {
+    [LOGON_ID_MARK, REALM_MARK, MIT_PRINCIPAL_MARK].iter().any(|mark| text.contains(mark))
+}
+
 /// Returns `None` for any other text.
 pub(in crate::chain) fn parse<'a>(lines: impl Iterator<Item = &'a str>) -> Option<TicketCache> {
     let (mut cache, mut principal) = (TicketCache::default(), None);
     let (mut has_logon_id, mut is_empty) = (false, false);
     for line in lines.map(str::trim) {
-        has_logon_id |= line.contains(" 0:0x");
+        has_logon_id |= line.contains(LOGON_ID_MARK);
         is_empty |= has_logon_id && line.ends_with(": (0)");
-        if let Some(name) = line.strip_prefix("Default principal:") {
+        if let Some(name) = line.strip_prefix(MIT_PRINCIPAL_MARK) {
             (cache.is_mit, principal) = (true, Some(name.trim()));
         } else if let Some(client) = principal {
             read_mit_line(line, client, &mut cache.tickets);
@@ -61,7 +70,7 @@ pub(in crate::chain) fn parse<'a>(lines: impl Iterator<Item = &'a str>) -> Optio
 }
 
 fn read_windows_line(line: &str, tickets: &mut Vec<Ticket>) {
-    let principal = line.split_once(':').and_then(|(_, value)| value.rsplit_once(" @ "));
+    let principal = line.split_once(':').and_then(|(_, value)| value.rsplit_once(REALM_MARK));
     let number = line.strip_prefix('#').and_then(|rest| rest.split_once('>')).map(|(number, _)| number);
     match (principal, tickets.last_mut()) {
         (Some((name, realm)), _) if number.is_some_and(|number| number.parse::<u32>().is_ok()) => {

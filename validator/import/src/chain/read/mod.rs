@@ -45,7 +45,7 @@ pub(crate) fn is_sqlcheck(start: &str) -> bool {
 }
 
 pub(crate) fn is_klist(start: &str) -> bool {
-    klist::parse(start.split(['\r', '\n'])).is_some()
+    klist::has_marks(start) && klist::parse(start.split(['\r', '\n'])).is_some()
 }
 
 pub(crate) fn is_auth_scheme(start: &str) -> bool {
