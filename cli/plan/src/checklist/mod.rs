@@ -7,9 +7,10 @@ pub mod stored;
 use callboard_text::like_groups::MIN_FOLDED_GROUPS;
 use callboard_text::phrases::sort_naturally;
 use callboard_text::printable;
+use callboard_text::sha256;
 use callboard_text::tsql::health_query_of_all_groups;
 
-use super::script::{RELEASE, script_checksum};
+use super::script::{RELEASE, render_script};
 use super::summary::ChangeSummary;
 use crate::model::{PlanDocument, ScriptCondition, WeightedWarning};
 
@@ -44,15 +45,16 @@ fn bullet_list(prefix: &str, texts: Vec<String>) -> String {
 
 /// Renders a plan as the Markdown text of `checklist.md`.
 pub fn render_checklist(plan: &PlanDocument) -> String {
-    render(plan, plan.gate.open)
+    render(plan, plan.gate.open.then(|| render_script(plan)).as_deref())
 }
 
 /// Keeps the steps of a stored plan that is now blocked, because its run has begun and needs them.
-pub fn render_checklist_for_script(plan: &PlanDocument) -> String {
-    render(plan, true)
+pub fn render_checklist_for_script(plan: &PlanDocument, script: &str) -> String {
+    render(plan, Some(script))
 }
 
-fn render(plan: &PlanDocument, has_steps: bool) -> String {
+/// Without a script, the checklist has no steps.
+fn render(plan: &PlanDocument, script: Option<&str>) -> String {
     let cluster = if plan.lineage.cluster.is_empty() {
         String::new()
     } else {
@@ -67,7 +69,7 @@ fn render(plan: &PlanDocument, has_steps: bool) -> String {
     section("Placeholder names", escape_markdown(&plan.origin.placeholder_notice().unwrap_or_default()));
     if !plan.gate.open {
         section(
-            if has_steps {
+            if script.is_some() {
                 "Blocked: only finish or roll back a run that has begun"
             } else {
                 "Blocked: do not make this change"
@@ -75,10 +77,10 @@ fn render(plan: &PlanDocument, has_steps: bool) -> String {
             bullet_list("", plan.groups.fold(plan.gate.reasons().map(|reason| reason.line.clone()))),
         );
     }
-    if !has_steps {
+    let Some(script) = script else {
         section("Scenarios", bullet_list("", plan.scenario_lines()));
         return blocks.join("\n\n") + "\n";
-    }
+    };
     let summary = ChangeSummary::of(plan);
     let duration = format!("Duration: {}", summary.duration);
     let facts = bullet_list("", [summary.purpose, &summary.downtime[..], &[duration]].concat());
@@ -99,7 +101,7 @@ fn render(plan: &PlanDocument, has_steps: bool) -> String {
              That script runs the steps below. It has been tested only on a mock cluster, so try it on a \
              test cluster first. {}",
             plan.hash,
-            script_checksum(plan),
+            sha256(script.as_bytes()),
             describe_manual_steps(plan)
         ),
     );

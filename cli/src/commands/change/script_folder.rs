@@ -37,9 +37,10 @@ pub(super) fn write_script(
         Statement::new(LabelV1::Note, note)
     });
 
+    let checklist = render_checklist_for_script(plan, &script);
     let files = [
         (CHANGE_SCRIPT_FILE, script),
-        ("checklist.md", render_checklist_for_script(plan)),
+        ("checklist.md", checklist),
         ("ansible.yml", render_ansible_task(plan)),
     ];
     let names = files.each_ref().map(|(name, _)| *name);
