@@ -294,11 +294,16 @@ impl EstateWriter<'_> {
     /// disk can be omitted.
     fn write_table(&mut self, heading: &str, table: &Json, notes: Option<&ObjectMetadata>) {
         self.toml.extend(["\n", heading, "\n"]);
-        let entries = |is_name| {
-            non_null_entries(table).filter(move |(key, _)| (*key == Key::ResourceName.name()) == is_name)
-        };
-        for (key, value) in entries(true).chain(entries(false)) {
-            match TableKind::Resource.key(key).zip(notes) {
+        let name_key = Key::ResourceName.name();
+        if !table[name_key].is_null() {
+            self.write_line(name_key, &table[name_key]);
+        }
+        for (key, value) in non_null_entries(table).filter(|(key, _)| *key != name_key) {
+            // Only lists are rewritten, and the lookup of a key costs more than writing it.
+            match notes
+                .filter(|_| value.is_array())
+                .and_then(|notes| Some((TableKind::Resource.key(key)?, notes)))
+            {
                 Some((Key::DependsOn, _)) if value[0].is_array() => {
                     self.write_line(key, &format_dependencies(value));
                 }

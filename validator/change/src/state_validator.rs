@@ -1,15 +1,17 @@
 //! Validates one state of a cluster after the other.
 //!
 //! Most of a validation is spent on writing the estate and reading it again. A drain or a move changes only
-//! where and whether things run, so those few keys are set in the document that was read before. Every rule
-//! runs either way.
+//! where and whether things run, and many other steps only the mode of a replica. So those few keys are set in the
+//! document that was read before. Every rule runs either way.
 
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use callboard_check::check;
 use callboard_check::check::reusable::ReusableEstate;
 use callboard_check::document::estate::EstateDocument;
 use callboard_check::document::keys::Key;
+use callboard_check::document::replica::ReplicaDocument;
 use callboard_check::document::values::Flag;
 use callboard_check::finding::Report;
 use callboard_check::source::{Located, Place};
@@ -59,22 +61,51 @@ impl Base {
     /// Returns `None` if `other` must be written out. This base is then of no further use.
     fn report_other_state(&mut self, other: &Arc<ClusterDescription>) -> Option<Report> {
         for (kind, old, new) in self.description.tables_changed_in(other)? {
-            let names =
-                [old, new].into_iter().flat_map(|table| table.as_object()).flat_map(|keys| keys.keys());
-            for name in names.filter(|name| old[name.as_str()] != new[name.as_str()]) {
-                let (_, key) = STATE_KEYS.iter().find(|(of, key)| *of == kind && key.name() == name)?;
-                // Reading removes a key that has a value from the unknown ones.
-                if list_items(&new["unknown"]).iter().any(|unknown| unknown == name.as_str()) {
-                    return None;
+            for name in changed_keys(old, new)? {
+                let document = self.estate.document_mut();
+                if kind == Kind::Estate && name == Key::Replicas.name() {
+                    set_modes(document, list_items(&old[name]), list_items(&new[name]))?;
+                    continue;
                 }
-                let object = text_or_empty(&new[kind.name_key()]);
-                set_state(self.estate.document_mut(), object, *key, &new[*key])?;
+                let (_, key) = STATE_KEYS.iter().find(|(of, key)| *of == kind && key.name() == name)?;
+                set_state(document, text_or_empty(&new[kind.name_key()]), *key, &new[*key])?;
             }
         }
         self.description = Arc::clone(other);
         let report = self.estate.validate(&self.written.files);
         (!report.findings.iter().any(is_syntax_error)).then(|| self.written.complete(report))
     }
+}
+
+/// Lists the keys in which two tables differ. Returns `None` if one is listed as unknown, because reading removes a key
+/// that has a value from that list.
+fn changed_keys<'a>(old: &'a Json, new: &'a Json) -> Option<BTreeSet<&'a str>> {
+    let names = [old, new].into_iter().flat_map(Json::as_object).flat_map(|table| table.keys());
+    let changed = BTreeSet::from_iter(names.map(String::as_str).filter(|name| old[*name] != new[*name]));
+    let is_unknown = list_items(&new["unknown"]).iter().any(|name| changed.contains(text_or_empty(name)));
+    (!is_unknown).then_some(changed)
+}
+
+/// Takes over the modes of the replicas. Returns `None` if they differ in anything else.
+fn set_modes(document: &mut EstateDocument, old: &[Json], new: &[Json]) -> Option<()> {
+    if old.len() != new.len() || document.replica.len() != new.len() {
+        return None;
+    }
+
+    for ((old, new), replica) in
+        old.iter().zip(new).zip(&mut document.replica).filter(|((old, new), _)| old != new)
+    {
+        for name in changed_keys(old, new)? {
+            let field: fn(&mut ReplicaDocument) -> &mut Field<String> = match name {
+                _ if name == Key::AvailabilityMode.name() => |replica| &mut replica.availability_mode,
+                _ if name == Key::FailoverMode.name() => |replica| &mut replica.failover_mode,
+                _ if name == Key::SynchronizationState.name() => |replica| &mut replica.synchronization_state,
+                _ => return None,
+            };
+            set_field(replica, field, &new[name], |value| value.as_str().map(str::to_owned))?;
+        }
+    }
+    Some(())
 }
 
 /// The keys that [`LiveCluster::snapshot`](super::LiveCluster::snapshot) sets.

@@ -42,7 +42,7 @@ impl ReusableEstate {
         Some(ReusableEstate { reader: reader.continue_with(&NO_FILES), stage })
     }
 
-    /// Returns the document, in which only states and owner nodes may be changed.
+    /// Returns the document, in which only states, owner nodes and the modes of replicas may be changed.
     pub fn document_mut(&mut self) -> &mut EstateDocument {
         match &mut self.stage {
             Stage::Decoded(document, _) => document,
