@@ -42,6 +42,13 @@ fn the_shortcuts_change_no_plan() {
 }
 
 #[test]
+fn the_shortcuts_change_no_migration() {
+    let current = estate_with_groups(7, &[(4, 3)]);
+    let change = TestFolder::between(&current, &current.replace("N1", "N4").replace("N2", "N5"));
+    assert_shortcuts_change_nothing(&current, "plan", &change.path("desired.toml"));
+}
+
+#[test]
 #[ignore = "long: in .ci/full"]
 fn the_shortcuts_change_nothing_with_any_odd_group() {
     (1..2 * ODDITIES.len()).for_each(assert_for_drawn_cluster);

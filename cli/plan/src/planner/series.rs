@@ -6,9 +6,10 @@ use std::ops::Range;
 use callboard_sim::model::availability_group::ModeChange;
 use callboard_text::like_groups::MIN_FOLDED_GROUPS;
 use callboard_validator::change::{ClusterDescription, Key, LiveCluster, ReplicaOperation, Setting, Value};
+use serde_json::Value as Json;
 
 use super::services::availability_group_name;
-use super::step::{Lifecycle, PlanStep};
+use super::step::{Lifecycle, PlanStep, SettingChange};
 
 /// With fewer groups, each step is simulated in full.
 const MIN_GROUPS_FOR_SHORTCUTS: usize = 6;
@@ -38,13 +39,22 @@ pub(crate) enum Work {
     FailOver { node: String },
 }
 
+/// What one step does to a group that gets other replicas.
+#[derive(PartialEq)]
+pub(super) enum MigrationWork {
+    /// The table of the replica, without the name of its group.
+    Add(Json),
+    Remove(Json),
+    Other(Work),
+}
+
 /// The steps for one group.
-pub(crate) struct Turn {
+pub(crate) struct Turn<W = Work> {
     pub(crate) role: String,
     pub(crate) group: String,
     /// Their positions in the plan.
     pub(crate) steps: Range<usize>,
-    pub(crate) work: Vec<Work>,
+    pub(crate) work: Vec<W>,
 }
 
 /// Whether the states within a series need no model of their own. Objectives and clients are tested on that.
@@ -71,26 +81,60 @@ pub(super) fn work_of_write(setting: &Setting, to: &Value) -> Option<Work> {
     }
 }
 
-fn turn_of(at: usize, step: &PlanStep) -> Option<Turn> {
+fn migration_work_of(change: &SettingChange) -> Option<MigrationWork> {
+    let without_group = |table: &Json| {
+        let mut table = table.clone();
+        table[Key::ReplicaGroup] = Json::Null;
+        table
+    };
+    match &change.setting {
+        Setting::ReplicaTaskDone(task) if let ReplicaOperation::Add(table) = &task.operation => {
+            Some(MigrationWork::Add(without_group(table)))
+        }
+        Setting::ReplicaTaskDone(task) if let ReplicaOperation::Remove(table) = &task.operation => {
+            Some(MigrationWork::Remove(without_group(table)))
+        }
+        setting => work_of_write(setting, &change.to).map(MigrationWork::Other),
+    }
+}
+
+fn turn_of<W>(at: usize, step: &PlanStep, work_of: impl Fn(&SettingChange) -> Option<W>) -> Option<Turn<W>> {
     let [change] = &step.changes[..] else { return None };
-    let work = work_of_write(&change.setting, &change.to)?;
-    let role =
-        change.role().filter(|_| change.lifecycle == Lifecycle::Kept && step.point_of_no_return.is_none())?;
+    let work = work_of(change)?;
+    let role = change.role().filter(|_| change.lifecycle == Lifecycle::Kept)?;
     let group = availability_group_name(change.cluster_before.availability_group_in_role(role)?);
     Some(Turn { role: role.to_owned(), group: group.to_owned(), steps: at..at + 1, work: vec![work] })
 }
 
-/// Returns each series as its turns, which have the same work. A series may have only one.
+/// Returns each series of failovers or of new modes as its turns, which have the same work. A series may have only one.
 pub(crate) fn find<'a>(steps: impl IntoIterator<Item = &'a PlanStep>) -> Vec<Vec<Turn>> {
-    let sets_mode = |turn: &Turn| matches!(turn.work[0], Work::SetMode { .. });
-    let mut turns: Vec<Turn> = Vec::new();
-    for turn in steps.into_iter().enumerate().filter_map(|(at, step)| turn_of(at, step)) {
+    let reversible = steps.into_iter().enumerate().filter(|(_, step)| step.point_of_no_return.is_none());
+    let turns =
+        reversible.filter_map(|(at, step)| turn_of(at, step, |one| work_of_write(&one.setting, &one.to)));
+    to_series(turns, |work| matches!(work, Work::SetMode { .. }))
+}
+
+/// Returns each series that adds or removes replicas. A turn has all consecutive steps of its group, also its failover.
+pub(super) fn find_migrations(steps: &[PlanStep]) -> Vec<Vec<Turn<MigrationWork>>> {
+    let turns = steps.iter().enumerate().filter_map(|(at, step)| turn_of(at, step, migration_work_of));
+    let mut all = to_series(turns, |_| true);
+    all.retain(|turns| turns[0].work.iter().any(|work| !matches!(work, MigrationWork::Other(_))));
+    all
+}
+
+/// Joins the turns of single steps. Consecutive work on one group is one turn if `can_join` accepts all of it.
+fn to_series<W: PartialEq>(
+    single: impl Iterator<Item = Turn<W>>,
+    can_join: fn(&W) -> bool,
+) -> Vec<Vec<Turn<W>>> {
+    let mut turns: Vec<Turn<W>> = Vec::new();
+    for turn in single {
         match turns.last_mut() {
             Some(last)
                 if last.steps.end == turn.steps.start
                     && last.role == turn.role
-                    && sets_mode(last)
-                    && sets_mode(&turn) =>
+                    && can_join(&last.work[0])
+                    && can_join(&turn.work[0]) =>
             {
                 last.steps.end = turn.steps.end;
                 last.work.extend(turn.work);
@@ -98,7 +142,8 @@ pub(crate) fn find<'a>(steps: impl IntoIterator<Item = &'a PlanStep>) -> Vec<Vec
             _ => turns.push(turn),
         }
     }
-    let mut all: Vec<Vec<Turn>> = Vec::new();
+
+    let mut all: Vec<Vec<Turn<W>>> = Vec::new();
     for turn in turns {
         match all.last_mut() {
             Some(series)

@@ -19,23 +19,46 @@ pub(super) fn simulate_or_derive(
     simulate: &dyn Fn(usize) -> StepFailures,
 ) -> Vec<StepFailures> {
     let mut known = BTreeMap::new();
-    for turns in series::find(steps).iter().filter(|turns| turns.len() > 4) {
-        let cluster = steps[turns[0].steps.start].cluster_before();
-        let series = Series::new(cluster, turns);
-        let like = like_availability_groups(cluster.estate(), cluster.simulation().world());
-        let mut classes: BTreeMap<_, Vec<usize>> = BTreeMap::new();
-        for (number, turn) in turns.iter().enumerate() {
-            classes.entry(cluster.role(&turn.role).ok().map(|role| like[role])).or_default().push(number);
-        }
-        for class in classes.values() {
-            for offset in 0..turns[0].work.len() {
-                let position = |turn: usize| turns[turn].steps.start + offset;
-                let found = series.derive(class, &|turn| simulate(position(turn)));
-                known.extend(found.into_iter().map(|(turn, failures)| (position(turn), failures)));
-            }
-        }
+    for turns in series::find(steps) {
+        known.extend(derive_series(steps, &turns, simulate));
+    }
+    for turns in series::find_migrations(steps) {
+        known.extend(derive_series(steps, &turns, simulate));
     }
     (0..steps.len()).map(|at| known.remove(&at).unwrap_or_else(|| simulate(at))).collect()
+}
+
+/// Returns the failures of steps of one series by their positions, as far as they were simulated or can be derived.
+fn derive_series<W>(
+    steps: &[PlanStep],
+    turns: &[Turn<W>],
+    simulate: &dyn Fn(usize) -> StepFailures,
+) -> Vec<(usize, StepFailures)> {
+    let mut known = Vec::new();
+    if turns.len() <= 4 {
+        return known;
+    }
+
+    let series = Series::new(steps[turns[0].steps.start].cluster_before(), turns);
+    for class in classify(steps, turns) {
+        for offset in 0..turns[0].work.len() {
+            let position = |turn: usize| turns[turn].steps.start + offset;
+            let found = series.derive(&class, &|turn| simulate(position(turn)));
+            known.extend(found.into_iter().map(|(turn, failures)| (position(turn), failures)));
+        }
+    }
+    known
+}
+
+/// Returns the numbers of the turns of a series, in one list for each class of like groups.
+pub(super) fn classify<W>(steps: &[PlanStep], turns: &[Turn<W>]) -> Vec<Vec<usize>> {
+    let cluster = steps[turns[0].steps.start].cluster_before();
+    let like = like_availability_groups(cluster.estate(), cluster.simulation().world());
+    let mut classes: BTreeMap<_, Vec<usize>> = BTreeMap::new();
+    for (number, turn) in turns.iter().enumerate() {
+        classes.entry(cluster.role(&turn.role).ok().map(|role| like[role])).or_default().push(number);
+    }
+    classes.into_values().collect()
 }
 
 struct Series<'a> {
@@ -49,9 +72,9 @@ struct Series<'a> {
 type Sample = (usize, StepFailures);
 
 impl<'a> Series<'a> {
-    fn new(cluster: &'a LiveCluster, turns: &[Turn]) -> Series<'a> {
+    fn new<W>(cluster: &'a LiveCluster, turns: &[Turn<W>]) -> Series<'a> {
         let estate = cluster.estate();
-        let names = |turn: &Turn| {
+        let names = |turn: &Turn<W>| {
             let ids = cluster.role(&turn.role).into_iter().flat_map(|role| &estate.groups[role].resources);
             Vec::from_iter(ids.map(|id| &estate.resources[*id].name))
         };
@@ -90,12 +113,12 @@ impl<'a> Series<'a> {
                 offline_due_to_plan,
             }
         });
-        let (early, late) = (first.undo_outage_times.as_ref().ok()?, last.undo_outage_times.as_ref().ok()?);
-        Some(StepFailures {
-            results: results.collect(),
-            undo_outage_times: Ok(self.merge(turns, early.iter(), late.iter())),
-            is_undo_useless: false,
-        })
+        let undo_outage_times = match (&first.undo_outage_times, &last.undo_outage_times) {
+            (Ok(early), Ok(late)) => Ok(self.merge(turns, early.iter(), late.iter())),
+            (Err(why), Err(_)) => Err(why.clone()),
+            (Ok(_), Err(_)) | (Err(_), Ok(_)) => return None,
+        };
+        Some(StepFailures { results: results.collect(), undo_outage_times, is_undo_useless: false })
     }
 
     /// Takes the groups before `turn` from `late`, and all else from `early`, whose own group stands for that of `turn`.

@@ -16,11 +16,12 @@ pub(crate) mod placement;
 mod plain_moves;
 pub(crate) mod routine;
 pub(crate) mod side_effects;
+mod stretches;
 pub(crate) mod targets;
 pub mod versions;
 pub(crate) mod violations;
 
-use std::ops::Range;
+use std::collections::BTreeSet;
 use std::thread;
 
 use callboard_validator::change::{LiveCluster, Refusal};
@@ -32,10 +33,10 @@ use self::end_state::BadOwner;
 use self::failures::StepFailures;
 use self::moves::RoleMoveAssessment;
 use self::side_effects::StepSideEffect;
+use self::stretches::Stretch;
 use self::violations::Violation;
 use super::differences::Differences;
 use super::order::Order;
-use super::series;
 use super::step::PlanStep;
 
 /// The size of a plan, as steps × resources, from which its states are checked on two threads. Each thread reads
@@ -82,13 +83,14 @@ impl Rehearsal {
         let (renames, others) = steps.split_at(differences.renames.len());
         let periods: Vec<_> = moves::periods(steps).skip(renames.len()).collect();
         let (early, late) = periods.split_at(periods.len() / 2);
-        let inner = if start.defers_modes() {
-            inner_steps(steps)
-        } else if renames.is_empty() {
-            plain_moves::inner_steps(steps)
-        } else {
+        let stretches = if !renames.is_empty() {
             Vec::new()
+        } else if start.defers_modes() {
+            Stretch::of_series(steps)
+        } else {
+            plain_moves::inner_steps(steps).into_iter().map(Stretch::around).collect()
         };
+        let inner = BTreeSet::from_iter(stretches.iter().flat_map(|stretch| &stretch.inner).copied());
         // Each half has consecutive states, because one is cheap to validate after the one before.
         let first_half = |checker: &mut Checker<'a>| {
             let for_steps = if others.is_empty() { Skipped } else { SingleFaults(None) };
@@ -122,10 +124,10 @@ impl Rehearsal {
         let (checked, moves): (Vec<_>, Vec<_>) = early.into_iter().chain(late).unzip();
         let mut checked: Vec<Checks> = checked.into_iter().flatten().collect();
         // If a series brings or ends an error, only its steps can tell which of them does.
-        for range in inner {
-            if !checked[range.start - 1].problems().eq(checked[range.end].problems()) {
+        for Stretch { steps: range, inner } in stretches {
+            if checked[range].array_windows().any(|[one, next]| !one.problems().eq(next.problems())) {
                 let mut checker = Checker::default();
-                range.for_each(|at| checked[at] = checker.check_step(&steps[at]));
+                inner.into_iter().for_each(|at| checked[at] = checker.check_step(&steps[at]));
             }
         }
         // A rename is not checked, because every existing finding would look new under the new name.
@@ -171,27 +173,17 @@ impl Rehearsal {
     }
 }
 
-/// Returns the positions of the steps of each series, without those of its first group and its last step.
-fn inner_steps(steps: &[PlanStep]) -> Vec<Range<usize>> {
-    let all = series::find(steps).into_iter().filter(|turns| turns.len() > 1);
-    all.map(|turns| turns[0].steps.end..turns[turns.len() - 1].steps.end - 1).collect()
-}
-
 /// Checks the steps of each period, and assesses its moves. Both are done in one pass, because a period
 /// starts from the state that has just been validated.
 fn check_and_assess<'a>(
     periods: &[(usize, &'a [PlanStep])],
-    inner: &[Range<usize>],
+    inner: &BTreeSet<usize>,
     checker: &mut Checker<'a>,
 ) -> Vec<(Vec<Checks>, Option<RoleMoveAssessment>)> {
     let of_periods = periods.iter().map(|&(first, steps)| {
         let assessment = moves::assess(first, steps, checker);
         let checks = (first - 1..).zip(steps).map(|(at, step)| {
-            if inner.iter().any(|range| range.contains(&at)) {
-                checker.repeat(step)
-            } else {
-                checker.check_step(step)
-            }
+            if inner.contains(&at) { checker.repeat(step) } else { checker.check_step(step) }
         });
         (checks.collect(), assessment)
     });

@@ -1,0 +1,41 @@
+//! Finds the steps within a series whose states need no validation of their own.
+
+use std::ops::Range;
+
+use callboard_validator::change::Setting;
+
+use super::like_steps;
+use crate::planner::series;
+use crate::planner::step::PlanStep;
+
+/// Consecutive steps, of which the inner ones are validated only if the others differ in their problems.
+pub(super) struct Stretch {
+    pub(super) steps: Range<usize>,
+    pub(super) inner: Vec<usize>,
+}
+
+impl Stretch {
+    pub(super) fn around(inner: Range<usize>) -> Stretch {
+        Stretch { steps: inner.start - 1..inner.end + 1, inner: inner.collect() }
+    }
+
+    pub(super) fn of_series(steps: &[PlanStep]) -> Vec<Stretch> {
+        let mut stretches = Vec::new();
+        for turns in series::find(steps).iter().filter(|turns| turns.len() > 1) {
+            stretches.push(Stretch::around(turns[0].steps.end..turns[turns.len() - 1].steps.end - 1));
+        }
+
+        // A failover is assessed from the validated state before it.
+        let precedes_failover = |at: usize| matches!(steps[at + 1].last_change().setting, Setting::Owner(_));
+        for turns in series::find_migrations(steps) {
+            let mut inner = Vec::new();
+            for class in like_steps::classify(steps, &turns) {
+                let [_, middle @ .., _] = &class[..] else { continue };
+                let positions = middle.iter().flat_map(|turn| turns[*turn].steps.clone());
+                inner.extend(positions.filter(|at| !precedes_failover(*at)));
+            }
+            stretches.push(Stretch { steps: turns[0].steps.start..turns[turns.len() - 1].steps.end, inner });
+        }
+        stretches
+    }
+}
