@@ -36,19 +36,6 @@ impl ClusterDescription {
         (!self.is_marked_unknown(node, Key::Services)).then_some(next)
     }
 
-    /// Returns a copy with another value of a key of a replica. Null removes the key.
-    pub fn with_replica_value(
-        &self,
-        group: &str,
-        replica: &str,
-        key: Key,
-        value: Json,
-    ) -> ClusterDescription {
-        let mut next = self.clone();
-        next.set_replica_value(group, replica, key.name(), value);
-        next
-    }
-
     /// Returns a copy with the automatic fixes of the findings that `is_wanted` selects.
     pub fn with_suggestions(&self, is_wanted: impl Fn(&Finding) -> bool) -> Option<ClusterDescription> {
         let (WrittenEstate { mut files, .. }, report) = self

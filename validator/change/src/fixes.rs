@@ -36,13 +36,25 @@ impl ClusterDescription {
     /// `estate` is a model of the same cluster.
     #[doc(hidden)]
     pub fn with_fix(&self, estate: &Estate, fix: &Fix) -> Option<ClusterDescription> {
+        let mut next = self.clone();
+        next.apply_fix(estate, fix).then_some(next)
+    }
+
+    /// Like [`Self::with_fix`], and returns whether the fix was made. A series of fixes copies the replicas only once.
+    #[doc(hidden)]
+    pub fn apply_fix(&mut self, estate: &Estate, fix: &Fix) -> bool {
         let node = |id: &NodeId| estate.cluster.nodes[*id].name.as_str();
         let resource = |id: &ResourceId| estate.resources[*id].name.as_str();
-        let set_replica = |to: &ClusterDescription, id: &ReplicaId, key, value| {
+        let set_replica = |to: &mut ClusterDescription, id: &ReplicaId, key: Key, value| {
             let replica = &estate.replicas[*id];
-            to.with_replica_value(resource(&replica.availability_group), &replica.server_name, key, value)
+            to.set_replica_value(
+                resource(&replica.availability_group),
+                &replica.server_name,
+                key.name(),
+                value,
+            );
         };
-        match fix {
+        let fixed = match fix {
             Fix::Suggestion(suggestion) => self.with_suggestions(|one| makes_suggestion(one, suggestion)),
             Fix::AllowOwner(id, owner) => {
                 let mut owners = self.text_values(resource(id), Key::PossibleOwners);
@@ -52,14 +64,16 @@ impl ClusterDescription {
             Fix::ResetOwners(id) => self.with_value(resource(id), Key::PossibleOwners, Json::Null),
             Fix::Synchronous(id) => {
                 let mode = json!(AvailabilityMode::SynchronousCommit.name());
+                set_replica(self, id, Key::AvailabilityMode, mode);
                 // SYNCHRONIZING is normal under asynchronous commit, but would now mean a lag for good.
-                let catching_up = replicas_catching_up(estate, *id);
-                Some(catching_up.fold(set_replica(self, id, Key::AvailabilityMode, mode), |next, one| {
-                    set_replica(&next, &one, Key::SynchronizationState, Json::Null)
-                }))
+                for lagging in replicas_catching_up(estate, *id) {
+                    set_replica(self, &lagging, Key::SynchronizationState, Json::Null);
+                }
+                return true;
             }
             Fix::Automatic(id) => {
-                Some(set_replica(self, id, Key::FailoverMode, json!(FailoverMode::Automatic.name())))
+                set_replica(self, id, Key::FailoverMode, json!(FailoverMode::Automatic.name()));
+                return true;
             }
             Fix::RequiredSecondaries(id, count) => {
                 self.with_value(resource(id), Key::RequiredSynchronizedSecondaries, json!(count))
@@ -75,10 +89,8 @@ impl ClusterDescription {
             | Fix::RestartAndFailOver(_)
             | Fix::Vote(_)
             | Fix::RelaxAntiAffinity
-            | Fix::DynamicQuorum => {
-                let (object, key, value) = property_set_by(estate, fix)?;
-                self.with_value(object, key, json!(value))
-            }
+            | Fix::DynamicQuorum => property_set_by(estate, fix)
+                .and_then(|(object, key, value)| self.with_value(object, key, json!(value))),
             Fix::Supply(id) => {
                 let group = resource(&estate.replicas[*id].availability_group);
                 Some(self.with_supplied(group, &Gaps::of(estate, *id).harmless))
@@ -88,15 +100,19 @@ impl ClusterDescription {
                 Some(self.with_supplied(group, &Gaps::of(estate, *id).shared))
             }
             Fix::BringOnline(id) => self
-                .with_value(resource(id), Key::ResourceState, Json::Null)?
-                .with_value(resource(id), Key::ResourcePersistentState, Json::Null),
+                .with_value(resource(id), Key::ResourceState, Json::Null)
+                .and_then(|next| next.with_value(resource(id), Key::ResourcePersistentState, Json::Null)),
             Fix::RemoveFlaw(id, flaw) => self.without_flaw(resource(id), node(&flaw.node), flaw),
             Fix::Repair(Repair::GrantSystem { server, .. }) if !has_read_permissions(estate, server) => None,
             Fix::Repair(repair) => Some(self.with_fault_of(estate, repair, false)),
             Fix::SsisEntries(id) => self.with_ssis_entries(estate, *id),
             Fix::Provide(_) => None,
             Fix::NodeAndDiskMajority => self.with_value("", Key::QuorumType, json!("NodeAndDiskMajority")),
-        }
+        };
+
+        let Some(fixed) = fixed else { return false };
+        *self = fixed;
+        true
     }
 
     fn without_flaw(&self, resource: &str, node: &str, flaw: &Flaw) -> Option<ClusterDescription> {

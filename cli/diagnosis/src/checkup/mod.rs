@@ -271,12 +271,10 @@ fn apply_fixes(stated: &ClusterDescription, estate: &Estate, fixes: &[Fix]) -> O
         }
     }
 
-    let mut edited: Option<ClusterDescription> = None;
-    while let Some((at, next)) = (waiting.iter().enumerate())
-        .find_map(|(at, fix)| Some((at, edited.as_ref().unwrap_or(stated).with_fix(estate, fix)?)))
-    {
+    let count = waiting.len();
+    let mut edited = stated.clone();
+    while let Some(at) = waiting.iter().position(|fix| edited.apply_fix(estate, fix)) {
         waiting.remove(at);
-        edited = Some(next);
     }
-    edited
+    (waiting.len() < count).then_some(edited)
 }
