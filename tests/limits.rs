@@ -4,6 +4,7 @@
 use allocation_counter::{AllocationInfo, measure};
 use callboard_tests::big_estate;
 use callboard_tests::fuzzing::hold_report;
+use callboard_validator::change::ClusterDescription;
 use callboard_validator::check;
 use callboard_validator::files::MemoryFiles;
 use callboard_validator::finding::Report;
@@ -277,6 +278,28 @@ fn a_file_that_is_named_often_is_held_once() {
     let (info, _) = measured("e.toml", &estate, &beside);
     let size = (estate.len() + export.len() + configuration.len()) as u64;
     assert!(info.bytes_max <= 40 * size + AND, "{} for {size}", info.bytes_max);
+}
+
+#[test]
+fn fixes_are_tried_without_the_registry_keys_that_nothing_reads() {
+    let estate = format!(
+        "{HEAD}[[node]]\nname='A'\nregistry='a'\n[[node]]\nname='B'\nregistry='b'
+         [[resource]]\nname='R'\ntype='Generic Service'\ngroup='G'\nservice-name='App'\n"
+    );
+    let services = r"HKEY_LOCAL_MACHINE\SYSTEM\CurrentControlSet\Services";
+    let allocations = [0, 5_000].map(|count| {
+        let unused: String = (0..count).map(|number| format!("[{services}\\S{number}]\n@=\"x\"\n")).collect();
+        // Only the parent key shows that B lacks the value.
+        let files = [
+            ("e.toml", estate.clone()),
+            ("a", format!("{REG}{unused}[{services}\\App\\Parameters]\n\"Port\"=dword:00000001\n")),
+            ("b", format!("{REG}[{services}]\n{unused}")),
+        ];
+        let files = MemoryFiles(files.map(|(name, text)| (name.to_owned(), text.into_bytes())).into());
+        let description = ClusterDescription::read(&files, "e.toml").unwrap().without_unused_registry_keys();
+        measure(|| assert!(description.report().findings.iter().any(|one| one.code == "CLU029"))).count_total
+    });
+    assert!(allocations[1] <= allocations[0], "{allocations:?}");
 }
 
 /// Each piece is repeated until every limit on kept records is reached, in several files.

@@ -12,7 +12,7 @@ use callboard_check::source::text::{Encoding, decode};
 use callboard_check::survey::{DEFAULT_NETWORK_NAME, ResourceType};
 use callboard_check::survey::{Survey, keys};
 use callboard_check::syntax::tree::{Node, Tree};
-use callboard_check::words::names::{folded, same_name};
+use callboard_check::words::names::folded;
 use callboard_check::words::{accounts, keywords};
 use callboard_sim::model::registry::is_at_or_below;
 use jiff::civil::Date;
@@ -178,24 +178,27 @@ impl ClusterDescription {
             entries.retain(|entry| !past_days.contains(&entry["until"].as_str()));
         }
 
-        let mut registry = |file: Json| {
+        let mut registry = |file: &str| {
             reader
-                .load_registry_export(&resolve(name, file.as_str()?), Some(tree.place))
+                .load_registry_export(&resolve(name, file), Some(tree.place))
                 .as_ref()
                 .map(Registry::from_export)
         };
+        let mut by_file = BTreeMap::new();
         for node in list_items_mut(&mut top[Key::Nodes]) {
-            description.registries.extend(
-                registry(node[Key::Registry].take())
-                    .map(|read| (folded(text_or_empty(&node[Key::NodeName])), Arc::new(read))),
-            );
+            let Json::String(file) = node[Key::Registry].take() else { continue };
+            if let Some(read) = by_file.entry(file).or_insert_with_key(|file| registry(file).map(Arc::new)) {
+                description.registries.insert(folded(text_or_empty(&node[Key::NodeName])), Arc::clone(read));
+            }
         }
         let stated = top[Key::Checkpoints].take();
         for checkpoint in &survey.checkpoints {
             description.checkpoints.push(CheckpointDescription {
                 resource: survey.resources[checkpoint.resource?].name.value.clone(),
                 key: checkpoint.key.value.clone(),
-                saved_values: registry(stated[checkpoint.position?][Key::CheckpointCopy].clone()),
+                saved_values: stated[checkpoint.position?][Key::CheckpointCopy]
+                    .as_str()
+                    .and_then(&mut registry),
                 is_stated: checkpoint.copy.is_some(),
             });
         }
@@ -378,19 +381,37 @@ impl ClusterDescription {
     }
 
     /// Drops all registry keys except those of SSIS, and those that a checkpoint in `estates` saves.
-    pub fn with_relevant_registry_keys(mut self, estates: &[&ClusterDescription]) -> ClusterDescription {
+    pub fn with_relevant_registry_keys(self, estates: &[&ClusterDescription]) -> ClusterDescription {
         let saved: Vec<&str> =
             estates.iter().flat_map(|estate| estate.checkpoints()).map(|(_, key, _)| key).collect();
-        let is_of_ssis = |key: &str| {
-            keys::looks_like_ssis_key(key)
-                || key
-                    .rsplit('\\')
-                    .next()
-                    .is_some_and(|last| same_name(last, "SSIS") || same_name(last, "MSDTS"))
-        };
+        self.with_registry_keys(&|key| saved.iter().any(|root| is_at_or_below(key, root)))
+    }
+
+    /// Drops the registry keys that neither a rule nor the simulation of faults reads. An export of a whole hive has
+    /// many thousands, which would be written and read again for each fix that is tried.
+    #[doc(hidden)]
+    pub fn without_unused_registry_keys(self) -> ClusterDescription {
+        let resources = self.names(Kind::Resource);
+        let services = resources.iter().filter_map(|name| self.text_value(name, Key::ServiceName));
+        let roots = keys::keys_with_settings(services, self.checkpoints().map(|(_, key, _)| key));
+
+        // A parent shows that the export would have a key if it existed.
+        self.with_registry_keys(&|key| {
+            roots.iter().any(|root| is_at_or_below(key, root) || is_at_or_below(root, key))
+        })
+    }
+
+    /// Keeps the registry keys of SSIS, and those that `keeps` selects.
+    fn with_registry_keys(mut self, keeps: &dyn Fn(&str) -> bool) -> ClusterDescription {
+        let mut filtered: Vec<(Arc<Registry>, Arc<Registry>)> = Vec::new();
         for registry in self.registries.values_mut() {
-            Arc::make_mut(registry)
-                .retain_keys(&|key| is_of_ssis(key) || saved.iter().any(|root| is_at_or_below(key, root)));
+            // Nodes can share one export.
+            let known = filtered.iter().find(|(whole, _)| Arc::ptr_eq(whole, registry));
+            let kept = known.map_or_else(
+                || Arc::new(registry.filtered(&|key| keys::looks_like_ssis_key(key) || keeps(key))),
+                |(_, kept)| Arc::clone(kept),
+            );
+            filtered.push((std::mem::replace(registry, Arc::clone(&kept)), kept));
         }
         self
     }

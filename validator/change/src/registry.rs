@@ -158,11 +158,15 @@ impl Registry {
         self.0.retain(|_, key| keeps(&key.path));
     }
 
+    /// Returns a copy with only the keys that `keeps` selects.
+    pub(super) fn filtered(&self, keeps: &dyn Fn(&str) -> bool) -> Registry {
+        let kept = self.0.iter().filter(|(_, key)| keeps(&key.path));
+        Registry(kept.map(|(id, key)| (id.clone(), key.clone())).collect())
+    }
+
     /// Returns a copy of the registry with only the key `root` and its subkeys.
     pub(super) fn subtree(&self, root: &str) -> Registry {
-        let mut copy = self.clone();
-        copy.retain_keys(&|key| is_at_or_below(key, root));
-        copy
+        self.filtered(&|key| is_at_or_below(key, root))
     }
 
     /// Renders the registry in the format of `reg export`.

@@ -127,6 +127,7 @@ impl Checkup {
         };
         let stated =
             if exam::has_likely_symptom(estate, findings) || needs_search() { describe() } else { None };
+        let stated = stated.map(ClusterDescription::without_unused_registry_keys);
         let search = stated.clone().and_then(|description| Search::new(description, known.is_quick, stop));
         let stated = stated.filter(|_| search.as_ref().is_some_and(Search::has_symptoms) || needs_search());
         let mut checkup = match search.filter(|_| stated.is_some()) {

@@ -164,6 +164,7 @@ impl<'a> CheckedFile<'a> {
 
     fn describe(&self, files: &dyn Files) -> Option<ClusterDescription> {
         ClusterDescription::read_as_of(files, self.estate, self.today)
+            .map(ClusterDescription::without_unused_registry_keys)
     }
 }
 

@@ -7,6 +7,7 @@ use callboard_sim::model::registry::is_at_or_below;
 use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::source::Place;
+use crate::survey::keys::{CRYPTO_PROVIDER_KEY, SERVICES_KEY};
 use crate::survey::registry::RegistryValue;
 use crate::survey::{ResourceType, Survey, folded, keys, same_name};
 use crate::words::names::{self, DEFAULT_INSTANCE, strip_prefix_ignore_case};
@@ -26,11 +27,6 @@ pub(super) static RULE: Rule = rule! {
     implies: [UnsimulatedFailure],
     needs: [("possible-owners", SameRole), ("checkpoint", WholeEstate)],
 };
-
-/// The registry key of SQL Server's Extensible Key Management. It is created by hand, and matters even
-/// without values.
-const CRYPTO_PROVIDER_KEY: &str = r"SOFTWARE\Microsoft\SQL Server Cryptographic Provider";
-const SERVICES_KEY: &str = r"SYSTEM\CurrentControlSet\Services\";
 
 /// The service or SQL Server instance that reads a registry setting. Names are in lower case.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
@@ -234,6 +230,7 @@ fn split_sql_server_key(key: &str) -> Option<(&str, &str)> {
     Some(rest.split_once('\\').unwrap_or((rest, "")))
 }
 
+/// Fixes are tried with only the keys of [`keys::keys_with_settings`], so that list must cover all that count here.
 fn consumer_of_registry_value(
     value: &RegistryValue,
     instances: &BTreeMap<String, String>,

@@ -52,6 +52,31 @@ pub fn looks_like_ssis_key(key: &str) -> bool {
         .any(|part| part == "ssis" || part == "msdts" || part.starts_with("serviceconfig"))
 }
 
+/// The registry key of SQL Server's Extensible Key Management. It is created by hand, and matters even
+/// without values.
+pub(crate) const CRYPTO_PROVIDER_KEY: &str = r"SOFTWARE\Microsoft\SQL Server Cryptographic Provider";
+pub(crate) const SERVICES_KEY: &str = r"SYSTEM\CurrentControlSet\Services\";
+
+/// Lists the keys below which rules look for the settings of SQL Server, of SSIS and of `services`, and those that
+/// `checkpoints` save, as they are written or once they are corrected.
+pub fn keys_with_settings<'a>(
+    services: impl Iterator<Item = &'a str>,
+    checkpoints: impl Iterator<Item = &'a str>,
+) -> Vec<String> {
+    let mut keys = vec![CRYPTO_PROVIDER_KEY.to_owned()];
+    for software in ["SOFTWARE", r"SOFTWARE\Wow6432Node"] {
+        keys.extend(
+            ["Microsoft SQL Server", "MSSQLSERVER"].map(|key| format!(r"{software}\Microsoft\{key}")),
+        );
+    }
+
+    let to_key = |service: &str| format!(r"{SERVICES_KEY}{}\Parameters", service.trim());
+    keys.extend(services.map(to_key));
+    keys.extend(SSIS_RELEASE_NAMES.iter().map(|release| to_key(release.service_name)));
+    keys.extend(checkpoints.flat_map(|key| [normalize_checkpoint_key(key), relative(key)]));
+    keys
+}
+
 /// Returns the reason why Windows would reject a key as a checkpoint, if it would (`wsfc:W-CHK-01`).
 pub(crate) fn checkpoint_rejection_reason(key: &str) -> Option<&'static str> {
     let trimmed = key.trim();
