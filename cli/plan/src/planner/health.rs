@@ -159,11 +159,17 @@ fn healthy_replicas_of(view: AvailabilityGroupView<'_>) -> impl Iterator<Item = 
     view.group.replicas.iter().filter_map(move |id| HealthyReplica::of(view, *id))
 }
 
-/// Returns those of the groups that a change of `setting` can affect. A mode or a failover affects only its own.
+/// Returns those of the groups that a change of `setting` can affect. A mode, a failover and a replica that
+/// comes or goes affect only their own.
 pub(super) fn healthy_replicas_around(cluster: &LiveCluster, setting: &Setting) -> Vec<HealthyReplica> {
     let only = match setting {
         Setting::Owner(role) => cluster.availability_group_in_role(role),
-        Setting::ReplicaTaskDone(task) if matches!(task.operation, ReplicaOperation::SetMode { .. }) => {
+        Setting::ReplicaTaskDone(task)
+            if matches!(
+                task.operation,
+                ReplicaOperation::SetMode { .. } | ReplicaOperation::Add(_) | ReplicaOperation::Remove(_)
+            ) =>
+        {
             cluster.availability_group(&task.availability_group)
         }
         _ => None,
