@@ -104,7 +104,8 @@ fn measure_layouts(
     let path = inputs::resolve_estate(&args.same, io)?;
     let (estate, report) = read_estate(&path, io)?;
     answer::checkup::existing_problems::add_problems_of_estate(remarks, &path, &estate, &report);
-    let cluster = LiveCluster::new(read_editable_estate(&args.same, io)?, ClusterDescription::default())?;
+    let current = read_editable_estate(&args.same, io)?.without_unused_registry_keys();
+    let cluster = LiveCluster::new(current, ClusterDescription::default())?;
     let request = Request { may_assume: true, ..args.ssis.to_request(None)? };
     let unnamed = Request { name: None, address: None, ..request };
     let set_up = |layout, request| ssis::set_up(&cluster, layout, request).map_err(explain_obstacle);

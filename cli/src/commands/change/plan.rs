@@ -520,6 +520,7 @@ fn set_up_ssis(args: &Args, io: &mut Io<'_>) -> Result<PlanInputsV1, Error> {
     let request = Request { managers, ..args.ssis_options.to_request(Some(layout))? };
     request.name.map(check_network_name).transpose()?;
     let Start { current, decisions, .. } = read_start(args, io)?;
+    let current = current.without_unused_registry_keys();
     let cluster = LiveCluster::new(current.clone(), ClusterDescription::default())?;
     let setup = ssis::set_up(&cluster, layout, request).map_err(explain_obstacle)?;
     Ok(PlanInputsV1 {
