@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Measure how CPU time grows with clusters, groups, faults and logins, and a rolling patch beside crm_simulate.
+"""Measure how CPU time grows with clusters, groups, faults, logins and registry keys, and beside crm_simulate.
 
 Every answer is checked. Without --program, the release build is made first.
 """
@@ -21,6 +21,60 @@ import ordinary
 
 ROOT = Path(__file__).resolve().parent.parent
 GAVE_UP = "the search for fixes reached its limit"
+
+PAIR = """windows-server = "2022"
+sql-server = "2019"
+cluster.name = "CLU1"
+quorum.quorum-resource = "Witness"
+node = [{ name = "OLD1" }, { name = "OLD2" }]
+[[group]]
+name = "Cluster Group"
+owner-node = "OLD1"
+[[resource]]
+name = "Witness"
+type = "File Share Witness"
+group = "Cluster Group"
+"""
+GROUP = """[[group]]
+name = "AG{number}"
+owner-node = "OLD1"
+[[resource]]
+name = "AG{number}"
+type = "SQL Server Availability Group"
+group = "AG{number}"
+databases = ["Data{number}"]
+""" + "".join(
+    f"""[[replica]]
+availability-group = "AG{{number}}"
+replica-server-name = "{node}"
+availability-mode = "SYNCHRONOUS_COMMIT"
+failover-mode = "AUTOMATIC"
+"""
+    for node in ("OLD1", "OLD2")
+)
+# SSIS has neither a shared configuration file nor a checkpoint.
+SSIS = """windows-server = "2019"
+sql-server = "2019"
+node = [{ name = "N1", registry = "wide.reg" }, { name = "N2", registry = "wide.reg" }]
+group = [{ name = "Sales", owner-node = "N1" }]
+resource = [
+    { name = "Disk", type = "Physical Disk", group = "Sales", volumes = ["P:"] },
+    { name = "Address", type = "IP Address", group = "Sales", address = "192.0.2.30" },
+    { name = "SALESSQL", type = "Network Name", group = "Sales", depends-on = ["Address"] },
+    { name = "SQL Server", type = "SQL Server", group = "Sales", depends-on = ["SALESSQL", "Disk"] },
+    { name = "SSIS", type = "Generic Service", group = "Sales", service-name = "MsDtsServer150" },
+]
+"""
+SSIS_KEY = r"""Windows Registry Editor Version 5.00
+
+[HKEY_LOCAL_MACHINE\SOFTWARE\Microsoft\Microsoft SQL Server\150\SSIS\ServiceConfigFile]
+@="C:\\Program Files\\Microsoft SQL Server\\150\\DTS\\Binn\\MsDtsSrvr.ini.xml"
+"""
+UNUSED_KEY = r"""
+[HKEY_LOCAL_MACHINE\SOFTWARE\Classes\CLSID\{number:08X}\InprocServer32]
+@="lib{number}.dll"
+"ThreadingModel"="Both"
+"""
 
 
 @dataclass(frozen=True)
@@ -152,6 +206,20 @@ class Bench:
         script = Call(f"apply {name}.json --backend script -o {name}-script", "WRITTEN")
         return {"plan": plan, "gate": gate, "script": script}
 
+    def migration(self, count: int) -> Call:
+        estate = PAIR + "".join(GROUP.format(number=number) for number in range(count))
+        (self.folder / f"old{count}.toml").write_text(estate)
+        (self.folder / f"new{count}.toml").write_text(estate.replace("OLD", "NEW").replace('"2019"', '"2022"'))
+        return Call(f"plan old{count}.toml new{count}.toml", f"READY  {7 * count + 5} steps")
+
+    def registry(self, keys: int) -> None:
+        """Compare the report on an SSIS that needs a fix with reading its registry export once."""
+        unused = "".join(UNUSED_KEY.format(number=number) for number in range(keys))
+        (self.folder / "wide.reg").write_text(SSIS_KEY + unused, encoding="utf-16", newline="\r\n")
+        (self.folder / "wide.toml").write_text(SSIS)
+        reading = Call("validate wide.reg", "NO ERRORS")
+        self.compare("wide registry / reading it", Call("report wide.toml", "SSIS"), reading, 3)
+
     def space(self, groups: int) -> None:
         calls = []
         for has_space in (True, False):
@@ -176,7 +244,7 @@ class Bench:
 
 
 def main() -> None:
-    works = ["folders", "merged", "groups", "faults", "logins", "space", "patch", "earlier"]
+    works = ["folders", "merged", "groups", "faults", "logins", "migration", "registry", "space", "patch", "earlier"]
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--program", type=Path, help="a callboard that is built already")
     parser.add_argument("--earlier", type=Path, help="an earlier release of callboard, to compare a report with")
@@ -206,6 +274,10 @@ def main() -> None:
                 few = bench.disabled_logins(30)
                 for title, call in bench.disabled_logins(300).items():
                     bench.compare(f"{title}, 300 disabled / 30", call, few[title], 12)
+            elif work == "migration":
+                bench.compare("migration, 40 groups / 4", bench.migration(40), bench.migration(4), 12)
+            elif work == "registry":
+                bench.registry(100_000)
             elif work == "space":
                 bench.space(1)
                 bench.space(10)
