@@ -14,7 +14,7 @@ use super::estate::{is_built_in, resource_type_of};
 use super::health::is_node_down;
 use super::hosts::host_of_server_name;
 use super::inventory::{Fact, FactValue, Inventory, InventoryObject};
-use super::notes::{Note, Notes};
+use super::notes::{Bearing, Note, Notes};
 use super::record::{ObjectKind, ParsedExport};
 
 /// The clusters for which a part can decide.
@@ -88,8 +88,8 @@ pub const COLLECTOR_PARTS: &[CollectorPart] = &[
 ];
 
 /// A row of `not_read` in the collector's file.
-#[derive(Debug, Clone, Serialize, Deserialize)]
-pub(super) struct UnreadPart {
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct UnreadPart {
     pub(super) part: String,
     pub(super) reason: String,
 }
@@ -118,38 +118,24 @@ impl UnreadPart {
     }
 }
 
-/// Notes the server of each unread part. If its node is down, the error needs no other explanation.
-pub(super) fn note_servers<'a>(
-    unread: impl Iterator<Item = &'a UnreadPart>,
-    inventory: &Inventory,
-    notes: &mut Notes,
-) {
-    for one in unread {
-        notes.gaps_of_servers.extend(one.server().map(|server| (one.to_string(), server.to_owned())));
-        if let Some(node) = one.host().filter(|node| is_node_down(inventory, node)) {
-            notes.gaps_of_down_nodes.insert(one.to_string(), node.to_owned());
-            notes.script_errors.retain(|(_, error)| error.message != one.reason);
-        }
-    }
-}
-
-/// Returns the findings of those parts that cannot change a verdict on this cluster.
-pub(super) fn harmless<'a>(
-    unread: impl Iterator<Item = &'a UnreadPart>,
-    inventory: &Inventory,
-) -> Vec<String> {
+/// Gives each finding about an unread part its server and its bearing. If its node is down, the error needs no other
+/// explanation.
+pub(super) fn weigh_unread(inventory: &Inventory, notes: &mut Notes) {
     let mut known = BTreeMap::new();
-    let mut texts = Vec::new();
-    for one in unread {
-        let Some(part) = COLLECTOR_PARTS.iter().find(|part| part.name == one.part) else { continue };
-        if !*known
-            .entry((part.relevance, one.subject()))
-            .or_insert_with(|| could_decide(part.relevance, one.subject(), inventory))
-        {
-            texts.push(one.to_string());
+    for note in &mut notes.findings {
+        let Some(unread) = &note.unread_part else { continue };
+        note.server = unread.server().map(str::to_owned);
+        if let Some(node) = unread.host().filter(|node| is_node_down(inventory, node)) {
+            note.bearing = Bearing::NodeDown(node.to_owned());
+            notes.script_errors.retain(|(_, error)| error.message != unread.reason);
+        }
+
+        let Some(part) = COLLECTOR_PARTS.iter().find(|part| part.name == unread.part) else { continue };
+        let key = (part.relevance, unread.subject().map(str::to_owned));
+        if !*known.entry(key).or_insert_with(|| could_decide(part.relevance, unread.subject(), inventory)) {
+            note.bearing = Bearing::Harmless;
         }
     }
-    texts
 }
 
 /// Lists the parts that a file lacks, although today's collector would have run them. Their facts were not
@@ -203,7 +189,7 @@ pub(super) fn note_skipped(exports: &[ParsedExport], inventory: &mut Inventory, 
         ),
     };
     let text = format!("{what}; `callboard import --collector` writes the whole script");
-    notes.exclusions.push(Note { place: cluster.facts[PROPERTY].at.clone(), text });
+    notes.exclusions.push(Note::new(&cluster.facts[PROPERTY].at, text));
 }
 
 fn could_decide(relevance: Relevance, subject: Option<&str>, inventory: &Inventory) -> bool {

@@ -10,7 +10,7 @@ use callboard_sim::model::unknown::{WarnedState, WarningKind};
 use super::hosts::host_of_server_name;
 use super::implied::has_lost_its_vote;
 use super::inventory::{Inventory, InventoryObject};
-use super::notes::Notes;
+use super::notes::{Bearing, Note, Notes};
 use super::record::ObjectKind;
 use super::states::NODE_DOWN_REASON_PROPERTY;
 
@@ -73,15 +73,13 @@ pub(super) fn report_unhealthy_states(inventory: &Inventory, notes: &mut Notes) 
                 let warned = [WarningKind::Quarantined, WarningKind::Isolated]
                     .into_iter()
                     .find(|one| one.name().eq_ignore_ascii_case(reason.unwrap_or(state)));
-                notes
-                    .states
-                    .extend(warned.map(|one| (text.clone(), WarnedState::of_node(one, object.name()))));
-                notes.push_finding(&object.facts[key].at, text);
-                if reason.is_none()
-                    && estate_records_unhealthy_state(inventory, &explained_roles, object, key, state)
-                {
-                    notes.findings_also_in_estate.extend(notes.findings.last().cloned());
-                }
+                let is_recorded = reason.is_none()
+                    && estate_records_unhealthy_state(inventory, &explained_roles, object, key, state);
+                notes.findings.push(Note {
+                    state: warned.map(|one| WarnedState::of_node(one, object.name())),
+                    bearing: if is_recorded { Bearing::InEstate } else { Bearing::Open },
+                    ..Note::new(&object.facts[key].at, text)
+                });
             }
         }
     }

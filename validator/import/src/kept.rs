@@ -63,7 +63,7 @@ pub(super) fn record_values(last: &str, edited: &[u8], generated: &mut MemoryFil
     let mut warnings = Notes::default();
     for conflict in merged.into_iter().flat_map(|(_, conflicts)| conflicts) {
         let text = format!("in {ESTATE_FILE_NAME}, {}", conflict.describe("the export"));
-        let note = Note { place: ESTATE_FILE_NAME.to_owned(), text };
+        let note = Note::new(ESTATE_FILE_NAME, text);
         match conflict.kind {
             ConflictKind::Warning => {}
             // An estate file knows a warning only by its text.

@@ -318,9 +318,7 @@ fn import_cluster(
     last.add_previous_facts(&mut inventory, &mut notes);
     state.update(&mut inventory);
     last.warnings = warnings::carry_over(std::mem::take(&mut last.warnings), &exports, &mut notes);
-    let unread = last.warnings.iter().filter_map(|warning| warning.unread_part.as_ref());
-    collector_parts::note_servers(unread.clone(), &inventory, &mut notes);
-    notes.harmless_gaps.extend(collector_parts::harmless(unread, &inventory));
+    collector_parts::weigh_unread(&inventory, &mut notes);
     collector_parts::note_skipped(&exports, &mut inventory, &mut notes);
     health::report_unhealthy_states(&inventory, &mut notes);
     replica_states::complete(&mut inventory, &rounds, &mut notes);

@@ -1,8 +1,9 @@
 //! The findings and remarks that accompany an imported estate.
 
-use std::collections::{BTreeMap, BTreeSet};
-
+use callboard_check::words::names::same_name;
 use callboard_sim::model::unknown::WarnedState;
+
+use super::collector_parts::UnreadPart;
 
 /// A message of the import to the user, with the file and line of the cluster export that it is about.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -11,6 +12,37 @@ pub struct Note {
     pub place: String,
     /// The text of the import's message to the user.
     pub text: String,
+    /// The state of a node or replica that it reports.
+    pub(crate) state: Option<WarnedState>,
+    /// The node or instance on which something was not read.
+    pub(crate) server: Option<String>,
+    /// The part of the collector that has failed.
+    pub(crate) unread_part: Option<UnreadPart>,
+    pub(crate) bearing: Bearing,
+}
+
+/// The meaning of a finding for the verdicts on an estate.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) enum Bearing {
+    /// It could change a verdict, and no key records it.
+    Open,
+    /// A key of the estate records it, so that validating the estate reports it again.
+    InEstate,
+    /// Something is unread that no verdict on this cluster needs.
+    Harmless,
+    /// Something is unread because this node is down.
+    NodeDown(String),
+}
+
+impl Note {
+    /// Makes a note about a place, which is `file:line` or `file`.
+    pub fn new(place: &str, text: String) -> Note {
+        Note { place: place.to_owned(), text, state: None, server: None, unread_part: None, bearing: Bearing::Open }
+    }
+
+    pub(crate) fn of_state(place: &str, text: String, state: WarnedState) -> Note {
+        Note { state: Some(state), ..Note::new(place, text) }
+    }
 }
 
 /// The findings, assumptions and skipped items of one import.
@@ -20,9 +52,6 @@ pub struct Notes {
     pub findings: Vec<Note>,
     /// The findings that make the estate unreliable: unread files or rows, and files that disagree.
     pub doubts: Vec<Note>,
-    /// The import's findings about unhealthy states that the generated estate also records. Validating that
-    /// estate reports them again.
-    pub findings_also_in_estate: Vec<Note>,
     /// Messages that tell the user which decisions and assumptions the import made.
     pub remarks: Vec<String>,
     /// The assumptions that the import made where no export states a value.
@@ -31,14 +60,6 @@ pub struct Notes {
     pub not_understood: Vec<Note>,
     /// The nodes that wait for a restart.
     pub nodes_awaiting_restart: Vec<String>,
-    /// The texts of the findings about something unread that no verdict on this cluster needs.
-    pub harmless_gaps: BTreeSet<String>,
-    /// The texts of the findings about something unread on a node that is down, each with that node.
-    pub gaps_of_down_nodes: BTreeMap<String, String>,
-    /// The texts of the findings and exclusions that report the state of a node or replica, each with that state.
-    pub states: BTreeMap<String, WarnedState>,
-    /// The texts of the findings about something unread on one node or instance, each with that server.
-    pub gaps_of_servers: BTreeMap<String, String>,
     /// The errors of the query and the collector, each after the name of its file.
     pub script_errors: Vec<(String, super::script_errors::ScriptError)>,
     /// What the servers have withheld from the query.
@@ -53,7 +74,7 @@ pub struct Notes {
 
 impl Notes {
     pub(super) fn push_finding(&mut self, place: &str, text: String) {
-        self.findings.push(Note { place: place.to_owned(), text });
+        self.findings.push(Note::new(place, text));
     }
 
     /// Adds a finding about a server, unless another of its groups has led to it.
@@ -65,14 +86,17 @@ impl Notes {
 
     /// Adds a finding about something that was not read on one server.
     pub(super) fn push_gap_of_server(&mut self, server: &str, place: &str, text: String) {
-        self.gaps_of_servers.insert(text.clone(), server.to_owned());
-        self.push_finding_once(place, text);
+        self.findings.push(Note { server: Some(server.to_owned()), ..Note::new(place, text) });
+    }
+
+    /// Returns whether a finding says that something was not read on a server.
+    pub(super) fn has_gap_of(&self, server: &str) -> bool {
+        self.findings.iter().filter_map(|note| note.server.as_deref()).any(|own| same_name(own, server))
     }
 
     /// Names a fault that has a key in the estate, and so is no import warning.
     pub(super) fn push_stated_fault(&mut self, place: &str, text: String) {
-        self.push_finding(place, text);
-        self.findings_also_in_estate.extend(self.findings.last().cloned());
+        self.findings.push(Note { bearing: Bearing::InEstate, ..Note::new(place, text) });
     }
 
     pub(super) fn push_remark(&mut self, text: String) {
@@ -89,7 +113,7 @@ impl Notes {
 
     pub(super) fn push_unread_file(&mut self, name: &str, why: String) {
         self.push_unreliable_data_finding(name, format!("it was not read: {why}"));
-        self.unread_files.push(Note { place: name.to_owned(), text: why });
+        self.unread_files.push(Note::new(name, why));
     }
 
     pub(super) fn push_assumption(&mut self, text: String) {
@@ -99,12 +123,10 @@ impl Notes {
 
     /// Returns the import's findings, except those that validating the generated estate would report again.
     pub fn findings_not_in_estate(&self) -> Vec<Note> {
-        let stated: BTreeSet<(&str, &str)> =
-            self.findings_also_in_estate.iter().map(|note| (&*note.place, &*note.text)).collect();
-        self.findings.iter().filter(|note| !stated.contains(&(&*note.place, &*note.text))).cloned().collect()
+        self.findings.iter().filter(|note| note.bearing != Bearing::InEstate).cloned().collect()
     }
 
     pub(super) fn push_skipped_input(&mut self, place: &str, text: String) {
-        self.not_understood.push(Note { place: place.to_owned(), text });
+        self.not_understood.push(Note::new(place, text));
     }
 }

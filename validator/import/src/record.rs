@@ -385,7 +385,7 @@ pub(super) struct ParsedExport {
     /// The settings that `collect.ps1` has read from other nodes, each as if it were a file of its own.
     pub(super) other_nodes: Vec<ParsedExport>,
     /// The parts of the collector that failed. Each has a finding too.
-    pub(super) unread_parts: Vec<super::collector_parts::UnreadPart>,
+    pub(super) unread_parts: Vec<(usize, super::collector_parts::UnreadPart)>,
     /// The parts of the collector that did not run; `None` for any other file.
     pub(super) skipped_parts: Option<Vec<&'static str>>,
 }
@@ -414,6 +414,7 @@ impl ParsedExport {
         self.unreadable_row_lines.extend(other.unreadable_row_lines);
         self.truncated_listing = other.truncated_listing;
         self.errors.extend(other.errors);
+        self.unread_parts.extend(other.unread_parts);
         self.has_failed_query |= other.has_failed_query;
     }
 

@@ -56,7 +56,7 @@ pub(super) fn complete(inventory: &mut Inventory, rounds: &Rounds, notes: &mut N
         }
         if group.has_fact(QUERIED_PROPERTY) && !is_known_by_one && !has_no_primary(group, inventory) {
             match find_unread_lag(group, inventory) {
-                Some(Note { place, text }) => notes.push_finding(&place, text),
+                Some(note) => notes.findings.push(note),
                 None => report_unread_primary(group, inventory, rounds, notes),
             }
         }
@@ -66,16 +66,14 @@ pub(super) fn complete(inventory: &mut Inventory, rounds: &Rounds, notes: &mut N
 /// Reports why a replica gets no data. What the estate records of a secondary needs no import warning beside it.
 fn report_troubles(replica: &InventoryObject, inventory: &Inventory, notes: &mut Notes) {
     let [not_joined, missing, suspended, stalled, disconnected] = WARNING_PROPERTIES;
-    let state = |kind| WarnedState::of_replica(kind, replica.name(), replica.parent_name());
-    for (key, kind) in [
-        (suspended, WarningKind::Suspended),
-        (disconnected, WarningKind::Disconnected),
-        (missing, WarningKind::Stalled),
-        (stalled, WarningKind::Stalled),
-    ] {
-        notes.states.extend(replica.text_fact(key).map(|text| (text.to_owned(), state(kind))));
-    }
-    for key in WARNING_PROPERTIES {
+    let kinds = [
+        (not_joined, None),
+        (missing, Some(WarningKind::Stalled)),
+        (suspended, Some(WarningKind::Suspended)),
+        (stalled, Some(WarningKind::Stalled)),
+        (disconnected, Some(WarningKind::Disconnected)),
+    ];
+    for (key, kind) in kinds {
         let Some(text) = replica.text_fact(key) else { continue };
         let is_recorded = key == not_joined || key == suspended || key == disconnected;
         // A suspension on the primary shows as a fault of each secondary.
@@ -87,7 +85,8 @@ fn report_troubles(replica: &InventoryObject, inventory: &Inventory, notes: &mut
         if is_recorded && (is_secondary(replica, inventory) || is_resolving(replica)) || stops_secondaries {
             notes.push_stated_fault(&replica.facts[key].at, text.to_owned());
         } else {
-            notes.push_finding(&replica.facts[key].at, text.to_owned());
+            let state = kind.map(|kind| WarnedState::of_replica(kind, replica.name(), replica.parent_name()));
+            notes.findings.push(Note { state, ..Note::new(&replica.facts[key].at, text.to_owned()) });
         }
     }
 }
@@ -124,8 +123,7 @@ pub(super) fn report_unexplained_disconnections(inventory: &Inventory, notes: &m
             let text = format!("{text}, for a reason that was not read");
             let state =
                 WarnedState::of_replica(WarningKind::Disconnected, replica.name(), replica.parent_name());
-            notes.states.insert(text.clone(), state);
-            notes.exclusions.push(Note { place: replica.facts[disconnected].at.clone(), text });
+            notes.exclusions.push(Note::of_state(&replica.facts[disconnected].at, text, state));
         }
     }
 }
@@ -157,21 +155,21 @@ fn find_unread_lag(group: &InventoryObject, inventory: &Inventory) -> Option<Not
         !replica.has_fact(LAG) && !primary.is_some_and(|name| same_name(name, replica.name()))
     });
 
-    let place = unread.first()?.at.clone();
+    let place = &unread.first()?.at;
     let text = format!(
         "the lag of {} in `{}` was not read, because a secondary does not report it; run the query on the primary{}",
         join_names(unread.iter().map(|replica| replica.name())),
         group.name(),
         primary.map_or_default(|name| format!(", `{name}`"))
     );
-    Some(Note { place, text })
+    Some(Note::new(place, text))
 }
 
 /// A secondary can look healthy while its primary has lost a database, so only the primary shows that a group works.
 fn report_unread_primary(group: &InventoryObject, inventory: &Inventory, rounds: &Rounds, notes: &mut Notes) {
     let Some(primary) = group.text_fact(PRIMARY_REPLICA_PROPERTY) else { return };
     if is_node_down(inventory, host_of_server_name(primary))
-        || notes.gaps_of_servers.values().any(|server| same_name(server, primary))
+        || notes.has_gap_of(primary)
     {
         return;
     }

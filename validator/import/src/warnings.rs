@@ -6,7 +6,7 @@ use callboard_check::words::names::folded;
 use serde::{Deserialize, Serialize};
 
 use super::collector_parts::UnreadPart;
-use super::notes::Notes;
+use super::notes::{Note, Notes};
 use super::record::{ExportRecord, ObjectKind, ParsedExport};
 use super::results;
 
@@ -25,7 +25,7 @@ pub(super) struct FileWarning {
     scope: Scope,
     /// The part of the collector that it is about. Whether that matters can change with each import.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub(super) unread_part: Option<UnreadPart>,
+    unread_part: Option<UnreadPart>,
 }
 
 impl Scope {
@@ -61,15 +61,15 @@ pub(super) fn carry_over(
         let is_covered = scope.kinds.is_empty() && scope.servers.is_empty();
         !is_covered && !scopes.contains_key(file_of(place))
     });
-    let unread: BTreeMap<String, &UnreadPart> =
-        exports.iter().flat_map(|export| &export.unread_parts).map(|part| (part.to_string(), part)).collect();
     let new = notes.findings.iter().map(|note| FileWarning {
-        unread_part: unread.get(&note.text).copied().cloned(),
+        unread_part: note.unread_part.clone(),
         place: note.place.clone(),
         text: note.text.clone(),
         scope: scopes.get(file_of(&note.place)).cloned().unwrap_or_default(),
     });
     let all = new.chain(earlier.iter().cloned()).collect();
-    earlier.into_iter().for_each(|warning| notes.push_finding(&warning.place, warning.text));
+    for FileWarning { place, text, unread_part, .. } in earlier {
+        notes.findings.push(Note { unread_part, ..Note::new(&place, text) });
+    }
     all
 }

@@ -186,9 +186,8 @@ impl EstateBuilder<'_> {
             object: instance.name().to_owned(),
             availability_group: None,
         };
-        self.notes.states.insert(text.clone(), state);
         let place = EstateSection::from_object("[[resource]]", instance).source_file_and_line;
-        self.notes.exclusions.push(Note { place, text });
+        self.notes.exclusions.push(Note::of_state(&place, text, state));
     }
 
     /// Determines the Windows Server version of the cluster. During a rolling upgrade it behaves like the

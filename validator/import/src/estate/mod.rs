@@ -23,7 +23,7 @@ use callboard_sim::model::unknown::{WarnedState, WarningKind};
 use callboard_sim::model::version::{SqlVersion, WindowsVersion, ssis_versions_of_service};
 
 use super::inventory::{FactValue, Inventory};
-use super::notes::Notes;
+use super::notes::{Bearing, Note, Notes};
 use super::record::ObjectKind;
 pub(super) use replicas::node_of_replica;
 pub(super) use roles::{CORE_GROUP, is_built_in, resource_type_of};
@@ -136,42 +136,36 @@ pub(super) fn to_stored_text(text: &str) -> String {
 /// Adds the findings that no other key records, so that a report of the estate is that of its exports.
 pub(super) fn append_warnings(files: &mut MemoryFiles, notes: &Notes) {
     let Some(estate) = files.0.get_mut(ESTATE_FILE_NAME) else { return };
-    let findings = notes.findings_not_in_estate();
     let mut down_nodes = BTreeSet::new();
-    let findings = findings.iter().filter_map(|note| {
-        if notes.harmless_gaps.contains(&note.text) {
-            Some((
-                note,
-                format!("{}; correct that, and collect again", note.text.trim_end_matches('.')),
-                false,
-            ))
-        } else if let Some(node) = notes.gaps_of_down_nodes.get(&note.text) {
-            // One warning stands for all that could not be read there.
-            down_nodes.insert(node).then(|| (note, format!("`{node}` is down, and was not read"), true))
-        } else {
-            Some((note, note.text.clone(), true))
+    let findings = notes.findings.iter().filter_map(|note| match &note.bearing {
+        Bearing::Open => Some((note.clone(), true)),
+        Bearing::InEstate => None,
+        Bearing::Harmless => {
+            let text = format!("{}; correct that, and collect again", note.text.trim_end_matches('.'));
+            Some((Note::new(&note.place, text), false))
         }
+        // One warning stands for all that could not be read there.
+        Bearing::NodeDown(node) => down_nodes.insert(node).then(|| {
+            let text = format!("`{node}` is down, and was not read");
+            (Note::of_state(&note.place, text, WarnedState::of_node(WarningKind::Down, node)), true)
+        }),
     });
-    let exclusions = notes.exclusions.iter().map(|note| (note, note.text.clone(), false));
-    for (note, text, could_decide) in findings.chain(exclusions).take(MAX_FINDINGS) {
+    let exclusions = notes.exclusions.iter().map(|note| (note.clone(), false));
+
+    for (note, could_decide) in findings.chain(exclusions).take(MAX_FINDINGS) {
         let mut section = EstateSection::new("[[import-warning]]", &note.place);
         section.set_text("source", Some(&to_stored_text(&note.place)));
-        section.set_text("text", Some(&to_stored_text(&text)));
+        section.set_text("text", Some(&to_stored_text(&note.text)));
         if !could_decide {
             section.set_value("could-decide", FactValue::Flag(false));
         }
-        let down = notes
-            .gaps_of_down_nodes
-            .get(&note.text)
-            .filter(|_| could_decide)
-            .map(|node| WarnedState::of_node(WarningKind::Down, node));
-        if let Some(state) = down.as_ref().or(notes.states.get(&note.text)) {
+        if let Some(state) = &note.state {
             section.set_text("kind", Some(state.kind.name()));
             section.set_text("object", Some(&to_stored_text(&state.object)));
             if let Some(group) = &state.availability_group {
                 section.set_text("availability-group", Some(&to_stored_text(group)));
             }
-        } else if let Some(server) = notes.gaps_of_servers.get(&note.text).filter(|_| could_decide) {
+        } else if let Some(server) = &note.server {
             section.set_text("object", Some(&to_stored_text(server)));
         }
         for (_, line) in section.to_toml_lines() {

@@ -229,11 +229,10 @@ impl<'a> Listener<'a> {
         let (name, group, at) = (self.object.name(), self.group.name(), &self.object.at);
         Draft::new(inventory, ObjectKind::Resource, resource, at)
             .value("persistent-state", FactValue::Number(1));
-        notes.push_finding(
+        notes.push_stated_fault(
             at,
             format!("no address of the listener `{name}` of `{group}` is online, so clients cannot use it"),
         );
-        notes.findings_also_in_estate.extend(notes.findings.last().cloned());
     }
 
     /// Returns the state of the network name: that of its best address, or else that of the group.

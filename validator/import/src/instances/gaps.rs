@@ -11,7 +11,7 @@ use super::failure::Failure;
 use super::listing::{Completeness, Listing};
 use super::merge::{Instance, Instances};
 use super::part::{PARTS, Part, PartInfo};
-use crate::notes::Notes;
+use crate::notes::{Bearing, Note, Notes};
 use crate::origin::SECONDS_PER_DAY;
 
 const HOW_TO_SAVE: &str = "run the query there again, and save all of its output with `sqlcmd -W -u -o FILE`";
@@ -104,10 +104,12 @@ fn report_incomplete(instance: &Instance, notes: &mut Notes) {
             let Some(failure) = unexpected_failure(listing) else { continue };
             let text = format!("the {} of `{}` were not read: {failure}", info.plural, listing.server);
             // The estate shows this gap by itself, unless an older result fills it.
-            if info.part.is_optional() || instance.complete(info.part).is_none() {
-                notes.harmless_gaps.insert(text.clone());
-            }
-            notes.push_gap_of_server(&listing.server, &listing.place(), text);
+            let is_harmless = info.part.is_optional() || instance.complete(info.part).is_none();
+            notes.findings.push(Note {
+                server: Some(listing.server.clone()),
+                bearing: if is_harmless { Bearing::Harmless } else { Bearing::Open },
+                ..Note::new(&listing.place(), text)
+            });
         }
     }
     let lacks_right = |listing: &Listing| {
@@ -151,6 +153,9 @@ fn report_outdated(group: &Group<'_>, notes: &mut Notes) {
             "the result of `{0}` is {age} older than that of `{1}` in {2}, so changes to logins and jobs since then were not checked; run the query on `{0}` again",
             old.server, new.server, new.origin.file
         );
-        notes.push_gap_of_server(&old.server, &old.place(), text);
+        // Another group of this server may have led to it.
+        if notes.findings.iter().all(|note| note.place != old.place() || note.server.as_ref() != Some(&old.server)) {
+            notes.push_gap_of_server(&old.server, &old.place(), text);
+        }
     }
 }

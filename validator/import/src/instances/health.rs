@@ -173,8 +173,8 @@ impl<'a> Writer<'a> {
                 primary.name, self.replica.name
             );
             let state = WarnedState::of_node(WarningKind::NoConnectGrant, &self.replica.name);
-            if notes.states.insert(text.clone(), state).is_none() {
-                notes.exclusions.push(Note { place: self.place.clone(), text });
+            if notes.exclusions.iter().all(|note| note.state.as_ref() != Some(&state)) {
+                notes.exclusions.push(Note::of_state(&self.place, text, state));
             }
         }
     }

@@ -73,7 +73,7 @@ impl Roster {
             }
             if *is_excluded {
                 let text = format!("instance `{name}`, which servers.txt excludes");
-                notes.exclusions.push(Note { place: place.clone(), text });
+                notes.exclusions.push(Note::new(place, text));
                 notes.instances.excluded.insert(key.clone());
             } else if !replicas.contains(key) {
                 let text = format!(

@@ -12,7 +12,7 @@ use super::listing::Listing;
 use crate::estate::resource_type_of;
 use crate::health::is_stopped;
 use crate::inventory::{Inventory, InventoryObject};
-use crate::notes::Notes;
+use crate::notes::{Note, Notes};
 use crate::record::ObjectKind;
 
 pub(crate) fn report_stopped_partners(inventory: &Inventory, listings: &[Listing], notes: &mut Notes) {
@@ -30,10 +30,8 @@ pub(crate) fn report_stopped_partners(inventory: &Inventory, listings: &[Listing
                 && engine.text_fact("start-type") == Some("Automatic")
             {
                 let text = format!("SQL Server is stopped on `{server}`, the failover partner of `{group}`");
-                notes
-                    .states
-                    .insert(text.clone(), WarnedState::of_replica(WarningKind::Stopped, server, group));
-                notes.push_finding(&engine.facts["State"].at, text);
+                let state = WarnedState::of_replica(WarningKind::Stopped, server, group);
+                notes.findings.push(Note::of_state(&engine.facts["State"].at, text, state));
             }
         }
     }

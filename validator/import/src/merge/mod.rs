@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::inventory::{ExportCoverage, Inventory, SHARED_VOLUME_MARKER_PROPERTY};
 use super::names::ObjectNameIndex;
-use super::notes::Notes;
+use super::notes::{Note, Notes};
 use super::record::{ExportRecord, ObjectKind, ParsedExport, is_guid};
 use super::{replicas, views};
 
@@ -28,6 +28,10 @@ pub(super) fn merge_exports(
     let export_times =
         exports.iter().rev().map(|export| (export.name.as_str(), export.export_time)).collect();
     for export in exports {
+        for (line, unread) in &export.unread_parts {
+            let note = Note::new(&format!("{}:{line}", export.name), unread.to_string());
+            notes.findings.push(Note { unread_part: Some(unread.clone()), ..note });
+        }
         export
             .findings
             .iter()

@@ -163,8 +163,7 @@ impl Sighting {
             return;
         }
         export.skipped_parts = None;
-        for unread in Vec::from_iter(export.unread_parts.extract_if(.., |one| one.part == "cluster")) {
-            export.findings.retain(|(_, text)| *text != unread.to_string());
+        for (_, unread) in export.unread_parts.extract_if(.., |(_, one)| one.part == "cluster") {
             export.errors.retain(|error| error.message != unread.reason);
         }
     }
@@ -216,7 +215,8 @@ fn node_of(result: &QueryResult, export: &ParsedExport) -> Option<NodeWithoutQuo
 
 /// Returns the node on which the collector has found no cluster, although the node belongs to one.
 fn node_of_collector(export: &ParsedExport) -> Option<NodeWithoutQuorum> {
-    let reason = export.unread_parts.iter().find(|unread| unread.part == "cluster")?.reason.to_lowercase();
+    let (_, unread) = export.unread_parts.iter().find(|(_, unread)| unread.part == "cluster")?;
+    let reason = unread.reason.to_lowercase();
     let of_kind = |kind| export.records.iter().filter(move |record| record.kind == Some(kind));
     let service = of_kind(ObjectKind::Service)
         .find(|service| service.get_text("name").is_some_and(|name| same_name(name, CLUSTER_SERVICE)))?;

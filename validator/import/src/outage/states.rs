@@ -47,8 +47,7 @@ fn stop_cluster(inventory: &mut Inventory, notes: &mut Notes) {
         if kind == WarningKind::NoQuorum {
             notes.push_stated_fault(&place, text.clone());
         }
-        notes.states.insert(text.clone(), WarnedState::of_node(kind, &name));
-        notes.exclusions.push(Note { place, text });
+        notes.exclusions.push(Note::of_state(&place, text, WarnedState::of_node(kind, &name)));
         node.facts.remove(NODE_DOWN_REASON_PROPERTY);
         set(node, "State", FactValue::from_text("Down"));
     }

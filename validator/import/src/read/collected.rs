@@ -33,13 +33,12 @@ pub(super) fn read_collected_json(tree: &Tree, lines: &LineIndex, export: &mut P
     for gap in &gaps {
         let text = |column| gap.get_text(column).unwrap_or_default().to_owned();
         let unread = UnreadPart { part: text("part"), reason: text("reason") };
-        export.findings.push((gap.line, unread.to_string()));
         export.errors.extend(gap.get_text("type").map(|exception| ScriptError {
             source: ErrorSource::Collector { part: text("part"), exception: exception.to_owned() },
             line: text("line").parse().ok(),
             message: text("reason"),
         }));
-        export.unread_parts.push(unread);
+        export.unread_parts.push((gap.line, unread));
     }
     for (name, part) in
         parts.iter().filter(|(name, _)| !["schema", "not_read"].contains(&name.value.as_str()))

@@ -169,6 +169,7 @@ pub(super) fn read_export(
     }
     let has_facts = !export.instance_facts.is_empty();
     if export.findings.is_empty()
+        && export.unread_parts.is_empty()
         && !has_facts
         && !export.records.iter().any(|record| record.infer_kind().is_some())
     {

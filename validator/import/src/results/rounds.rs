@@ -6,7 +6,6 @@ use callboard_check::words::names::folded;
 
 use super::split;
 use crate::instances::Listing;
-use crate::origin::SECONDS_PER_DAY;
 use crate::record::ParsedExport;
 
 /// The seconds from which a second result of an instance begins another round. An earlier one checks a correction.
@@ -36,15 +35,15 @@ impl Rounds {
         Rounds(times)
     }
 
-    /// One round over all instances may take a day, because people run the query by hand. It ends sooner when an
-    /// instance is asked again.
+    /// One round over all instances can take long, because people run the query by hand. It ends when an instance is
+    /// asked again.
     pub(crate) fn answered(&self, server: &str) -> Answered {
         let Some(own) = self.0.get(&folded(server)) else { return Answered::Never };
         let Some(&last) = own.iter().max() else { return Answered::InNewestRound };
 
         let is_in_later_round = |times: &Vec<i64>| {
             let Some((&first, &newest)) = times.iter().min().zip(times.iter().max()) else { return false };
-            newest - last > SECONDS_PER_DAY || newest - last.max(first) > NEW_ROUND
+            newest - last.max(first) > NEW_ROUND
         };
         if self.0.values().any(is_in_later_round) { Answered::Earlier } else { Answered::InNewestRound }
     }
