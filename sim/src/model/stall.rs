@@ -8,7 +8,9 @@ use super::estate::Estate;
 use super::flaw::{Flaw, FlawKind};
 use super::ids::ReplicaId;
 use super::replica_health::{EndpointFault, ReportedRole, UnusableState};
+use super::spelling::same_name;
 use super::time::Millis;
+use super::unknown::WarningKind;
 
 /// The unsent log from which a replica is far behind, in KB (assumed). Commits wait for a synchronous one.
 const SYNCHRONOUS_SEND_QUEUE_LIMIT: u32 = 1024 * 1024;
@@ -127,6 +129,20 @@ impl Estate {
     pub fn stalls(&self, replica: ReplicaId) -> Vec<Stall<'_>> {
         let group = self.availability_group(self.replicas[replica].availability_group);
         group.map_or_else(Vec::new, |group| self.stalls_under(group.initial_primary, replica))
+    }
+
+    /// Returns whether a secondary was DISCONNECTED, and none of its stalls says why.
+    #[doc(hidden)]
+    pub fn is_disconnected_without_reason(&self, id: ReplicaId) -> bool {
+        let replica = &self.replicas[id];
+        let group = &self.resources[replica.availability_group].name;
+        let mut states = self.import_warnings.iter().filter_map(|warning| warning.state.as_ref());
+        let is_disconnected = states.any(|state| {
+            state.kind == WarningKind::Disconnected
+                && same_name(&state.object, &replica.server_name)
+                && state.availability_group.as_ref().is_some_and(|name| same_name(name, group))
+        });
+        is_disconnected && !self.stalls(id).iter().any(|stall| stall.is_disconnection())
     }
 
     /// Returns the worst state of the databases that a secondary gets data for; `None` if none is known to get any.

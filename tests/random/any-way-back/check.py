@@ -19,6 +19,8 @@ from nights import GROUP, Event, Night, Step, draw_cluster  # noqa: E402
 from runs import ESTATE, Run, Trial, host_of  # noqa: E402
 from seeds import Json, NoAnswer, Outcome, check_seeds, has  # noqa: E402
 
+FIRST_CORRECT = "no simulated repair or restart brings|so no recovery is known|check again before you bring it online"
+
 
 class WideNight(Night):
     """Also has failed disks, stopped instances and lost databases. No fault ends by itself."""
@@ -131,6 +133,13 @@ def roles_of(night: Night, way: Json) -> set[str]:
     return {one["group"] for one in night.resources(GROUP) if one["name"] in way["restores"]} | set(way["restores"])
 
 
+def roles_to_query(night: Night, text: str) -> set[str]:
+    """The roles for whose primary an answer asks. `text` is JSON."""
+    replicas = night.estate.get("replica", [])
+    asked = [one for one in replicas if json.dumps(f"on the primary, `{one['replica-server-name']}`")[1:-1] in text]
+    return {one["group"] for one in night.resources(GROUP) if any(own["availability-group"] == one["name"] for own in asked)}
+
+
 def foresees(answer: Json, way: Json, night: Night, after: Run) -> bool:
     """Whether a way has told the reader to find out or repair the very thing for which it fails."""
     steps = " ".join(one["text"] for one in way["commands"])
@@ -176,12 +185,12 @@ def judge(trial: Trial, night: Night, run: Run, folder: str, survivor: str) -> I
 
     told = " ".join(one["text"] for one in answer["problems"]["broken_now"])
     if asks_for_primary:
-        broken &= run.offline
+        broken -= roles_to_query(night, text)
     if asks_for_instance:
         broken &= {one["name"] for one in night.resources(GROUP) if one["name"] in text}
     if untold := [role for role in broken - restored if role not in told and not has("has no quorum|have no quorum", told)]:
         yield "c-works", f"{folder}: nothing is said of {untold}"
-    elif (stranded := broken & run.offline - restored) and not has("no simulated repair or restart brings", text):
+    elif (stranded := broken & run.offline - restored) and not has(FIRST_CORRECT, text):
         yield "c-works", f"{folder}: there are no steps for {sorted(stranded)}"
 
     # Setting the clock changes no state.

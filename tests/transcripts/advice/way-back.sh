@@ -249,6 +249,10 @@ resource = [
 ]
 END
 callboard report unlisted.toml -o page.html | labelled Recover Or | grep -v Get-Cluster
+sed 's/state = "Down"/state = "Paused"/' unlisted.toml > paused.toml
+callboard report paused.toml -o page.html | labelled Recover | grep ' [23] '
+sed '1a cluster.fix-quorum = 1' unlisted.toml > forced.toml
+callboard report forced.toml -o page.html | labelled Recover 'To do'
 
 #> Recover  follow these steps; Sales is then online (simulated):
 #>          1 read the present state; in your files, N2 is Down and no node is Paused; if that differs or an adapter has failed, run the collector again; run on N1:
@@ -292,6 +296,21 @@ for result in normal.txt forced.txt; do callboard report $result -o page.html | 
 #> Recover      follow these steps; Sales is then online with no data loss (simulated):
 #> Recover      follow these steps; Sales is then online with no data loss (simulated):
 #> Or           as a last resort, follow these steps; Sales is then online, but committed data can be lost (simulated):
+## A DISCONNECTED secondary may be stopped, so it is started before a failover to it
+cat > silent.toml <<'END'
+windows-server = "2019"
+node = [{ name = "N1" }, { name = "N2" }]
+group = [{ name = "Sales", owner-node = "N1" }]
+resource = [{ name = "Sales", type = "SQL Server Availability Group", group = "Sales", databases = ["Orders"] }]
+replica = [
+    { availability-group = "Sales", replica-server-name = "N1", availability-mode = "SYNCHRONOUS_COMMIT", failover-mode = "MANUAL", suspect-databases = ["Orders"] },
+    { availability-group = "Sales", replica-server-name = "N2", availability-mode = "SYNCHRONOUS_COMMIT", failover-mode = "MANUAL", synchronization-state = "NOT SYNCHRONIZING" },
+]
+import-warning = [{ source = "n1.txt:3", text = "N2 is DISCONNECTED", could-decide = 0, kind = "disconnected", object = "N2", availability-group = "Sales" }]
+END
+callboard report silent.toml -o page.html | labelled Recover | grep -v Get-Cluster
+
+#>
 ## A secondary alone gives no all-clear, nor beside the results of an earlier round
 # dated FILE TIME: a result of the pair, as if it had been read then.
 dated() { sed "s/\(WAS_READ\t-\t\)-/\12026-05-04T$2:00Z/" "$PROJECT/tests/fixtures/replicas/$1"; }

@@ -37,7 +37,14 @@ pub(crate) enum Bearing {
 impl Note {
     /// Makes a note about a place, which is `file:line` or `file`.
     pub fn new(place: &str, text: String) -> Note {
-        Note { place: place.to_owned(), text, state: None, server: None, unread_part: None, bearing: Bearing::Open }
+        Note {
+            place: place.to_owned(),
+            text,
+            state: None,
+            server: None,
+            unread_part: None,
+            bearing: Bearing::Open,
+        }
     }
 
     pub(crate) fn of_state(place: &str, text: String, state: WarnedState) -> Note {

@@ -168,9 +168,7 @@ fn find_unread_lag(group: &InventoryObject, inventory: &Inventory) -> Option<Not
 /// A secondary can look healthy while its primary has lost a database, so only the primary shows that a group works.
 fn report_unread_primary(group: &InventoryObject, inventory: &Inventory, rounds: &Rounds, notes: &mut Notes) {
     let Some(primary) = group.text_fact(PRIMARY_REPLICA_PROPERTY) else { return };
-    if is_node_down(inventory, host_of_server_name(primary))
-        || notes.has_gap_of(primary)
-    {
+    if is_node_down(inventory, host_of_server_name(primary)) || notes.has_gap_of(primary) {
         return;
     }
 

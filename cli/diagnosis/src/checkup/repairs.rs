@@ -17,7 +17,6 @@ use callboard_sim::verdict::diagnosis::{Defect, IncompleteReplica, Known, find_d
 use callboard_sim::working::condition;
 use callboard_validator::change::{ClusterDescription, LiveCluster, Repair, Setting, Value};
 
-use super::causes::is_disconnected_without_reason;
 use super::{Checkup, Cure, Exam, Fix, Problem, Reach, Remedy, Symptom};
 
 /// Returns whether a defect can have a repair that needs no other cure first, or may end with the plan for SSIS.
@@ -70,7 +69,7 @@ fn for_replica(estate: &Estate, replica: ReplicaId) -> Vec<Fix> {
         return Vec::new();
     };
     // Resuming its databases would not connect the replica.
-    if is_disconnected_without_reason(estate, replica) {
+    if estate.is_disconnected_without_reason(replica) {
         return Vec::new();
     }
     let pair = [group.initial_primary, replica];

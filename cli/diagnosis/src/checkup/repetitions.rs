@@ -12,7 +12,7 @@ use callboard_sim::verdict::diagnosis::Defect;
 use callboard_validator::rule::RuleEffect;
 use callboard_validator::words::names::same_name;
 
-use super::causes::{is_disconnected_without_reason, repeats_failed_provider};
+use super::causes::repeats_failed_provider;
 use super::{Fix, Problem, Remedy, Symptom};
 
 /// A server or group that is down covers its replicas, and any defect covers a finding that its own repair clears.
@@ -30,7 +30,7 @@ pub(super) fn mark(problems: &mut [Problem], estate: &Estate) {
             // Any other fault of its own would outlast the start of the server or the group.
             let mut stalls = estate.stalls(id);
             let repeats_primary = matches!(stalls[..], [Stall::UnusableOnPrimary(_)])
-                && !is_disconnected_without_reason(estate, id)
+                && !estate.is_disconnected_without_reason(id)
                 && has_unusable_database();
             stalls
                 .retain(|stall| !matches!(stall, Stall::SuspendedOnPrimary(_) | Stall::UnusableOnPrimary(_)));

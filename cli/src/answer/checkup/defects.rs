@@ -2,9 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use callboard_diagnosis::checkup::causes::{
-    excess_redo, failed_beside, failed_providers, is_disconnected_without_reason,
-};
+use callboard_diagnosis::checkup::causes::{excess_redo, failed_beside, failed_providers};
 use callboard_sim::impact::fix::{Fix, Need};
 use callboard_sim::model::assumptions::Assumption;
 use callboard_sim::model::availability_group::Replica;
@@ -125,7 +123,7 @@ fn add_replica_causes(estate: &Naming<'_>, defect: &Defect, problem: &mut Proble
         steps = stalls::precautions(estate, id);
         let is_out_of_cluster = estate.stalls(id).contains(&Stall::ServerDown)
             && stalls::down_state(estate, id) != DownState::ServerDown;
-        if is_disconnected_without_reason(estate, id) {
+        if estate.is_disconnected_without_reason(id) {
             clauses.push("it is DISCONNECTED".to_owned());
             steps.push(stalls::describe(estate, id, Stall::Disconnected(""), false).fix);
         }

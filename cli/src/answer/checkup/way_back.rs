@@ -8,13 +8,15 @@ use callboard_sim::verdict::diagnosis::Defect;
 use callboard_sim::verdict::recovery::Recovery;
 use callboard_text::phrases::{name_few, singular_or_plural};
 
-use crate::answer::phrases::recovery::statements_with_pointer;
+use crate::answer::phrases::recovery::{is_down_without_replicas, statements_with_pointer};
 use crate::answer::phrases::wording::{format_nodes, format_role};
 use crate::answer::{Answer, Prominence};
 
 /// Returns whether a recovery says more than the advice of each problem. That of a group without a primary points to it.
 pub(crate) fn is_worth_stating(estate: &Estate, recovery: &Recovery) -> bool {
-    let has_group = recovery.unrestored.iter().any(|role| estate.availability_group_in_role(*role).is_some());
+    let has_group = recovery.unrestored.iter().any(|role| {
+        estate.availability_group_in_role(*role).is_some() || is_down_without_replicas(estate, *role)
+    });
     !recovery.ways.is_empty() || has_group || !estate.nodes_without_quorum().is_empty()
 }
 

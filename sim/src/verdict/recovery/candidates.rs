@@ -136,6 +136,7 @@ impl<'a> Candidates<'a> {
                 self.world.replica(*one).is_suspended
                     && view.is_replica_up(*one)
                     && !view.needs_more_than_resume(*one)
+                    && !self.estate.is_disconnected_without_reason(*one)
                     && !view.has_damaged_database(*one)
                     && is_wanted(*one)
             });

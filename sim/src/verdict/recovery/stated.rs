@@ -107,15 +107,20 @@ fn missed_resources(estate: &Estate, start: &World, outage: &Defect) -> Vec<Reso
     }
 }
 
-/// Returns whether a resource is a group that the estate shows as down without listing its replicas, and a node that may
-/// have its last primary is missing. The simulation starts such a group anywhere, and SQL Server only on that primary.
-/// After forced quorum, a forced failover follows instead.
+/// Returns whether a resource is a group that the estate shows as down without listing its replicas, and that may not be
+/// able to start. The simulation starts such a group anywhere. SQL Server starts it only on its last primary, so every
+/// possible owner must be able to take it. After forced quorum it takes a failover: the steps add one if they force
+/// quorum themselves.
 pub(super) fn may_await_primary(estate: &Estate, world: &World, resource: ResourceId) -> bool {
     let stated = &estate.resources[resource];
-    estate.is_group_without_replicas(resource)
-        && !stated.starts_online
-        && !world.forced
-        && !stated.possible_owners.difference(world.working_members()).is_empty()
+    if stated.starts_online || !estate.is_group_without_replicas(resource) {
+        return false;
+    }
+
+    let owner = estate.groups[stated.group].owner_node;
+    let is_open =
+        |node| world.working_members().contains(node) && (node == owner || !world.nodes[node].paused);
+    estate.cluster.starts_forced || !world.forced && !stated.possible_owners.iter().all(is_open)
 }
 
 /// Returns the nodes of which any may have the primary of a group that is down. No export shows which it was, so a

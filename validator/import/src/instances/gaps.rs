@@ -154,7 +154,11 @@ fn report_outdated(group: &Group<'_>, notes: &mut Notes) {
             old.server, new.server, new.origin.file
         );
         // Another group of this server may have led to it.
-        if notes.findings.iter().all(|note| note.place != old.place() || note.server.as_ref() != Some(&old.server)) {
+        if notes
+            .findings
+            .iter()
+            .all(|note| note.place != old.place() || note.server.as_ref() != Some(&old.server))
+        {
             notes.push_gap_of_server(&old.server, &old.place(), text);
         }
     }

@@ -45,7 +45,7 @@ pub use self::removals::{ClusterObject, Inventory, Presence};
 
 pub use self::stage::{Stage, excess_redo};
 
-pub use self::states::{failed_beside, failed_providers, is_disconnected_without_reason, suspender_of};
+pub use self::states::{failed_beside, failed_providers, suspender_of};
 pub(crate) use self::states::{repeats_failed_provider, waiting_databases};
 use super::effects::{self, Fit, Suspect};
 use super::{Checkup, Exam, Problem, Symptom};

@@ -14,7 +14,7 @@ use callboard_sim::model::stall::{Backlog, Excess, Stall};
 use callboard_sim::verdict::diagnosis::Defect;
 use callboard_validator::finding::{Finding, Subject};
 
-use super::states::{is_disconnected_without_reason, suspender_of};
+use super::states::suspender_of;
 use super::{Cause, Part};
 use crate::checkup::{Symptom, is_primary};
 
@@ -192,7 +192,7 @@ fn of_replica_without_data(estate: &Estate, id: ReplicaId) -> Stage {
         // Each of these databases is a cause with a stage of its own.
         Stall::NotJoined(_) | Stall::UnusableOnPrimary(_) | Stall::Unusable(_) => Stage::Stopped,
     });
-    let unexplained = is_disconnected_without_reason(estate, id).then_some(Stage::Disconnected);
+    let unexplained = estate.is_disconnected_without_reason(id).then_some(Stage::Disconnected);
     stages.chain(unexplained).max().unwrap_or(Stage::Stopped)
 }
 

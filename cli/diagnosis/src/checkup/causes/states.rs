@@ -11,7 +11,6 @@ use callboard_sim::model::flaw::FlawKind;
 use callboard_sim::model::ids::{GroupId, NodeId, ReplicaId, ResourceId};
 use callboard_sim::model::resource::ResourceKind;
 use callboard_sim::model::stall::Stall;
-use callboard_sim::model::unknown::WarningKind;
 use callboard_sim::verdict::HarmedObject;
 use callboard_sim::verdict::diagnosis::Defect;
 use callboard_validator::finding::{Finding, Severity, Subject};
@@ -252,7 +251,7 @@ fn of_replica_without_data<'a>(
     let stalls = estate.stalls(id);
     let is_down = stalls.contains(&Stall::ServerDown);
     let is_disconnected = !is_down && stalls.iter().any(|stall| stall.is_disconnection())
-        || is_disconnected_without_reason(estate, id);
+        || estate.is_disconnected_without_reason(id);
     let mut origins = Vec::from_iter(stalls.iter().flat_map(|stall| facts_behind(estate, id, *stall)));
     if let [Stall::UnusableOnPrimary(primary)] = stalls[..]
         && !is_disconnected
@@ -322,19 +321,6 @@ pub fn suspender_of(estate: &Estate, id: ReplicaId, database: &str) -> Option<Re
     [id, primary]
         .into_iter()
         .find(|host| estate.replicas[*host].suspended_databases.iter().any(|own| own == database))
-}
-
-/// Returns whether a secondary was DISCONNECTED, and none of its stalls says why.
-pub fn is_disconnected_without_reason(estate: &Estate, id: ReplicaId) -> bool {
-    let replica = &estate.replicas[id];
-    let group = &estate.resources[replica.availability_group].name;
-    let mut states = estate.import_warnings.iter().filter_map(|warning| warning.state.as_ref());
-    let is_disconnected = states.any(|state| {
-        state.kind == WarningKind::Disconnected
-            && same_name(&state.object, &replica.server_name)
-            && state.availability_group.as_ref().is_some_and(|name| same_name(name, group))
-    });
-    is_disconnected && !estate.stalls(id).iter().any(|stall| stall.is_disconnection())
 }
 
 /// Lists the facts of a stall that are causes of their own.

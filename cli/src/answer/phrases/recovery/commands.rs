@@ -131,7 +131,9 @@ pub(super) fn of_recovery(estate: &Estate, way: &Way) -> Vec<Instruction> {
         step.actions.retain(|action| last.iter().all(|(role, _)| !starts(estate, action, *role)));
     }
     commands.extend(of_path(estate, &path, |world, action| {
-        snapshot_before(estate, world, action).or_else(|| cause_before(estate, world, action))
+        snapshot_before(estate, world, action)
+            .or_else(|| cause_before(estate, world, action))
+            .or_else(|| start_before(estate, world, action))
     }));
     if !unlisted.is_empty() {
         commands.extend(starts_of_silent_instances(estate));
@@ -167,11 +169,8 @@ fn starts(estate: &Estate, action: &Action, role: GroupId) -> bool {
         || matches!(*action, Action::OnlineResource(one) if estate.resources[one].group == role)
 }
 
-/// Lists the roles of a way whose availability group the estate shows as down, without listing its replicas.
 pub(super) fn groups_down_without_replicas(estate: &Estate, way: &Way) -> Vec<GroupId> {
-    let is_down =
-        |one: &ResourceId| estate.is_group_without_replicas(*one) && !estate.resources[*one].starts_online;
-    way.restores.iter().copied().filter(|role| estate.groups[*role].resources.iter().any(is_down)).collect()
+    way.restores.iter().copied().filter(|role| super::is_down_without_replicas(estate, *role)).collect()
 }
 
 /// Returns the starts of the instances that should run, and have not answered.
@@ -196,20 +195,13 @@ fn starts_of_silent_instances(estate: &Estate) -> Vec<Instruction> {
         .services
         .iter()
         .filter(|service| is_silent(service) && service.start_type == StartType::Automatic);
-    let start = |service: &Service| {
-        let call = (
-            estate.cluster.nodes[service.node].name.clone(),
-            format!("Start-Service -Name {}", literal(&service.name)),
-        );
-        unsimulated(
-            &format!(
-                "start SQL Server on {}, unless it runs; that may be enough",
-                format_node(estate, service.node)
-            ),
-            Some(call),
-        )
-    };
-    stopped.map(start).collect()
+    stopped.map(|service| start_unless_running(estate, service, "that may be enough")).collect()
+}
+
+fn start_unless_running(estate: &Estate, service: &Service, remark: &str) -> Instruction {
+    let text = format!("start SQL Server on {}, unless it runs; {remark}", format_node(estate, service.node));
+    let command = format!("Start-Service -Name {}", literal(&service.name));
+    unsimulated(&text, Some((estate.cluster.nodes[service.node].name.clone(), command)))
 }
 
 fn repair(estate: &Estate, failed: &[ResourceId]) -> Instruction {
@@ -439,6 +431,15 @@ fn cause_before(estate: &Estate, world: &World, action: &Action) -> Option<Instr
         format_node(estate, node)
     );
     has_other_cause.then(|| unsimulated(&text, None))
+}
+
+/// The primary shows a stopped instance only as DISCONNECTED, and a failover to it would fail.
+fn start_before(estate: &Estate, world: &World, action: &Action) -> Option<Instruction> {
+    let Action::Failover { availability_group: group, to: Some(node), .. } = *action else { return None };
+    let replica =
+        replica_on(estate, world, group, node).filter(|one| estate.is_disconnected_without_reason(*one))?;
+    let ReplicaInstance::StandAlone(service) = estate.replicas[replica].instance else { return None };
+    Some(start_unless_running(estate, &estate.services[service], "it is DISCONNECTED"))
 }
 
 /// Returns the steps that save the commits of the side that gives way, while its databases are still open.

@@ -353,10 +353,25 @@ fn describe_rest(estate: &Estate, recovery: &Recovery, way: &Way) -> Option<Stri
 }
 
 fn dead_end(estate: &Estate, roles: &[GroupId]) -> Option<String> {
-    (!roles.is_empty()).then(|| {
-        format!(
-            "fix the cause first: no simulated repair or restart brings {} back",
-            format_roles(estate, roles)
-        )
-    })
+    let (unlisted, others): (Vec<GroupId>, Vec<GroupId>) =
+        roles.iter().partition(|role| is_down_without_replicas(estate, **role));
+
+    let mut clauses = Vec::new();
+    if !others.is_empty() {
+        let names = format_roles(estate, &others);
+        clauses.push(format!("fix the cause first: no simulated repair or restart brings {names} back"));
+    }
+    if !unlisted.is_empty() {
+        let names = format_roles(estate, &unlisted);
+        clauses.push(format!(
+            "start SQL Server on the replicas of {names}, and collect again: none has answered, so no recovery is known"
+        ));
+    }
+    (!clauses.is_empty()).then(|| clauses.join("; "))
+}
+
+/// Returns whether the estate shows the availability group of a role as down, without listing its replicas.
+pub(crate) fn is_down_without_replicas(estate: &Estate, role: GroupId) -> bool {
+    let mut members = estate.groups[role].resources.iter();
+    members.any(|one| estate.is_group_without_replicas(*one) && !estate.resources[*one].starts_online)
 }
