@@ -86,11 +86,7 @@ fn print_timeline_line(
     let record = &facts[0];
     let node = record.node.map_or("", |node| &estate.cluster.nodes[node].name);
     let rules = if detail == Detail::Verbose { format_rule_ids(record.rules()) } else { String::new() };
-    let mut sentence = record_text::sentence(estate, record);
-    if facts.len() > 1 {
-        let objects: Vec<_> = facts.iter().map(|fact| record_text::describe(estate, fact).object).collect();
-        sentence = sentence.replacen(&*objects[0], &objects.join(", "), 1);
-    }
+    let sentence = record_text::joint_sentence(estate, facts);
     let (node, sentence) = (printable(node), printable(&sentence));
     writeln!(
         out,

@@ -127,6 +127,16 @@ pub fn sentence(estate: &Estate, record: &Record) -> String {
     record_template(estate, record).render_sentence(record.reason)
 }
 
+/// Formats records that differ only in their objects as one sentence, which lists those objects.
+#[doc(hidden)]
+pub fn joint_sentence(estate: &Estate, records: &[Record]) -> String {
+    let mut template = record_template(estate, &records[0]);
+    for other in &records[1..] {
+        template.text.object = format!("{}, {}", template.text.object, describe(estate, other).object);
+    }
+    template.render_sentence(records[0].reason)
+}
+
 /// The text fields of a record, and a sentence template with the placeholders `{object}`, `{from}`, `{to}`,
 /// `{reason}` and `{more}`.
 struct RecordTemplate {
