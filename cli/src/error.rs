@@ -154,22 +154,9 @@ impl Error {
     /// Returns an error if the report says that the file `name` itself could not be read. Unreadable files
     /// that it refers to remain findings.
     pub fn unreadable(report: &Report, name: &str) -> Option<Error> {
-        let find_finding = |code| {
-            report
-                .findings
-                .iter()
-                .find(|finding| finding.code == code && finding.object == name && finding.place.is_none())
-        };
-        let finding =
-            find_finding("SYN007").or_else(|| find_finding("SYN008")).or_else(|| find_finding("SYN004"))?;
-        let prefix = format!("`{name}` cannot be read: ");
-        let mut why = finding.message.strip_prefix(&prefix).unwrap_or(&finding.message).to_owned();
-        if let Some(rest) = why.strip_prefix(&format!("`{name}` is ")) {
-            why = format!("it is {rest}");
-        }
-        if let ("SYN004", Some(help)) = (finding.code, &finding.help) {
-            why = format!("{why}; {help}");
-        }
+        let mut own =
+            report.findings.iter().filter(|finding| finding.object == name && finding.place.is_none());
+        let why = own.find_map(|finding| finding.why_unreadable.clone())?;
         Some(Error::Unreadable { name: name.to_owned(), why })
     }
 
@@ -208,7 +195,7 @@ impl fmt::Display for Error {
                 write!(f, "no {kind} is named `{}`; {}", printable(name), printable(help))
             }
             Error::Misspoken { said } => {
-                for (index, InvalidArgument { message, help }) in said.iter().enumerate() {
+                for (index, InvalidArgument { message, help, .. }) in said.iter().enumerate() {
                     let start = if index == 0 { "" } else { "\nerror: " };
                     write!(f, "{start}{}", printable(message))?;
                     help.iter().try_for_each(|help| write!(f, "; {}", printable(help)))?;

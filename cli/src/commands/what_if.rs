@@ -399,6 +399,7 @@ fn check_argument_order(args: &Args) -> Result<(), Error> {
         said: vec![InvalidArgument {
             message: format!("the estate comes first: callboard what-if {}", words.join(" ")),
             help: None,
+            word: None,
         }],
     })
 }

@@ -94,3 +94,10 @@ callboard what-if shipped:m3 stop N7
 #> [exit 2]
 #> error: no node is named `N7`; did you mean `N1`?
 #> [exit 2]
+
+## An everyday word in place of a key gets the command, and a wrong name its own error
+callboard what-if shipped:k2 set N1 votes=0 | head -2
+#> error: what-if does not take these words; to simulate a node without a vote, run:
+#>   callboard what-if shipped:k2 set N1 node-weight=0
+callboard what-if shipped:k2 set N11 node-weight=0 | head -1
+#> error: no node, role or resource is named `N11`; did you mean `N1`?

@@ -58,7 +58,7 @@ pub(super) fn lines(title: &str, advice: &Advice, name: &str, typed: &str) -> Ve
             ),
             "  callboard serve --help".to_owned(),
         ],
-        Advice::Unknown(InvalidArgument { message, help }) => vec![
+        Advice::Unknown(InvalidArgument { message, help, .. }) => vec![
             help.as_ref().map_or_else(|| message.clone(), |help| format!("{message}; {help}")),
             "For a change of structure, give `callboard plan` an edited copy of the estate file.".to_owned(),
         ],

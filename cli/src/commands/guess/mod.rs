@@ -14,7 +14,6 @@ use callboard_sim::model::verb::VERBS;
 use callboard_validator::asked::{EVERYDAY_WORDS, RequestedAction};
 use callboard_validator::files::Files;
 use callboard_validator::keys::TableKind;
-use callboard_validator::script::short_forms::keys_called;
 use callboard_validator::syntax::nearest::nearest;
 use callboard_validator::what_if::{self, InvalidArgument};
 use callboard_validator::words::keywords::same_word;
@@ -129,8 +128,7 @@ impl Request<'_> {
         let mut matching =
             CHANGES.iter().filter(|change| change.patterns.iter().any(|one| guess.matches(one)));
         let found = matching.find_map(|change| Some((change.title, self.follow(change.way, guess)?)));
-        let is_misspelled = said.first()?.help.as_ref().is_some_and(|help| help.starts_with("did you mean"));
-        found.or_else(|| (!is_misspelled).then(|| ("", Advice::Unknown(said[0].clone()))))
+        found.or_else(|| Some(("", Advice::Unknown(said.first()?.clone()))))
     }
 
     /// Returns the advice of a row, if it fits the cluster.
@@ -180,7 +178,7 @@ fn is_slip(verb: &str, arguments: &[String], guess: &Guess<'_>, said: &[InvalidA
         return is_misspelled && !guess.understands(verb) && !verb.contains(' ');
     }
 
-    let is_refused = |word: &str| said.iter().any(|error| error.message.contains(&format!("`{word}`")));
+    let is_refused = |word: &str| said.iter().any(|error| error.word.as_deref() == Some(word));
     let (assignments, targets): (Vec<&String>, Vec<&String>) =
         arguments.iter().partition(|word| word.contains('='));
     if same_word(verb, "set") {
@@ -193,13 +191,11 @@ fn is_slip(verb: &str, arguments: &[String], guess: &Guess<'_>, said: &[InvalidA
         let ([target], [assignment]) = (&targets[..], &assignments[..]) else {
             return arguments.len() < 2 && guess.key.is_none();
         };
-        let name = assignment.split('=').next().unwrap_or_default();
+        let (name, value) = assignment.split_once('=').unwrap_or_default();
         let is_wrong_target = match guess.key {
             Some((key, _)) => slots::set(key, guess)
                 .is_none_or(|steps| !same_word(&steps.words[1], target) && !has_placeholder(&steps.words[1])),
-            None => {
-                is_vocabulary(name) && is_refused(keys_called(name).next().map_or(name, |key| key.name()))
-            }
+            None => is_vocabulary(name) && !is_refused(target) && !is_refused(value),
         };
         return !(is_wrong_target || is_vocabulary(target) && is_refused(target));
     }

@@ -42,12 +42,15 @@ pub struct InvalidArgument {
     pub message: String,
     /// Advice on how to fix the error.
     pub help: Option<String>,
+    /// The word that is refused, if the error is about one.
+    #[doc(hidden)]
+    pub word: Option<String>,
 }
 
 impl InvalidArgument {
     /// Creates an error from a message and a help text.
     pub fn new(message: impl Into<String>, help: impl Into<String>) -> Self {
-        InvalidArgument { message: message.into(), help: Some(help.into()) }
+        InvalidArgument { message: message.into(), help: Some(help.into()), word: None }
     }
 }
 
@@ -190,7 +193,11 @@ fn command_line_errors(reader: &Reader<'_>) -> Vec<InvalidArgument> {
         .filter(is_in_command_line)
         .filter(|finding| !reader.follows_from_other_error(finding));
     let mut errors: Vec<InvalidArgument> = found
-        .map(|finding| InvalidArgument { message: finding.message.clone(), help: finding.help.clone() })
+        .map(|finding| InvalidArgument {
+            message: finding.message.clone(),
+            help: finding.help.clone(),
+            word: Some(finding.object.clone()),
+        })
         .collect();
     errors.dedup();
     errors

@@ -155,6 +155,9 @@ pub struct Finding {
     /// Whether the user got the wrong value from Microsoft's procedure.
     #[doc(hidden)]
     pub is_from_outdated_page: bool,
+    /// The reason why the file `object` cannot be read, if that is what it reports.
+    #[doc(hidden)]
+    pub why_unreadable: Option<String>,
 }
 
 /// One object of a finding, which a user can accept without the others.
@@ -226,6 +229,7 @@ impl Finding {
             follows_from: Vec::new(),
             brief: None,
             is_from_outdated_page: false,
+            why_unreadable: None,
         }
     }
 

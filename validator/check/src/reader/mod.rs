@@ -147,7 +147,8 @@ impl<'a> Reader<'a> {
             Ok(bytes) => bytes,
             Err(why @ ReadError::TooLarge(_)) => {
                 self.report("SYN008", name, asked_at, format!("`{name}` cannot be read: {why}"))
-                    .help("check the file name");
+                    .help("check the file name")
+                    .why_unreadable = Some(why.to_string());
                 return None;
             }
             Err(why) => {
@@ -155,7 +156,9 @@ impl<'a> Reader<'a> {
                     Some(_) => "correct the path: it is relative to the file that names it",
                     None => "check that it is a file and that you have permission to read it",
                 };
-                self.report("SYN007", name, asked_at, format!("`{name}` cannot be read: {why}")).help(help);
+                self.report("SYN007", name, asked_at, format!("`{name}` cannot be read: {why}"))
+                    .help(help)
+                    .why_unreadable = Some(why.to_string());
                 return None;
             }
         };
@@ -166,17 +169,20 @@ impl<'a> Reader<'a> {
                 let message = format!(
                     "with `{name}`, the files total more than four times the size limit for one file"
                 );
-                self.report("SYN008", name, asked_at, message).help("describe one cluster per estate");
+                let finding = self.report("SYN008", name, asked_at, message);
+                finding.why_unreadable = Some(finding.message.clone());
+                finding.help("describe one cluster per estate");
                 return None;
             }
         };
         match text::decode(bytes) {
             Ok(decoded) => Some(self.sources.add_decoded(name, decoded)),
             Err(undecodable) => {
-                let message =
-                    format!("`{name}` is not text at byte {}: {}", undecodable.offset, undecodable.reason);
+                let state = format!("not text at byte {}: {}", undecodable.offset, undecodable.reason);
                 let help = undecodable.advice(name);
-                self.report("SYN004", name, asked_at, message).help(help);
+                let finding = self.report("SYN004", name, asked_at, format!("`{name}` is {state}"));
+                finding.why_unreadable = Some(format!("it is {state}; {help}"));
+                finding.help(help);
                 None
             }
         }
