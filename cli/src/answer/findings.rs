@@ -9,7 +9,6 @@ use callboard_plan::advice::{Proved, Refutation, Suggestions};
 use callboard_text::count_with_noun;
 use callboard_text::fixes::describe_suggestion;
 use callboard_text::phrases::{join_list, natural_key, quote_argument, singular_or_plural};
-use callboard_validator::document::keys::Key;
 use callboard_validator::files::BUILT_IN_FILE_PREFIX;
 use callboard_validator::finding::{Finding, Report, Severity, SkipReason};
 use callboard_validator::rule::Implication;
@@ -271,6 +270,28 @@ fn headline(reports: &[Report], problems: Option<&ProblemsV1>, files: &str) -> H
     Headline::new(tone, word.to_uppercase()).continued(clause)
 }
 
+fn find_examined<'a>(
+    report: &Report,
+    reports: &[Report],
+    examined: &'a [Option<ExaminedFile>],
+) -> Option<&'a ExaminedFile> {
+    examined.get(reports.element_offset(report)?)?.as_ref()
+}
+
+fn list_entries<'a>(reports: &'a [Report], examined: &[Option<ExaminedFile>]) -> Vec<Entry<'a>> {
+    ssis_entries::arrange(listed_findings(reports), |one| {
+        find_examined(one.report, reports, examined).is_some_and(|file| file.has_ssis_remedy_for(one.finding))
+    })
+}
+
+/// Returns the findings whose messages the answer has with `-v`.
+pub(crate) fn stated_findings<'a>(
+    reports: &'a [Report],
+    examined: &[Option<ExaminedFile>],
+) -> Vec<&'a Finding> {
+    list_entries(reports, examined).iter().map(|entry| entry.listed.finding).collect()
+}
+
 /// Shows each finding with its fix. Beside errors or warnings, notes are only counted.
 fn show_findings(
     answer: &mut Answer,
@@ -278,39 +299,35 @@ fn show_findings(
     examined: &[Option<ExaminedFile>],
     suggestions: Option<&Suggestions>,
 ) {
-    let file_of = |report: &Report| {
-        reports.iter().zip(examined).find(|(own, _)| std::ptr::eq(*own, report))?.1.as_ref()
-    };
-    let listed = listed_findings(reports);
-    let has_worse = listed.iter().any(|one| one.finding.severity > Severity::Info);
-    let entries = ssis_entries::arrange(listed, |one| {
-        file_of(one.report).is_some_and(|file| file.has_ssis_remedy_for(one.finding))
-    });
+    let entries = list_entries(reports, examined);
+    let has_worse = entries.iter().any(|one| one.listed.finding.severity > Severity::Info);
 
     let mut group = Vec::new();
-    let mut needs_import = true;
+    let mut export = None;
     for entry in entries {
         let ListedFinding { finding, report, .. } = entry.listed;
         let is_shown = !has_worse || finding.severity > Severity::Info;
         let weight = if is_shown { Prominence::Normal } else { Prominence::Verbose };
-        let advice = advise(&entry, file_of(report), suggestions);
-        let import =
-            advise_import(finding, report).filter(|_| is_shown && !advice.is_empty() && needs_import);
-        needs_import &= import.is_none();
+        let advice = advise(&entry, find_examined(report, reports, examined), suggestions);
+        if is_shown && !advice.is_empty() {
+            export = export.or(find_export(finding, report));
+        }
 
-        let statements = [state_finding(&entry)].into_iter().chain(advice).chain(import);
+        let statements = [state_finding(&entry)].into_iter().chain(advice);
         group.extend(statements.map(|statement| statement.weighing(weight)));
         if !entry.leaves_fix_to_next {
             answer.add_group(std::mem::take(&mut group));
         }
     }
+    answer.add_all(export.map(advise_import));
     answer.add_all(checkup::ssis::note_outdated_page(reports.iter().flat_map(|report| &report.findings)));
     answer.tables = Some(Vec::new());
 }
 
 /// Line 1 counts the errors, so only a warning can give way to the problem that it shows.
 fn state_finding(Entry { listed, other_codes, .. }: &Entry<'_>) -> Statement {
-    let ListedFinding { file_location, finding, omitted_findings_summary, omitted, .. } = listed;
+    let ListedFinding { file_location, finding, report, omitted_findings_summary, omitted } = listed;
+    let has_line = finding.place.is_some() && find_export(finding, report).is_none();
     let label = match finding.severity {
         Severity::Error => LabelV1::Error,
         Severity::Warning => LabelV1::Warning,
@@ -321,7 +338,7 @@ fn state_finding(Entry { listed, other_codes, .. }: &Entry<'_>) -> Statement {
 
     let statement = Statement::verbatim(label, format!("{}{also}", finding.message))
         .briefly(finding.brief.clone())
-        .citing(Citation::new(finding, Some(file_location.clone())))
+        .citing(Citation { code: finding.code, place: Some(file_location.clone()), has_line })
         .with_remarks(omitted_findings_summary.clone());
     if label == LabelV1::Warning {
         statement.mentioning(Mention::of_findings(&[&[*finding], &omitted[..]].concat()))
@@ -371,18 +388,16 @@ pub(crate) fn has_automatic_fix_for_worst(report: &Report) -> bool {
     report.findings.iter().any(|one| !one.suggestion.is_empty() && Some(one.severity) == worst)
 }
 
-/// An export has no keys to edit, so a fix that names one needs an estate file first.
-fn advise_import(finding: &Finding, report: &Report) -> Option<Statement> {
-    let export = export_behind(&report.sources.get(finding.place?.source).name)?;
-    let mut quoted = finding.help.as_ref()?.split('`').skip(1).step_by(2);
-    let is_key = |text: &str| Key::ALL.iter().any(|key| text.split(' ').next() == Some(key.name()));
+/// Returns the export that a finding is in, if its estate was imported in memory.
+fn find_export<'a>(finding: &Finding, report: &'a Report) -> Option<&'a str> {
+    export_behind(&report.sources.get(finding.place?.source).name)
+}
 
+/// An export has no keys to edit, so a fix that names one needs an estate file first.
+fn advise_import(export: &str) -> Statement {
     let import = CommandV1::callboard(format!("import {} -o estate", quote_argument(export)));
-    quoted.any(is_key).then(|| {
-        Statement::new(LabelV1::Try, "to set a key, first turn the export into an estate file")
-            .without_advice()
-            .with_commands([import])
-    })
+    Statement::new(LabelV1::Note, "if a fix sets a key, first turn the export into an estate file")
+        .with_commands([import])
 }
 
 /// Returns a shipped file that does not fit the user's copy of an example. It cannot be edited in place.

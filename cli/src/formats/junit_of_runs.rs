@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use std::io::{self, Write};
 
 use crate::answer::runs::{list_run_warnings, list_test_warnings};
-use crate::scenarios::outcome::{Outcome, SimulationResult};
+use crate::scenarios::outcome::{Outcome, SimulationResult, TestDoubt};
 use callboard_sim::judge::Judgement;
 use callboard_sim::run::step_limit;
 use callboard_text::printable;
@@ -62,7 +62,7 @@ fn scenario_test_suite(outcome: &Outcome, seed: Option<u64>) -> TestSuite {
     }
 
     // Build servers show the output of a test case, and few show that of a suite.
-    let warnings = list_test_warnings(outcome)
+    let warnings = list_test_warnings(outcome, TestDoubt::with_causes)
         .chain(list_run_warnings(outcome, seed))
         .map(|text| format!("warning: {text}"));
     let lines = Vec::from_iter(

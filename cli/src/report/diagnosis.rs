@@ -1,6 +1,7 @@
 //! The head of a report: what is broken now, the mistakes, and the limits of the design.
 
 use callboard_diagnosis::checkup::{Checkup, Exam};
+use callboard_diagnosis::single_failures::is_same_loss;
 use callboard_plan::advice::proof_of_fix_plan;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::time::Millis;
@@ -17,7 +18,6 @@ use super::design_limits::{self, DesignLimitV1};
 use super::survival::Component;
 use crate::answer::checkup::DescribedProblems;
 use crate::answer::checkup::{self, name_loss};
-use crate::answer::phrases::actions::describe_action;
 use crate::answer::phrases::{origin, unknown};
 use crate::answer::{Answer, Headline, Priority, Statement};
 use crate::json::checkup::{ProblemsV1, StatusV1};
@@ -68,9 +68,15 @@ impl DiagnosisV1 {
     ) -> DiagnosisV1 {
         let problems = to_do.to_json();
         let exam = &checkup.exam;
-        let replay_of = |fault: &String| {
+        let replay_of = |fault: &Action| {
             let mut cases = parts.iter().flat_map(|part| &part.cases);
-            Some(cases.find(|case| describe_action(estate, case.fault) == *fault)?.replay.as_ref()?.number)
+            Some(
+                cases
+                    .find(|case| is_same_loss((estate, case.fault), (&exam.estate, fault)))?
+                    .replay
+                    .as_ref()?
+                    .number,
+            )
         };
         let losses = Losses::of(exam, estate, parts);
         let reading = unknown::describe_reading(estate)
@@ -79,7 +85,7 @@ impl DiagnosisV1 {
         DiagnosisV1 {
             status: problems.status(),
             headline: capitalize(&checkup::describe_status(&problems)),
-            mistake_replays: problems.mistakes.iter().map(|one| replay_of(one.fault.as_ref()?)).collect(),
+            mistake_replays: to_do.mistakes.iter().map(|one| replay_of(one.fault.as_ref()?)).collect(),
             exposure: describe_exposure(exam).map(|clause| to_sentence(&clause)),
             survival: Vec::from_iter(losses.sentences().chain(reading)).join(" "),
             limits: design_limits::list(checkup, estate, parts),

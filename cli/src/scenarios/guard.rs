@@ -21,7 +21,7 @@ use crate::answer::runs::causes::{
 use crate::error::Error;
 use crate::inputs;
 use crate::io::Io;
-use crate::scenarios::outcome::Outcome;
+use crate::scenarios::outcome::{Outcome, TestDoubt};
 
 /// Reads scenarios with the files that they name, so that the plan file stands alone.
 pub(crate) fn embed(
@@ -173,7 +173,7 @@ fn to_result(outcome: Outcome) -> ScenarioRun {
     let path = outcome.path.clone();
     let failure = (!outcome.passed()).then(|| first_failure(&outcome));
     let advice = advise_on_placement(&outcome);
-    let mut warnings = outcome.context.doubts.clone();
+    let mut warnings = Vec::from_iter(outcome.context.doubts.iter().map(TestDoubt::with_causes));
     for finding in outcome.warnings() {
         let help = finding.help.as_deref().unwrap_or_default();
         warnings.push(format!("{}; {help}", describe_finding(&outcome.report, finding)));

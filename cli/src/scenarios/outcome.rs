@@ -1,5 +1,7 @@
 //! The result of one scenario. [`Outcome::of`] reads, simulates and checks it.
 
+mod expected;
+
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::AtomicBool;
 
@@ -9,14 +11,18 @@ use callboard_sim::chain::{WhatIfSequence, WhatIfSequenceOutcome};
 use callboard_sim::choices::FixedChoices;
 use callboard_sim::choices::Seeded;
 use callboard_sim::judge::Judgement;
+use callboard_sim::model::expectation::Workload;
 use callboard_sim::run::{Run, RunVerdict};
 use callboard_sim::verdict::Assessment;
+use callboard_sim::verdict::expectations::Downtime;
 use callboard_validator::finding::Finding;
 
 use callboard_validator::change::{ClusterDescription, ESTATE_FILE};
 use callboard_validator::check::{self, LoadedScenario, RejectedScenario};
 use callboard_validator::files::MemoryFiles;
 use callboard_validator::finding::{Report, Severity};
+
+pub(crate) use self::expected::Expected;
 
 /// The result of validating and simulating one scenario file.
 #[derive(Debug)]
@@ -38,10 +44,13 @@ pub struct Outcome {
 pub struct OutcomeContext {
     /// The estate file, unless it is the one that the scenario names.
     pub(crate) estate: Option<String>,
+    /// For each of `on_findings`, the position in the report of a finding that the scenario does not mention.
+    pub(crate) unexpected: Vec<Option<usize>>,
     /// A clause for the cause of each unmet expectation that has one.
     pub(crate) causes: BTreeMap<usize, String>,
     /// The expectations that are unmet because the simulation cannot tell.
     pub(crate) undecided: BTreeSet<usize>,
+    pub(crate) missed_downtimes: Vec<MissedDowntime>,
     /// The phrases that `what-if` has under "Not checked".
     pub(crate) not_checked: Vec<String>,
     /// `None` if the roles run where they did when the scenario was written.
@@ -55,9 +64,35 @@ pub struct OutcomeContext {
     /// The listeners of the scenario's own estate that this one lacks.
     pub(crate) lost_listeners: Vec<LostListener>,
     /// The probable mistakes in the test that no rule reports.
-    pub(crate) doubts: Vec<String>,
+    pub(crate) doubts: Vec<TestDoubt>,
     /// The cluster of the run, if that fails and the scenario has no `[change]`.
     pub(crate) faulty: Option<FaultyEstate>,
+}
+
+/// A probable mistake in a test.
+#[derive(Debug)]
+pub(crate) struct TestDoubt {
+    pub(crate) clause: String,
+    /// The causes of a harm that the test overlooks, which the answer about its run has too.
+    pub(crate) causes: Vec<String>,
+}
+
+impl TestDoubt {
+    pub(crate) fn new(clause: String) -> TestDoubt {
+        TestDoubt { clause, causes: Vec::new() }
+    }
+
+    pub(crate) fn with_causes(&self) -> String {
+        self.causes.iter().fold(self.clause.clone(), |text, cause| format!("{text}: {cause}"))
+    }
+}
+
+/// An unmet expectation about the downtime of a role or resource.
+#[derive(Debug)]
+pub(crate) struct MissedDowntime {
+    pub(crate) number: usize,
+    pub(crate) of: Workload,
+    pub(crate) downtime: Downtime,
 }
 
 /// A listener that the clients of a tested role can no longer use.
@@ -67,6 +102,17 @@ pub(crate) struct LostListener {
     pub(crate) role: String,
     /// Whether it exists, but stays offline.
     pub(crate) is_offline: bool,
+}
+
+impl LostListener {
+    fn to_judgement(&self) -> Judgement {
+        Judgement {
+            text: format!("listener: {} keeps its listener {}", self.role, self.name),
+            held: false,
+            at: None,
+            detail: if self.is_offline { "it is offline" } else { "it is gone" }.to_owned(),
+        }
+    }
 }
 
 /// The files of the estate on which a scenario fails.
@@ -165,11 +211,7 @@ impl Outcome {
     pub fn judgements(&self) -> Vec<Judgement> {
         let refusal = match &self.course {
             SimulationResult::Played(simulated) => {
-                let implied = self
-                    .refused_steps()
-                    .into_iter()
-                    .chain(self.unplaced_roles())
-                    .chain(self.lost_listeners());
+                let implied = self.implied_results().map(|(_, judgement)| judgement);
                 return simulated.run.judgements.iter().cloned().chain(implied).collect();
             }
             SimulationResult::Refused(refusal) => refusal,
@@ -183,15 +225,19 @@ impl Outcome {
         self.on_findings.iter().cloned().chain(wanted).collect()
     }
 
+    /// Returns the unmet expectations that a scenario has without stating them.
+    fn implied_results(&self) -> impl Iterator<Item = (Expected<'_>, Judgement)> {
+        let steps = self.refused_steps().map(|judgement| (Expected::Steps, judgement));
+        let listeners =
+            self.context.lost_listeners.iter().map(|lost| (Expected::Listener(lost), lost.to_judgement()));
+        steps.into_iter().chain(self.unplaced_roles()).chain(listeners)
+    }
+
     /// A fault that no longer hits its roles proves nothing about them.
-    fn unplaced_roles(&self) -> Option<Judgement> {
+    fn unplaced_roles(&self) -> Option<(Expected<'_>, Judgement)> {
         let Some(Relocation::Impossible { placement, why }) = &self.context.relocation else { return None };
-        Some(Judgement {
-            text: format!("hit-roles: {placement}"),
-            held: false,
-            at: None,
-            detail: why.clone(),
-        })
+        let text = format!("hit-roles: {placement}");
+        Some((Expected::Placement(placement), Judgement { text, held: false, at: None, detail: why.clone() }))
     }
 
     /// Expectations that are met because nothing happened prove nothing. If one is unmet, it tells more.
@@ -214,15 +260,6 @@ impl Outcome {
         let cause =
             finding.map(|one| self.context.failed_steps.get(&one.object).unwrap_or(&one.message).clone());
         self.context.causes.extend(cause.map(|cause| (simulated.run.judgements.len(), cause)));
-    }
-
-    fn lost_listeners(&self) -> impl Iterator<Item = Judgement> {
-        self.context.lost_listeners.iter().map(|LostListener { name, role, is_offline }| Judgement {
-            text: format!("listener: {role} keeps its listener {name}"),
-            held: false,
-            at: None,
-            detail: if *is_offline { "it is offline" } else { "it is gone" }.to_owned(),
-        })
     }
 
     /// Returns the line of the scenario file that states the expectation with this index in

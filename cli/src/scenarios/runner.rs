@@ -22,8 +22,8 @@ use crate::answer::phrases::failure_causes::explain_failed_action;
 use crate::answer::runs::causes::{RunSummary, describe_downtime, describe_harm_to};
 use crate::answer::runs::caveats::{Caveat, describe_blind_spot, describe_slip};
 use crate::scenarios::outcome::{
-    FaultyEstate, Outcome, OutcomeContext, Relocation, RunOptions, ScenarioImpact, SimulatedScenario,
-    SimulationResult,
+    FaultyEstate, MissedDowntime, Outcome, OutcomeContext, Relocation, RunOptions, ScenarioImpact,
+    SimulatedScenario, SimulationResult,
 };
 
 impl Outcome {
@@ -162,8 +162,9 @@ impl<'a> Job<'a> {
         report: Report,
         course: SimulationResult,
         judged: &[JudgedFinding],
-        context: OutcomeContext,
+        mut context: OutcomeContext,
     ) -> Outcome {
+        context.unexpected = judged.iter().map(|one| one.unexpected).collect();
         let on_findings = judged.iter().map(Judgement::from).collect();
         Outcome { path: self.path.to_owned(), report, course, on_findings, context }
     }
@@ -243,7 +244,7 @@ impl<'a> Job<'a> {
 
 fn add_caveat(context: &mut OutcomeContext, caveat: Caveat) {
     match caveat {
-        Caveat::Warning(text) => context.doubts.push(text),
+        Caveat::Warning(doubt) => context.doubts.push(doubt),
         Caveat::NotChecked(phrase) => context.not_checked.push(phrase),
     }
 }
@@ -278,12 +279,11 @@ fn explain_shortfalls(
         if let (ImpactCheck::Downtime { of, at_most }, Some(Shortfall::Harm { .. } | Shortfall::Described)) =
             (&expected.check, &shortfall)
         {
-            context.starts_broken |=
-                assessed.worst_downtime(*of) == Downtime::FromStart && !rehearsal.scenario.script.is_empty();
+            let downtime = assessed.worst_downtime(*of);
+            context.starts_broken |= downtime == Downtime::FromStart && !rehearsal.scenario.script.is_empty();
             let name = of.name(&rehearsal.scenario.estate);
-            context
-                .event
-                .get_or_insert_with(|| describe_downtime(name, assessed.worst_downtime(*of), *at_most));
+            context.event.get_or_insert_with(|| describe_downtime(name, downtime, *at_most));
+            context.missed_downtimes.push(MissedDowntime { number, of: *of, downtime });
         }
         let cause = match shortfall {
             None => None,

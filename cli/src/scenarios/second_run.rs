@@ -87,6 +87,7 @@ fn ends_online(estate: &Estate, written: &Expectations, service: ResourceId) -> 
     StateExpectation {
         subject,
         pattern: StatePattern { state: "Online".to_owned(), node: None, configuration, status: None },
+        written_state: "Online".to_owned(),
         text: format!("final: {} is Online", subject.name(estate)),
     }
 }

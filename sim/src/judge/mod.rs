@@ -48,7 +48,7 @@ const FINAL_STATE_PREFIX: &str = "at the end: ";
 
 impl From<&JudgedFinding> for Judgement {
     fn from(judged: &JudgedFinding) -> Self {
-        let JudgedFinding { text, held, detail } = judged;
+        let JudgedFinding { text, held, detail, .. } = judged;
         Judgement { text: text.clone(), held: *held, at: None, detail: detail.clone() }
     }
 }

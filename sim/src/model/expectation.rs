@@ -155,6 +155,9 @@ pub struct JudgedFinding {
     pub held: bool,
     /// A description of the findings that the validator actually reported.
     pub detail: String,
+    /// The position in the report of a finding that the scenario neither expects nor tolerates.
+    #[doc(hidden)]
+    pub unexpected: Option<usize>,
 }
 
 /// The expected result of the estate's promises that cover a scenario's faults.
@@ -229,6 +232,9 @@ pub struct StateExpectation {
     pub subject: Subject,
     /// The state that the node, group or resource is expected to have.
     pub pattern: StatePattern,
+    /// That state as the file writes it, such as `Online@N1`.
+    #[doc(hidden)]
+    pub written_state: String,
     /// The expectation as written in the scenario file, for reports.
     pub text: String,
 }

@@ -147,7 +147,7 @@ create_script > create.sql && first && check
 #>   CLU042   unknown          Sales: `owner-node` was not read
 # Whichever is the primary, one automatic replica has no partner.
 create_script | sed '/N2/ s/AUTOMATIC/MANUAL/' > create.sql && first > /dev/null && check
-#> Problem  Sales cannot fail over automatically, because no two of its replicas have the failover mode AUTOMATIC (CLU042 imported/estate.toml:39)
+#> Problem  Sales cannot fail over automatically, because no two of its replicas have the failover mode AUTOMATIC (CLU042)
 
 ## A script whose lines end in CR alone is read like any other
 { printf '%s\n' '-- By the wizard' ':Connect N2'; create_script; } > plain.sql && callboard import plain.sql -o plain > /dev/null

@@ -37,7 +37,7 @@ halfway N1 N2; callboard apply plan.json --current now.toml | labelled Verdict W
 #> READY  rehearsed again, and nothing blocks the plan: 11 steps
 #> Result       no scenario passes after the change
 #> Warning      scenario `The cluster survives if N1 loses power` fails after the change; it fails today too
-#>              Sales should be back within 50 s, but is down for 2 min 22.6 s, including 2 min to start SALESLSN and 20.6 s before the cluster starts it again, starting with Sales on N1 (s.toml:16)
+#>              Sales should be back within 50 s, but it is down for 2 min 22.6 s, including 2 min to start SALESLSN and 20.6 s before the cluster starts it again, starting with Sales on N1 (s.toml:16)
 
 ## The script of another plan is named, and the next step avoids it
 callboard plan shipped:m2w --change patch --update KB1 -o plan.json > /dev/null; callboard apply plan.json --backend script > /dev/null

@@ -39,7 +39,7 @@ try "{ do = 'patch', target = 'N1' }, { do = 'patch', target = 'N1' }" "works = 
 #> Warning s.toml: `data-loss` cannot fail, because the cluster has no availability replicas
 #>  s.toml allows 1 h 30 min for SQLG, which needs about 50 s; check the unit
 #>  s.toml limits only SQL IP; users wait for its role SQLG, which misses that limit
-#> Warning s.toml passes, although role "SQLG" stops working: the cluster shows "SSIS" as Online and does not notice that it hangs
+#> Warning s.toml passes, although role "SQLG" stops working
 #> Warning s.toml: client C1 asks before the last step, so its access afterwards is not tested
 #> Warning s.toml heals a network that no step has cut; a lost node needs `start`
 #> Not checked the step at s.toml:2 during the fault above it; without an `at`, it waits until that fault has ended

@@ -11,7 +11,7 @@ callboard run s.toml | head -1
 #> PASS  Back in a minute: 1 of 1 expectation met
 take scenarios/estates/replica-pair.toml; echo 'redo-time = "10min"' >> replica-pair.toml
 callboard run s.toml --estate replica-pair.toml | labelled Problem
-#> Problem      Sales should be back within 60 s, but is down for 10 min 27.6 s, including 10 min of redo and 20.6 s before the cluster starts it again (s.toml:4)
+#> Problem      Sales should be back within 60 s, but it is down for 10 min 27.6 s, including 10 min of redo and 20.6 s before the cluster starts it again (s.toml:4)
 callboard run s.toml --estate replica-pair.toml -o s.html; grep -c 'class="timeline"' s.html
 #> FAIL  Sales is down for 10 min 27.6 s, longer than 60 s; 1 of 1 expectation not met in `Back in a minute`
 #> Wrote s.html; open it in a browser.
@@ -23,7 +23,7 @@ callboard what-if shipped:replica-pair lose N1 --save-scenario s.toml > /dev/nul
 take scenarios/estates/replica-pair.toml; cp replica-pair.toml unread.toml
 printf "[[server-object]]\nkind = 'login'\nname = 'app'\navailability-group = 'Sales AG'\nneeded = true\nmissing-on = ['N2']\n" >> replica-pair.toml
 callboard run s.toml --estate replica-pair.toml | grep 'back within'
-#> Problem      Sales should be back within 50 s, but is Online, but not working (s.toml:16)
+#> Problem      Sales should be back within 50 s, but it is Online, but not working (s.toml:16)
 echo "unknown = ['synchronization-state']" >> unread.toml
 callboard run s.toml --estate unread.toml | grep -E '^[A-Z]{4}|^Unknown|exit'
 #> UNKNOWN  The cluster survives if N1 loses power: 3 of 4 expectations not met
@@ -45,7 +45,7 @@ callboard run s.toml | labelled Problem Cause
 ## A role that is offline from the start has no outage, and still does not work
 printf "title = 'A'\nestate = 'shipped:m3'\nchange.resource = [{ name = 'App', state = 'Offline' }]\nexpect.downtime = [{ object = 'G', at-most = '1h' }]\n" > s.toml
 callboard run s.toml | labelled Problem
-#> Problem  G should be back within 1 h, but does not work even before the first step (s.toml:4)
+#> Problem  G should be back within 1 h, but it does not work even before the first step (s.toml:4)
 
 ## A limit needs a unit
 printf "title = 'A'\nestate = 'shipped:m3'\nexpect.downtime = [{ object = 'G', at-most = 60 }]\n" > s.toml

@@ -59,7 +59,7 @@ take tests/fixtures/wrong-pass-plan.json.gz; gunzip -c *.gz > plan.json
 callboard apply plan.json --backend script | labelled Verdict Problem Exit
 #> REFUSED  a scenario passed wrongly when this plan was made
 #> Problem  scenario `Back in 10 s` fails after the change; it fails today too
-#>          Sales should be back within 10 s, but is down for 27.6 s, including 20.6 s before the cluster starts it again and 5 s to start SALESLSN, starting with Sales on N1 (s.toml:3)
+#>          Sales should be back within 10 s, but it is down for 27.6 s, including 20.6 s before the cluster starts it again and 5 s to start SALESLSN, starting with Sales on N1 (s.toml:3)
 #> [exit 1]
 printf '%s\n' '#!/bin/sh' 'echo "started with $5 $6" >&2' > powershell; chmod +x powershell
 callboard apply plan.json --backend powershell --powershell ./powershell --undo --yes | grep -e started -e collector

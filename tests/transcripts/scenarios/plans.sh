@@ -5,7 +5,7 @@ take scenarios/estates/replica-pair.toml; cp replica-pair.toml slow.toml; printf
 callboard what-if replica-pair.toml lose N1 --save-scenario tests/n1.toml > /dev/null
 callboard plan replica-pair.toml slow.toml --scenarios tests -o plan.json | labelled Problem Cause Result
 #> Problem      scenario `The cluster survives if N1 loses power` fails after the change; it passes today
-#> Cause        Sales should be back within 50 s, but is down for 1 min 47.6 s, including 1 min 40.6 s before the cluster starts it again and 5 s to start SALESLSN (tests/n1.toml:16)
+#> Cause        Sales should be back within 50 s, but it is down for 1 min 47.6 s, including 1 min 40.6 s before the cluster starts it again and 5 s to start SALESLSN (tests/n1.toml:16)
 #> Result       no scenario passes after the change
 callboard apply plan.json --backend script | head -1
 #> REFUSED  this plan is blocked by a safety check
@@ -46,7 +46,7 @@ callboard gate plan.json --approved $hash --current replica-pair.toml
 #> No go. The export shows a new problem that affects the plan.
 #>
 #> Problem  scenario `The cluster survives if N1 loses power` fails after the change; it fails today too
-#>          Sales should be back within 50 s, but is down for 1 min 12.6 s, including 45 s of redo and 20.6 s before the cluster starts it again (s.toml:16)
+#>          Sales should be back within 50 s, but it is down for 1 min 12.6 s, including 45 s of redo and 20.6 s before the cluster starts it again (s.toml:16)
 #> Next     fix it and export again, or make a new plan from this export
 #> [exit 2]
 callboard gate plan.json --approved $hash --current new.toml | tail -1

@@ -38,7 +38,7 @@ callboard what-if shipped:k2 lose N2 --save-scenario tests/s.toml
 callboard what-if shipped:tutorial/before.json lose SQL1 --save-scenario s.toml | labelled Note
 #> Note     the saved test s.toml fails for now, because it expects the good outcome
 callboard run s.toml | labelled Problem Cause
-#> Problem  Sales should be back within 5 min, but stays down (s.toml:16)
+#> Problem  Sales should be back within 5 min, but it stays down (s.toml:16)
 #>          role Sales stays offline until you act, but the test expects the verdict yes (s.toml:14)
 #> Cause    replica SQL2 is set to manual failover
 callboard run s.toml -v | grep -o 'Sales_SALESLSN works.*'
@@ -61,7 +61,7 @@ callboard run s.toml --estate moved.toml | grep -E '^PASS|written'
 #> PASS  The cluster survives if N1 loses power: 4 of 4 expectations met
 #>              this is the run with Sales on N1, as when the test was written; with today's owner nodes, its roles survive too
 sed -i 's/AUTOMATIC/MANUAL/' moved.toml; callboard run s.toml --estate moved.toml | grep -E 'back within|written'
-#> Problem  Sales should be back within 50 s, but stays down, starting with Sales on N1 (s.toml:16)
+#> Problem  Sales should be back within 50 s, but it stays down, starting with Sales on N1 (s.toml:16)
 #> Note     this is the run with Sales on N1, as when the test was written
 sed -i 's/SYNCHRONOUS/ASYNCHRONOUS/' moved.toml; callboard run s.toml --estate moved.toml | labelled Problem
 #> Problem  the test expects to run with Sales on N1, as when it was written; found: Sales cannot move to N1, because the replica or the primary is asynchronous, so the replica is never synchronized (41142) (s.toml)

@@ -26,7 +26,8 @@ callboard run s.toml | head -1
 for mode in 0 1; do
     check CLU023 shipped:k2 "change.resource = [{ name = 'SQL Server', failure-condition-level = 0, maintenance-mode = $mode }]"
 done
-#> Problem  the cluster never restarts "SQL Server" or fails it over when it fails, because its FailureConditionLevel is 0 (CLU023 s.toml:3)
+#> Problem  the cluster never restarts "SQL Server" or fails it over when it fails, because its FailureConditionLevel is 0 (CLU023)
+#>          see s.toml:3
 #> Try      set FailureConditionLevel back to 3 (the default) after the maintenance
 #> NO ERRORS
 

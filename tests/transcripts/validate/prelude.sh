@@ -17,7 +17,11 @@ scenario() {
 check() { rules=$1 && shift && scenario "$@" && findings s.toml --only "$rules"; }
 
 # No filter hides a problem of the cluster, but these cases are about rules. A problem that cites a finding stands for it.
-without_problems() { awk '/^Problem/ { hide = !/\([A-Z]+[0-9]+ [^ ]+\)$/ } /^(Error|Warning|Note|Unknown|Accepted|Next|Only|$)/ { hide = 0 } !hide && !/^Only files/'; }
+without_problems() {
+    awk 'problem && /^ +see [^ ]+:[0-9]+$/ { print problem; hide = 0 } { problem = "" }
+        /^Problem/ { hide = !/\([A-Z]+[0-9]+ [^ ]+\)$/; if (hide) problem = $0 }
+        /^(Error|Warning|Note|Unknown|Accepted|Next|Only|$)/ { hide = 0 } !hide && !/^Only files/'
+}
 
 # The notes of some rules in s.toml with their fixes. Beside a warning or an error, the answer only counts them.
 notes() { callboard validate s.toml --only "$1" --show sources | sed -n '/^info\[/,/^$/{/^info/p; /--> s.toml/p; /= help/p;}'; }

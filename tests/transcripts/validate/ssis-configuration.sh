@@ -205,7 +205,7 @@ second() {
         "{ name = 'SSIS 2', type = 'Generic Service', group = 'SQLG', $1 }]" | head -1
 }
 second "service-name = 'MsDtsServer130', restart-action = 'restartnonotify'"
-#> Problem  SSIS and "SSIS 2" use the same service and can both run on N1, where the second one would fail (SSIS023 s.toml:4)
+#> Problem  SSIS and "SSIS 2" use the same service and can both run on N1, where the second one would fail (SSIS023)
 second "service-name = 'MsDtsServer130', possible-owners = ['N2']"
 #>
 second "command-line = 'MsDtsSrvr.exe'"

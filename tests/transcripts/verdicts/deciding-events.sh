@@ -64,7 +64,7 @@ verdict estate.toml network-cut between=Near,Far
 ## So has a replica whose instance does not start at boot
 replica_with_startup Manual
 callboard what-if estate.toml reboot N2 | without_basis
-callboard validate estate.toml | without_next | grep -A 1 CLU048
+callboard validate estate.toml | without_next | grep -A 2 CLU048
 #> YES, IF  nothing else fails, you can restart N2
 #>
 #> Outage   no role is interrupted
@@ -78,7 +78,8 @@ callboard validate estate.toml | without_next | grep -A 1 CLU048
 #>
 #> Next     see all problems and their fixes:
 #>            callboard report estate.toml
-#> Problem  service MSSQLSERVER on N2 has the startup type Manual, so replica N2 stays down after a restart (CLU048 estate.toml:17)
+#> Problem  service MSSQLSERVER on N2 has the startup type Manual, so replica N2 stays down after a restart (CLU048)
+#>          see estate.toml:17
 #> Fix      set the startup type of the service MSSQLSERVER on N2 to Automatic:
 key_events estate.toml reboot N2
 #> 0 s you restart N2

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 
 use callboard_diagnosis::proof::SsisPlan;
 use callboard_sim::impact::cause::CauseId;
+use callboard_sim::model::verb::Action;
 
 use crate::json::checkup::{ProblemV1, ProblemsV1};
 
@@ -14,6 +15,8 @@ pub(crate) type DescribedProblems = ProblemsV1<DescribedProblem>;
 pub(crate) struct DescribedProblem {
     pub(crate) json: ProblemV1,
     pub(crate) origin: ProblemOrigin,
+    /// The fault that `json.fault` describes, in the model of the checkup.
+    pub(crate) fault: Option<Action>,
     /// The replica that lacks the server objects which its cause names.
     pub(super) incomplete_replica: Option<String>,
     /// Whether its fix has the ordered steps that correct all mistakes of SSIS.
@@ -51,6 +54,8 @@ pub(crate) struct ProblemOrigin {
     pub(crate) causes: BTreeSet<CauseId>,
     /// The facts that its findings report; empty if it has none.
     pub(crate) reported: BTreeSet<CauseId>,
+    /// The rules whose findings its words quote, each with its code.
+    pub(crate) quoted_rules: BTreeSet<&'static str>,
     pub(crate) has_error: bool,
     /// Whether the rule of a finding knows more about its cause and fix than the checkup does.
     pub(crate) needs_findings: bool,
@@ -65,6 +70,7 @@ impl ProblemOrigin {
     pub(crate) fn extend(&mut self, other: ProblemOrigin) {
         self.causes.extend(other.causes);
         self.reported.extend(other.reported);
+        self.quoted_rules.extend(other.quoted_rules);
         self.has_error |= other.has_error;
         self.needs_findings |= other.needs_findings;
     }

@@ -46,11 +46,7 @@ pub(super) fn describe(estate: &Naming<'_>, problem: &Problem, described: &mut P
             described.summary = describe_harm(estate, harm, &join_list(losses, "or"));
             described.summary += &describe_waiting_groups(estate, problem);
             let simulated = describe_cause(estate, harm);
-            is_first_told = simulated.is_none()
-                || !lead.gaps().is_empty()
-                || facts
-                    .first()
-                    .is_some_and(|(fit, fact)| *fit == Fit::Exact && !says_more_than_simulation(fact));
+            is_first_told = simulated.is_none() || is_first_fact_simulated(estate, problem);
             described.cause = simulated.or(first);
         }
         Symptom::BrokenPromise(breach) => {
@@ -83,6 +79,30 @@ pub(super) fn describe(estate: &Naming<'_>, problem: &Problem, described: &mut P
     }
     described.further_causes = clauses.split_off(usize::from(is_first_told).min(clauses.len()));
     described.breaks_promise = others.iter().any(|symptom| matches!(symptom, Symptom::BrokenPromise(_)));
+}
+
+/// Returns whether the simulated cause of a harm says all that the first fact of its problem does.
+fn is_first_fact_simulated(estate: &Estate, problem: &Problem) -> bool {
+    let facts = problem.facts(estate);
+    !problem.lead().gaps().is_empty()
+        || facts.first().is_some_and(|(fit, fact)| *fit == Fit::Exact && !says_more_than_simulation(fact))
+}
+
+/// Returns the codes of the findings whose messages [`describe`] quotes.
+pub(super) fn quoted_rules(estate: &Naming<'_>, problem: &Problem) -> BTreeSet<&'static str> {
+    let is_first_replaced = match problem.lead() {
+        Symptom::Defect(_) => return BTreeSet::new(),
+        Symptom::Harm(_, harm) => {
+            describe_cause(estate, harm).is_some() && is_first_fact_simulated(estate, problem)
+        }
+        Symptom::Incomplete(_) => true,
+        Symptom::UnfitTarget(_) => !problem.lead().is_effect(estate),
+        _ => false,
+    };
+
+    let facts = problem.facts(estate);
+    let quoted = facts.iter().skip(usize::from(is_first_replaced)).filter_map(|(_, fact)| fact.finding());
+    quoted.chain(problem.lead().finding()).map(|finding| finding.code).collect()
 }
 
 /// Returns the end of a summary that names the groups which are down with their clustered instance.

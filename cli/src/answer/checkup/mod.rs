@@ -129,7 +129,7 @@ fn state_warnings(estate: &Estate, warnings: &[&Finding]) -> Vec<Vec<Statement>>
     );
     Vec::from_iter(folded.into_iter().map(|(warning, members)| {
         let members = Vec::from_iter(members.into_iter().copied());
-        vec![warning.mentioning(Mention::of_findings(&members)).citing(Citation::new(members[0], None))]
+        vec![warning.mentioning(Mention::of_findings(&members)).citing(Citation::of_rule(members[0]))]
     }))
 }
 
@@ -175,6 +175,7 @@ fn find_origin(exam: &Exam, problem: &Problem) -> ProblemOrigin {
     let is_finding = problem.lead().finding().is_some();
     let says_it_all = is_finding || findings::knows_more_than_rule(problem);
     ProblemOrigin {
+        quoted_rules: mistakes::quoted_rules(&Naming::own(&exam.estate), problem),
         causes: problem.own_causes(&exam.estate),
         reported: findings.iter().flat_map(|finding| finding.causes().into_owned()).collect(),
         has_error: findings.iter().any(|finding| finding.severity == Severity::Error),
@@ -213,6 +214,7 @@ fn word_problem(exam: &Exam, estate: &Naming<'_>, problem: &Problem) -> Describe
     for symptom in &problem.symptoms {
         if let Symptom::Harm(fault, _) = symptom {
             described.json.faults.push(describe_action(estate, fault));
+            described.fault.get_or_insert_with(|| fault.clone());
         }
     }
     described.json.faults.dedup();

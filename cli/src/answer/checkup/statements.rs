@@ -154,7 +154,7 @@ pub(super) fn made_from(origin: &ProblemOrigin, group: Vec<Statement>) -> Vec<St
             (0, _) => Mention::Description(&origin.causes | &origin.reported),
             _ => Mention::Reason(origin.causes.clone()),
         };
-        statement.mentioning(mention)
+        statement.mentioning(mention).quoting_rules(origin.quoted_rules.clone())
     };
     group.into_iter().enumerate().map(mark).collect()
 }

@@ -120,26 +120,18 @@ pub(super) fn cite(groups: &mut [Group], omitted: &[OmittedFinding]) {
         let own = Vec::from_iter(waiting.extract_if(.., |one| causes.contains(&one.cause)));
 
         let mut codes = BTreeSet::new();
-        let mut unnamed = Vec::new();
-        for OmittedFinding { citation, .. } in own.into_iter().filter(|one| codes.insert(one.citation.code)) {
-            if !complete_code(group, citation) {
-                unnamed.push(citation.to_text());
-            }
-        }
+        let cited = own.iter().map(|one| &one.citation).filter(|citation| codes.insert(citation.code));
+        let (quoted, others): (Vec<_>, Vec<_>) =
+            cited.partition(|citation| group[first].quoted_rules.contains(citation.code));
+        let others = Vec::from_iter(others.into_iter().map(Citation::to_text));
+        let lines = Vec::from_iter(quoted.into_iter().filter_map(Citation::line));
 
         let last_fact = group.iter().rposition(|one| one.label == LabelV1::Cause).unwrap_or(first);
-        if !unnamed.is_empty() {
-            group[last_fact].clause += &format!(" ({})", unnamed.join(", "));
+        if !others.is_empty() {
+            group[last_fact].clause += &format!(" ({})", others.join(", "));
+        }
+        if !lines.is_empty() {
+            group[last_fact].remarks.push(format!("see {}", lines.join(", ")));
         }
     }
-}
-
-/// Adds the place to the rule code that a line has already. Returns false if no line has that code.
-fn complete_code(group: &mut Group, citation: &Citation) -> bool {
-    let code = format!("({})", citation.code);
-    let mut texts = group.iter_mut().flat_map(Statement::texts_mut);
-    let Some(text) = texts.find(|text| text.contains(&code)) else { return false };
-
-    *text = text.replacen(&code, &format!("({})", citation.to_text()), 1);
-    true
 }

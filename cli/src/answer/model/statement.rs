@@ -133,6 +133,8 @@ pub(crate) struct Statement {
     pub(super) mention: Mention,
     /// The finding that it states.
     pub(super) citation: Option<Citation>,
+    /// The rules whose codes its words have already.
+    pub(super) quoted_rules: BTreeSet<&'static str>,
     /// The words for the short answer, if they are fewer than those of the clause.
     pub(super) brief: Option<String>,
     /// Whether the short answer says that `-v` has more.
@@ -174,21 +176,21 @@ pub(crate) struct Citation {
     pub(crate) code: &'static str,
     /// The file, with the line if the user can edit it. A statement with a place begins with its citation.
     pub(crate) place: Option<String>,
+    pub(crate) has_line: bool,
 }
 
 impl Citation {
-    pub(crate) fn new(finding: &Finding, place: Option<String>) -> Citation {
-        Citation { code: finding.code, place }
+    pub(crate) fn of_rule(finding: &Finding) -> Citation {
+        Citation { code: finding.code, place: None, has_line: false }
     }
 
-    /// Returns the code, and the place if that has a line.
+    /// Returns the place, if that has a line.
+    pub(super) fn line(&self) -> Option<&str> {
+        self.place.as_deref().filter(|_| self.has_line)
+    }
+
     pub(super) fn to_text(&self) -> String {
-        let has_line =
-            |place: &&String| place.rsplit_once(':').is_some_and(|(_, line)| line.parse::<u32>().is_ok());
-        self.place
-            .as_ref()
-            .filter(has_line)
-            .map_or(self.code.to_owned(), |place| format!("{} {place}", self.code))
+        self.line().map_or(self.code.to_owned(), |line| format!("{} {line}", self.code))
     }
 }
 
@@ -259,6 +261,10 @@ impl Statement {
         Statement { mention, ..self }
     }
 
+    pub(crate) fn quoting_rules(self, quoted_rules: BTreeSet<&'static str>) -> Statement {
+        Statement { quoted_rules, ..self }
+    }
+
     pub(crate) fn citing(self, citation: Citation) -> Statement {
         Statement { citation: Some(citation), ..self }
     }
@@ -307,11 +313,6 @@ impl Statement {
             Some(Citation { code, place: Some(place), .. }) => format!("{code} {place}: {}", self.clause),
             Some(_) | None => self.clause.clone(),
         }
-    }
-
-    /// Iterates over the clause and the remarks.
-    pub(super) fn texts_mut(&mut self) -> impl Iterator<Item = &mut String> {
-        [&mut self.clause].into_iter().chain(&mut self.remarks)
     }
 
     pub(crate) fn with_sequence(self, sequence: Vec<String>) -> Statement {

@@ -98,8 +98,11 @@ fn an_unknown_fact_is_recognized_in_other_words() {
 #[test]
 fn neighboring_findings_share_their_fix() {
     let finding = |file: &str| {
-        let error = Statement::verbatim(LabelV1::Error, "the folder does not exist")
-            .citing(Citation { code: "RULE", place: Some(format!("{file}:5")) });
+        let error = Statement::verbatim(LabelV1::Error, "the folder does not exist").citing(Citation {
+            code: "RULE",
+            place: Some(format!("{file}:5")),
+            has_line: true,
+        });
         vec![error, Statement::verbatim(LabelV1::Try, "create it")]
     };
     let mut answer = Answer::new(Headline::of_verdict(Verdict::No).saying("there are errors"));

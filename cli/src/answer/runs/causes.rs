@@ -1,15 +1,16 @@
 //! Says of a scenario that does not pass what was expected, what happened, and why.
 
 use callboard_diagnosis::recovery::WaysOut;
-use callboard_sim::judge::Judgement;
+use callboard_sim::judge::{Judgement, state_text};
 use callboard_sim::model::estate::Estate;
-use callboard_sim::model::expectation::{ImpactCheck, Workload};
+use callboard_sim::model::expectation::{
+    ImpactCheck, StateExpectation, TimeConstraint, TimedExpectation, Workload,
+};
 use callboard_sim::model::ids::GroupId;
-use callboard_sim::model::scenario::Scenario;
 use callboard_sim::model::time::Millis;
 use callboard_sim::model::verb::Action;
 use callboard_sim::verdict::expectations::Downtime;
-use callboard_sim::verdict::{HarmKind, RunEffects};
+use callboard_sim::verdict::{HarmKind, RunEffects, Verdict};
 use callboard_sim::world::World;
 use callboard_text::count_with_noun;
 use callboard_validator::finding::{Finding, Report, Severity};
@@ -18,125 +19,133 @@ use super::describe_run;
 use crate::answer::phrases::wording::spell_out_states;
 use crate::answer::simulation::harms::describe_harm;
 use crate::json::parts::LabelV1;
-use crate::scenarios::outcome::{Outcome, Relocation, ScenarioImpact, SimulationResult};
+use crate::scenarios::outcome::{
+    Expected, LostListener, Outcome, Relocation, ScenarioImpact, SimulatedScenario, SimulationResult,
+};
 
 /// One unmet expectation.
-pub(crate) struct Failure {
+pub(crate) struct Failure<'a> {
     /// The file and line, the expectation and the result.
     pub(crate) text: String,
     pub(crate) cause: Option<String>,
     /// Whether the cause is a missing fact.
     pub(super) is_undecided: bool,
-    /// The position of its finding in the report, if the cluster fails every test that does not tolerate it.
-    pub(super) finding: Option<usize>,
+    /// Its finding, if the cluster fails every test that does not tolerate that.
+    pub(super) finding: Option<&'a Finding>,
     /// The place and the word of an expected verdict, as a clause that can follow the harm of the run.
     pub(super) expected_verdict: Option<String>,
     /// Whether it says of a resource what another failure says of the whole role.
     pub(super) repeats_role: bool,
 }
 
-/// Returns whether a result is that of a finding which the scenario does not mention. Nobody wrote that expectation.
-pub(super) fn is_unexpected_finding(judgement: &Judgement) -> bool {
-    matches!(
-        judgement.key_and_expectation(),
-        Some(("validate", "no error that is not expected" | "no warning that is not expected"))
-    )
-}
-
 /// Describes each unmet expectation. Those about the run come before those about findings.
-pub(crate) fn describe_failures(outcome: &Outcome) -> Vec<Failure> {
+pub(crate) fn describe_failures(outcome: &Outcome) -> Vec<Failure<'_>> {
     let condition = match &outcome.context.relocation {
         Some(Relocation::MovedBack(placement)) => format!(", starting with {placement}"),
         Some(Relocation::Present(_)) => ", with the roles on their new nodes".to_owned(),
         Some(Relocation::Impossible { .. }) | None => String::new(),
     };
     let of_whole_roles = find_repeats_of_roles(outcome);
-    let describe = |(number, judgement): (usize, Judgement)| {
+    let mut numbered = Vec::from_iter(outcome.results().into_iter().enumerate());
+    numbered.rotate_left(outcome.on_findings.len());
+
+    let mut failures = Vec::new();
+    for (number, (expected, judgement)) in numbered.into_iter().filter(|(_, (_, one))| !one.held) {
         let line = outcome.line_of_expectation(number).map_or(String::new(), |line| format!(":{line}"));
-        let finding = find_unexpected(&outcome.report, &judgement);
-        let text = match finding.map(|at| &outcome.report.findings[at]) {
-            Some(finding) => format!(
-                "{} does not tolerate this {}: {} ({})",
-                outcome.path,
-                finding.severity.name(),
-                finding.message,
-                finding.code
-            ),
+        let place = format!("{}{line}", outcome.path);
+        let finding = expected.unexpected_finding();
+        let text = match finding {
+            Some(Finding { severity, message, code, .. }) => {
+                format!("{} does not tolerate this {}: {message} ({code})", outcome.path, severity.name())
+            }
             None => format!(
-                "{} ({}{line})",
-                spell_out_states(&describe_miss(&judgement, &condition)),
-                outcome.path
+                "{} ({place})",
+                spell_out_states(&describe_miss(outcome, expected, &judgement, &condition))
             ),
         };
-        let verdict =
-            judgement.key_and_expectation().filter(|(key, _)| *key == "verdict" && condition.is_empty());
-        Failure {
+        let expected_verdict = match expected {
+            Expected::Impact(ImpactCheck::Verdict { is_yes }) if condition.is_empty() => {
+                Some(format!("the test expects the verdict {} ({place})", yes_or_no(*is_yes)))
+            }
+            _ => None,
+        };
+        failures.push(Failure {
             text,
             finding,
-            expected_verdict: verdict
-                .map(|(_, word)| format!("the test expects the verdict {word} ({}{line})", outcome.path)),
+            expected_verdict,
             repeats_role: of_whole_roles.contains(&number),
             cause: outcome.context.causes.get(&number).cloned(),
             is_undecided: outcome.context.undecided.contains(&number),
-        }
-    };
-    let mut numbered = Vec::from_iter(outcome.judgements().into_iter().enumerate());
-    numbered.rotate_left(outcome.on_findings.len());
-    let mut failures = Vec::from_iter(numbered.into_iter().filter(|(_, one)| !one.held).map(describe));
+        });
+    }
     failures.sort_by_key(|failure| failure.is_undecided);
     failures
+}
+
+fn yes_or_no(is_yes: bool) -> &'static str {
+    if is_yes { "yes" } else { "no" }
 }
 
 /// Returns the numbers of the expectations that a resource misses in the same way as its role.
 fn find_repeats_of_roles(outcome: &Outcome) -> Vec<usize> {
     let SimulationResult::Played(simulated) = &outcome.course else { return Vec::new() };
-    let Scenario { estate, expect, .. } = &simulated.rehearsal.scenario;
-    let judgements = outcome.judgements();
+    let unmet = &outcome.context.missed_downtimes;
 
-    let of_run = judgements.iter().enumerate().skip(outcome.on_findings.len()).zip(&expect.impact);
-    let unmet = Vec::from_iter(of_run.filter_map(|((number, judgement), expected)| match expected.check {
-        ImpactCheck::Downtime { of, .. } => {
-            (!judgement.held).then(|| (number, of, judgement.observed_state()))
-        }
-        ImpactCheck::Access(_) | ImpactCheck::Verdict { .. } => None,
-    }));
-
-    let repeats = unmet.iter().filter(|(_, of, found)| {
-        let role = Workload::Role(of.role(estate));
-        *of != role && unmet.iter().any(|(_, other, same)| *other == role && same == found)
+    let repeats = unmet.iter().filter(|missed| {
+        let role = Workload::Role(missed.of.role(&simulated.rehearsal.scenario.estate));
+        missed.of != role && unmet.iter().any(|other| other.of == role && other.downtime == missed.downtime)
     });
-    repeats.map(|(number, ..)| *number).collect()
-}
-
-fn find_unexpected(report: &Report, judgement: &Judgement) -> Option<usize> {
-    let is_meant = |finding: &Finding| judgement.detail == format!("{}: {}", finding.code, finding.message);
-    is_unexpected_finding(judgement).then(|| report.findings.iter().position(is_meant))?
+    repeats.map(|missed| missed.number).collect()
 }
 
 /// Says what should have happened, and what did. `condition` names the run, and begins with a comma.
-fn describe_miss(judgement: &Judgement, condition: &str) -> String {
-    let found = judgement.observed_state();
-    let wanted = match judgement.key_and_expectation() {
-        Some(("verdict", word)) => {
-            let found = found.strip_prefix("the result is ").unwrap_or(found);
-            Some((format!("`what-if` should answer {word}"), format!("answers {found}")))
-        }
-        Some(("downtime", state)) => state.rsplit_once(" is down for at most ").map(|(name, limit)| {
-            let found = found.strip_prefix("it ").map_or_else(|| format!("is {found}"), str::to_owned);
-            (format!("{name} should be back within {limit}"), found)
-        }),
-        Some(("final", state)) => state
-            .rsplit_once(" is ")
-            .map(|(name, state)| (format!("{name} should be {state} at the end"), format!("is {found}"))),
-        Some(("script", _)) => return format!("{found}{condition}"),
-        Some(("listener", state)) => Some((format!("the test expects that {state}"), found.to_owned())),
-        Some(_) | None => None,
+fn describe_miss(
+    outcome: &Outcome,
+    expected: Expected<'_>,
+    judgement: &Judgement,
+    condition: &str,
+) -> String {
+    let found = &judgement.detail;
+    let quoted = |wanted: String| format!("the test expects {wanted}; found{condition}: {found}");
+    let SimulationResult::Played(simulated) = &outcome.course else {
+        return quoted(format!("`{}`", judgement.text));
     };
+    let estate = &simulated.rehearsal.scenario.estate;
 
-    match wanted {
-        Some((wanted, found)) => format!("{wanted}, but {found}{condition}"),
-        None => format!("the test expects {}; found{condition}: {found}", describe_expectation(judgement)),
-    }
+    let clause = match expected {
+        Expected::Impact(ImpactCheck::Verdict { is_yes }) => {
+            format!(
+                "`what-if` should answer {}, but answers {}",
+                yes_or_no(*is_yes),
+                found_verdict(simulated, judgement)
+            )
+        }
+        Expected::Impact(ImpactCheck::Downtime { of, at_most: Some(limit) }) => {
+            format!("{} should be back within {}, but {found}", of.name(estate), limit.human_readable())
+        }
+        Expected::Final(state) => format!(
+            "{} should be {} at the end, but is {}",
+            state.subject.name(estate),
+            state.written_state,
+            final_state(simulated, state)
+        ),
+        Expected::Steps => found.clone(),
+        Expected::Listener(LostListener { name, role, .. }) => {
+            format!("the test expects that {role} keeps its listener {name}, but {found}")
+        }
+        _ => return quoted(describe_expectation(estate, expected, judgement)),
+    };
+    clause + condition
+}
+
+fn found_verdict<'a>(simulated: &SimulatedScenario, judgement: &'a Judgement) -> &'a str {
+    let is_unknown = simulated.impact.as_ref().is_some_and(|one| one.assessment.verdict == Verdict::Unknown);
+    if is_unknown { "unknown" } else { &judgement.detail }
+}
+
+fn final_state(simulated: &SimulatedScenario, expected: &StateExpectation) -> String {
+    let end = &simulated.run.last;
+    state_text(simulated.rehearsal.scenario.estate_version(end.estate), end, expected.subject)
 }
 
 /// Returns the advice for a test that fails because of where its roles run.
@@ -164,7 +173,7 @@ pub(crate) fn advise_on_placement(outcome: &Outcome) -> Option<&'static str> {
 }
 
 /// Returns the first reason why a scenario does not pass.
-pub(crate) fn first_failure(outcome: &Outcome) -> Failure {
+pub(crate) fn first_failure(outcome: &Outcome) -> Failure<'_> {
     describe_failures(outcome).into_iter().next().unwrap_or_else(|| Failure {
         text: format!("{}: the cluster keeps changing state", outcome.path),
         cause: None,
@@ -180,44 +189,50 @@ pub(super) fn describe_event(outcome: &Outcome, harm: Option<String>) -> Option<
     if let Some(Relocation::Impossible { placement, .. }) = &outcome.context.relocation {
         return Some(format!("the test can no longer start with {placement}"));
     }
-    outcome.context.event.clone().or_else(|| {
-        let judgements = outcome.judgements();
-        let (of_findings, of_run) = judgements.split_at(outcome.on_findings.len());
-        let Some(at) = of_run.iter().position(|one| !one.held) else {
-            let unmet = of_findings.iter().find(|one| !one.held)?;
-            let unexpected = of_findings.iter().filter(|one| is_unexpected_finding(one)).count();
-            let event = match find_unexpected(&outcome.report, unmet).map(|at| &outcome.report.findings[at]) {
-                Some(finding) if finding.is_about_scenario() => "the test has a mistake".to_owned(),
-                Some(finding) => {
-                    format!("validation finds {}", count_with_noun(unexpected, finding.severity.name()))
-                }
-                None => "an expected finding is missing".to_owned(),
-            };
-            return Some(event);
-        };
-        let found = of_run[at].observed_state();
-        let cause = outcome.context.causes.get(&(of_findings.len() + at));
-        let SimulationResult::Played(simulated) = &outcome.course else {
-            return Some("Windows would reject this cluster".to_owned());
-        };
-        let Scenario { estate, expect, .. } = &simulated.rehearsal.scenario;
-        if let Some(state) = at.checked_sub(expect.impact.len()).and_then(|at| expect.last.get(at)) {
-            return Some(spell_out_states(&format!("{} is {found} at the end", state.subject.name(estate))));
+    if outcome.context.event.is_some() {
+        return outcome.context.event.clone();
+    }
+
+    let results = outcome.results();
+    let (of_findings, of_run) = results.split_at(outcome.on_findings.len());
+    let Some(at) = of_run.iter().position(|(_, one)| !one.held) else {
+        return describe_unmet_finding(of_findings);
+    };
+    let SimulationResult::Played(simulated) = &outcome.course else {
+        return Some("Windows would reject this cluster".to_owned());
+    };
+
+    let estate = &simulated.rehearsal.scenario.estate;
+    let (expected, judgement) = &of_run[at];
+    let found = &judgement.detail;
+    let event = match *expected {
+        Expected::Impact(ImpactCheck::Verdict { .. }) => {
+            return Some(match outcome.context.causes.get(&(of_findings.len() + at)) {
+                Some(cause) => harm.unwrap_or_else(|| cause.clone()),
+                None => format!("`what-if` answers {}", found_verdict(simulated, judgement)),
+            });
         }
-        Some(match (of_run[at].key_and_expectation(), cause) {
-            (Some(("verdict", _)), Some(cause)) => harm.unwrap_or_else(|| cause.clone()),
-            (Some(("verdict", _)), None) => format!("`what-if` answers {found}"),
-            (Some(("never", state)), _) => spell_out_states(&format!("{state}, {found}")),
-            (Some(("by", state)), _) => spell_out_states(&format!("it does not happen that {state}")),
-            (Some(("promise", _)), _) => spell_out_states(&format!("a recovery objective is {found}")),
-            (Some(("data-loss", _)), _) => format!("the data loss is {found}"),
-            (Some(("script", _)), _) => "a step is not carried out".to_owned(),
-            (Some(("listener", _)), _) => "a listener no longer works".to_owned(),
-            _ => spell_out_states(&format!(
-                "expected {}, but found {found}",
-                describe_expectation(&of_run[at])
-            )),
-        })
+        Expected::Final(state) => {
+            format!("{} is {} at the end", state.subject.name(estate), final_state(simulated, state))
+        }
+        Expected::Never(state) => format!("{}, {found}", describe_state(estate, state)),
+        Expected::By(timed) => format!("it does not happen that {}", describe_timed_state(estate, timed)),
+        Expected::Promise => format!("a recovery objective is {found}"),
+        Expected::DataLoss => format!("the data loss is {found}"),
+        Expected::Steps => "a step is not carried out".to_owned(),
+        Expected::Listener(_) => "a listener no longer works".to_owned(),
+        _ => format!("expected {}, but found {found}", describe_expectation(estate, *expected, judgement)),
+    };
+    Some(spell_out_states(&event))
+}
+
+fn describe_unmet_finding(results: &[(Expected<'_>, Judgement)]) -> Option<String> {
+    let (unmet, _) = results.iter().find(|(_, one)| !one.held)?;
+    let count = results.iter().filter_map(|(expected, _)| expected.unexpected_finding()).count();
+    Some(match unmet.unexpected_finding() {
+        Some(finding) if finding.is_about_scenario() => "the test has a mistake".to_owned(),
+        Some(finding) => format!("validation finds {}", count_with_noun(count, finding.severity.name())),
+        None => "an expected finding is missing".to_owned(),
     })
 }
 
@@ -233,16 +248,29 @@ pub(crate) fn describe_downtime(name: &str, downtime: Downtime, limit: Option<Mi
     }
 }
 
-fn describe_expectation(judgement: &Judgement) -> String {
-    match judgement.key_and_expectation() {
-        Some(("final", state)) => format!("that {state} at the end"),
-        Some(("by" | "downtime", state)) => format!("that {state}"),
-        Some(("never", state)) => format!("that at no time {state}"),
-        Some(("client", answer)) => format!("that client {answer}"),
-        Some(("works", name)) => format!("that {name} works at the end"),
-        Some(("verdict", word)) => format!("that `what-if` answers {word}"),
-        Some(("hit-roles", placement)) => format!("to run with {placement}, as when it was written"),
+/// Words an expectation so that it can follow "expects".
+fn describe_expectation(estate: &Estate, expected: Expected<'_>, judgement: &Judgement) -> String {
+    match expected {
+        Expected::By(timed) => format!("that {}", describe_timed_state(estate, timed)),
+        Expected::Never(state) => format!("that at no time {}", describe_state(estate, state)),
+        Expected::Impact(ImpactCheck::Downtime { of, at_most: None }) => {
+            format!("that {} works at the end", of.name(estate))
+        }
+        Expected::Placement(placement) => format!("to run with {placement}, as when it was written"),
         _ => format!("`{}`", judgement.text),
+    }
+}
+
+fn describe_state(estate: &Estate, expected: &StateExpectation) -> String {
+    format!("{} is {}", expected.subject.name(estate), expected.written_state)
+}
+
+fn describe_timed_state(estate: &Estate, timed: &TimedExpectation) -> String {
+    let state = describe_state(estate, &timed.what);
+    match timed.when {
+        TimeConstraint::At(at) => format!("{state} at {at}"),
+        TimeConstraint::Within(limit) => format!("{state} within {limit}"),
+        TimeConstraint::Between(from, to) => format!("{state} between {from} and {to}"),
     }
 }
 

@@ -5,11 +5,12 @@ use callboard_sim::verdict::expectations::AssessedWhatIf;
 use callboard_text::phrases::rough_duration;
 use callboard_validator::check::slips::Slip;
 
-use super::causes::describe_harm_to;
+use crate::answer::simulation::harms::describe_harm;
+use crate::scenarios::outcome::TestDoubt;
 
 pub(crate) enum Caveat {
     /// A probable mistake in the test.
-    Warning(String),
+    Warning(TestDoubt),
     /// Something that the test leaves out, perhaps on purpose.
     NotChecked(String),
 }
@@ -17,9 +18,9 @@ pub(crate) enum Caveat {
 /// `place` is the file and line.
 pub(crate) fn describe_slip(place: &str, slip: Slip) -> Caveat {
     match slip {
-        Slip::BareTime { key, number } => Caveat::Warning(format!(
+        Slip::BareTime { key, number } => Caveat::Warning(TestDoubt::new(format!(
             "{place}: `{key} = {number}` means {number} milliseconds; for seconds, write \"{number}s\""
-        )),
+        ))),
         Slip::WaitsForEndOfFault => Caveat::NotChecked(format!(
             "the step at {place} during the fault above it; without an `at`, it waits until that fault has ended"
         )),
@@ -29,7 +30,7 @@ pub(crate) fn describe_slip(place: &str, slip: Slip) -> Caveat {
 pub(crate) fn describe_blind_spot(path: &str, assessed: &AssessedWhatIf, spot: &BlindSpot) -> Caveat {
     let end = &assessed.shown().run.last;
     let estate = assessed.what_if.scenario.estate_version(end.estate);
-    Caveat::Warning(match *spot {
+    let clause = match *spot {
         BlindSpot::NoSteps => format!("{path} has no steps, so it tests no failure"),
         BlindSpot::Untouched { of, owner, has_limit } => {
             let subject = format!("{}, which runs on {}", of.name(estate), estate.cluster.nodes[owner].name);
@@ -57,9 +58,15 @@ pub(crate) fn describe_blind_spot(path: &str, assessed: &AssessedWhatIf, spot: &
         }
         BlindSpot::Overlooked(kind, role) => {
             let own = role.map(|role| assessed.assessment.effects.for_role(estate, role));
-            let mut effects = own.iter().chain([&assessed.assessment.effects]);
-            let harm = effects.find_map(|effects| describe_harm_to(None, estate, end, effects, kind));
-            format!("{path} passes, although {}", harm.unwrap_or_else(|| "`what-if` answers no".to_owned()))
+            let effects = own.iter().chain([&assessed.assessment.effects]);
+            let clauses =
+                effects.map(|effects| describe_harm(estate, end, effects, kind)).find(|all| !all.is_empty());
+            let mut clauses = clauses.into_iter().flatten();
+            let harm = clauses.next().unwrap_or_else(|| "`what-if` answers no".to_owned());
+            return Caveat::Warning(TestDoubt {
+                clause: format!("{path} passes, although {harm}"),
+                causes: clauses.collect(),
+            });
         }
         BlindSpot::EarlyRequest(client) => format!(
             "{path}: client {} asks before the last step, so its access afterwards is not tested",
@@ -78,5 +85,6 @@ pub(crate) fn describe_blind_spot(path: &str, assessed: &AssessedWhatIf, spot: &
         BlindSpot::ChangedEstate => {
             return Caveat::NotChecked(format!("the cluster as it is; {path} alters it with `[change]`"));
         }
-    })
+    };
+    Caveat::Warning(TestDoubt::new(clause))
 }

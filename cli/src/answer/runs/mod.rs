@@ -10,7 +10,6 @@ use callboard_diagnosis::checkup::Checkup;
 use callboard_diagnosis::checkup::attribution::RunHarms;
 use callboard_diagnosis::recovery::WaysOut;
 use callboard_plan::advice::with_proofs;
-use callboard_sim::judge::Judgement;
 use callboard_sim::verdict::Verdict;
 use callboard_sim::verdict::diagnosis::{Defect, find_defects};
 use callboard_text::count_with_noun;
@@ -19,7 +18,6 @@ use callboard_validator::finding::{Finding, Report, Severity};
 
 use self::causes::{
     Failure, describe_event, describe_failures, describe_finding, describe_load_error, first_failure,
-    is_unexpected_finding,
 };
 use super::model::unquote;
 use super::phrases::origin;
@@ -30,7 +28,7 @@ use super::{Answer, Citation, Headline, Mention, Priority, Prominence, Statement
 use crate::answer::simulation::harms::PLAN_WORDING;
 use crate::json::answer::TableV1;
 use crate::json::parts::{CommandV1, LabelV1, ToneV1};
-use crate::scenarios::outcome::{Outcome, Relocation, ScenarioImpact};
+use crate::scenarios::outcome::{Outcome, Relocation, ScenarioImpact, TestDoubt};
 
 const MAX_FAILED_EXPECTATIONS: usize = 5;
 const MAX_LISTED_FINDINGS: usize = 10;
@@ -70,8 +68,10 @@ pub(crate) fn scenario_answer(outcome: &Outcome, impact: Option<(&ScenarioImpact
         None => format!("{title}: {}", count.as_deref().unwrap_or("the file expects nothing")),
     };
     answer.head(Headline::new(tone, verdict).quoting(clause));
-    add_failures(&mut answer, outcome, failures);
-    add_warnings(&mut answer, std::slice::from_ref(outcome));
+    add_failures(&mut answer, failures);
+    let word: fn(&TestDoubt) -> String =
+        if answer.has_label(LabelV1::Cause) { |doubt| doubt.clause.clone() } else { TestDoubt::with_causes };
+    add_warnings(&mut answer, std::slice::from_ref(outcome), word);
     answer.state(LabelV1::Note, describe_relocation(outcome));
     let said = Vec::from_iter(answer.clauses(LabelV1::NotChecked).cloned());
     answer.state(
@@ -97,11 +97,11 @@ pub(crate) fn scenario_answer(outcome: &Outcome, impact: Option<(&ScenarioImpact
 
 /// Counts the expectations that the file states, if it has any.
 fn count_expectations(outcome: &Outcome) -> Option<String> {
-    let mut stated = outcome.judgements();
-    stated.retain(|judgement| !is_unexpected_finding(judgement));
+    let mut stated = outcome.results();
+    stated.retain(|(expected, _)| expected.unexpected_finding().is_none());
 
     let total = count_with_noun(stated.len(), "expectation");
-    match stated.iter().filter(|judgement| !judgement.held).count() {
+    match stated.iter().filter(|(_, judgement)| !judgement.held).count() {
         0 if stated.is_empty() => None,
         0 => Some(format!("{} of {total} met", stated.len())),
         failed => Some(format!("{failed} of {total} not met")),
@@ -124,10 +124,9 @@ fn advise(outcome: &Outcome, is_harmless: bool) -> Option<Statement> {
     if let Some(advice) = causes::advise_on_placement(outcome) {
         return Some(Statement::to_do(advice).claiming_next(Priority::Objection));
     }
-    let unmet = Vec::from_iter(outcome.judgements().into_iter().filter(|one| !one.held));
-    let finding_of =
-        |one: &Judgement| outcome.report.findings.iter().find(|finding| one.detail.starts_with(finding.code));
-    let Some(findings) = unmet.iter().map(finding_of).collect::<Option<Vec<_>>>() else {
+    let unmet = outcome.results().into_iter().filter(|(_, one)| !one.held);
+    let Some(findings) = unmet.map(|(expected, _)| expected.unexpected_finding()).collect::<Option<Vec<_>>>()
+    else {
         let timeline = CommandV1::callboard(format!("{} --show timeline", arguments_to_repeat(outcome)));
         let priority = if is_harmless { Priority::Proceed } else { Priority::Look };
         return Some(Statement::next(priority, "see what happens, and when").with_commands([timeline]));
@@ -148,10 +147,9 @@ fn arguments_to_repeat(outcome: &Outcome) -> String {
 }
 
 /// Adds the unmet expectations, with the causes that the account of the run does not have.
-fn add_failures(answer: &mut Answer, outcome: &Outcome, mut failures: Vec<Failure>) {
+fn add_failures(answer: &mut Answer, mut failures: Vec<Failure<'_>>) {
     let unexpected = failures.extract_if(.., |failure| failure.finding.is_some());
-    let findings =
-        Vec::from_iter(unexpected.filter_map(|failure| outcome.report.findings.get(failure.finding?)));
+    let findings = Vec::from_iter(unexpected.filter_map(|failure| failure.finding));
 
     // What only `-v` shows must not take the place of another failure.
     failures.sort_by_key(|failure| failure.repeats_role);
@@ -164,7 +162,7 @@ fn add_failures(answer: &mut Answer, outcome: &Outcome, mut failures: Vec<Failur
     let expected = failures.iter().find_map(|failure| failure.expected_verdict.as_ref());
     let is_joined = expected
         .is_some_and(|expected| answer.extend_first_line(LabelV1::Problem, &format!(", but {expected}")));
-    let state = |Failure { text, cause, is_undecided, expected_verdict, repeats_role, .. }: &Failure| {
+    let state = |Failure { text, cause, is_undecided, expected_verdict, repeats_role, .. }: &Failure<'_>| {
         let is_said = *repeats_role || is_joined && expected_verdict.is_some();
         let weight = if is_said { Prominence::Verbose } else { Prominence::First };
         let cause =
@@ -189,7 +187,7 @@ fn add_unexpected_findings(answer: &mut Answer, findings: &[&Finding], has_other
 
     let state = |finding: &&Finding| {
         let label = if finding.severity == Severity::Error { LabelV1::Error } else { LabelV1::Warning };
-        let statement = Statement::new(label, finding_clause(finding)).citing(Citation::new(finding, None));
+        let statement = Statement::new(label, finding_clause(finding)).citing(Citation::of_rule(finding));
         vec![statement.mentioning(Mention::of_findings(&[finding]))]
     };
     answer.add_first(MAX_LISTED_FINDINGS, findings.iter().map(state).collect());
@@ -197,9 +195,12 @@ fn add_unexpected_findings(answer: &mut Answer, findings: &[&Finding], has_other
 }
 
 /// Lists the reasons why a test may prove less than it seems to.
-pub(crate) fn list_test_warnings(outcome: &Outcome) -> impl Iterator<Item = String> {
+pub(crate) fn list_test_warnings(
+    outcome: &Outcome,
+    word: fn(&TestDoubt) -> String,
+) -> impl Iterator<Item = String> {
     let findings = outcome.warnings().map(|finding| describe_finding(&outcome.report, finding));
-    findings.chain(outcome.context.doubts.iter().cloned())
+    findings.chain(outcome.context.doubts.iter().map(word))
 }
 
 /// Lists the warnings about the cluster that a scenario gives when it runs alone.
@@ -209,9 +210,9 @@ pub(crate) fn list_run_warnings(outcome: &Outcome, seed: Option<u64>) -> Vec<Str
     answer.clauses(LabelV1::Warning).cloned().collect()
 }
 
-fn add_warnings(answer: &mut Answer, outcomes: &[Outcome]) {
+fn add_warnings(answer: &mut Answer, outcomes: &[Outcome], word: fn(&TestDoubt) -> String) {
     let all = || outcomes.iter().flat_map(|one| one.warnings().map(|finding| (&one.report, finding)));
-    let texts = outcomes.iter().flat_map(list_test_warnings);
+    let texts = outcomes.iter().flat_map(|outcome| list_test_warnings(outcome, word));
     answer.add_first(
         MAX_WARNINGS,
         texts.map(|text| vec![Statement::verbatim(LabelV1::Warning, text)]).collect(),
@@ -371,7 +372,7 @@ pub(crate) fn scenario_suite_answer(
         answer
             .add(Statement::to_do("correct the errors, and run it again").claiming_next(Priority::Objection));
     }
-    add_warnings(&mut answer, outcomes);
+    add_warnings(&mut answer, outcomes, TestDoubt::with_causes);
     let mut said = BTreeSet::new();
     let mut of_runs = Vec::new();
     for outcome in outcomes {

@@ -30,7 +30,7 @@ impl Downtime {
     pub(super) fn describe(self) -> String {
         match self {
             Downtime::Ends(Millis::ZERO) => "no downtime".to_owned(),
-            Downtime::Ends(time) => format!("down for {}", time.human_readable()),
+            Downtime::Ends(time) => format!("it is down for {}", time.human_readable()),
             Downtime::FromStart => "it does not work even before the first step".to_owned(),
             Downtime::Lasting(HarmKind::RoleOffline) => "it stays down".to_owned(),
             Downtime::Lasting(_) => "it is Online, but not working".to_owned(),

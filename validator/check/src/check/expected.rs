@@ -170,10 +170,11 @@ pub fn judge_untolerated_findings(
                 text: format!("validate: {}{severity}", expected.code),
                 held: found.is_some(),
                 detail: found.map_or("not found".to_owned(), |finding| finding.message.clone()),
+                unexpected: None,
             }
         })
         .collect();
-    for finding in report.findings.iter().filter(|finding| finding.fails_at(fail_on)) {
+    for (at, finding) in report.findings.iter().enumerate().filter(|(_, one)| one.fails_at(fail_on)) {
         let is_excused = fail_on == Severity::Error && ERRORS_VISIBLE_IN_SIMULATION.contains(&finding.code)
             || tolerated.iter().any(|one| one.covers(finding));
         if !is_excused && !expected.iter().any(|expected| matches(expected, finding)) {
@@ -181,6 +182,7 @@ pub fn judge_untolerated_findings(
                 text: format!("validate: no {} that is not expected", finding.severity.name()),
                 held: false,
                 detail: format!("{}: {}", finding.code, finding.message),
+                unexpected: Some(at),
             });
         }
     }

@@ -160,7 +160,7 @@ impl ExpectationLowering<'_, '_> {
         let subject = self.resolve_node_role_or_resource(name)?;
         let pattern = self.parse_state_pattern(subject, state)?;
         let text = format!("{what}: {} is {}", name.value, state.value);
-        Some(StateExpectation { subject, pattern, text })
+        Some(StateExpectation { subject, pattern, written_state: state.value.clone(), text })
     }
 
     /// Finds a resource, role or node by name, in that order of preference.

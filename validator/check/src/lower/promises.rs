@@ -109,7 +109,8 @@ impl Lowering<'_, '_> {
             _ => expectations::parse_state_pattern(self.survey, &self.ids, self.reader, subject, state)?,
         };
         let text = format!("{} is {}", name.value, state.value.trim());
-        let expected = StateExpectation { subject, pattern, text: text.clone() };
+        let expected =
+            StateExpectation { subject, pattern, written_state: state.value.clone(), text: text.clone() };
         Some(Some((text, Condition::Is(expected))))
     }
 
