@@ -22,6 +22,7 @@ use callboard_text::phrases::{
     truncate_chars,
 };
 use callboard_text::{count_with_noun, printable};
+use callboard_validator::document::keys::Key;
 use callboard_validator::finding::Finding;
 use callboard_validator::settings::ChangedSetting;
 use callboard_validator::words::names::same_name;
@@ -42,7 +43,6 @@ const MAX_TABLE_ROWS: usize = 10;
 const MAX_LISTED_CHANGED_SETTINGS: usize = 5;
 const MAX_LISTED: usize = 3;
 const DIFFERS: &str = "differs";
-const SERVER_OBJECT: &str = "server-object ";
 const REDO_TOLERANCE: Millis = Millis::seconds(10);
 
 /// Builds the answer for two clusters, or without `causes` for two sets of runs.
@@ -57,16 +57,9 @@ pub(crate) fn diff_answer(
     let mut answer = open_answer(diff, settings, groups);
     let clauses = causes.map_or_default(|causes| FaultClauses::of(diff, causes));
     let redo = causes.map_or_default(|causes| describe_redo(&diff.b, causes));
-    let mut results = list_results(diff, summary, &clauses, redo);
-    let count = describe_cases(diff, summary);
     let estate = causes.map(|causes| causes.after.observation.estate());
-    if results[0] == count
-        && let Some(effect) = estate.and_then(|estate| describe_worst_case(estate, &summary.rows))
-    {
-        let cause = clauses.other_problems[0].first().filter(|_| clauses.other_problems[0].len() == 1);
-        results.retain(|result| Some(result) != cause);
-        results.insert(0, cause.map_or(effect.clone(), |cause| format!("{effect}; {cause}")));
-    }
+    let worst_case = estate.and_then(|estate| describe_worst_case(estate, &summary.rows));
+    let mut results = list_results(diff, summary, &clauses, redo, worst_case);
 
     let gone = causes.iter().flat_map(|causes| &causes.gone);
     let mut removals = gone.map(|one| format!("in {}, {}", diff.b, describe_removal(one)));
@@ -80,18 +73,24 @@ pub(crate) fn diff_answer(
     {
         answer.head(Headline::new(ToneV1::Caution, "DIFFERENT").saying(first));
     } else {
-        answer.head(headline(diff, verdict, results.remove(0)));
+        answer.head(headline(diff, verdict, results.remove(0).clause));
     }
     answer.state_first(MAX_LISTED_CHANGED_SETTINGS, LabelV1::Warning, removals);
 
     if answer.tone() == ToneV1::Unknown {
-        results = clauses.despite_doubt;
+        results = DiffResult::all(clauses.despite_doubt);
     }
     // The table shows the cases that are better or worse, so their count is a detail.
-    let counts = Vec::from_iter(results.extract_if(.., |result| result.ends_with(&count)));
-    answer.state_first(MAX_LISTED_CHANGED_SETTINGS, LabelV1::Result, results);
+    let (counts, others): (Vec<_>, Vec<_>) = results.into_iter().partition(|result| result.is_count);
+    answer.state_first(
+        MAX_LISTED_CHANGED_SETTINGS,
+        LabelV1::Result,
+        others.into_iter().map(|one| one.clause),
+    );
     answer.add_all(
-        counts.into_iter().map(|count| Statement::new(LabelV1::Result, count).weighing(Prominence::Verbose)),
+        counts
+            .into_iter()
+            .map(|count| Statement::new(LabelV1::Result, count.clause).weighing(Prominence::Verbose)),
     );
     for (label, unread) in clauses.unread {
         answer.state_first(MAX_LISTED, label, unread);
@@ -170,13 +169,26 @@ fn has_lost_target(CauseChanges { after, .. }: &CauseChanges) -> bool {
     after.own.objections.iter().any(|objection| objection.lacks_replica(after.observation.estate()))
 }
 
-/// Never empty. The first is the reason for the verdict.
+struct DiffResult {
+    clause: String,
+    /// Whether it only counts the simulated cases.
+    is_count: bool,
+}
+
+impl DiffResult {
+    fn all(clauses: Vec<String>) -> Vec<DiffResult> {
+        clauses.into_iter().map(|clause| DiffResult { clause, is_count: false }).collect()
+    }
+}
+
+/// Never empty. The first is the reason for the verdict, which is `worst_case` if there would only be a count.
 fn list_results(
     diff: &DiffV1,
     summary: &ComparisonSummary,
     clauses: &FaultClauses,
     redo: Vec<String>,
-) -> Vec<String> {
+    worst_case: Option<String>,
+) -> Vec<DiffResult> {
     let [mut results, fixed_harms] = clauses.harms.clone();
     let [mut problems, fixed_problems] = clauses.other_problems.clone();
     let remarks = [clauses.remarks.clone(), redo].concat();
@@ -193,18 +205,22 @@ fn list_results(
         results.append(&mut problems);
     }
 
-    if results.is_empty() && remarks.is_empty() && problems.is_empty() || !diff.differences.is_empty() {
-        let is_aside = !results.is_empty() && summary.better_case_count + summary.worse_case_count == 0;
-        results.push(format!(
-            "{}{}",
-            if is_aside { "apart from that, " } else { "" },
-            describe_cases(diff, summary)
-        ));
+    let has_count =
+        results.is_empty() && remarks.is_empty() && problems.is_empty() || !diff.differences.is_empty();
+    let is_aside = !results.is_empty() && summary.better_case_count + summary.worse_case_count == 0;
+    if let Some(effect) = worst_case.filter(|_| has_count && results.is_empty()) {
+        // The new problems come first, and a single one is the cause.
+        let cause = (clauses.other_problems[0].len() == 1).then(|| format!("; {}", problems.remove(0)));
+        results.push(effect + &cause.unwrap_or_default());
     }
-    results.extend(problems);
-    results.extend(remarks);
-    results.extend(describe_failovers(summary));
-    results
+
+    let mut all = DiffResult::all(results);
+    if has_count {
+        let lead = if is_aside { "apart from that, " } else { "" };
+        all.push(DiffResult { clause: format!("{lead}{}", describe_cases(diff, summary)), is_count: true });
+    }
+    all.extend(DiffResult::all([problems, remarks, Vec::from_iter(describe_failovers(summary))].concat()));
+    all
 }
 
 fn add_missing_facts(
@@ -429,7 +445,7 @@ fn open_answer(diff: &DiffV1, settings: &[ChangedSetting], groups: &Groups) -> A
             Some((groups, (_, rest))) => {
                 describe_setting_of(&format!("{rest} of {}", groups.each()), setting, 60)
             }
-            None => match setting.holder.as_ref().filter(|(_, rest)| rest.starts_with(SERVER_OBJECT)) {
+            None => match setting.holder.as_ref().filter(|_| setting.section == Some(Key::ServerObjects)) {
                 Some((group, rest)) => describe_setting_of(
                     &format!("{} of {}", truncate_chars(rest, 60), quoted_name(group)),
                     setting,
@@ -461,9 +477,9 @@ pub(crate) fn describe_changed_setting(setting: &ChangedSetting, max_chars: usiz
 fn describe_setting_of(object: &str, setting: &ChangedSetting, max_chars: usize) -> String {
     let ChangedSetting { key, a, b, .. } = setting;
     // An import leaves out what it read as the default, and marks what it did not read as unknown.
-    let absent = match (setting.object.split(' ').next(), key.as_deref()) {
-        (Some("node"), Some("state")) => "Up",
-        (Some("resource"), Some("state")) => "Online",
+    let absent = match (setting.section, key.as_deref()) {
+        (Some(Key::Nodes), Some("state")) => "Up",
+        (Some(Key::Resources), Some("state")) => "Online",
         _ => "not set",
     };
     let [old, new] = shorten_pair([a, b].map(|value| value.as_deref().unwrap_or(absent)), max_chars);
@@ -474,11 +490,11 @@ fn describe_setting_of(object: &str, setting: &ChangedSetting, max_chars: usize)
         Some(key) if a == b => format!("{object}: {} changes", truncate_chars(key, max_chars)),
         Some(key) => format!("{object}: {} = {old} -> {new}", truncate_chars(key, max_chars)),
         // Such an entry records a difference, so it is added when a login goes missing.
-        None => match object.strip_prefix(SERVER_OBJECT) {
-            Some(name) if a.is_some() => format!("{name}: no longer listed as missing or different"),
-            Some(name) => format!("{name}: now missing or different on a replica"),
-            None => format!("{object} is {}", if a.is_some() { "removed" } else { "added" }),
+        None if setting.section == Some(Key::ServerObjects) => match a {
+            Some(_) => format!("{object}: no longer listed as missing or different"),
+            None => format!("{object}: now missing or different on a replica"),
         },
+        None => format!("{object} is {}", if a.is_some() { "removed" } else { "added" }),
     }
 }
 

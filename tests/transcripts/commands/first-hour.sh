@@ -158,7 +158,7 @@ callboard diff a.toml b.toml | labelled Verdict Change
 
 #> WORSE  new in b.toml: replica N2 of Sales is not synchronizing
 #> Change   replica Sales AG N2: synchronization-state = not set -> NOT SYNCHRONIZING
-#>          job Nightly of "Sales": now missing or different on a replica
+#>          server-object job Nightly of "Sales": now missing or different on a replica
 ## `diff` names a wrong mode once, and finds no "no outage" in a witness that has failed
 callboard example replica-pair -o a.toml > log
 sed '/^type = "File Share Witness"/a state = "Failed"

@@ -124,6 +124,7 @@ impl Pair<'_> {
                 a,
                 b,
                 holder: self.tables[0].holder.clone(),
+                section: self.section,
             },
             key,
             kind,
@@ -138,7 +139,14 @@ impl Pair<'_> {
     fn edit_of_table(self, table: &SettingsTable, is_present: [bool; 2]) -> Edit {
         let [a, b] = is_present.map(|is_present| is_present.then(|| "present".to_owned()));
         Edit {
-            setting: ChangedSetting { object: self.object, key: None, a, b, holder: table.holder.clone() },
+            setting: ChangedSetting {
+                object: self.object,
+                key: None,
+                a,
+                b,
+                holder: table.holder.clone(),
+                section: self.section,
+            },
             key: table.key,
             kind: self.kind,
             section: self.section,

@@ -7,6 +7,7 @@ mod stated;
 
 use std::collections::BTreeSet;
 
+use callboard_check::document::keys::Key;
 use callboard_check::source::files::Files;
 
 use edits::StatedSettings;
@@ -26,6 +27,9 @@ pub struct ChangedSetting {
     pub b: Option<String>,
     /// The availability group, role or resource that `object` names, and the rest of `object`.
     pub holder: Option<(String, String)>,
+    /// The top-level key under which `object` lies.
+    #[doc(hidden)]
+    pub section: Option<Key>,
 }
 
 /// Compares two estates and the files that they refer to, ignoring spelling, units and table order. An
