@@ -169,9 +169,10 @@ impl Command {
         use Command::{Apply, Diff, Gate, Plan, Report, Serve, WhatIf};
         // These act on their input, so a warning afterwards would come too late.
         let cannot_wait = matches!(self, Serve(_)) || matches!(self, Apply(args) if args.starts_script());
-        let is_condition_answered =
+        let weighs_conditions =
             matches!(self, Report(_) | WhatIf(_) | Diff(_) | Plan(_) | Apply(_) | Gate(_));
-        io.notices = (!cannot_wait).then(|| PendingNotices { all: Vec::new(), is_condition_answered });
+        let answered = if weighs_conditions { notices::CONDITIONS } else { &[] };
+        io.notices = (!cannot_wait).then(|| PendingNotices { all: Vec::new(), answered });
         let done = self.run(io);
         io.flush_notices()?;
         done

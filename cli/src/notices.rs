@@ -10,11 +10,16 @@ pub(crate) enum NoticeKind {
     Warning,
     /// A fault or a gap of an export, which its estate records too.
     Condition,
+    /// A condition that its estate records as an import warning which could change a verdict.
+    ImportWarning,
     Assumption,
     Note,
     /// It is no part of the answer, such as the name of a written file, and follows it on standard error.
     Status,
 }
+
+/// The kinds of notice about the faults and gaps of a cluster.
+pub(crate) const CONDITIONS: &[NoticeKind] = &[NoticeKind::Condition, NoticeKind::ImportWarning];
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct Notice {
@@ -38,7 +43,7 @@ impl Notice {
 impl fmt::Display for Notice {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let prefix = match self.kind {
-            NoticeKind::Warning | NoticeKind::Condition => "warning: ",
+            NoticeKind::Warning | NoticeKind::Condition | NoticeKind::ImportWarning => "warning: ",
             NoticeKind::Assumption => "note: assumed: ",
             NoticeKind::Note => "note: ",
             NoticeKind::Status => "",
@@ -51,8 +56,8 @@ impl fmt::Display for Notice {
 #[derive(Debug, Default)]
 pub struct PendingNotices {
     pub(crate) all: Vec<Notice>,
-    /// Whether the answer itself weighs the faults and gaps of the cluster, so that they need no second line.
-    pub(crate) is_condition_answered: bool,
+    /// The kinds that the answer itself weighs, so that they need no second line.
+    pub(crate) answered: &'static [NoticeKind],
 }
 
 impl PendingNotices {
@@ -60,8 +65,7 @@ impl PendingNotices {
     pub(crate) fn take_for_answer(&mut self) -> Vec<Notice> {
         let mut taken = Vec::new();
         for notice in self.all.extract_if(.., |notice| notice.kind != NoticeKind::Status) {
-            let is_answered = self.is_condition_answered && notice.kind == NoticeKind::Condition;
-            if !is_answered && !taken.contains(&notice) {
+            if !self.answered.contains(&notice.kind) && !taken.contains(&notice) {
                 taken.push(notice);
             }
         }

@@ -202,12 +202,6 @@ fn describe(error: &ScriptError, diagnosis: &Diagnosis) -> Option<String> {
     }
 }
 
-const PROBABLY_OURS: &str = "this is probably a bug of ours";
-
-pub(super) fn is_bug(finding: &Note) -> bool {
-    finding.text.starts_with(PROBABLY_OURS)
-}
-
 /// Leaves the message out, because that may have names.
 fn describe_bug(error: &ScriptError) -> String {
     let place = match &error.source {
@@ -219,7 +213,7 @@ fn describe_bug(error: &ScriptError) -> String {
         ErrorSource::Collector { part, exception } => format!("collector, part {part}, {exception}"),
     };
     format!(
-        "{PROBABLY_OURS}; please send in these words, which have no names: \"callboard {}, {place}{}\"",
+        "this is probably a bug of ours; please send in these words, which have no names: \"callboard {}, {place}{}\"",
         env!("CARGO_PKG_VERSION"),
         error.line.map_or_default(|line| format!(", line {line}"))
     )
@@ -242,9 +236,10 @@ pub(crate) fn explain(mut imported: Imported) -> Imported {
             bugs.entry(describe_bug(error)).or_insert(file);
         }
     }
+    notes.bugs = bugs.into_iter().map(|(text, file)| Note { place: file.clone(), text }).collect();
     // Only the first few findings are printed.
     let at = notes.findings.len().min(1);
-    notes.findings.splice(at..at, bugs.into_iter().map(|(text, file)| Note { place: file.clone(), text }));
+    notes.findings.splice(at..at, notes.bugs.clone());
     imported
 }
 

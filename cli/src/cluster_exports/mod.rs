@@ -213,8 +213,15 @@ fn virtual_estate_name(export: &str) -> String {
 pub(crate) fn mount_with_warnings(name: &str, imported: Imported, io: &mut Io<'_>) -> Result<String, Error> {
     let (estate, notes) = add_estate_to_file_reader(name, imported, io)?;
     for finding in notes.findings.iter().take(MAX_PRINTED_IMPORT_WARNINGS) {
-        // The request to report a bug says nothing about the cluster.
-        let kind = if failures::is_bug(finding) { NoticeKind::Warning } else { NoticeKind::Condition };
+        let kind = if notes.bugs.contains(finding) {
+            NoticeKind::Warning
+        } else if notes.findings_also_in_estate.contains(finding)
+            || notes.harmless_gaps.contains(&finding.text)
+        {
+            NoticeKind::Condition
+        } else {
+            NoticeKind::ImportWarning
+        };
         io.add_notice(Notice { kind, place: Some(finding.place.clone()), text: finding.text.clone() })?;
     }
     if let more @ 1.. = notes.findings.len().saturating_sub(MAX_PRINTED_IMPORT_WARNINGS) {

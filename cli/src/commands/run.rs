@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use crate::answer;
 use crate::commands::options::view::{AnswerFormat, VerbosityOptions, set_show_values};
 use crate::progress::ProgressLine;
-use crate::scenarios::outcome::{Outcome, RunOptions, ScenarioImpact};
+use crate::scenarios::outcome::{Outcome, RunOptions, ScenarioImpact, SimulationResult};
 use callboard_text::phrases::quote_argument;
 use callboard_validator::files::FileNameOrigin;
 use callboard_validator::finding::Report;
@@ -22,6 +22,7 @@ use crate::formats::junit_of_runs;
 use crate::inputs;
 use crate::io::Io;
 use crate::json::runs::RunsV1;
+use crate::notices::{CONDITIONS, NoticeKind};
 use crate::render;
 use crate::report::runs::render_runs_page;
 use crate::scenarios::files::{EstateResolver, TypedOnly, find_scenarios};
@@ -191,9 +192,13 @@ pub(super) fn write_outcomes(
                 one,
                 one.impact(seed).as_ref().map(ScenarioImpact::with_ways_out),
             );
-            // An answer with the problems of the cluster says what its export shows.
+            // An answer with the problems of the cluster says all that its export shows.
             if let Some(pending) = &mut io.notices {
-                pending.is_condition_answered = answer.problems.is_some();
+                pending.answered = match one.course {
+                    _ if answer.problems.is_some() => CONDITIONS,
+                    SimulationResult::Played(_) => &[NoticeKind::ImportWarning],
+                    SimulationResult::Refused(_) => &[],
+                };
             }
             let print_section: &dyn Fn(&str, &mut dyn std::io::Write) -> std::io::Result<()> =
                 &|name, out| render::run::print_section(one, name, view.detail(), out);

@@ -1,7 +1,7 @@
 //! Gives the warnings about the input their lines in a text answer.
 
 use crate::json::parts::{BlockV1, LabelV1, LineV1, PartsV1};
-use crate::notices::{Notice, NoticeKind};
+use crate::notices::{CONDITIONS, Notice, NoticeKind};
 
 pub(super) fn add_to(parts: &mut PartsV1, notices: &[Notice]) {
     if notices.is_empty() {
@@ -12,8 +12,8 @@ pub(super) fn add_to(parts: &mut PartsV1, notices: &[Notice]) {
     let lines_of = |kind, label| Vec::from_iter(of_kind(kind).map(|one| line(label, one.text_with_place())));
 
     let mut cautions = lines_of(NoticeKind::Warning, LabelV1::Caution);
-    let conditions = of_kind(NoticeKind::Condition).map(|one| one.text.trim_end_matches('.'));
-    let conditions = Vec::from_iter(conditions.filter(|text| !has_caution_with_message_of(parts, text)));
+    let conditions = notices.iter().filter(|notice| CONDITIONS.contains(&notice.kind));
+    let conditions = Vec::from_iter(conditions.map(|one| one.text.trim_end_matches('.')));
     if !conditions.is_empty() {
         cautions.push(line(LabelV1::Caution, format!("in the export, {}", conditions.join("; "))));
     }
@@ -33,14 +33,4 @@ pub(super) fn add_to(parts: &mut PartsV1, notices: &[Notice]) {
         let last_alike = lines.iter().rposition(|one| one.label == remark.label);
         lines.insert(last_alike.map_or(lines.len(), |at| at + 1), remark);
     }
-}
-
-/// Returns whether the answer already has a condition, or the error message with which it ends, for the same server.
-fn has_caution_with_message_of(parts: &PartsV1, condition: &str) -> bool {
-    let failure = condition.split_once(": ").map_or(condition, |(_, failure)| failure).to_lowercase();
-    let mut lines = parts.blocks.iter().flat_map(|block| match block {
-        BlockV1::Lines { lines } => &lines[..],
-        BlockV1::Table { .. } => &[],
-    });
-    lines.any(|line| line.label == LabelV1::Caution && line.text.to_lowercase().ends_with(&failure))
 }

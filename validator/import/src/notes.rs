@@ -69,6 +69,8 @@ pub struct Notes {
     pub nodes_awaiting_restart: Vec<String>,
     /// The errors of the query and the collector, each after the name of its file.
     pub script_errors: Vec<(String, super::script_errors::ScriptError)>,
+    /// The findings that ask the user to report a bug, and so say nothing about the cluster.
+    pub bugs: Vec<Note>,
     /// What the servers have withheld from the query.
     pub denials: Vec<super::Denial>,
     /// The instances that have a replica in the cluster.

@@ -145,7 +145,7 @@ fn examine(path: &str, io: &mut Io<'_>) -> Result<Examined, Error> {
         &io.stop,
     );
     if let Some(pending) = &mut io.notices {
-        pending.is_condition_answered = true;
+        pending.answered = crate::notices::CONDITIONS;
     }
     let excused = Accepted::read(&name, io).map(|one| one.review.accepted_outages(&checkup.exam.estate));
     Ok(Examined { checkup, skipped: report.not_checked, excused: excused.unwrap_or_default() })
