@@ -9,28 +9,28 @@ use clap::builder::styling::Style;
 use super::format_rule_ids;
 use super::layout::LayoutWriter;
 use super::parts::print_lines;
-use super::said::Said;
 use crate::answer::Statement;
 use crate::answer::chains::described::DescribedChain;
 use crate::answer::chains::wording::format_chain_path;
 use crate::answer::chains::{chain_summary, describe_owner_nodes};
-use crate::answer::hop::statements::{fix_with_warnings, handover, message_and_assumptions};
+use crate::answer::hop::LeadChain;
+use crate::answer::hop::statements::{defaults, fix_with_warnings, handover, message_and_assumptions};
 use crate::answer::hop::tables::hop_table;
 use crate::json::parts::LabelV1;
 
 /// Prints the `--show` section `chains`, `fixes` or `exchanges` for each call chain. Other names print
-/// nothing.
+/// nothing. It leaves out what the answer has said of `lead`.
 pub(crate) fn print_section(
     chains: &[DescribedChain],
-    said: &Said,
+    lead: Option<LeadChain<'_>>,
     name: &str,
     out: &mut dyn Write,
 ) -> io::Result<()> {
     let layout = &mut LayoutWriter::without_wrapping(out);
     for chain in chains {
         match name {
-            "chains" => print_chain_details(chain, said, layout)?,
-            "fixes" if !chain.json.fixes.is_empty() => print_fixes(chain, said, layout)?,
+            "chains" => print_chain_details(chain, lead, layout)?,
+            "fixes" if !chain.json.fixes.is_empty() => print_fixes(chain, lead, layout)?,
             "exchanges" => print_auth_exchanges(chain, layout.out)?,
             _ => continue,
         }
@@ -44,30 +44,43 @@ fn format_chain_title(chain: &DescribedChain) -> String {
     format_chain_path(&chain.json.path) + &placement.unwrap_or_default()
 }
 
-fn print_chain_details(chain: &DescribedChain, said: &Said, layout: &mut LayoutWriter<'_>) -> io::Result<()> {
-    let summary = chain_summary(chain);
-    let title = if said.has(&summary) { format_chain_title(chain) } else { summary };
-    for sentence in [&title].into_iter().chain(chain.json.causes.iter().filter(|cause| !said.has(cause))) {
-        layout.print_paragraph("", Style::new(), sentence)?;
+fn print_chain_details(
+    chain: &DescribedChain,
+    lead: Option<LeadChain<'_>>,
+    layout: &mut LayoutWriter<'_>,
+) -> io::Result<()> {
+    let explained = lead.filter(|lead| lead.has_causes).map(|lead| lead.chain);
+    let is_explained = explained.is_some_and(|lead| std::ptr::eq(lead, chain));
+    let title = if is_explained { format_chain_title(chain) } else { chain_summary(chain) };
+    layout.print_paragraph("", Style::new(), &title)?;
+
+    // With other owner nodes, the same chain mostly has the same faults.
+    let stated = explained
+        .filter(|lead| lead.json.path == chain.json.path)
+        .map_or(&[][..], |lead| &lead.clauses.causes);
+    for (at, sentence) in chain.json.causes.iter().enumerate() {
+        if chain.clauses.causes.get(at).is_none_or(|cause| stated.iter().all(|one| one.fault != cause.fault))
+        {
+            layout.print_paragraph("", Style::new(), sentence)?;
+        }
     }
+
     layout.print_table(&hop_table(chain))?;
-    let mut statements = message_and_assumptions(chain);
-    statements.retain(|one| !is_said(one, said));
-    print_statements(&statements, layout)
+    print_statements(&if is_explained { defaults(chain) } else { message_and_assumptions(chain) }, layout)
 }
 
-fn is_said(statement: &Statement, said: &Said) -> bool {
-    statement.to_lines().iter().all(|line| said.has_line(line))
-}
-
-fn print_fixes(chain: &DescribedChain, said: &Said, layout: &mut LayoutWriter<'_>) -> io::Result<()> {
+fn print_fixes(
+    chain: &DescribedChain,
+    lead: Option<LeadChain<'_>>,
+    layout: &mut LayoutWriter<'_>,
+) -> io::Result<()> {
     layout.print_paragraph(
         "",
         Style::new(),
         &format!("Fixes for {}, the safest first", format_chain_title(chain)),
     )?;
     for (number, fix) in (1..).zip(&chain.clauses.fixes) {
-        if fix_with_warnings(chain, fix, "").iter().all(|one| is_said(one, said)) {
+        if lead.and_then(|lead| lead.fix).is_some_and(|shown| std::ptr::eq(shown, fix)) {
             let pointer =
                 Statement::proved(Proved::by_hop(), LabelV1::Fix, format!("option {number} is shown above"));
             print_statements(&[pointer], layout)?;

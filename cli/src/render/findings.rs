@@ -13,7 +13,6 @@ use callboard_validator::source::{Place, Source};
 use super::answer::list_sentences;
 use super::fitting::with_fitting_fixes;
 use super::parts::{Detail, as_shown};
-use super::said::Said;
 use crate::answer::findings::{self as short, sorted_findings};
 use crate::io::Io;
 use crate::json::answer::AnswerV1;
@@ -40,9 +39,10 @@ pub(crate) fn print_findings(answer: &AnswerV1, detail: Detail, io: &mut Io<'_>)
     super::parts::print_answer(&parts, &list_sentences(answer), detail, io)
 }
 
+/// A finding that the answer has `stated` gets the summary of its rule in place of its message.
 pub(crate) fn print_section(
     reports: &[Report],
-    said: &Said,
+    stated: &[&Finding],
     colour: bool,
     name: &str,
     out: &mut dyn Write,
@@ -52,7 +52,9 @@ pub(crate) fn print_section(
         _ => sorted_findings(reports).into_iter().try_for_each(|(_, finding, report)| {
             let (grade, ids) = (finding.grade.name(), finding.sources.join(", "));
             let note = format!("{grade}: {ids}; `callboard explain {}`", finding.code);
-            print_diagnostic(build_diagnostic(finding, report, note, said), colour, out)
+            let rule = by_code(finding.code).filter(|_| stated.iter().any(|one| std::ptr::eq(*one, finding)));
+            let title = rule.map_or(finding.message.as_str(), |rule| rule.summary);
+            print_diagnostic(build_diagnostic(finding, report, title, note), colour, out)
         }),
     }
 }
@@ -81,7 +83,7 @@ pub(crate) fn diagnostics(
         .filter(|(_, finding, _)| finding.severity >= from);
     shown.try_for_each(|(_, finding, report)| {
         let note = format!("for more, run `callboard explain {}`", finding.code);
-        print_diagnostic(build_diagnostic(finding, report, note, &Said::default()), colour, out)
+        print_diagnostic(build_diagnostic(finding, report, &finding.message, note), colour, out)
     })
 }
 
@@ -90,15 +92,12 @@ fn print_diagnostic(diagnostic: Group<'_>, colour: bool, out: &mut dyn Write) ->
     writeln!(out, "{}\n", escape_ci_log_commands(&renderer.render(&[diagnostic])))
 }
 
-fn build_diagnostic<'a>(finding: &'a Finding, report: &'a Report, note: String, said: &Said) -> Group<'a> {
+fn build_diagnostic<'a>(finding: &'a Finding, report: &'a Report, title: &'a str, note: String) -> Group<'a> {
     let level = match finding.severity {
         Severity::Error => Level::ERROR,
         Severity::Warning => Level::WARNING,
         Severity::Info => Level::INFO,
     };
-    let is_said = said.has(&finding.message);
-    let title =
-        by_code(finding.code).filter(|_| is_said).map_or(finding.message.as_str(), |rule| rule.summary);
     let mut group = Group::with_title(level.primary_title(printable(title)).id(finding.code));
     let places = snippet_locations(finding);
     for place in places.iter().copied() {
@@ -108,7 +107,7 @@ fn build_diagnostic<'a>(finding: &'a Finding, report: &'a Report, note: String, 
             None => group.element(position_without_snippet(source, place)),
         };
     }
-    if let Some(help) = finding.help.as_ref().filter(|help| !(is_said && said.has(help))) {
+    if let Some(help) = &finding.help {
         group = group.element(Level::HELP.message(printable(help)));
     }
     group.element(Level::NOTE.message(note))

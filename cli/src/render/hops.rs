@@ -5,8 +5,8 @@ use std::io::{self, Write};
 
 use callboard_text::printable;
 
-use super::said::Said;
 use crate::answer::chains::described::DescribedChain;
+use crate::answer::hop::LeadChain;
 use crate::answer::phrases::wording::format_access_verdict;
 use crate::json::hops::{
     DoubleHopConditionsV1, DoubleHopVerdictV1, HopsV1, PackageStoreRequestV1, ProtocolExchangeV1, RemedyV1,
@@ -24,11 +24,11 @@ const NOT_SIMULATED_NOTE: &str = "not simulated: SID filtering and unreachable d
 pub(crate) fn print_section(
     hops: &HopsV1,
     chains: &[DescribedChain],
-    said: &Said,
+    lead: Option<LeadChain<'_>>,
     name: &str,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    super::chains::print_section(chains, said, name, out)?;
+    super::chains::print_section(chains, lead, name, out)?;
     match name {
         "chains" | "fixes" => Ok(()),
         "limits" if hops.hops.is_empty() => writeln!(out, "{NOT_SIMULATED_NOTE}"),

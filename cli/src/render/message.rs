@@ -12,7 +12,6 @@ use callboard_text::{count_with_noun, printable};
 use callboard_validator::rules::by_code;
 
 use super::layout::LayoutWriter;
-use super::said::Said;
 use crate::answer::phrases::known_message::{doubts, format_title};
 use clap::builder::styling::Style;
 
@@ -99,21 +98,21 @@ fn print_known_message(
 }
 
 /// Prints what an answer leaves out: the texts and sources of the best match, and the other matches.
+/// `has_advice` says whether the answer has the cause and the fix of the best match, where those apply.
 pub(crate) fn print_details(
     query: &str,
     found: &MessageSearchResult,
-    said: &Said,
+    has_advice: bool,
     layout: &mut LayoutWriter<'_>,
 ) -> io::Result<()> {
-    for explanation in found.explanations() {
+    for (rank, explanation) in found.explanations().into_iter().enumerate() {
         writeln!(layout.out)?;
-        let Entry { cause, fix, .. } = explanation.entry;
-        if cause.lines().chain(fix.lines()).all(|line| said.has(line)) {
+        if rank == 0 && has_advice && found.advice_applies(&explanation.entry) {
             let has_commands = !explanation.entry.powershell.is_empty()
                 || explanation.destructive.is_some_and(|advice| !advice.command.is_empty());
             print_labeled_paragraphs("note", has_commands.then(|| EXAMPLE_COMMANDS_NOTE.to_owned()), layout)?;
             let commands = [("check", explanation.entry.check), ("rehearse", explanation.entry.rehearse)];
-            for (label, command) in commands.into_iter().filter(|(_, command)| !said.has(command)) {
+            for (label, command) in commands.into_iter().filter(|(_, command)| !command.is_empty()) {
                 print_labeled_paragraphs(label, [command.to_owned()], layout)?;
             }
             print_reference(&explanation.entry, layout)?;

@@ -22,7 +22,6 @@ pub(crate) mod placement;
 pub(crate) mod plan;
 pub(crate) mod recovery;
 pub(crate) mod run;
-pub(crate) mod said;
 pub(crate) mod sample;
 pub(crate) mod sequence;
 pub(crate) mod source;

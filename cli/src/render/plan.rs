@@ -5,15 +5,15 @@ use std::io::{self, Write};
 use callboard_plan::model::{PlanDocument, PlanReason, ScriptChange, ScriptStep};
 use callboard_text::printable;
 
-use super::said::Said;
 use crate::json::answer::AnswerV1;
 
 pub(crate) const SECTION_NAMES: &[&str] = &["steps", "failures", "order", "gate", "limits"];
 
+/// A supplement to the detailed answer leaves out the reasons, warnings, tasks and unknown facts, which that has.
 pub(crate) fn print_section(
     plan: &PlanDocument,
     answer: &AnswerV1,
-    said: &Said,
+    is_supplement: bool,
     name: &str,
     out: &mut dyn Write,
 ) -> io::Result<()> {
@@ -27,42 +27,41 @@ pub(crate) fn print_section(
             })
             .collect()
     };
-    let is_new = |text: &&String| !said.has(text);
     let lines = match name {
         "steps" => by_step(describe_step_changes),
         "failures" => by_step(describe_step_failures),
         "order" => plan
             .other_orders
             .iter()
-            .filter(is_new)
             .cloned()
             .chain(plan.phases.iter().map(|phase| format!("{}: {}.", phase.name, phase.state)))
             .collect(),
-        "gate" => plan
-            .gate
-            .reasons()
-            .map(PlanReason::text)
-            .filter(|text| !said.has(text))
-            .chain(
-                plan.warnings
-                    .iter()
-                    .filter(|one| !said.has(&one.reason.text()))
-                    .map(|one| format!("Warning: {}", one.to_line())),
-            )
-            .chain(plan.older_errors.iter().map(|one| format!("Existing error {}", one.to_line())))
-            .chain(plan.preparations.iter().chain(&plan.follow_ups).filter(is_new).cloned())
-            .collect(),
+        "gate" => describe_gate(plan, is_supplement),
         _ => answer
             .assumed
             .iter()
             .map(|one| format!("Assumed: {one}"))
-            .chain(answer.unknown.iter().filter(|_| said.is_empty()).map(|one| format!("Unknown: {one}")))
+            .chain(answer.unknown.iter().filter(|_| !is_supplement).map(|one| format!("Unknown: {one}")))
             .collect(),
     };
     if !lines.is_empty() {
         writeln!(out, "{name}")?;
     }
     lines.iter().try_for_each(|line| writeln!(out, "  {}", printable(line)))
+}
+
+fn describe_gate(plan: &PlanDocument, is_supplement: bool) -> Vec<String> {
+    let mut lines = Vec::new();
+    if !is_supplement {
+        lines.extend(plan.gate.reasons().map(PlanReason::text));
+        lines.extend(plan.warnings.iter().map(|one| format!("Warning: {}", one.to_line())));
+    }
+    lines.extend(plan.older_errors.iter().map(|one| format!("Existing error {}", one.to_line())));
+    // The answer about a blocked plan has no tasks.
+    if !is_supplement || !plan.gate.open {
+        lines.extend(plan.preparations.iter().chain(&plan.follow_ups).cloned());
+    }
+    lines
 }
 
 fn describe_step_changes(step: &ScriptStep) -> Vec<String> {

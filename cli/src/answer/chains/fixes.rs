@@ -76,7 +76,7 @@ pub(super) fn describe_fix(
             .any(|change| matches!(change, RouteChange::Account(_, AccountChange::AllowProtocolTransition))),
         premises,
         cautions,
-        who: without_repeats(changes.iter().map(|step| step.who.clone())),
+        who: list_recipients(&changes),
     };
     let steps: Vec<FixStepV1> = prompts.iter().chain(&changes).map(Step::to_json).collect();
     let commands: Vec<&str> = steps.iter().flat_map(|step| &step.commands).map(String::as_str).collect();
@@ -93,10 +93,20 @@ pub(super) fn describe_fix(
         breaks: fix.newly_broken_chains.clone(),
         edits: [edits::estate_edits(fix), edits::check_edits(checks, &cured)].concat(),
         rests_on,
-        who: clauses.who.clone(),
+        who: without_repeats(changes.iter().map(|step| step.who.clone())),
         steps,
     };
     (json, clauses)
+}
+
+/// Names the people who are needed for some steps. An administrator who is needed anyway also changes the SPNs.
+fn list_recipients(steps: &[Step<'_>]) -> Vec<String> {
+    let is_covered = |step: &&Step<'_>| {
+        steps
+            .iter()
+            .any(|other| other.administrator.is_none() && step.administrator.as_ref() == Some(&other.who))
+    };
+    without_repeats(steps.iter().filter(|step| !is_covered(step)).map(|step| step.who.clone()))
 }
 
 /// Returns the steps that read the accounts on which the removals of SPNs rest.
@@ -105,7 +115,14 @@ fn check_accounts<'a>(fix: &CallChainFix) -> Vec<Step<'a>> {
     for hazard in &fix.hazards {
         let FixHazard::TakesSpn(removal) = hazard else { continue };
         let FixStepV1 { change: clause, commands, who } = removals::describe_check(&fix.fixed_route, removal);
-        let step = Step { phase: Phase::Prepare, clause, commands, local_commands: Vec::new(), who };
+        let step = Step {
+            phase: Phase::Prepare,
+            clause,
+            commands,
+            local_commands: Vec::new(),
+            who,
+            administrator: None,
+        };
         if !steps.iter().any(|known| known.clause == step.clause) {
             steps.push(step);
         }
@@ -132,12 +149,21 @@ struct Step<'a> {
     commands: Vec<String>,
     local_commands: Vec<LocalCommand<'a>>,
     who: String,
+    /// For a change of SPNs, the administrator among `who`.
+    administrator: Option<String>,
 }
 
 impl<'a> Step<'a> {
     fn new(chain: CallChainWithFix<'a>, changes: &[RouteChange]) -> Step<'a> {
         let FixStepV1 { change: clause, commands, who } = chain.describe_step(changes);
+        let administrator = match &changes[0] {
+            RouteChange::Account(name, AccountChange::AddSpn(_) | AccountChange::RemoveSpn(_)) => {
+                Some(chain.domain_administrator(name))
+            }
+            _ => None,
+        };
         Step {
+            administrator,
             phase: phase(&changes[0]),
             clause,
             commands,
@@ -154,6 +180,7 @@ impl<'a> Step<'a> {
             commands: vec![command],
             local_commands: Vec::new(),
             who: "whoever runs the commands below".to_owned(),
+            administrator: None,
         }
     }
 
@@ -176,6 +203,7 @@ impl<'a> Step<'a> {
                 || "a domain administrator".to_owned(),
                 |name| format!("an administrator of {name}"),
             ),
+            administrator: None,
         }
     }
 

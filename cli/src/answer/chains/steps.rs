@@ -210,15 +210,20 @@ impl CallChainWithFix<'_> {
         }
     }
 
+    /// Names the administrator of the domain that an account is in.
+    pub(super) fn domain_administrator(self, account: &str) -> String {
+        let domain = self.call_route.trusts.domain_of_account(account);
+        format!(
+            "a domain administrator{}",
+            domain.map_or_default(|name| format!(" of {}", truncate_identifier(name)))
+        )
+    }
+
     /// Names the people who may change an account (`chains:T-20` to `T-23`).
     fn who_may_change(self, name: &str, change: &AccountChange) -> String {
         use AccountChange::*;
-        let (account, domain) =
-            (format_account(self.call_route, name), self.call_route.trusts.domain_of_account(name));
-        let admin = format!(
-            "a domain administrator{}",
-            domain.map_or_default(|name| format!(" of {}", truncate_identifier(name)))
-        );
+        let account = format_account(self.call_route, name);
+        let admin = self.domain_administrator(name);
         match change {
             AllowDelegationTo(_)
             | RemoveDelegationTo(_)

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use callboard_sim::call_chain::{ChainVerdict, MAX_FIX_SEARCHES};
 use callboard_text::phrases::{join_list, quote_argument, singular_or_plural};
 
+use super::LeadChain;
 use super::statements;
 use super::tables::{chain_table, hop_table};
 use crate::answer::chains::described::DescribedChain;
@@ -59,6 +60,13 @@ pub(crate) fn chains_answer(file: &str, chains: &[DescribedChain], change: Optio
         .cloned()
         .collect();
     answer
+}
+
+/// Returns the chain that [`chains_answer`] is about.
+pub(crate) fn find_lead(chains: &[DescribedChain]) -> Option<LeadChain<'_>> {
+    let ranked = rank_worst_first(chains);
+    let chain = *ranked.first()?;
+    Some(LeadChain { chain, has_causes: is_shown_in_full(&ranked), fix: statements::recommended_fix(chain) })
 }
 
 fn is_shown_in_full(ranked: &[&DescribedChain]) -> bool {

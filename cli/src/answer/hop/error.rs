@@ -8,6 +8,7 @@ use callboard_text::count_with_noun;
 use callboard_text::phrases::{join_list, quote_argument};
 use callboard_validator::import::site_of_check;
 
+use super::LeadChain;
 use super::statements;
 use crate::answer::chains::checks::place;
 use crate::answer::chains::describe_owner_nodes;
@@ -63,6 +64,19 @@ pub(crate) fn error_answer(
     };
     answer.basis = format!("Simulated from {file} and your message; nothing was changed.");
     answer
+}
+
+/// Returns the chain that [`error_answer`] is about.
+pub(crate) fn find_lead(chains: &[DescribedChain]) -> Option<LeadChain<'_>> {
+    let (chain, _) = *rank_by_error(chains).first()?;
+    Some(LeadChain { chain, has_causes: false, fix: fix_of_first_cause(chain) })
+}
+
+fn fix_of_first_cause(chain: &DescribedChain) -> Option<&FixClauses> {
+    let first = chain.error_causes.first()?;
+    statements::recommended_fix(chain)
+        .or(chain.clauses.kerberos_fix.as_ref())
+        .filter(|_| first.kind == CauseKind::Simulated || first.is_read)
 }
 
 /// Returns the step that Power BI Report Server needs beyond a simulated fix. A chain has one kind for both report
@@ -130,9 +144,7 @@ fn causes_answer(
         statements::suggest_collector(&mut answer, file, "update the file");
         return answer;
     };
-    let fix = statements::recommended_fix(chain)
-        .or(chain.clauses.kerberos_fix.as_ref())
-        .filter(|_| first.kind == CauseKind::Simulated || first.is_read);
+    let fix = fix_of_first_cause(chain);
     let question = chain.json.next_question.as_ref();
     let is_cause_open = chain.is_cause_open;
     add_causes(&mut answer, &chain.error_causes, question.is_none(), is_cause_open);

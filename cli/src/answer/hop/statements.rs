@@ -148,11 +148,7 @@ pub(crate) fn handover(fix: &FixClauses) -> Statement {
         )
         .on_page("hand the fix to your administrators");
     }
-    let is_covered = |who: &str| {
-        who.split_once(", or ").is_some_and(|(first, _)| fix.who.iter().any(|other| other == first))
-    };
-    let needed = Vec::from_iter(fix.who.iter().map(String::as_str).filter(|who| !is_covered(who)));
-    Statement::next(Priority::Proceed, format!("hand the fix to {}", needed.join("; and to ")))
+    Statement::next(Priority::Proceed, format!("hand the fix to {}", fix.who.join("; and to ")))
 }
 
 /// Adds the safest fix, and counts the others.
@@ -254,10 +250,14 @@ fn other_assumptions(chain: &DescribedChain) -> impl Iterator<Item = Statement> 
     others.map(|clause| Statement::new(LabelV1::Assumed, clause))
 }
 
+/// Returns each default that decides the result, with its check.
+pub(crate) fn defaults(chain: &DescribedChain) -> Vec<Statement> {
+    chain.json.defaults.iter().flatten().map(default_with_check).collect()
+}
+
 /// Returns the message that users see, and everything that is assumed.
 pub(crate) fn message_and_assumptions(chain: &DescribedChain) -> Vec<Statement> {
-    let defaults = chain.json.defaults.iter().flatten().map(default_with_check);
-    message(chain).into_iter().chain(defaults).chain(other_assumptions(chain)).collect()
+    message(chain).into_iter().chain(defaults(chain)).chain(other_assumptions(chain)).collect()
 }
 
 /// Returns the name by which `callboard example` knows a shipped file.

@@ -76,6 +76,14 @@ impl<'a> Focus<'a> {
         Focus { errors, known, is_apart, opening }
     }
 
+    /// Returns whether the answer gives the usual cause and fix of `known`. Beside an incident with a cause it does
+    /// not, because that advice can be to fetch the very logs that show the cause.
+    pub(crate) fn has_general_advice(&self, logs: &DescribedLogs) -> bool {
+        self.opening == Opening::KnownError
+            || self.is_apart
+            || logs.lead_incident().is_none_or(|one| one.found.cause == Cause::Unknown)
+    }
+
     /// Returns the known message that explains line 1, or else the one beside it.
     pub(crate) fn message<'s>(&'s self, logs: &'s DescribedLogs) -> Option<&'s LoggedMessage> {
         match self.opening {

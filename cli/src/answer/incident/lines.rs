@@ -117,8 +117,7 @@ fn add_known_error(answer: &mut Answer, logs: &DescribedLogs, known: &LoggedMess
         answer.add_all(known_message::next_step(&known.found));
         return;
     }
-    // The general advice on a message can be to fetch the very logs that show its cause.
-    if !focus.is_apart && logs.lead_incident().is_some_and(|one| one.found.cause != Cause::Unknown) {
+    if !focus.has_general_advice(logs) {
         advice = vec![Statement::new(
             LabelV1::Note,
             "for its usual cause and fix, repeat this command without the logs",

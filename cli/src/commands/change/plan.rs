@@ -316,7 +316,13 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
             &answer,
             || document.to_file(),
             (render::plan::SECTION_NAMES, &|name, out| {
-                render::plan::print_section(&document, &answer, &args.view.said(&answer), name, out)
+                render::plan::print_section(
+                    &document,
+                    &answer,
+                    args.view.are_sections_supplements(),
+                    name,
+                    out,
+                )
             }),
             io,
         )

@@ -29,7 +29,6 @@ use crate::library;
 use crate::render;
 use crate::render::layout::LayoutWriter;
 use crate::render::parts::Detail;
-use crate::render::said::Said;
 
 /// The arguments of `explain` without a subcommand.
 #[derive(Debug, clap::Args)]
@@ -230,7 +229,7 @@ fn print_messages_and_incidents(
             render::parts::print_answer(detail.parts_of(&answer), &sentences, detail, io)?;
             if args.verbose && !io.prefers_sentences {
                 let layout = &mut LayoutWriter::without_wrapping(io.out);
-                render::message::print_details(&text, &found, &Said::of(&answer.detailed), layout)?;
+                render::message::print_details(&text, &found, true, layout)?;
             }
             render::message::print_source_ids(if args.verbose { &found.matches } else { &[] }, io.out)?;
         }

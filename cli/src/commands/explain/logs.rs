@@ -28,7 +28,6 @@ use crate::json::write_json;
 use crate::notices::NoticeKind;
 use crate::render::layout::LayoutWriter;
 use crate::render::parts::Detail;
-use crate::render::said::Said;
 use crate::{inputs, render, report};
 
 /// The maximum size of a log whose messages `matches` lists in JSON, even if none of them is an error.
@@ -141,7 +140,7 @@ pub(super) fn print_logs(
             let shown = (focus.opening == Opening::Incidents).then_some(logs.lead);
             render::incident::print_details(&logs, tables, shown, layout)?;
             if let Some(LoggedMessage { text, found }) = &focus.known {
-                render::message::print_details(text, found, &Said::of(&parts), layout)?;
+                render::message::print_details(text, found, focus.has_general_advice(&logs), layout)?;
             }
         }
         ExplainFormat::Text => {

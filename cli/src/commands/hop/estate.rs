@@ -476,9 +476,13 @@ fn write_hop_results(
     io: &mut Io<'_>,
 ) -> Result<(), Error> {
     let answer = join_answers(answers).finish();
-    let said = args.view.said(&answer);
+    let lead = match args.error {
+        _ if !args.view.are_sections_supplements() => None,
+        Some(_) => answer::hop::error::find_lead(simulated.described),
+        None => answer::hop::chains::find_lead(simulated.described),
+    };
     let section: render::SectionPrinter<'_> =
-        &|name, out| render::hops::print_section(hops, simulated.described, &said, name, out);
+        &|name, out| render::hops::print_section(hops, simulated.described, lead, name, out);
     let format = match args.format {
         HopsFormat::Text => AnswerFormat::Text,
         HopsFormat::Json => AnswerFormat::Json,

@@ -11,7 +11,6 @@ use crate::json::answer::{AnswerV1, WithAnswer};
 use crate::json::write_json;
 use crate::render::answer::list_sentences;
 use crate::render::parts::{self, Detail};
-use crate::render::said::Said;
 use crate::render::{self, SectionPrinter};
 
 /// The output formats of a command that gives a short answer.
@@ -94,9 +93,9 @@ impl VerbosityOptions {
         }
     }
 
-    /// Returns what the sections leave out. A section that was asked for by name is whole.
-    pub(crate) fn said(&self, answer: &AnswerV1) -> Said {
-        if self.verbose && self.show.is_empty() { Said::of(&answer.detailed) } else { Said::default() }
+    /// Returns whether the sections leave out what the answer has. One that was asked for by name is whole.
+    pub(crate) fn are_sections_supplements(&self) -> bool {
+        self.verbose && self.show.is_empty()
     }
 
     pub(crate) fn detail(&self) -> Detail {

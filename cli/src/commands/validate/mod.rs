@@ -183,11 +183,16 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     formats::write_with_answer(args.format, checked, &answer, Detail::of(args.view.verbose), io)?;
     if args.format == FindingsFormat::Text {
         let colour = io.colour;
+        let stated = if args.view.are_sections_supplements() {
+            answer::findings::stated_findings(&reports, &examined)
+        } else {
+            Vec::new()
+        };
         args.view.write_sections(
             render::findings::SECTION_NAMES,
             &|name, out| match name {
                 render::entries::SECTION => render::entries::print(&checkups.offered_entries, out),
-                _ => render::findings::print_section(&reports, &args.view.said(&answer), colour, name, out),
+                _ => render::findings::print_section(&reports, &stated, colour, name, out),
             },
             io,
         )?;
