@@ -4,9 +4,10 @@ use std::collections::BTreeSet;
 
 use callboard_sim::clients::{RequestVerdict, ssis_service_on_node};
 use callboard_sim::decisions::availability::AvailabilityGroupView;
-use callboard_sim::decisions::served::are_of_partner_replicas;
+use callboard_sim::decisions::served::{are_of_partner_replicas, listed_stores};
 use callboard_sim::model::estate::Estate;
-use callboard_sim::model::ids::{ClientId, NodeId, StoreId};
+use callboard_sim::model::ids::{ClientId, NodeId, ResourceId, StoreId};
+use callboard_sim::model::storage::StoreKind;
 use callboard_sim::model::verb::{RequestAction, StoreName};
 use callboard_sim::second_hop::before_and_after::{FolderListing, list_each_folder};
 use callboard_sim::second_hop::listed::listed_folders;
@@ -119,6 +120,28 @@ fn find_substitute(estate: &Estate, old: StoreId, new: StoreId, kind: StoreName)
         StoreName::FileSystem if estate.stores[old].is_unused_default => Substitute::SetupFolder,
         StoreName::Msdb | StoreName::FileSystem => Substitute::Other,
     })
+}
+
+/// Returns each clustered SSIS service that is online after a run, with the instance that has its msdb and is no longer.
+pub fn services_without_msdb(
+    estate: &Estate,
+    before: &World,
+    after: &World,
+) -> BTreeSet<(ResourceId, ResourceId)> {
+    let mut pairs = BTreeSet::new();
+    for ssis in estate.intended.iter().map(|one| one.resource).filter(|one| after.serving(estate, *one)) {
+        let Some((_, loaded)) = running_service_and_config(estate, after, ssis) else { continue };
+        for store in listed_stores(estate, loaded.content, Some(ssis), after.owner_of(estate, ssis)).flatten()
+        {
+            if let StoreKind::ClusteredMsdb(instance) = estate.stores[store].kind
+                && before.serving(estate, instance)
+                && !after.serving(estate, instance)
+            {
+                pairs.insert((ssis, instance));
+            }
+        }
+    }
+    pairs
 }
 
 /// Returns the msdb databases that SSIS lists and whose replica has stopped being the primary.

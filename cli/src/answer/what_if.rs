@@ -6,7 +6,7 @@ use callboard_diagnosis::checkup::Checkup;
 use callboard_diagnosis::checkup::attribution::RunHarms;
 use callboard_diagnosis::findings::victim_of_finding;
 use callboard_diagnosis::recovery::WaysOut;
-use callboard_diagnosis::ssis_after_run::{msdbs_left_behind, taken_over};
+use callboard_diagnosis::ssis_after_run::{msdbs_left_behind, services_without_msdb, taken_over};
 use callboard_plan::model::{PlanDocument, WarningWeight};
 use callboard_sim::chain::{WhatIfSequence, WhatIfSequenceOutcome};
 use callboard_sim::decisions::availability::AvailabilityGroupView;
@@ -26,7 +26,7 @@ use super::phrases::wording::format_nodes;
 use super::phrases::{risks, validation};
 use super::simulation::AssessedRun;
 use super::simulation::ssis_service::{
-    describe_msdbs_left_behind, describe_ssis, describe_unread_checkpoints,
+    describe_lost_msdb, describe_msdbs_left_behind, describe_ssis, describe_unread_checkpoints,
 };
 use super::{Answer, Priority, Statement, checkup};
 use crate::json::parts::{LabelV1, ToneV1};
@@ -92,6 +92,14 @@ pub(crate) fn what_if_answer(
     let state =
         |own: Vec<String>| own.into_iter().map(|clause| Statement::new(LabelV1::Effect, clause)).collect();
     answer.add_first(MAX_SSIS_SERVICES, clauses.into_iter().map(state).collect());
+    // A service that has moved has a line for each of its folders already.
+    let stranded = services_without_msdb(last_estate, &outcome.before, &outcome.run.last).into_iter().filter(
+        |(ssis, _)| outcome.before.owner_of(estate, *ssis) == outcome.run.last.owner_of(last_estate, *ssis),
+    );
+    answer.state(
+        LabelV1::Effect,
+        stranded.map(|(ssis, instance)| describe_lost_msdb(last_estate, ssis, instance)),
+    );
     let left_behind = msdbs_left_behind(last_estate, &outcome.before, &outcome.run.last);
     answer.state(LabelV1::Caution, describe_msdbs_left_behind(last_estate, &left_behind));
     if assessment.verdict == Verdict::Yes && effects.cluster_stop.is_none() {

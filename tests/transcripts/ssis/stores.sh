@@ -82,3 +82,9 @@ problems Fix Try
 #> Problem      broken now: SSIS on NODE1 does not serve the packages in folder T:\Packages
 #> Cause        the disk in StorePath is not online on NODE1 when SSIS runs there
 #> Try          move the packages of each such folder to shared storage of the role, and correct its StorePath; `plan` with `--change ssis --ssis same-role` has the steps
+
+## SSIS in its own role stays online without its msdb
+callboard what-if shipped:ssis-own-role offline 'SQL Server' | labelled Impact
+#> Impact   SSIS stays online, but cannot reach its packages in msdb while "SQL Server" is offline
+callboard what-if shipped:ssis-own-role restart 'SQL Server' | grep -c 'cannot reach'
+#> 0

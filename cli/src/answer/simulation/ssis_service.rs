@@ -96,6 +96,12 @@ fn describe_failure(estate: &Estate, request: &PackageRequest) -> String {
     format!("{operation}packages in {store}{doubt} from {client}: {result}{unchanged}")
 }
 
+/// Says that SSIS looks well although the instance with its msdb is down.
+pub(crate) fn describe_lost_msdb(estate: &Estate, ssis: ResourceId, instance: ResourceId) -> String {
+    let [ssis, instance] = [ssis, instance].map(|one| quoted_name(&estate.resources[one].name));
+    format!("{ssis} stays online, but cannot reach its packages in msdb while {instance} is offline")
+}
+
 /// Says that the packages in some msdb databases do not follow their availability group.
 pub(crate) fn describe_msdbs_left_behind(estate: &Estate, stores: &BTreeSet<StoreId>) -> Option<String> {
     let names =
