@@ -124,3 +124,7 @@ check SSIS025 shipped:k2 "$(steps "do = 'offline', target = 'Disk S'" "do = 'onl
 check SSIS025 shipped:k2 "$(steps "do = 'move', target = 'SQLG', to = 'N2'" "do = 'registry-edit', target = 'N2', key = '$ENTRY', data = 'S:\b.xml'")"
 #> Warning  SSIS025 s.toml:5: `SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS\ServiceConfigFile` changes while `SSIS` runs, and takes effect only at the next restart or failover
 #> Try      restart the resource right after the change
+
+## A file without steps is not blamed for a missing step
+check SSIS019 shipped:k2 "change.resource = [{ name = 'SSIS', state = 'Offline' }]"
+#> Error    SSIS019 s.toml:3: `SSIS` is offline

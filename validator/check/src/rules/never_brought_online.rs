@@ -49,11 +49,15 @@ fn check_ssis_ends_online(rehearsed: &ScenarioWithRun<'_>, findings: &mut Findin
             ResourceState::Failed => {
                 format!("`{}` does not come online, and is Failed at the end", name.value)
             }
+            _ if rehearsed.script.lines.is_empty() => format!("`{}` is offline", name.value),
             _ => format!("`{}` is {} at the end, because no step brings it online", name.value, state.name()),
         };
         let finding = findings.report(&name.value, finding_location(rehearsed, ssis), message);
         finding.help(match state {
             ResourceState::Failed => "fix the cause of the failure, then bring the resource online",
+            _ if rehearsed.script.lines.is_empty() => {
+                "bring the cluster resource online; do not use `net start`"
+            }
             _ => "bring the cluster resource online as the last step; do not use `net start`",
         });
     }
