@@ -88,10 +88,10 @@ pub(crate) fn beside_logs(complaint: &'static Complaint, facts: Option<&Facts<'_
         let proven = Vec::from_iter(judged.filter(|(_, standing)| standing.holds()));
         if !proven.is_empty() {
             answer.head(found(complaint));
-            facts.add_causes(&mut answer, &proven);
+            facts.add_causes(&mut answer, &proven, &[]);
             return answer;
         }
-        facts.add_present_problems(&mut answer, &[]);
+        facts.add_present_problems(&mut answer);
     }
     if complaint.collect != Collection::Logs {
         let command = CommandV1::callboard(ask(&complaint.name, facts.map(|facts| facts.path)));
@@ -114,7 +114,7 @@ pub(crate) fn offer(
         Headline::new(ToneV1::Neutral, "CHOOSE").saying("your words can mean several symptoms"),
     );
     if let Some(facts) = facts.filter(|facts| facts.way_back.is_some()) {
-        facts.add_present_problems(&mut answer, &[]);
+        facts.add_present_problems(&mut answer);
         answer.basis = describe_basis(&facts.inquiry.checkup.exam.estate, facts.path);
     }
     let steps = offered
@@ -222,6 +222,7 @@ fn judged_causes(
     let judged = facts.inquiry.judge_all(ranked.iter().map(|one| one.cause), None);
     let mut answer = Answer::default();
     let is_found = judged.iter().any(|(_, standing)| standing.holds());
+    let mut confirmed = Vec::new();
     if is_found {
         answer.head(found(complaint));
     } else {
@@ -231,7 +232,7 @@ fn judged_causes(
         );
         let is_restated = judged.iter().any(|(_, standing)| !standing.proofs().is_empty());
         if let Some(confirmation) = complaint.confirmation().filter(|_| !is_restated) {
-            facts.add_confirmation(&mut answer, confirmation);
+            confirmed = facts.add_confirmation(&mut answer, confirmation);
         }
         answer.add(if !facts.inquiry.has_result_of(complaint.collect) {
             collect(complaint.collect)
@@ -246,7 +247,7 @@ fn judged_causes(
     if complaint.is_about_log_space() {
         facts.add_headroom(&mut answer);
     }
-    let causes = facts.add_causes(&mut answer, &judged);
+    let causes = facts.add_causes(&mut answer, &judged, &confirmed);
 
     let count =
         if is_verbose { usize::MAX } else { usize::from(!is_found && answer.fixes().next().is_none()) };

@@ -61,7 +61,7 @@ fn apply_facts(
             LabelV1::NotChecked,
             [format!("whether {} has this problem, because the message points to no setting", facts.path)],
         );
-        facts.add_present_problems(answer, &[]);
+        facts.add_present_problems(answer);
         return Vec::new();
     };
 
@@ -79,7 +79,7 @@ fn apply_facts(
     if Complaint::of_message(best.id).is_some_and(Complaint::is_about_log_space) {
         facts.add_headroom(answer);
     }
-    facts.add_causes(answer, &judged)
+    facts.add_causes(answer, &judged, &[])
 }
 
 fn known(query: &str, found: &MessageSearchResult, best: &Entry, others: &[&Entry]) -> Answer {
@@ -104,22 +104,11 @@ fn known(query: &str, found: &MessageSearchResult, best: &Entry, others: &[&Entr
         known_message::next_step(found)
             .unwrap_or_else(|| collect_log(Origin::of(&format!("{} {query}", best.id)))),
     );
-    if found.advice_applies(best) {
-        let destructive = found.explanations()[0].destructive.map(|advice| advice.command);
-        // The commands have every name in single quotes.
-        let has_name = |line: &str| [" '", "('", "='"].iter().any(|start| line.contains(start));
-        if best.powershell.iter().copied().chain(destructive).any(has_name) {
-            answer.add(Statement::new(
-                LabelV1::Note,
-                "replace the example names in the commands with your own, in single quotes",
-            ));
-        }
-        if !best.rehearse.is_empty() {
-            answer.add(
-                Statement::new(LabelV1::Note, "to simulate it on a sample cluster")
-                    .with_commands([CommandV1::whole(best.rehearse)]),
-            );
-        }
+    if found.advice_applies(best) && !best.rehearse.is_empty() {
+        answer.add(
+            Statement::new(LabelV1::Note, "to simulate it on a sample cluster")
+                .with_commands([CommandV1::whole(best.rehearse)]),
+        );
     }
     let heading = if found.is_ambiguous_message { "OTHER MATCH" } else { "ALSO IN YOUR TEXT" };
     answer.table = list(heading, others, query, MAX_OTHER_MATCHES);

@@ -14,7 +14,7 @@ use callboard_text::printable;
 
 use super::causes::describe_cause;
 use super::naming::{self, Naming};
-use super::{MAX_LISTED, describe_problem, fold_problems, statements, way_back, word_problem};
+use super::{MAX_LISTED, fold_problems, statements, way_back, word_problem};
 use crate::answer::model::Subject;
 use crate::answer::phrases::validation::help_clause;
 use crate::answer::phrases::wording::format_node;
@@ -36,8 +36,8 @@ pub(crate) struct Facts<'a> {
 }
 
 impl Facts<'_> {
-    /// Says that the files show the symptom itself, if they do.
-    pub(crate) fn add_confirmation(&self, answer: &mut Answer, symptom: &UsualCause) {
+    /// Says that the files show the symptom itself, if they do. Returns the problems that it has thus stated.
+    pub(crate) fn add_confirmation(&self, answer: &mut Answer, symptom: &UsualCause) -> Vec<&Problem> {
         let exam = &self.inquiry.checkup.exam;
         let standing = self.inquiry.judge(symptom);
         let facts = naming::fold(
@@ -47,6 +47,10 @@ impl Facts<'_> {
             |naming, proof| vec![confirmation(&describe_fact(exam, naming, symptom, &proof.fact))],
         );
         answer.add_first(MAX_LISTED, facts);
+
+        let whole =
+            standing.proofs().iter().filter(|proof| matches!(proof.fact, Fact::Fault(_) | Fact::Problem(_)));
+        whole.filter_map(|proof| proof.problem).collect()
     }
 
     /// Adds the causes that hold with their fixes, those that are ruled out, and those that are left.
@@ -54,6 +58,7 @@ impl Facts<'_> {
         &self,
         answer: &mut Answer,
         judged: &[(&UsualCause, Standing<'_>)],
+        confirmed: &[&Problem],
     ) -> Vec<JudgedCauseV1> {
         let exam = &self.inquiry.checkup.exam;
         let mut groups = Vec::new();
@@ -120,24 +125,24 @@ impl Facts<'_> {
         );
         answer.state_first(MAX_LISTED, LabelV1::NotChecked, links::describe_other_sides(&exam.estate));
         answer.add_first(MAX_LISTED, state_once(groups));
-        self.add_present_problems(answer, judged);
-        self.add_closing(answer, &Vec::from_iter(judged.iter().flat_map(|(_, standing)| standing.proofs())));
+
+        let proofs = Vec::from_iter(judged.iter().flat_map(|(_, standing)| standing.proofs()));
+        let stated =
+            Vec::from_iter(proofs.iter().filter_map(|proof| proof.problem).chain(confirmed.iter().copied()));
+        self.add_other_problems(answer, &stated, judged.iter().any(|(_, standing)| standing.holds()));
+        self.add_closing(answer, &proofs);
         all
     }
 
-    /// Names what is broken now and is not in the answer yet. Beside a cause that was found, only outages are named.
-    pub(crate) fn add_present_problems(&self, answer: &mut Answer, judged: &[(&UsualCause, Standing<'_>)]) {
+    /// Names what is broken now.
+    pub(crate) fn add_present_problems(&self, answer: &mut Answer) {
+        self.add_other_problems(answer, &[], false);
+    }
+
+    /// Names what is broken now and is not `stated` yet. Beside a cause that was found, only outages are named.
+    fn add_other_problems(&self, answer: &mut Answer, stated: &[&Problem], is_found: bool) {
         let exam = &self.inquiry.checkup.exam;
-        let is_found = judged.iter().any(|(_, standing)| standing.holds());
-        let proven = Vec::from_iter(
-            judged.iter().flat_map(|(_, standing)| standing.proofs()).filter_map(|proof| proof.problem),
-        );
-        let is_told = |problem: &Problem| {
-            let summary = describe_problem(exam, problem).json.summary;
-            let mut clauses = answer.clauses(LabelV1::Problem).chain(answer.clauses(LabelV1::Result));
-            proven.iter().any(|one| std::ptr::eq(*one, problem))
-                || clauses.any(|clause| clause.contains(&summary))
-        };
+        let is_told = |problem: &Problem| stated.iter().any(|one| std::ptr::eq(*one, problem));
 
         let mut present = self.inquiry.present_problems();
         let has_outage = present.iter().any(|(_, defect)| defect.is_outage(&exam.estate));

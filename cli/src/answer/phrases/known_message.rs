@@ -42,7 +42,7 @@ pub(crate) fn cause_and_fix(found: &MessageSearchResult) -> Vec<Statement> {
 }
 
 pub(crate) fn fix(found: &MessageSearchResult) -> Vec<Statement> {
-    let Some(Explanation { entry, .. }) = found.explanations().first().copied() else {
+    let Some(Explanation { entry, destructive }) = found.explanations().first().copied() else {
         return Vec::new();
     };
     let mut statements = Vec::new();
@@ -56,6 +56,13 @@ pub(crate) fn fix(found: &MessageSearchResult) -> Vec<Statement> {
             .push(Statement::verbatim(LabelV1::Try, caption).with_commands(block.map(CommandV1::on_server)));
     }
     statements.extend(last_resort(found, LabelV1::Try));
+
+    // The commands have every name in single quotes.
+    let has_name = |line: &str| [" '", "('", "='"].iter().any(|start| line.contains(start));
+    if entry.powershell.iter().copied().chain(destructive.map(|advice| advice.command)).any(has_name) {
+        let note = "replace the example names in the commands with your own, in single quotes";
+        statements.push(Statement::new(LabelV1::Note, note));
+    }
     statements.extend(doubts(found));
     statements
 }
