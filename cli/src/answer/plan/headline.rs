@@ -3,7 +3,7 @@
 use callboard_plan::model::{PlanDocument, ScriptStep};
 use callboard_sim::model::time::Millis;
 use callboard_text::count_with_noun;
-use callboard_text::phrases::rough_duration;
+use callboard_text::phrases::{rough_duration, singular_or_plural};
 
 use crate::answer::{Headline, checkup};
 use crate::json::answer::Verdict;
@@ -70,7 +70,20 @@ fn summarize(plan: &PlanDocument) -> String {
     facts.extend(fixed_time(plan).map(|time| format!("takes {}", rough_duration(time))));
     facts.push(if can_be_undone { "can be rolled back" } else { "no full rollback" }.to_owned());
     let kind = if plan.origin.desired.is_none() { "rolling patch in " } else { "" };
-    format!("{kind}{}", facts.join(", "))
+    format!("{kind}{}{}", facts.join(", "), count_remaining(plan))
+}
+
+/// Counts the problems that a fix plan leaves, or ends only in part.
+fn count_remaining(plan: &PlanDocument) -> String {
+    let problems = plan.origin.problems.iter().flat_map(|problems| problems.shown()).flatten();
+    match problems.filter(|one| !one.is_planned() || one.outlasts_plan).count() {
+        0 => String::new(),
+        count => format!(
+            "; {} {}",
+            count_with_noun(count, "problem"),
+            singular_or_plural(count, "remains", "remain")
+        ),
+    }
 }
 
 /// Returns the time of a plan that waits for no person, update or copy.

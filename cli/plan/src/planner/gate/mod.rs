@@ -28,7 +28,7 @@ use callboard_sim::impact::{lost_coordinators, overloads, wrong_configurations};
 use callboard_validator::change::{Key, LiveCluster, Setting, Value};
 use callboard_validator::finding::{Finding, Severity};
 use callboard_validator::rule::Implication;
-use callboard_validator::rules::{blocks_change_plan, is_runtime_state_rule};
+use callboard_validator::rules::{blocks_change_plan, by_code, is_runtime_state_rule};
 
 use self::reasons::{DecidingFact, HardPlanBlocker, OverridableBlocker, PlanUncertainty, PlanWarning};
 use super::differences::{Differences, read_setting_even_offline};
@@ -72,6 +72,16 @@ pub struct SafetyGate {
 
 fn is_unacknowledged_error(finding: &Finding) -> bool {
     finding.severity == Severity::Error && finding.acknowledged.is_none()
+}
+
+/// Returns whether a warning is all that is left of an error whose cause the plan removes. For example, the
+/// registries of two nodes still differ once SSIS has its checkpoint, but that no longer does any harm.
+fn is_left_of_fixed_error(warning: &Finding, before: &Checks, after: &Checks) -> bool {
+    let Some(cause) = by_code(warning.code).and_then(|rule| rule.fixed_with) else { return false };
+    let has_cause =
+        |checks: &Checks| checks.findings.iter().any(|one| one.code == cause && one.object == warning.object);
+    let was_error = before.findings.iter().any(|old| old.severity == Severity::Error && old.is_same(warning));
+    was_error && has_cause(before) && !has_cause(after)
 }
 
 fn is_plan_blocking_finding(finding: &Finding) -> bool {
@@ -372,7 +382,7 @@ impl SafetyGate {
         for finding in new.findings.into_iter().filter(|finding| !is_runtime_state_rule(finding.code)) {
             if is_plan_blocking_finding(&finding) {
                 self.overridable_blockers.push(OverridableBlocker::NewValidationFinding(finding));
-            } else {
+            } else if !is_left_of_fixed_error(&finding, before, after) {
                 self.non_blocking_findings.push(finding);
             }
         }
