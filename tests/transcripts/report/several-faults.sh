@@ -209,3 +209,31 @@ labelled Data < answer | grep -o 'a failover .*'
 #> a failover to N3 can lose recent commits and each unjoined database in Orders
 sed -n 's/.*is lost *forced failover to N3 *until you act *//p' answer
 #> 1 whole database
+
+## In a weekly report, the fix of a lost job stands below its own problem
+pair 's/, failover-mode = "AUTOMATIC" },$/, failover-mode = "AUTOMATIC", log-backup-jobs = ["Log backup"] },/'
+cp e.toml now.toml
+echo 'server-object = [{ availability-group = "AG", kind = "job", name = "Nightly load", missing-on = ["N2"] }]' >> e.toml
+callboard report e.toml -o before.json > /dev/null
+sed -i 's/name = "Sales", owner-node = "N1"/name = "Sales", owner-node = "N2"/; s/replica-server-name = "N2"/&, lacks-disabled-jobs = ["Nightly load"]/' now.toml
+cp now.toml e.toml; callboard report e.toml --since before.json | labelled Problem Cause Try
+#> Problem  new in e.toml: job "Nightly load" is missing on N2, and no longer runs for AG
+#> Try      copy job "Nightly load" from N1 to N2, and enable it on the primary:
+#>            Copy-DbaAgentJob -Source (Connect-DbaInstance 'N1' -TrustServerCertificate) -Destination (Connect-DbaInstance 'N2' -TrustServerCertificate) -Job 'Nightly load' -DisableOnDestination # requires the dbatools module
+#>            EXEC msdb.dbo.sp_update_job @job_name = N'Nightly load', @enabled = 1
+#>          if the job is retired, delete it on every replica
+sed 's/name = "Disk", /&state = "Failed", /' now.toml > e.toml; callboard report e.toml --since before.json | labelled Problem Cause Try
+#> Problem  new in e.toml: Disk of role Files is offline, and 1 more
+#>          in e.toml, job "Nightly load" is missing on N2, and no longer runs for AG
+#> Try      copy job "Nightly load" from N1 to N2, and enable it on the primary:
+#>            Copy-DbaAgentJob -Source (Connect-DbaInstance 'N1' -TrustServerCertificate) -Destination (Connect-DbaInstance 'N2' -TrustServerCertificate) -Job 'Nightly load' -DisableOnDestination # requires the dbatools module
+#>            EXEC msdb.dbo.sp_update_job @job_name = N'Nightly load', @enabled = 1
+#>          if the job is retired, delete it on every replica
+
+## Line 1 of a fix plan counts the problems that it leaves
+pair 's/name = "Disk", /&possible-owners = ["N1"], /' 's/name = "Witness", /&state = "Failed", /'
+callboard plan e.toml --change fix | labelled Verdict Fixes Problem
+#> READY  1 step, no outage, takes about 1 s, can be rolled back; 1 problem remains
+#> Problem  broken now: the witness Witness is not online, so it has no vote
+#> Fixes    Files stays offline if N1 fails
+#>          side effect: the storage must be attached to N2

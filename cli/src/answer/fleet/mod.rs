@@ -5,6 +5,7 @@ pub(crate) mod reasons;
 
 use std::collections::BTreeMap;
 
+use callboard_diagnosis::checkup::causes::IdleJob;
 use callboard_sim::impact::Gap;
 use callboard_text::count_with_noun;
 use callboard_text::phrases::{display_host, join_list, quote_argument, singular_or_plural};
@@ -40,7 +41,7 @@ pub(crate) struct Fleet<'a> {
 #[derive(Clone, Default)]
 pub(crate) struct ClusterNotes {
     /// The jobs of the open causes with `runs_nowhere`.
-    pub(crate) lost_jobs: Vec<Gap>,
+    pub(crate) lost_jobs: Vec<IdleJob>,
     /// The needed jobs that are disabled on a primary.
     pub(crate) disabled_jobs: Vec<Gap>,
     /// The kinds of server object that were not compared, as plural nouns.
@@ -66,16 +67,14 @@ impl Fleet<'_> {
         let labels = cells::labels(self.clusters);
         let labelled = || self.clusters.iter().zip(&labels);
         let mut answer = Answer::new(if self.earlier.is_some() { self.change() } else { self.state() });
-        if let Some(Earlier { file, version }) = self.earlier {
-            if version != env!("CARGO_PKG_VERSION") {
-                let clause =
-                    format!("callboard {version} wrote {file}, so a change may come from different rules");
-                answer.state(LabelV1::Caution, [clause]);
-            }
-            answer.add_first(MAX_LISTED, labelled().map(|(one, name)| describe_new(one, name)).collect());
+        if let Some(Earlier { file, version }) = self.earlier
+            && version != env!("CARGO_PKG_VERSION")
+        {
+            let clause =
+                format!("callboard {version} wrote {file}, so a change may come from different rules");
+            answer.state(LabelV1::Caution, [clause]);
         }
-        let lost = self.notes.iter().flat_map(|notes| &notes.lost_jobs);
-        answer.add_first(MAX_LISTED, lost.map(|job| vec![checkup::lost_jobs::advise(job)]).collect());
+        self.add_problems(&mut answer, &labels);
         let mut unknown: Vec<_> = labelled().filter(|(one, _)| !one.unknown.is_empty()).collect();
         unknown.sort_by_key(|(one, _)| !one.is_newly_unknown());
         answer.state_first(
@@ -98,6 +97,30 @@ impl Fleet<'_> {
         let dates = if self.is_dated_by_files { ", using file dates" } else { "" };
         answer.basis = format!("Simulated from {}{dates}; your clusters were not touched.", self.sources);
         answer
+    }
+
+    /// Adds the first new problem of each cluster, and each lost job. No other answer has the fix for such a job.
+    fn add_problems(&self, answer: &mut Answer, labels: &[String]) {
+        let mut new = Vec::new();
+        let mut lost = Vec::new();
+        for ((cluster, notes), name) in self.clusters.iter().zip(self.notes).zip(labels) {
+            let first = cluster.causes_in(CauseStateV1::New).next().filter(|_| self.earlier.is_some());
+            let mut group = first.map_or_default(|_| describe_new(cluster, name));
+            for job in &notes.lost_jobs {
+                let fix = checkup::lost_jobs::advise(&job.gap);
+                let fact = first.and_then(|cause| cause.fact.as_ref()?.to_id());
+                if fact == Some(job.id()) {
+                    group.push(fix);
+                } else {
+                    let problem = format!("in {name}, {}", checkup::lost_jobs::describe(job));
+                    lost.push(vec![Statement::new(LabelV1::Problem, problem), fix]);
+                }
+            }
+            new.push(group);
+        }
+
+        answer.add_first(MAX_LISTED, new);
+        answer.add_first(MAX_LISTED, lost);
     }
 
     /// Counts the clusters that fit, as in "2 need a fix"; `None` if there are none.

@@ -75,7 +75,7 @@ fn add_cause(row: &mut Row, job: &IdleJob) {
 
     if accepted.is_none() {
         row.json.status = row.json.status.min(StatusV1::Mistakes);
-        row.notes.lost_jobs.push(job.gap.clone());
+        row.notes.lost_jobs.push(job.clone());
         let statements = [Statement::new(LabelV1::Problem, text.clone()), lost_jobs::advise(&job.gap)];
         row.json.lines.splice(..0, statements.iter().flat_map(Statement::to_lines));
 

@@ -40,6 +40,7 @@ pub fn jobs_stopped_on_primaries(estate: &Estate, cost: Cost) -> impl Iterator<I
 }
 
 /// A job that one replica lacks, and that is enabled at most on reporting replicas.
+#[derive(Clone)]
 pub struct IdleJob {
     pub group: String,
     pub(crate) replica: ReplicaId,
