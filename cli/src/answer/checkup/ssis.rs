@@ -1,5 +1,7 @@
 //! Presents all mistakes in the SSIS procedure as one entry with one fix.
 
+use std::collections::BTreeSet;
+
 use callboard_diagnosis::checkup::{Checkup, Exam, Problem, Remedy, Symptom};
 use callboard_sim::verdict::diagnosis::Defect;
 use callboard_validator::finding::{Finding, Severity};
@@ -22,6 +24,7 @@ pub(super) fn describe_entry(checkup: &Checkup) -> Option<DescribedProblem> {
     let first = members(checkup).next()?;
     let mut entry = describe_problem(&checkup.exam, first);
     let mut mistakes = list_mistakes(&checkup.exam, members(checkup).skip(1));
+    entry.origin.quoted_rules.extend(rules_of(&mistakes));
     if let Symptom::Defect(defect) = first.lead() {
         let cause = mistakes.iter().find(|(fact, _)| fact.finding().is_some_and(|one| explains(one, defect)));
         entry.json.cause = cause.map(|(_, clause)| clause.clone()).or(entry.json.cause);
@@ -53,6 +56,10 @@ fn list_mistakes<'a>(exam: &Exam, problems: impl Iterator<Item = &'a Problem>) -
     facts.into_iter().filter_map(|fact| Some((fact, mistakes::describe_fact(&naming, fact)?))).collect()
 }
 
+fn rules_of(mistakes: &[(&Symptom, String)]) -> BTreeSet<&'static str> {
+    mistakes.iter().filter_map(|(fact, _)| Some(fact.finding()?.code)).collect()
+}
+
 fn explains(finding: &Finding, defect: &Defect) -> bool {
     let is_misconfigured = matches!(defect, Defect::WrongConfiguration(..) | Defect::PackagesUnserved(_));
     finding.effect() == if is_misconfigured { RuleEffect::WrongConfiguration } else { RuleEffect::NoStart }
@@ -61,13 +68,15 @@ fn explains(finding: &Finding, defect: &Defect) -> bool {
 
 /// Adds the mistakes of SSIS and their remedy to the answer to another question, in place of its own advice on them.
 pub(crate) fn add_remedy(answer: &mut Answer, path: &str, checkup: &Checkup, label: LabelV1) {
-    let Some(entry) = describe_entry(checkup) else {
+    let Some(mut entry) = describe_entry(checkup) else {
         let plan = checkup.problems.iter().find_map(|one| one.ssis_plan.as_ref());
         return plan.into_iter().for_each(|plan| statements::offer_ssis_plan(answer, path, plan, ""));
     };
     answer.withdraw(LabelV1::ToDo, &Subject::SsisSetup);
 
-    let mut clauses = list_mistakes(&checkup.exam, members(checkup)).into_iter().map(|(_, clause)| clause);
+    let all = list_mistakes(&checkup.exam, members(checkup));
+    entry.origin.quoted_rules = rules_of(&all);
+    let mut clauses = all.into_iter().map(|(_, clause)| clause);
     let mistakes = clauses.next().map(|first| Statement::new(label, first).with_remarks(clauses));
     let group = mistakes.into_iter().chain([statements::fix(&entry)]).collect();
     answer.add_group(statements::made_from(&entry.origin, group));
