@@ -57,7 +57,7 @@ impl Case {
         let word = self.answer["parts"]["word"].as_str().unwrap_or_default();
         let fitting: &[&str] = match self.answer["verdict"].as_str() {
             Some("yes") => &["YES", "READY", "NOTHING TO DO"],
-            Some("yes-if") => &["YES, IF", "READY", "OVERRIDDEN", "NO STEPS"],
+            Some("yes-if") => &["YES, BUT", "READY", "OVERRIDDEN", "NO STEPS"],
             Some("unknown") => &["UNKNOWN", "NOT READY", "NO STEPS"],
             Some(_) => &["NO", "NOT READY", "NO STEPS"],
             None => &[word],

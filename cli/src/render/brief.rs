@@ -8,9 +8,8 @@ use callboard_text::printable;
 use super::answer::list_sentences;
 use super::layout::LayoutWriter;
 use super::parts::print_lines;
-use crate::answer::Headline;
 use crate::io::Io;
-use crate::json::answer::{AnswerV1, Verdict};
+use crate::json::answer::AnswerV1;
 use crate::json::parts::{LabelV1, LineV1, PartsV1, ToneV1};
 
 const MAX_LINES: usize = 30;
@@ -44,12 +43,8 @@ fn fits(text: &str) -> bool {
 fn in_lines(answer: &AnswerV1) -> io::Result<String> {
     // The verdict in front already says what the word of line 1 does.
     let headline = answer.headline().filter(|_| answer.verdict.is_none()).unwrap_or(&answer.parts.clause);
-    // The clause after "YES, IF" begins with the condition.
-    let is_condition = answer.verdict == Some(Verdict::YesIf)
-        && answer.parts.word == Headline::of_verdict(Verdict::YesIf).word;
-    let lead = if is_condition { "if " } else { "" };
 
-    let mut text = format!("{lead}{}\n", printable(headline)).into_bytes();
+    let mut text = format!("{}\n", printable(headline)).into_bytes();
     let next = answer.parts.has_next_step().then_some(&answer.parts.next);
     print_lines(
         reasons(&answer.parts).into_iter().chain(next),

@@ -14,7 +14,7 @@ callboard report estate.toml -o page.html | grep '^N1 is lost' | tr -s ' '
 ## The same outage is only mentioned if the fault does not touch its role
 finance -e 's/service-name = "MsDtsServer150"/service-name = "MsDtsServer"/'
 callboard what-if estate.toml lose N2 --fail-on offline | labelled Verdict Exit
-#> YES, IF  nothing else fails, the cluster survives when N2 loses power; however, SSIS of role Finance is already offline
+#> YES, BUT  the cluster survives when N2 loses power only if nothing else fails; however, SSIS of role Finance is already offline
 
 ## An order does not hide it either
 finance -e 's/restart-action = 1/&, state = "Offline"/'
@@ -76,7 +76,7 @@ callboard validate estate.toml | labelled Verdict Error Exit
 ## The loss of a name that a node and a disk share is that of the node
 finance -e 's/"Data Disk"/"N2"/g'
 callboard what-if estate.toml lose N2 | labelled Verdict
-#> YES, IF  nothing else fails, the cluster survives when N2 loses power
+#> YES, BUT  the cluster survives when N2 loses power only if nothing else fails
 
 ## A plan that takes the place of another keeps its file
 finance -e "s/ file = \[[^]]*\],//"

@@ -93,7 +93,7 @@ ask move Mail
 #> UNKNOWN  whether you can safely move role Mail
 #> Caution  Mail must restart, but its resources were not collected, so the result is unknown
 ask lose N3
-#> YES, IF  nothing else fails, the cluster survives when N3 loses power
+#> YES, BUT  the cluster survives when N3 loses power only if nothing else fails
 #> Outage   no role is interrupted
 # Without quorum nobody takes the role over, and its node is gone all the same.
 ask lose N2 --then lose N3 at=0s

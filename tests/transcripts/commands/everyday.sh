@@ -84,7 +84,7 @@ head -q -n 1 a.JSON b.html c.json d.html
 #> Wrote b.html; open it in a browser.
 #> PLACEMENT  if its owner is lost, role SQLG moves to N2
 #> Wrote c.json.
-#> YES, IF  nothing else fails, the cluster survives when N1 loses power
+#> YES, BUT  the cluster survives when N1 loses power only if nothing else fails
 #> Wrote d.html.
 #> warning: `d.html` is not HTML; --help lists the formats of the command
 #> {

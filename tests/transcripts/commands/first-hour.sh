@@ -38,7 +38,7 @@ callboard example replica-pair -o pair.toml > log
 printf '[[resource]]\nname = "Backup"\ntype = "Vendor Agent"\ngroup = "Sales"\n' >> pair.toml
 callboard what-if pair.toml lose N2 --save-scenario test.toml | sed -n '1p; /Vendor/p; /^Wrote/p'
 for format in json lines brief; do "$PROGRAM" what-if pair.toml lose N2 --format $format 2>&1 > log; done
-#> YES, IF  nothing else fails, the cluster survives when N2 loses power
+#> YES, BUT  the cluster survives when N2 loses power only if nothing else fails
 #> Caution  the resource type `Vendor Agent` is simulated only as a start time and a stop time
 #> Wrote test.toml.
 #> warning: the resource type `Vendor Agent` is simulated only as a start time and a stop time

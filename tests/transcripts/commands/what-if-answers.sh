@@ -29,7 +29,7 @@ ask shipped:m3 pause N3
 #> YES  you can pause N3
 #> Outage   no role is interrupted
 ask shipped:k2d lose N2
-#> YES, IF  nothing else fails, the cluster survives when N2 loses power
+#> YES, BUT  the cluster survives when N2 loses power only if nothing else fails
 #> Outage   ISG is offline for about 30 s, N2 -> N1; SQLG stays online
 #> [exit 1]
 ask shipped:m3 offline G
@@ -104,7 +104,7 @@ callboard what-if estate.toml lose N1 | labelled Verdict Unknown Caution Problem
 ## A broken promise is named
 { callboard explain shipped:m3; printf "[[promise]]\ngroup = 'G'\nis = 'Online'\nwithin = '2s'\nafter = 'any-one-loss'\n"; } > estate.toml
 callboard what-if estate.toml lose N1 | labelled Verdict Outage Impact
-#> YES, IF  nothing else fails, the cluster survives when N1 loses power
+#> YES, BUT  the cluster survives when N1 loses power only if nothing else fails
 #> Outage   G is offline for about 7 s, N1 -> N2
 #> Impact   missed recovery objective: G is Online within 2s after losing a node
 
@@ -333,4 +333,4 @@ callboard what-if estate.toml online Till --show after | grep -e ^NO -e ^Problem
 
 ## A failure after a patch does not read like one during it
 callboard what-if shipped:k2 patch N1 --then lose N2 | labelled Verdict
-#> YES, IF  nothing else fails, the cluster survives when you patch N1 and afterwards N2 loses power
+#> YES, BUT  the cluster survives when you patch N1 and afterwards N2 loses power only if nothing else fails

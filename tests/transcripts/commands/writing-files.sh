@@ -225,11 +225,11 @@ callboard validate estate.toml --only CLU012 --suggest | grep '^delta'
 
 ## A what-if that is saved under the name of a page is a page, unless a format is given
 callboard what-if shipped:k2d lose N2 -o answer.HTML; head -1 answer.HTML
-#> YES, IF  nothing else fails, the cluster survives when N2 loses power
+#> YES, BUT  the cluster survives when N2 loses power only if nothing else fails
 #> Wrote answer.HTML; open it in a browser.
 #> <!doctype html>
 callboard what-if shipped:k2d lose N2 -o answer.html --format brief; cut -d: -f1 answer.html | head -1
-#> YES, IF  nothing else fails, the cluster survives when N2 loses power
+#> YES, BUT  the cluster survives when N2 loses power only if nothing else fails
 #> Wrote answer.html.
 #> warning: `answer.html` is not HTML; --help lists the formats of the command
 #> yes-if

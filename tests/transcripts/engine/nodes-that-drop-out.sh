@@ -109,7 +109,7 @@ callboard what-if estate.toml lose N3 lasts=30s --format lines | grep -E 'Web|VM
 #> t=91900 group=Web node=N3 action=online rule=wsfc:W-GRP-01
 # Here it runs on, cut off, until the power fails.
 callboard what-if estate.toml network-cut between=N1+N2,N3 lasts=100s then lose N3 lasts=5s at=60s | labelled Verdict Unknown Caution Problem Cause Outage
-#> YES, IF  nothing else fails, the cluster survives when the network from N1 and N2 to N3 fails, N3 loses power for 5 s and the network from N1 and N2 to N3 is back
+#> YES, BUT  the cluster survives when the network from N1 and N2 to N3 fails, N3 loses power for 5 s and the network from N1 and N2 to N3 is back only if nothing else fails
 #> Caution  the resource type `Virtual Machine` is simulated only as a start time and a stop time
 #> Outage   Web is offline for about 70 s, back on N3
 

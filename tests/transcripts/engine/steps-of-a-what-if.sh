@@ -52,7 +52,7 @@ outages 2001ms
 ## One more failure that would bring up a wrong configuration is a risk
 key='SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS\ServiceConfigFile'
 callboard what-if shipped:k2 checkpoint-remove SSIS "key=$key" then registry-edit N2 "key=$key" | labelled Verdict Risk
-#> YES, IF  nothing else fails, the cluster survives when you run `checkpoint-remove` and you change the registry of N2
+#> YES, BUT  the cluster survives when you run `checkpoint-remove` and you change the registry of N2 only if nothing else fails
 #> Risk     afterwards, SSIS would come back with the wrong configuration if N1 failed
 
 ## An address is taken for an alternative only where nobody has read the dependencies of its role

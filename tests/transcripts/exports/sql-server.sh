@@ -25,7 +25,7 @@ import all-results.txt
 #> [[replica]]  availability-group = "Sales EU"  replica-server-name = "N1"  availability-mode = "SYNCHRONOUS_COMMIT"  failover-mode = "AUTOMATIC"  endpoint-url = "TCP://n1.alma.example:5022"  product-version = "15.0.4355.3"  seeding-mode = "AUTOMATIC"  session-timeout = 10  synchronization-state = "SYNCHRONIZED"
 #> [[replica]]  availability-group = "Sales EU"  replica-server-name = "N2"  availability-mode = "SYNCHRONOUS_COMMIT"  failover-mode = "AUTOMATIC"  endpoint-url = "TCP://n2.alma.example:5022"  seeding-mode = "AUTOMATIC"  session-timeout = 10  synchronization-state = "SYNCHRONIZED"
 callboard what-if imported/estate.toml lose N1 | labelled Verdict Data Outage Caution Note
-#> YES, IF  nothing else fails, the cluster survives when N1 loses power
+#> YES, BUT  the cluster survives when N1 loses power only if nothing else fails
 #> Data         no committed data is lost: N2 was synchronized
 #> Outage       "Sales EU" is offline for about 35 s, N1 -> N2; "SQL Server (DR)" stays online
 #> Note         the transaction logs of N2 keep growing at least until N1 is back or removed from "Sales EU"

@@ -1,6 +1,6 @@
 ## A fault that the cluster survives has its outage, the risk that stays, and one next step
 callboard what-if shipped:k2d lose N2
-#> YES, IF  nothing else fails, the cluster survives when N2 loses power
+#> YES, BUT  the cluster survives when N2 loses power only if nothing else fails
 #>
 #> Outage   ISG is offline for about 30 s, N2 -> N1; SQLG stays online
 #> Impact   SSIS runs on N1 with P:\SSIS\MsDtsSrvr.ini.xml, as intended
@@ -12,7 +12,7 @@ callboard what-if shipped:k2d lose N2
 
 ## A patch has the steps around it, and the statement of its failover on a line of its own
 callboard what-if shipped:two-data-centers patch
-#> YES, IF  nothing else fails, you can start a rolling patch of N3, N2 and N1
+#> YES, BUT  you can start a rolling patch of N3, N2 and N1 only if nothing else fails
 #>
 #> Data         no committed data is lost
 #> Outage       Orders is offline for about 10 s, N1 -> N2
@@ -248,7 +248,7 @@ callboard what-if shipped:two-data-centers lose Main --format brief
 #> Data     a failover to N3 can lose data in Billing and Orders: it is asynchronous, and was about 4 s behind when measured
 #> Recover  bring N1 back; Orders is then online with no data loss (simulated)
 callboard what-if shipped:k2d lose N2 --format brief
-#> yes-if: if nothing else fails, the cluster survives when N2 loses power
+#> yes-if: the cluster survives when N2 loses power only if nothing else fails
 #> Risk     until N2 is back, the whole cluster would stop if N1 or the witness failed
 #> Outage   ISG is offline for about 30 s, N2 -> N1; SQLG stays online
 #> Impact   SSIS runs on N1 with P:\SSIS\MsDtsSrvr.ini.xml, as intended
@@ -263,7 +263,7 @@ callboard what-if shipped:k2d lose N2 --format brief
 #> NOT READY  blocked by a safety check; do not run this plan
 #> Wrote plan.html; open it in a browser.
 "$PROGRAM" what-if shipped:k2d lose N2 -o lose.html 2>&1 > /dev/null
-#> YES, IF  nothing else fails, the cluster survives when N2 loses power
+#> YES, BUT  the cluster survives when N2 loses power only if nothing else fails
 #> Wrote lose.html; open it in a browser.
 
 ## The commands of the next step of a plan lead to its script, and the stored plan has no unhashed lines

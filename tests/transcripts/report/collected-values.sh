@@ -3,9 +3,9 @@ take tests/fixtures/shared-volume.toml
 for step in 'lose Volume1' 'offline Volume1' 'lose N2' 'move Volume1 to=N1' 'lose N1'; do callboard what-if shared-volume.toml $step | sed -n 1p; done
 #> NO  if all nodes lose Volume1, Sales and Volume1 stay offline
 #> NO  do not take role Volume1 offline yet
-#> YES, IF  nothing else fails, the cluster survives when N2 loses power
+#> YES, BUT  the cluster survives when N2 loses power only if nothing else fails
 #> YES  you can move role Volume1 to N1
-#> YES, IF  nothing else fails, the cluster survives when N1 loses power
+#> YES, BUT  the cluster survives when N1 loses power only if nothing else fails
 
 ## A disk without databases is not needed
 take tests/fixtures/shared-volume.toml

@@ -46,14 +46,14 @@ callboard report estate.toml -o - | grep -o 'The file does not say.*'
 sales '{ name = "N1" }, { name = "N2" }' '{ name = "VM", type = "Virtual Machine", group = "Sales" }'
 callboard what-if estate.toml network-cut N1 lasts=60s then fail IP at=40s | labelled Verdict Outage
 callboard sweep estate.toml --only nodes,networks,resources --faults 2 --max-states 300 | grep -c panicked
-#> YES, IF  nothing else fails, the cluster survives when the network of N1 fails, IP fails and the network of N1 is back
+#> YES, BUT  the cluster survives when the network of N1 fails, IP fails and the network of N1 is back only if nothing else fails
 #> Outage       Sales is offline for about 65 s, N1 -> N2
 #> 0
 
 ## A role with a virtual machine fails over if its address is being restarted when its node is cut off
 sales '{ name = "N1" }, { name = "N2" }' '{ name = "VM", type = "Virtual Machine", group = "Sales" }'
 callboard what-if estate.toml network-cut N1 | labelled Verdict Outage
-#> YES, IF  nothing else fails, the cluster survives when the network of N1 fails
+#> YES, BUT  the cluster survives when the network of N1 fails only if nothing else fails
 #> Outage       Sales is offline for about 45 s, N1 -> N2
 
 ## The downtime of every failover includes the redo, in the answer and on the page

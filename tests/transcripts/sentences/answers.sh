@@ -110,7 +110,7 @@ callboard what-if shipped:m3 pause N3 | head -n 1
 
 ## The brief format has the verdict, and then the sentences
 callboard what-if shipped:k2d lose N2 --format brief
-#> yes-if: Yes, if nothing else fails, the cluster survives when N2 loses power.
+#> yes-if: Yes, but the cluster survives when N2 loses power only if nothing else fails.
 #> "ISG" is offline for about 30 s, N2 -> N1; "SQLG" stays online. The simulated downtime is 26.6 s.
 #> SSIS runs on N1 with P:\SSIS\MsDtsSrvr.ini.xml, as intended.
 #> Packages in msdb from C1: denied (double hop), as before.

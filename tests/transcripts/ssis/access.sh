@@ -48,7 +48,7 @@ problems
 verdict what-if estate.toml lose NODE2
 
 #> NOTHING TO FIX  CLU1 survives the loss of any one server or the witness; review 2 warnings
-#> YES, IF  nothing else fails, the cluster survives when NODE2 loses power
+#> YES, BUT  the cluster survives when NODE2 loses power only if nothing else fails
 ## A user whom no node admits does not hide that one node refuses another
 edit "1a client = [{ name = 'PC', user = 'ops@corp.example' }, { name = 'PC2', user = 'guest@corp.example' }]"
 edit "/^name = \"NODE1\"/a dcom-access = ['ops@corp.example']"

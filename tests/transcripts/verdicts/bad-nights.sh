@@ -59,7 +59,7 @@ data_loss shipped:two-data-centers lose Main then node-start N3 how=force-quorum
 
 ## Two clusters for a while are no plain YES
 callboard what-if shipped:two-data-centers $split then stop N3 at=1h | labelled Verdict Next
-#> YES, IF  nothing else fails, the cluster survives when the network from N1 and N2 to N3 fails, you force quorum on N3 and you stop the Cluster service on N3; for about 59 min 30 s you have two clusters (N1 and N2; N3)
+#> YES, BUT  the cluster survives when the network from N1 and N2 to N3 fails, you force quorum on N3 and you stop the Cluster service on N3 only if nothing else fails; for about 59 min 30 s you have two clusters (N1 and N2; N3)
 #> Next     bring N3 back with Start-ClusterNode -PreventQuorum, so that no second cluster forms again
 
 ## Before Windows Server 2012 R2, somebody must stop the side that is to give way
@@ -151,7 +151,7 @@ callboard what-if estate.toml lose N1 | labelled Recover Try
 ## Without a domain controller or DNS, new connections can fail
 callboard what-if shipped:replica-pair ad-loss lasts=2h | labelled Verdict Impact
 callboard what-if shipped:replica-pair dns-loss | labelled Verdict Impact
-#> YES, IF  nothing else fails, the cluster survives when no domain controller answers for 2 h
+#> YES, BUT  the cluster survives when no domain controller answers for 2 h only if nothing else fails
 #> Impact   while no domain controller answers, new connections with Windows logins can fail (0x80090311), even to a role that is online
 #> YES  the cluster survives if DNS fails
 #> Impact   while no DNS server answers, new connections can fail once a client's cached address expires, even to a role that is online
@@ -172,7 +172,7 @@ grep -v '^#' saved.toml | grep .
 callboard what-if stopped.toml service-start 'Sales AG' | labelled Verdict
 sed 's/, stopped = true//' stopped.toml > started.toml
 callboard plan stopped.toml started.toml | labelled Verdict Table
-#> YES, IF  nothing else fails, the cluster survives when the witness fails; however, "Sales AG" of role Sales is already offline
+#> YES, BUT  the cluster survives when the witness fails only if nothing else fails; however, "Sales AG" of role Sales is already offline
 #> Note     saved as the test saved.toml, which passes
 #> title = "The cluster survives if the witness fails"
 #> estate = "stopped.toml"

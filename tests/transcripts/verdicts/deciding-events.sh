@@ -3,7 +3,7 @@ pair
 sed -i 's/^windows-server = .*/windows-server = "2016"/' estate.toml
 callboard what-if estate.toml service-hang ClusSvc node=N1 | without_basis
 key_events estate.toml service-hang ClusSvc node=N1
-#> YES, IF  nothing else fails, the cluster survives when the Cluster service hangs on N1
+#> YES, BUT  the cluster survives when the Cluster service hangs on N1 only if nothing else fails
 #>
 #> Outage       Sales is offline for about 35 s, N1 -> N2
 #> Impact       after 60 s, Windows stops N1 with a bugcheck (0x9E) and restarts it: non-clustered services there stop too
@@ -19,7 +19,7 @@ key_events estate.toml service-hang ClusSvc node=N1
 #> 94.6 s "SQL Server" is online
 #> 2 min 1 s N1 is back in the cluster
 verdict estate.toml service-hang ClusSvc node=N2
-#> YES, IF  nothing else fails, the cluster survives when the Cluster service hangs on N2
+#> YES, BUT  the cluster survives when the Cluster service hangs on N2 only if nothing else fails
 #> Outage   no role is interrupted
 #> Impact   after 60 s, Windows stops N2 with a bugcheck (0x9E) and restarts it: non-clustered services there stop too
 #> Risk     while N2 is unavailable, the whole cluster would stop if N1 or the witness failed
@@ -56,7 +56,7 @@ key_events estate.toml patch N2
 ## So have nodes behind a broken link
 two_sites
 verdict estate.toml network-cut between=Near,Far
-#> YES, IF  nothing else fails, the cluster survives when the network from A1, A2 and A3 to B1 and B2 fails
+#> YES, BUT  the cluster survives when the network from A1, A2 and A3 to B1 and B2 fails only if nothing else fails
 #> Outage   no role is interrupted
 #> Impact   B1 and B2 stay out of the cluster: they cannot reach all other nodes
 #> Risk     until B1 and B2 are back, the whole cluster would stop if A1, A2 or A3 failed
@@ -65,7 +65,7 @@ verdict estate.toml network-cut between=Near,Far
 replica_with_startup Manual
 callboard what-if estate.toml reboot N2 | without_basis
 callboard validate estate.toml | without_next | grep -A 2 CLU048
-#> YES, IF  nothing else fails, you can restart N2
+#> YES, BUT  you can restart N2 only if nothing else fails
 #>
 #> Outage   no role is interrupted
 #> Impact   replica N2 is not synchronizing: its SQL Server is not running, and does not start at boot (startup type Manual)
@@ -95,7 +95,7 @@ callboard validate estate.toml | grep -c CLU048
 ## A witness that is reachable again waits for its retry
 pair
 callboard what-if estate.toml witness-loss lasts=1m | without_basis
-#> YES, IF  nothing else fails, the cluster survives when the witness fails for 60 s
+#> YES, BUT  the cluster survives when the witness fails for 60 s only if nothing else fails
 #>
 #> Outage   no role is interrupted
 #> Impact   the witness stays offline until the cluster retries it after 15 min
@@ -111,7 +111,7 @@ key_events estate.toml witness-loss lasts=1m
 
 ## A damaged witness says so
 verdict shipped:k2 disk-corrupt Witness
-#> YES, IF  nothing else fails, the cluster survives when Witness is damaged
+#> YES, BUT  the cluster survives when Witness is damaged only if nothing else fails
 #> Outage   no role is interrupted
 #> Impact   the witness stays offline: the file system on the disk is damaged
 #> Risk     until that is repaired, the whole cluster would stop if N1 or N2 failed

@@ -8,7 +8,7 @@ callboard what-if estate.toml move Instance to=N3 | labelled Verdict Unknown Cau
 #> Next         see all problems and their fixes:
 #>                callboard report estate.toml
 verdict estate.toml move Instance to=N2
-#> YES, IF  nothing else fails, you can move role Instance to N2
+#> YES, BUT  you can move role Instance to N2 only if nothing else fails
 #> Outage       2 roles come back automatically, the last within about 25 s
 #> Risk         afterwards, Sales would stay offline if N2 failed
 callboard plan clustered-replica.toml estate.toml | labelled Verdict Problem
@@ -41,7 +41,7 @@ take scenarios/estates/two-data-centers.toml
 sed "/^replica-server-name = \"N[12]\"/a account = 'CONTOSO\\\\sql'
 /^replica-server-name = \"N3\"/a account = 'CONTOSO\\\\dr'" two-data-centers.toml > estate.toml
 verdict estate.toml lose N1 | head -1
-#> YES, IF  nothing else fails, the cluster survives when N1 loses power
+#> YES, BUT  the cluster survives when N1 loses power only if nothing else fails
 sed -i "/^replica-server-name = \"N2\"/{n;s/sql/other/}" estate.toml
 callboard what-if estate.toml lose N1 | labelled Verdict Unknown Caution Problem Outage Next
 #> UNKNOWN  whether the cluster survives if N1 loses power

@@ -6,10 +6,10 @@ verdict estate.toml lose '\\FS1\wit' | labelled Verdict Caution Problem Outage
 #> UNKNOWN  whether the cluster survives if the witness fails and N2 loses power
 #> Caution  whether the whole cluster stops depends on which node holds the vote; this answer shows the worst case
 #> Problem  the whole cluster stops: role Sales ("SQL Server") stays offline until you act
-#> YES, IF  nothing else fails, the cluster survives when the witness fails
+#> YES, BUT  the cluster survives when the witness fails only if nothing else fails
 #> Outage   no role is interrupted
 #> Risk     until that is repaired, the whole cluster would stop if N1 or N2 failed
-#> YES, IF  nothing else fails, the cluster survives when the witness fails
+#> YES, BUT  the cluster survives when the witness fails only if nothing else fails
 #> Outage   no role is interrupted
 
 ## So does that of a disk or a network

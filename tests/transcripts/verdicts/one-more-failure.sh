@@ -2,7 +2,7 @@
 two_sites
 verdict estate.toml patch A3
 callboard what-if estate.toml shutdown A3 --show risks | grep '^risk'
-#> YES, IF  nothing else fails, you can patch A3
+#> YES, BUT  you can patch A3 only if nothing else fails
 #> Outage   no role is interrupted
 #> Risk     while A3 is unavailable, the whole cluster would stop if site Far or the link to site Far failed
 #> risk  site-loss Far; without A3; offline: Mail
@@ -19,7 +19,7 @@ verdict estate.toml patch B1
 two_sites
 sed -i '/dynamic-quorum/d' estate.toml
 verdict estate.toml patch A3
-#> YES, IF  nothing else fails, you can patch A3
+#> YES, BUT  you can patch A3 only if nothing else fails
 #> Outage   no role is interrupted
 #> Risk     while A3 is unavailable, the whole cluster would stop if site Far failed
 
@@ -27,7 +27,7 @@ verdict estate.toml patch A3
 two_sites
 sed -i 's|site = "Near"|subnet = "192.0.2.0/24"|; s|site = "Far"|subnet = "198.51.100.0/24"|' estate.toml
 verdict estate.toml shutdown A3
-#> YES, IF  nothing else fails, you can shut down A3
+#> YES, BUT  you can shut down A3 only if nothing else fails
 #> Outage   no role is interrupted
 #> Risk     until A3 is back, the whole cluster would stop if the link to the subnet of B1 and B2 failed
 
@@ -47,10 +47,10 @@ pair
 sed -i '/"Sales"/d' estate.toml
 verdict estate.toml patch N2
 verdict estate.toml lose witness
-#> YES, IF  nothing else fails, you can patch N2
+#> YES, BUT  you can patch N2 only if nothing else fails
 #> Outage   no role is interrupted
 #> Risk     while N2 is unavailable, the whole cluster would stop if N1 or the witness failed
-#> YES, IF  nothing else fails, the cluster survives when the witness fails
+#> YES, BUT  the cluster survives when the witness fails only if nothing else fails
 #> Outage   no role is interrupted
 #> Risk     until that is repaired, the whole cluster would stop if N1 or N2 failed
 sed -i 's/{ name = "N2" }/&, { name = "N3" }, { name = "N4" }, { name = "N5" }/; /^network/d' estate.toml

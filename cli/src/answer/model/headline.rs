@@ -31,7 +31,7 @@ impl Headline {
     pub(crate) fn of_verdict(verdict: Verdict) -> Headline {
         match verdict {
             Verdict::Yes => Headline::new(ToneV1::Good, "YES"),
-            Verdict::YesIf => Headline::new(ToneV1::Caution, "YES, IF"),
+            Verdict::YesIf => Headline::new(ToneV1::Caution, "YES, BUT"),
             Verdict::Unknown => Headline::new(ToneV1::Unknown, "UNKNOWN"),
             Verdict::No => Headline::new(ToneV1::Bad, "NO"),
         }

@@ -49,7 +49,7 @@ impl AssessedRun<'_> {
             }
             (Verdict::Yes, Some(order), _) => format!("you can {order}"),
             (Verdict::YesUnlessAnotherFailure, Some(order), _) => {
-                format!("nothing else fails, you can {order}")
+                format!("you can {order} only if nothing else fails")
             }
             (Verdict::Unknown, Some(order), _) => format!("whether you can safely {order}"),
             // After the word NO, a clause that begins with "committed data" reads as its opposite.
@@ -62,7 +62,7 @@ impl AssessedRun<'_> {
             (Verdict::No, Some(order), _) => format!("you can't {order}"),
             (Verdict::Yes, None, Some(event)) => format!("the cluster {survives} if {event}"),
             (Verdict::YesUnlessAnotherFailure, None, Some(event)) => {
-                format!("nothing else fails, the cluster {survives} when {event}")
+                format!("the cluster {survives} when {event} only if nothing else fails")
             }
             (Verdict::Unknown, None, Some(event)) => format!("whether the cluster survives if {event}"),
             (Verdict::No, None, Some(event)) => match wait.take_if(|_| is_only_harm) {
@@ -71,7 +71,7 @@ impl AssessedRun<'_> {
             },
             (Verdict::Yes, None, None) => "it works as currently configured".to_owned(),
             (Verdict::YesUnlessAnotherFailure, None, None) => {
-                "nothing fails, it works as configured".to_owned()
+                "it works as configured only if nothing fails".to_owned()
             }
             (Verdict::Unknown, None, None) => "whether it works as currently configured".to_owned(),
             (Verdict::No, None, None) => "it does not work as currently configured".to_owned(),

@@ -201,7 +201,7 @@ pub(crate) struct ExpectDocument {
     pub(crate) downtime: Vec<Located<DowntimeDocument>>,
     /// The roles and resources that must work at the end of every random outcome, after any downtime.
     pub(crate) works: Vec<Located<String>>,
-    /// The answer of `what-if` to the same steps: "yes", which includes YES, IF, or "no".
+    /// The answer of `what-if` to the same steps: "yes", which includes YES, BUT, or "no".
     pub(crate) verdict: Field<String>,
     /// The expected final states of nodes, roles and resources, by name: "Online", "Online@N2", "Failed",
     /// "Online (wrong configuration)", "Online (wrong-file)".
