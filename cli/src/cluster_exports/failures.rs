@@ -236,7 +236,7 @@ pub(crate) fn explain(mut imported: Imported) -> Imported {
             bugs.entry(describe_bug(error)).or_insert(file);
         }
     }
-    notes.bugs = bugs.into_iter().map(|(text, file)| Note { place: file.clone(), text }).collect();
+    notes.bugs = bugs.into_iter().map(|(text, file)| Note::new(file, text)).collect();
     // Only the first few findings are printed.
     let at = notes.findings.len().min(1);
     notes.findings.splice(at..at, notes.bugs.clone());

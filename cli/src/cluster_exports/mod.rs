@@ -215,9 +215,7 @@ pub(crate) fn mount_with_warnings(name: &str, imported: Imported, io: &mut Io<'_
     for finding in notes.findings.iter().take(MAX_PRINTED_IMPORT_WARNINGS) {
         let kind = if notes.bugs.contains(finding) {
             NoticeKind::Warning
-        } else if notes.findings_also_in_estate.contains(finding)
-            || notes.harmless_gaps.contains(&finding.text)
-        {
+        } else if !finding.could_decide() {
             NoticeKind::Condition
         } else {
             NoticeKind::ImportWarning

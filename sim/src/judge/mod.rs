@@ -30,20 +30,6 @@ pub struct Judgement {
     pub detail: String,
 }
 
-impl Judgement {
-    /// Splits the expectation's text at the first colon, into its key in the scenario's `[expect]` table and
-    /// the rest.
-    pub fn key_and_expectation(&self) -> Option<(&str, &str)> {
-        self.text.split_once(": ")
-    }
-
-    /// Returns the description of what the simulation showed, without its "at the end" prefix, for a sentence
-    /// that already gives the time.
-    pub fn observed_state(&self) -> &str {
-        self.detail.strip_prefix(FINAL_STATE_PREFIX).unwrap_or(&self.detail)
-    }
-}
-
 const FINAL_STATE_PREFIX: &str = "at the end: ";
 
 impl From<&JudgedFinding> for Judgement {

@@ -47,6 +47,11 @@ impl Note {
         }
     }
 
+    /// Returns whether it leaves something open that could change a verdict, and that the estate does not record.
+    pub fn could_decide(&self) -> bool {
+        matches!(self.bearing, Bearing::Open | Bearing::NodeDown(_))
+    }
+
     pub(crate) fn of_state(place: &str, text: String, state: WarnedState) -> Note {
         Note { state: Some(state), ..Note::new(place, text) }
     }

@@ -29,8 +29,5 @@ pub(super) fn beside_clusters(found: &SortedExports) -> Vec<Note> {
 }
 
 fn note(file: &str, why: &str) -> Note {
-    Note {
-        place: file.to_owned(),
-        text: format!("this file cannot be read, so its facts are not checked: {why}"),
-    }
+    Note::new(file, format!("this file cannot be read, so its facts are not checked: {why}"))
 }

@@ -119,7 +119,7 @@ impl ValidationTargets {
             };
             let text = format!("`{name}` is not checked as a cluster: {why}");
             match is_cluster {
-                true => self.import_notes.push((name.clone(), vec![Note { place: name, text }])),
+                true => self.import_notes.push((name.clone(), vec![Note::new(&name, text)])),
                 false => io.notify(NoticeKind::Note, text)?,
             }
         }
