@@ -56,6 +56,11 @@ pub(crate) fn unreadable(file: &str, why: &str) -> ClusterCauseV1 {
     ClusterCauseV1::new(format!("unreadable/{}", folded(name)), format!("cannot read {name} ({why})"))
 }
 
+/// Returns whether [`unreadable`] has made a reason.
+pub(crate) fn is_unreadable(reason: &ClusterCauseV1) -> bool {
+    reason.key.starts_with("unreadable/")
+}
+
 pub(crate) fn undecided(doubt: Option<&LineV1>) -> ClusterCauseV1 {
     let text = match doubt {
         Some(LineV1 { label: LabelV1::Unknown, text, .. }) => format!("it is not known {text}"),

@@ -229,6 +229,12 @@ fn report_clusters(
     // The report of one estate knows nothing of the files that could not become part of it.
     let lacks_files = seemed_sound && report.clusters.iter().any(|row| row.status == StatusV1::Unknown);
     let shown = (has_several || earlier.is_some() || lacks_files).then_some(&fleet);
+    if shown.is_none() {
+        let unknown = report.clusters.iter().flat_map(|row| &row.unknown);
+        for reason in unknown.filter(|reason| reasons::is_unreadable(reason)) {
+            io.notify(NoticeKind::Warning, reason.text.clone())?;
+        }
+    }
     if shown.is_none() && !skipped.is_empty() {
         let files = join_list(skipped.clone(), "and");
         io.notify(NoticeKind::Note, format!("skipped, as of no known type: {files}"))?;
