@@ -7,7 +7,7 @@ use callboard_sim::model::cluster::Cluster;
 use callboard_sim::model::group::{ColdStartSetting, FailbackWindow, Group, Priority};
 use callboard_sim::model::group_set::GroupSet;
 use callboard_sim::model::ids::*;
-use callboard_sim::model::resource::{Resource, ResourceKind};
+use callboard_sim::model::resource::Resource;
 use callboard_sim::model::time::Millis;
 use callboard_sim::model::version::WindowsVersion;
 
@@ -202,10 +202,10 @@ impl Lowering<'_, '_> {
     }
 }
 
-/// Returns whether a resource shows that nobody has taken its role offline. The query tells the state of a group without
-/// a primary, but not that of its role. An address proves nothing by its persistent state, which a standby one keeps.
+/// Returns whether a resource shows that nobody has taken its role offline. The query tells that a group has no
+/// primary, but not the state of its role.
 fn shows_running_role(resource: &Resource) -> bool {
     resource.starts_online
         || resource.starts_failed
-        || resource.persistent_state && !matches!(resource.kind, ResourceKind::IpAddress { .. })
+        || resource.persistent_state && resource.is_availability_group()
 }

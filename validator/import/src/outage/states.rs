@@ -7,7 +7,7 @@ use callboard_sim::model::unknown::{WarnedState, WarningKind};
 
 use super::earlier::SYNCHRONIZATION_FACTS;
 use super::{NO_PRIMARY_PROPERTY, NO_QUORUM_PROPERTY, WAS_READY_PROPERTY};
-use crate::estate::node_of_replica;
+use crate::estate::{is_built_in, node_of_replica};
 use crate::health::is_node_down;
 use crate::instances::is_asynchronous;
 use crate::inventory::{Fact, FactValue, Inventory, InventoryObject};
@@ -52,6 +52,12 @@ fn stop_cluster(inventory: &mut Inventory, notes: &mut Notes) {
         set(node, "State", FactValue::from_text("Down"));
     }
     inventory.objects_of_kind_mut(ObjectKind::Resource).for_each(take_offline);
+    // The query implies the role of a clustered instance, without a state.
+    for role in inventory.objects_of_kind_mut(ObjectKind::Group) {
+        if !role.has_fact("persistent-state") && !role.has_fact("State") && !is_built_in(role) {
+            set(role, "persistent-state", FactValue::Number(1));
+        }
+    }
     for replica in inventory.objects_of_kind_mut(ObjectKind::Replica) {
         replica.facts.retain(|key, _| !SYNCHRONIZATION_FACTS.contains(&key.as_str()));
     }

@@ -31,7 +31,7 @@ pub struct GroupDocument {
     pub priority: Field<Quantity>,
     /// PersistentState: whether the role starts with the cluster. An administrator sets it by bringing the
     /// role or one of its resources online, and clears it by taking the role offline. Default: whether it has
-    /// a resource that is "Online" or should be.
+    /// a resource that is "Online", or an availability group that should be.
     pub persistent_state: Field<Flag>,
     /// ColdStartSetting, 2016 and later: 0 ("Always"), 1 ("DoNotStart") or 2 ("Allowed"). With 1 the role
     /// does not start with the cluster. Default 0.
