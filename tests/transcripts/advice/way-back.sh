@@ -252,7 +252,7 @@ callboard report unlisted.toml -o page.html | labelled Recover Or | grep -v Get-
 sed 's/state = "Down"/state = "Paused"/' unlisted.toml > paused.toml
 callboard report paused.toml -o page.html | labelled Recover | grep ' [23] '
 sed '1a cluster.fix-quorum = 1' unlisted.toml > forced.toml
-callboard report forced.toml -o page.html | labelled Recover 'To do'
+callboard report forced.toml -o page.html | labelled Recover Next
 
 #> Recover  follow these steps; Sales is then online (simulated):
 #>          1 read the present state; in your files, N2 is Down and no node is Paused; if that differs or an adapter has failed, run the collector again; run on N1:
@@ -261,6 +261,9 @@ callboard report forced.toml -o page.html | labelled Recover 'To do'
 #>              Start-ClusterGroup -Name 'Sales'
 #>          4 check that Sales is Online and no node is Paused; if not, collect again; run on N1:
 #>          the replicas of Sales were not collected, so these steps wait for every server that may be the primary; for a failover, add the result of `callboard import --query` from an instance that runs
+#>          2 resume node N2; run on N2:
+#>          3 bring Sales online; run on N1:
+#> Next     start SQL Server on the replicas of Sales, and collect again: none has answered, so no recovery is known
 ## A stopped instance is started too, because it may have been the primary
 cat > both.toml <<'END'
 windows-server = "2019"
@@ -310,7 +313,15 @@ import-warning = [{ source = "n1.txt:3", text = "N2 is DISCONNECTED", could-deci
 END
 callboard report silent.toml -o page.html | labelled Recover | grep -v Get-Cluster
 
-#>
+#> Recover      follow these steps; Sales is then online, but committed data can be lost (simulated); this interrupts Sales:
+#>              1 read the present state; in your files, every node is Up; if that differs or an adapter has failed, run the collector again; run on N1:
+#>              2 start SQL Server on N2, unless it runs; it is DISCONNECTED (not simulated); run on N2:
+#>                  Start-Service -Name 'MSSQLSERVER'
+#>              3 force a failover of Sales to N2; run on N2:
+#>                  ALTER AVAILABILITY GROUP [Sales] FORCE_FAILOVER_ALLOW_DATA_LOSS
+#>              4 check that Sales is Online; if not, collect again; run on N1:
+#>              at risk: the commits in Orders that had not reached N2; only the old primary can tell how many
+#>              a database on N1 is damaged: a restore there, with all log backups, can lose less; otherwise reseed it afterwards
 ## A secondary alone gives no all-clear, nor beside the results of an earlier round
 # dated FILE TIME: a result of the pair, as if it had been read then.
 dated() { sed "s/\(WAS_READ\t-\t\)-/\12026-05-04T$2:00Z/" "$PROJECT/tests/fixtures/replicas/$1"; }
@@ -325,7 +336,7 @@ cp alone/n2.txt again
 ask again
 
 #> UNKNOWN  no problem found in CLU1, but some facts are missing
-#> Caution      import warning at alone/n2.txt:3: `N1` was not read, and no secondary shows whether its databases are online; run the query on the primary, `N1`
+#> Caution      import warning at alone/n2.txt:3: `N1` has no current result here, and no secondary shows whether its databases are online; run the query on the primary, `N1`
 #> FIX NEEDED  CLU1 does not survive the loss of N1
 #> FIX NEEDED  CLU1 does not survive the loss of N1
-#> Caution      import warning at again/n1.txt:3: `N1` has only an older result, and no secondary shows whether its databases are online; run the query on the primary, `N1`
+#> Caution      import warning at again/n1.txt:3: `N1` has no current result here, and no secondary shows whether its databases are online; run the query on the primary, `N1`

@@ -50,10 +50,12 @@ compare r/n2.txt
 with_login < r/n2.txt > fixed.txt
 compare fixed.txt
 compare r/n1.txt
-#> Warning  r/n2.txt:51: the new result was not compared with N1, whose logins and jobs an earlier version did not keep; import the results of all replicas once
+#> Warning  r/n2.txt:3: `N1` has no current result here, and no secondary shows whether its databases are online; run the query on the primary, `N1`
+#>          r/n2.txt:51: the new result was not compared with N1, whose logins and jobs an earlier version did not keep; import the results of all replicas once
 #> name = "billing_app"
 #> missing-on = ["N2"]
-#> Warning  fixed.txt:52: the new result was not compared with N1, whose logins and jobs an earlier version did not keep; import the results of all replicas once
+#> Warning  fixed.txt:3: `N1` has no current result here, and no secondary shows whether its databases are online; run the query on the primary, `N1`
+#>          fixed.txt:52: the new result was not compared with N1, whose logins and jobs an earlier version did not keep; import the results of all replicas once
 #> no difference
 #> no difference
 

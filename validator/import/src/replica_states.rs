@@ -14,7 +14,7 @@ use super::notes::{Note, Notes};
 use super::outage::NO_PRIMARY_PROPERTY;
 use super::record::ObjectKind;
 use super::replicas::{ONLY_ITSELF_PROPERTY, PRIMARY_REPLICA_PROPERTY};
-use super::results::{Answered, Rounds};
+use super::results::Rounds;
 
 /// The imported property that marks a group whose rows come from the query.
 pub(super) const QUERIED_PROPERTY: &str = "Queried";
@@ -168,17 +168,15 @@ fn find_unread_lag(group: &InventoryObject, inventory: &Inventory) -> Option<Not
 /// A secondary can look healthy while its primary has lost a database, so only the primary shows that a group works.
 fn report_unread_primary(group: &InventoryObject, inventory: &Inventory, rounds: &Rounds, notes: &mut Notes) {
     let Some(primary) = group.text_fact(PRIMARY_REPLICA_PROPERTY) else { return };
-    if is_node_down(inventory, host_of_server_name(primary)) || notes.has_gap_of(primary) {
+    if is_node_down(inventory, host_of_server_name(primary))
+        || notes.has_gap_of(primary)
+        || rounds.has_current_result(primary)
+    {
         return;
     }
 
-    let gap = match rounds.answered(primary) {
-        Answered::InNewestRound => return,
-        Answered::Earlier => "has only an older result",
-        Answered::Never => "was not read",
-    };
     let text = format!(
-        "`{primary}` {gap}, and no secondary shows whether its databases are online; run the query on the primary, `{primary}`"
+        "`{primary}` has no current result here, and no secondary shows whether its databases are online; run the query on the primary, `{primary}`"
     );
     notes.push_gap_of_server(primary, &group.at, text);
 }

@@ -9,7 +9,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use callboard_check::words::names::{folded, same_name};
 
 pub(super) use self::renamed::correct_server_names;
-pub(super) use self::rounds::{Answered, Rounds};
+pub(super) use self::rounds::Rounds;
 pub(super) use self::superseded::drop_superseded;
 use super::origin::Origin;
 use super::record::{ExportRecord, ParsedExport, PropertyValue};

@@ -14,13 +14,6 @@ const NEW_ROUND: i64 = 60 * 60;
 /// The Unix times of all results by the folded name of their instance. A result without a time adds none.
 pub(crate) struct Rounds(BTreeMap<String, Vec<i64>>);
 
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Answered {
-    InNewestRound,
-    Earlier,
-    Never,
-}
-
 impl Rounds {
     /// `earlier` has the listings of the imports before this one.
     pub(crate) fn new(exports: &[ParsedExport], earlier: &[Listing]) -> Rounds {
@@ -37,14 +30,14 @@ impl Rounds {
 
     /// One round over all instances can take long, because people run the query by hand. It ends when an instance is
     /// asked again.
-    pub(crate) fn answered(&self, server: &str) -> Answered {
-        let Some(own) = self.0.get(&folded(server)) else { return Answered::Never };
-        let Some(&last) = own.iter().max() else { return Answered::InNewestRound };
+    pub(crate) fn has_current_result(&self, server: &str) -> bool {
+        let Some(own) = self.0.get(&folded(server)) else { return false };
+        let Some(&last) = own.iter().max() else { return true };
 
         let is_in_later_round = |times: &Vec<i64>| {
             let Some((&first, &newest)) = times.iter().min().zip(times.iter().max()) else { return false };
             newest - last.max(first) > NEW_ROUND
         };
-        if self.0.values().any(is_in_later_round) { Answered::Earlier } else { Answered::InNewestRound }
+        !self.0.values().any(is_in_later_round)
     }
 }
