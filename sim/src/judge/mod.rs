@@ -30,8 +30,6 @@ pub struct Judgement {
     pub detail: String,
 }
 
-const FINAL_STATE_PREFIX: &str = "at the end: ";
-
 impl From<&JudgedFinding> for Judgement {
     fn from(judged: &JudgedFinding) -> Self {
         let JudgedFinding { text, held, detail, .. } = judged;
@@ -294,7 +292,7 @@ fn judge_final_state(estate: &Estate, world: &World, expected: &StateExpectation
         text: expected.text.clone(),
         held: is_certainly_in_state(estate, world, expected),
         at: Some(world.now),
-        detail: format!("{FINAL_STATE_PREFIX}{}", state_text(estate, world, expected.subject)),
+        detail: format!("at the end: {}", state_text(estate, world, expected.subject)),
     }
 }
 

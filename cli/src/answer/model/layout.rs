@@ -40,7 +40,7 @@ impl Layout<'_> {
 
         self.add_errands(fetch::errands(deciding.to_vec()));
         let next = self.take_next_step(
-            Statement::new(LabelV1::Next, "read the details with -v").on_page("read the details below"),
+            &Statement::new(LabelV1::Next, "read the details with -v").on_page("read the details below"),
         );
         self.into_parts(next)
     }
@@ -50,7 +50,7 @@ impl Layout<'_> {
         self.keep(|statement| !matches!(statement.weight, Prominence::Count | Prominence::SentenceOnly));
         repeated_causes::move_reason_to_cause(&mut self.groups);
         self.add_errands(fetch::detailed_errands(self.unknown.to_vec()));
-        let mut next = self.take_next_step(Statement::new(LabelV1::Next, "read the details"));
+        let mut next = self.take_next_step(&Statement::new(LabelV1::Next, "read the details"));
 
         for statement in self.groups.iter_mut().flatten() {
             if statement.label == LabelV1::Next && statement.to_line() == next {
@@ -115,7 +115,7 @@ impl Layout<'_> {
 
     /// Chooses the next step. Advice that becomes the next step loses its own line. `last_resort` is the step
     /// after bad news for which none is known.
-    fn take_next_step(&mut self, last_resort: Statement) -> LineV1 {
+    fn take_next_step(&mut self, last_resort: &Statement) -> LineV1 {
         let has_unknown = self.groups.iter().any(|group| group[0].label == LabelV1::Unknown);
         let shows =
             |label| self.groups.iter().flatten().any(|one| one.label == label && one.weight.has_line());
