@@ -43,9 +43,9 @@ impl ConfigurationFile {
     /// in the estate that names the file.
     pub(crate) fn not_a_configuration(name: &str, source: SourceId, asked: Located<&str>) -> Self {
         let message = format!("`{}` is not a configuration file of the SSIS service", asked.value);
-        let help = Some(
-            "use a copy of `MsDtsSrvr.ini.xml`, whose root element is `<DtsServiceConfiguration>`".to_owned(),
-        );
+        let help = Some(format!(
+            "replace `{name}` by a copy of `MsDtsSrvr.ini.xml`, whose root element is `<DtsServiceConfiguration>`"
+        ));
         let problems = [Problem::new(ProblemClass::Malformed, asked.place, message, help)].into();
         ConfigurationFile { name: name.to_owned(), source, configuration: None, problems }
     }
