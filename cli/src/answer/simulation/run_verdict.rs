@@ -78,8 +78,9 @@ impl AssessedRun<'_> {
         };
         if let Some(wait) = wait {
             clause += &format!("{} {wait}", if verdict < Verdict::Unknown { ", but" } else { ";" });
-        } else if verdict < Verdict::Unknown {
-            clause.extend(self.long_downtime().map(|time| format!(", after {time} of downtime")));
+        } else if let Some(time) = self.long_downtime().filter(|_| verdict < Verdict::Unknown) {
+            let lead = if verdict == Verdict::Yes { ", after" } else { "; expect" };
+            clause += &format!("{lead} {time} of downtime");
         }
         clause.extend(split.map(|split| format!("; {split}")));
 
