@@ -174,8 +174,7 @@ fn usual_causes(
     let mut answer = from_reference(
         Headline::new(ToneV1::Caution, "LIKELY").quoting(format!("symptom · {}", complaint.title)),
     );
-    let way_back =
-        "if it is still down, collect on any node that runs; `callboard report` then gives the way back";
+    let way_back = "if it is still down, collect on any node that runs; `callboard report` then gives the recovery steps";
     answer.add_all(complaint.is_outage.then(|| Statement::new(LabelV1::Caution, way_back)));
     let lead = if ranked[0].has_clue {
         "one of these, the closest to your words first"

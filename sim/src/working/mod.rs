@@ -185,8 +185,14 @@ fn has_unexplained_failure(estate: &Estate, id: ResourceId) -> bool {
     let lacks_adapter = matches!(resource.kind, ResourceKind::IpAddress { network: Some(network) }
         if estate.cluster.networks[network].failed_adapters.contains(owner));
     let awaits_forced_failover = estate.cluster.starts_forced && resource.is_availability_group();
+    // One of a listener's addresses counts if the listener has gone down with it.
+    let is_last_alternative = estate.is_alternative(id)
+        && resource
+            .dependents
+            .iter()
+            .any(|name| is_needed_by_clients(estate, *name) && !estate.resources[*name].starts_online);
 
-    is_needed_by_clients(estate, id)
+    (is_needed_by_clients(estate, id) || is_last_alternative)
         && estate.cluster.nodes[owner].starts_up
         && resource.start_blocker(owner).is_none()
         && !estate.is_outside_subnet(id, owner)

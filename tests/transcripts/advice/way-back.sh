@@ -322,6 +322,27 @@ callboard report silent.toml -o page.html | labelled Recover | grep -v Get-Clust
 #>              4 check that Sales is Online; if not, collect again; run on N1:
 #>              at risk: the commits in Orders that had not reached N2; only the old primary can tell how many
 #>              a database on N1 is damaged: a restore there, with all log backups, can lose less; otherwise reseed it afterwards
+## The failed address of a listener in two subnets is named, and repaired before its group is started
+cat > subnets.toml <<'END'
+windows-server = "2019"
+node = [{ name = "N1", subnet = "192.0.2.0/24" }, { name = "N2", subnet = "198.51.100.0/24" }]
+group = [{ name = "Sales", owner-node = "N1" }]
+resource = [
+    { name = "Near", type = "IP Address", group = "Sales", address = "192.0.2.22", state = "Failed" },
+    { name = "Far", type = "IP Address", group = "Sales", address = "198.51.100.22", state = "Offline", persistent-state = 1 },
+    { name = "LSN", type = "Network Name", group = "Sales", depends-on = "[Near] or [Far]", state = "Offline", persistent-state = 1 },
+    { name = "Sales", type = "SQL Server Availability Group", group = "Sales", depends-on = ["LSN"], databases = ["Orders"], state = "Offline", persistent-state = 1 },
+]
+replica = [
+    { availability-group = "Sales", replica-server-name = "N1", availability-mode = "SYNCHRONOUS_COMMIT", failover-mode = "MANUAL" },
+    { availability-group = "Sales", replica-server-name = "N2", availability-mode = "SYNCHRONOUS_COMMIT", failover-mode = "MANUAL", reported-role = "RESOLVING" },
+]
+END
+callboard report subnets.toml -o page.html | grep 'Near'
+
+#> Recover      follow these steps; Sales is then online with no data loss (simulated); this works only once Near is repaired:
+#>              3 manual step: find out why Near has failed, and repair it; `callboard explain` reads the cluster log (not simulated)
+#>              Near has failed
 ## A secondary alone gives no all-clear, nor beside the results of an earlier round
 # dated FILE TIME: a result of the pair, as if it had been read then.
 dated() { sed "s/\(WAS_READ\t-\t\)-/\12026-05-04T$2:00Z/" "$PROJECT/tests/fixtures/replicas/$1"; }

@@ -22,7 +22,7 @@ done
 ## The words for an outage lead to the way back before the causes
 callboard explain cluster-down | labelled Caution
 
-#> Caution  if it is still down, collect on any node that runs; `callboard report` then gives the way back
+#> Caution  if it is still down, collect on any node that runs; `callboard report` then gives the recovery steps
 ## A failed start after an update leads to the error log, and not to the other nodes
 callboard explain 'SQL Server does not start on N2 after a cumulative update' | labelled Try
 

@@ -49,6 +49,10 @@ pub(super) fn describe(estate: &Naming<'_>, defect: &Defect, problem: &mut Probl
     }
     add_replica_causes(estate, defect, problem);
     if let Defect::Offline(role, named) = defect {
+        let failed = failed_beside(estate, *role, named).into_iter();
+        problem
+            .further_causes
+            .extend(failed.map(|one| format!("{} has failed", format_resource(estate, one))));
         if let Some(group) =
             estate.availability_group_in_role(*role).filter(|group| named.contains(&group.resource))
         {
@@ -68,10 +72,6 @@ pub(super) fn describe(estate: &Naming<'_>, defect: &Defect, problem: &mut Probl
                 return;
             }
         }
-        let failed = failed_beside(estate, *role, named).into_iter();
-        problem
-            .further_causes
-            .extend(failed.map(|one| format!("{} has failed", format_resource(estate, one))));
         problem.command = Some("Get-ClusterLog -TimeSpan 60".to_owned());
         add_start_obstacles(estate, named, problem);
     } else if let Defect::LogFull(primary, log) = defect {
