@@ -147,8 +147,6 @@ def foresees(answer: Json, way: Json, night: Night, after: Run) -> bool:
     is_paused = bool(after.paused) or any(step[0] == "resume" for step in night.repairs)
     return (
         is_paused and has("no node is Paused|every node is Up", first + steps)
-        or has("network interface for this address has failed|has no network", after.text) and "an adapter has failed" in first
-        or has("no path to the disk|corrupt", after.text) and "check first that the storage works" in way["text"]
         or "41125" in after.text and "41125" in steps
         or has("does not start on|is not running on", after.text) and has("find out why .* failed", steps)
         or any(one["detail"] == "database-lost" for one in reasons(after, "not-working")) and "are intact" in way["text"]
