@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 """Exports the end of a random bad night through `serve`, and follows the way back that `report` gives for it."""
 
+import hashlib
 import json
 import os
 import random
@@ -8,6 +9,7 @@ import shutil
 import subprocess
 import sys
 from collections.abc import Iterator
+from dataclasses import dataclass, replace
 from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
@@ -20,6 +22,8 @@ from runs import ESTATE, Run, Trial, host_of  # noqa: E402
 from seeds import Json, NoAnswer, Outcome, check_seeds, has  # noqa: E402
 
 FIRST_CORRECT = "no simulated repair or restart brings|so no recovery is known|check again before you bring it online"
+MAX_EXPORTS = 3
+"""How often a reader collects in all, if the last step keeps telling them to."""
 
 
 class WideNight(Night):
@@ -77,34 +81,48 @@ def draw_outage(chance: random.Random, trial: Trial) -> tuple[Night, Run] | None
     return None
 
 
-def export(trial: Trial, night: Night, survivor: str) -> list[str]:
-    """Returns the folders with an export of the outage, each alone and beside the export from before."""
-    trial.start("serve", "--module", "modules")
-    trial.start("import", "--collector", "-o", "collect.ps1")
-    trial.start("import", "--query", "-o", "replicas.sql")
-    for name in ("before", "collector", "query"):
-        (trial.folder / name).mkdir()
-
-    servers = {one["replica-server-name"] for one in trial.estate.get("replica", [])}
-    instances = ",".join(sorted(server for server in servers if host_of(server) == survivor))
+def run_mock(trial: Trial, night: Night, survivor: str, folder: str, instances: str = "") -> None:
+    (trial.folder / folder).mkdir()
     steps = json.dumps([{"words": step} for step in night.steps])
     done = subprocess.run(
-        [os.environ.get("PWSH", "pwsh"), "-NoProfile", "-File", HERE / "export.ps1", steps, survivor, instances],
+        [os.environ.get("PWSH", "pwsh"), "-NoProfile", "-File", HERE / "export.ps1", steps, survivor, folder, instances],
         cwd=trial.folder,
         env=os.environ | {"CALLBOARD_CLUSTER": ESTATE},
         capture_output=True,
         timeout=300,
         check=False,
     )
-    (trial.folder / "export.log").write_bytes(done.stdout + done.stderr)
+    (trial.folder / f"{folder}.log").write_bytes(done.stdout + done.stderr)
+    if not any((trial.folder / folder).iterdir()):
+        raise NoAnswer(f"the collector has written nothing: {done.stderr[-300:]!r}")
+
+
+def export(trial: Trial, night: Night, survivor: str) -> list[str]:
+    """Returns the folders with an export of the outage, each alone and beside the export from before."""
+    trial.start("serve", "--module", "modules")
+    trial.start("import", "--collector", "-o", "collect.ps1")
+    trial.start("import", "--query", "-o", "replicas.sql")
+    (trial.folder / "query").mkdir()
+    servers = {one["replica-server-name"] for one in trial.estate.get("replica", [])}
+    run_mock(trial, night, survivor, "collector", ",".join(sorted(one for one in servers if host_of(one) == survivor)))
 
     folders = [name for name in ("collector", "query") if any((trial.folder / name).iterdir())]
-    if "collector" not in folders:
-        raise NoAnswer(f"the collector has written nothing: {done.stderr[-300:]!r}")
     for name in folders:
         for source in ("before", name):
             shutil.copytree(trial.folder / source, trial.folder / f"{name}-and-before", dirs_exist_ok=True)
     return [one for name in folders for one in (name, f"{name}-and-before")]
+
+
+def export_again(trial: Trial, night: Night, node: str, earlier: str) -> str:
+    """Returns the folder with the collector's files of a later moment. It has the export from before if `earlier` has."""
+    folder = f"again-{hashlib.sha256(repr((night.steps, node)).encode()).hexdigest()[:8]}"
+    if not (trial.folder / folder).exists():
+        run_mock(trial, night, node, folder)
+    if not earlier.endswith("-and-before"):
+        return folder
+    for source in ("before", folder):
+        shutil.copytree(trial.folder / source, trial.folder / f"{folder}-and-before", dirs_exist_ok=True)
+    return f"{folder}-and-before"
 
 
 def ask(trial: Trial, *words: str) -> Json:
@@ -140,17 +158,82 @@ def roles_to_query(night: Night, text: str) -> set[str]:
     return {one["group"] for one in night.resources(GROUP) if any(own["availability-group"] == one["name"] for own in asked)}
 
 
-def foresees(answer: Json, way: Json, night: Night, after: Run) -> bool:
-    """Whether a way has told the reader to find out or repair the very thing for which it fails."""
+def foresees(way: Json, after: Run) -> bool:
+    """Whether the steps tell the reader what to do about the very thing for which they fail."""
     steps = " ".join(one["text"] for one in way["commands"])
-    first = ways_of(answer)[0]["commands"][0]["text"]
-    is_paused = bool(after.paused) or any(step[0] == "resume" for step in night.repairs)
     return (
-        is_paused and has("no node is Paused|every node is Up", first + steps)
-        or "41125" in after.text and "41125" in steps
+        "41125" in after.text and "41125" in steps
         or has("does not start on|is not running on", after.text) and has("find out why .* failed", steps)
-        or any(one["detail"] == "database-lost" for one in reasons(after, "not-working")) and "are intact" in way["text"]
     )
+
+
+@dataclass(frozen=True)
+class Reading:
+    """An export in `folder` of the end of `night`. `history` has the folders that have led to it."""
+
+    night: Night
+    folder: str
+    history: tuple[str, ...] = ()
+
+    def __str__(self) -> str:
+        return ", then ".join((*self.history, self.folder))
+
+
+def follow_ways(trial: Trial, reading: Reading, answer: Json, broken: set[str]) -> Iterator[Miss]:
+    """Follows each way to its last step, which may be to collect again."""
+    night = reading.night
+    lost_before = losses(trial.simulate(night.steps))
+    for number, way in enumerate(ways_of(answer), 1):
+        steps = follow(night, way)
+        after = trial.simulate(night.steps + steps)
+        if len(losses(after)) > len(lost_before) and not way["loses_data"]:
+            yield "b-loss", f"{reading}: way {number} loses data in {losses(after)[-1]['role']}, and does not say so"
+
+        failed = promised_roles(night, way, broken) & broken_roles(after)
+        if not failed or foresees(way, after):
+            continue
+        last = way["commands"][-1]
+        if has("if not, run the collector", last["text"]) and len(reading.history) + 1 < MAX_EXPORTS:
+            later = continued(night, steps)
+            again = Reading(later, export_again(trial, later, last["server"], reading.folder), (*reading.history, reading.folder))
+            yield from judge_again(trial, again, failed)
+        else:
+            yield "c-works", f"{reading}: way {number} leaves {sorted(failed)} broken: {spelled(steps)}"
+
+
+def losses(run: Run) -> list[Json]:
+    return [one for one in run.listed("data_loss") if one["done"] and one["loss"] == "possible"]
+
+
+def promised_roles(night: Night, way: Json, broken: set[str]) -> set[str]:
+    """Steps without simulation name no roles, so they stand for all."""
+    return broken & roles_of(night, way) if way["simulated"] else broken
+
+
+def continued(night: Night, steps: list[Step]) -> Night:
+    repairs = [one for one in night.repairs if one not in steps]
+    repairs += [("node-start", step[1]) for step in steps if step[0] == "node-power-off"]
+    return replace(night, steps=night.steps + steps, repairs=repairs)
+
+
+def find_unanswered(trial: Trial, reading: Reading, answer: Json, broken: set[str]) -> Iterator[Miss]:
+    """Each role without a way must be named, and one that is offline needs a reason why it has none."""
+    open_roles = broken.difference(*(promised_roles(reading.night, way, broken) for way in ways_of(answer)))
+    told = " ".join(one["text"] for one in answer["problems"]["broken_now"])
+    stranded = open_roles & trial.simulate(reading.night.steps).offline
+    if untold := [role for role in open_roles if role not in told and not has("has no quorum|have no quorum", told)]:
+        yield "c-works", f"{reading}: nothing is said of {untold}"
+    elif stranded and not has(FIRST_CORRECT, json.dumps(answer["parts"])):
+        yield "c-works", f"{reading}: there are no steps for {sorted(stranded)}"
+
+
+def judge_again(trial: Trial, reading: Reading, broken: set[str]) -> Iterator[Miss]:
+    answer = ask(trial, "report", reading.folder)
+    if answer["parts"]["word"] != "BROKEN NOW":
+        yield "a-no-problem", f"{reading}: {answer['sentences'][0]}"
+        return
+    yield from follow_ways(trial, reading, answer, broken)
+    yield from find_unanswered(trial, reading, answer, broken)
 
 
 def judge(trial: Trial, night: Night, run: Run, folder: str, survivor: str) -> Iterator[Miss]:
@@ -167,29 +250,13 @@ def judge(trial: Trial, night: Night, run: Run, folder: str, survivor: str) -> I
             yield "a-no-problem", f"{folder}: {answer['sentences'][0]}"
         return
 
-    ways, restored = ways_of(answer), set()
-    for number, way in enumerate(ways, 1):
-        after = trial.simulate(night.steps + follow(night, way))
-        lost = [one for one in after.listed("data_loss") if one["done"] and one["loss"] == "possible"]
-        before = [one for one in run.listed("data_loss") if one["done"] and one["loss"] == "possible"]
-        if len(lost) > len(before) and not way["loses_data"]:
-            yield "b-loss", f"{folder}: way {number} loses data in {lost[-1]['role']}, and does not say so"
-        # Steps that were not simulated promise a running cluster, of which a second export tells the rest.
-        if not way["simulated"]:
-            restored |= broken if after.up else set()
-        elif (failed := broken & roles_of(night, way) & broken_roles(after)) and not foresees(answer, way, night, after):
-            yield "c-works", f"{folder}: way {number} leaves {sorted(failed)} broken: {spelled(follow(night, way))}"
-        restored |= roles_of(night, way)
-
-    told = " ".join(one["text"] for one in answer["problems"]["broken_now"])
+    reading = Reading(night, folder)
+    yield from follow_ways(trial, reading, answer, broken)
     if asks_for_primary:
         broken -= roles_to_query(night, text)
     if asks_for_instance:
         broken &= {one["name"] for one in night.resources(GROUP) if one["name"] in text}
-    if untold := [role for role in broken - restored if role not in told and not has("has no quorum|have no quorum", told)]:
-        yield "c-works", f"{folder}: nothing is said of {untold}"
-    elif (stranded := broken & run.offline - restored) and not has(FIRST_CORRECT, text):
-        yield "c-works", f"{folder}: there are no steps for {sorted(stranded)}"
+    yield from find_unanswered(trial, reading, answer, broken)
 
     # Setting the clock changes no state.
     for words in (("what-if", folder, "clock", "time-of-day=12:00"), ("explain", "cluster-down", folder)):
@@ -203,7 +270,7 @@ def ends_alike(trial: Trial, night: Night, run: Run) -> bool:
     """In the mock more time passes, in which a retry can end an outage, or a lost witness can be noticed. And where chance
     decides, the mock takes the typical outcome and `what-if` the worst, so a group can end on another primary.
     """
-    state = json.loads((trial.folder / "state.json").read_text(encoding="utf-8"))
+    state = json.loads((trial.folder / "collector.state.json").read_text(encoding="utf-8"))
     roles = {one["name"]: one for one in filter(None, state["roles"])}
     running = {one["group"] for one in night.resources(GROUP)} & set(roles) - run.offline
     return (

@@ -14,7 +14,7 @@ callboard report dr -o dr.html | grep -v ^Wrote
 #>          2 manual step: bring the other nodes and the witness back, and repair their network to N3
 #>          3 start the Cluster service on N3, unless it runs; run on N3:
 #>              Start-ClusterNode -Name 'N3'
-#>          4 check that the roles are Online; if not, collect again; run on N3:
+#>          4 check that the roles are Online; if not, run the collector again; run on N3:
 #>              Get-ClusterGroup
 #>          for simulated steps, put an export from before the outage into the same folder
 #> Or       as a last resort, follow these steps; committed data can be lost (not simulated):
@@ -23,7 +23,7 @@ callboard report dr -o dr.html | grep -v ^Wrote
 #>              Stop-Service ClusSvc; Start-ClusterNode -Name 'N3' -FixQuorum
 #>          3 force a failover of Sales; run on N3:
 #>              ALTER AVAILABILITY GROUP [Sales] FORCE_FAILOVER_ALLOW_DATA_LOSS
-#>          4 check that the roles are Online; if not, collect again; run on N3:
+#>          4 check that the roles are Online; if not, run the collector again; run on N3:
 #>              Get-ClusterGroup
 #>          at risk: the commits in Orders that had not reached N3; only the old primary can tell how many
 #>          afterwards, start the other nodes with -PreventQuorum, and save the commits on each replica before you resume it
@@ -56,7 +56,7 @@ callboard what-if failed.toml lose FIN1 FIN2 | labelled Recover
 #>              2 manual step: find out why "Log disk" has failed, and repair it; `callboard explain` reads the cluster log (not simulated)
 #>              3 bring Finance online; run on FIN1:
 #>                  Start-ClusterGroup -Name 'Finance'
-#>              4 check that Finance is Online; if not, collect again; run on FIN1:
+#>              4 check that Finance is Online; if not, run the collector again; run on FIN1:
 #>                  Get-ClusterGroup
 #> Recover  follow these steps; Finance is then online (simulated); this works only once "Log disk" is repaired:
 #>          1 read the present state, which may differ from your files; if a node lists the roles, the cluster runs there: stop here, and collect on that node; run on every node that answers:
@@ -65,7 +65,7 @@ callboard what-if failed.toml lose FIN1 FIN2 | labelled Recover
 #>          3 manual step: find out why "Log disk" has failed, and repair it; `callboard explain` reads the cluster log (not simulated)
 #>          4 bring Finance online; run on FIN1:
 #>              Start-ClusterGroup -Name 'Finance'
-#>          5 check that Finance is Online and no node is Paused; if not, collect again; run on FIN1:
+#>          5 check that Finance is Online and no node is Paused; if not, run the collector again; run on FIN1:
 #>              Get-ClusterNode | Format-Table Name, State; Get-ClusterGroup | Format-Table Name, State, OwnerNode
 ## A stopped instance is started before the failover to it
 cat > stopped.toml <<'END'
@@ -196,14 +196,14 @@ callboard explain "nobody can connect to the databases" stale.toml | sed -n 1,3p
 #>              1 read the present state; in your files, N2 is Down and no node is Paused; if that differs or an adapter has failed, run the collector again; run on N1:
 #>                  Get-ClusterNode | Format-Table Name, State; Get-ClusterGroup | Format-Table Name, State, OwnerNode; Get-ClusterNetworkInterface | Format-Table Node, Network, State
 #>              2 manual step: bring N2 back
-#>              3 check that Sales is Online and no node is Paused; if not, collect again (after error 41125, which follows forced quorum, only a forced failover helps); run on N1:
+#>              3 check that Sales is Online and no node is Paused; if not, run the collector again (after error 41125, which follows forced quorum, only a forced failover helps); run on N1:
 #>                  Get-ClusterNode | Format-Table Name, State; Get-ClusterGroup | Format-Table Name, State, OwnerNode
 #>              this assumes that the databases on N2 are intact
 #> Or           as a last resort, follow these steps; Sales is then online, but committed data can be lost (simulated):
 #>              1 manual step: prevent split brain: make sure N2 is down and clients cannot reach it (not simulated)
 #>              2 force a failover of Sales to N1; run on N1:
 #>                  ALTER AVAILABILITY GROUP [Sales] FORCE_FAILOVER_ALLOW_DATA_LOSS
-#>              3 check that Sales is Online; if not, collect again; run on N1:
+#>              3 check that Sales is Online; if not, run the collector again; run on N1:
 #>                  Get-ClusterGroup
 #>              at risk: the commits in Orders that had not reached N1; only the old primary can tell how many
 #>              afterwards, save the commits on N2, then resume data movement, then fail back; for these steps, add --show recovery
@@ -224,7 +224,7 @@ callboard report estate.toml -o page.html | labelled Recover | grep -v Get-Clust
 #>              2 manual step: find out why "Data Disk" has failed, and repair it; `callboard explain` reads the cluster log (not simulated)
 #>              3 bring Finance online; run on N1:
 #>                  Start-ClusterGroup -Name 'Finance'
-#>              4 check that Finance is Online; if not, collect again; run on N1:
+#>              4 check that Finance is Online; if not, run the collector again; run on N1:
 ## A failed adapter is repaired first, by report as by what-if
 finance -e '/name = "SQL IP"/s/ },$/, network = "LAN", state = "Failed" },/'
 sed -i '1i network = [{ name = "LAN", nodes = ["N1", "N2"], failed-adapters = ["N1", "N2"] }, { name = "Private", role = 1, nodes = ["N1", "N2"] }]' estate.toml
@@ -236,7 +236,7 @@ callboard what-if estate.toml clock time-of-day=12:00 | labelled Recover | diff 
 #>              2 manual step: repair network LAN
 #>              3 bring Finance online; run on N1:
 #>                  Start-ClusterGroup -Name 'Finance'
-#>              4 check that Finance is Online; if not, collect again; run on N1:
+#>              4 check that Finance is Online; if not, run the collector again; run on N1:
 ## A group without its replicas is promised only once every server that may be its primary is back
 cat > unlisted.toml <<'END'
 windows-server = "2019"
@@ -259,7 +259,7 @@ callboard report forced.toml -o page.html | labelled Recover Next
 #>          2 manual step: bring N2 back
 #>          3 bring Sales online; run on N1:
 #>              Start-ClusterGroup -Name 'Sales'
-#>          4 check that Sales is Online and no node is Paused; if not, collect again; run on N1:
+#>          4 check that Sales is Online and no node is Paused; if not, run the collector again; run on N1:
 #>          the replicas of Sales were not collected, so these steps wait for every server that may be the primary; for a failover, add the result of `callboard import --query` from an instance that runs
 #>          2 resume node N2; run on N2:
 #>          3 bring Sales online; run on N1:
@@ -288,7 +288,7 @@ callboard report both.toml -o page.html | labelled Recover | grep -v Get-Cluster
 #>                  Start-Service -Name 'MSSQLSERVER'
 #>              4 bring Sales online; run on N2:
 #>                  Start-ClusterGroup -Name 'Sales'
-#>              5 check that Sales is Online and no node is Paused; if not, collect again (after error 41125, which follows forced quorum, only a forced failover helps); run on N1:
+#>              5 check that Sales is Online and no node is Paused; if not, run the collector again (after error 41125, which follows forced quorum, only a forced failover helps); run on N1:
 #>              this assumes that the databases on N2 are intact
 ## The query of a RESOLVING secondary gives the steps; after forced quorum, a replica that is called ready can lack commits
 sed -e '/^N2\tSYNC/s/SECONDARY/RESOLVING/' -e 's/\tSYNCHRONIZED/\tNOT SYNCHRONIZING/' -e '/^N1\t0\tCLUSTER_NODE/s/1\tUP/0\tDOWN/' \
@@ -319,7 +319,7 @@ callboard report silent.toml -o page.html | labelled Recover | grep -v Get-Clust
 #>                  Start-Service -Name 'MSSQLSERVER'
 #>              3 force a failover of Sales to N2; run on N2:
 #>                  ALTER AVAILABILITY GROUP [Sales] FORCE_FAILOVER_ALLOW_DATA_LOSS
-#>              4 check that Sales is Online; if not, collect again; run on N1:
+#>              4 check that Sales is Online; if not, run the collector again; run on N1:
 #>              at risk: the commits in Orders that had not reached N2; only the old primary can tell how many
 #>              a database on N1 is damaged: a restore there, with all log backups, can lose less; otherwise reseed it afterwards
 ## The failed address of a listener in two subnets is named, and repaired before its group is started

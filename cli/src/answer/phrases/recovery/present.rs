@@ -35,7 +35,7 @@ pub(super) fn frame(estate: &Estate, way: &Way, steps: Vec<Instruction>, is_firs
         false => (" and no node is Paused", READ_STATE),
     };
     let roles = format_roles(estate, &way.restores);
-    let mut check = format!("check that {roles} {are} Online{unpaused}; if not, collect again");
+    let mut check = format!("check that {roles} {are} Online{unpaused}; if not, run the collector again");
     // Once the majority is back, no export shows that quorum was forced.
     if groups_of(estate, way).next().is_some() && !way.path.forces_failover() {
         check += " (after error 41125, which follows forced quorum, only a forced failover helps)";
@@ -173,7 +173,7 @@ pub(super) fn without_configuration(estate: &Estate) -> Vec<Statement> {
     let names = format_nodes(estate, seen);
     let collect = |node| {
         unsimulated(
-            "check that the roles are Online; if not, collect again",
+            "check that the roles are Online; if not, run the collector again",
             Some(call(estate, node, "Get-ClusterGroup")),
         )
     };
