@@ -72,7 +72,7 @@ pub struct LiveCluster {
 }
 
 fn build_model(description: &ClusterDescription) -> Result<Estate, Refusal> {
-    let (_, report) = description.write_and_validate(super::recent_models::build_or_reuse);
+    let report = super::last_model::build(description);
     let mut errors: Vec<_> =
         report.findings.iter().filter(|finding| finding.severity == Severity::Error).collect();
     errors.retain(|finding| finding.code.starts_with("SYN") || ["CLU001", "CLU011"].contains(&finding.code));

@@ -134,6 +134,19 @@ impl ClusterDescription {
         is_rest_equal.then_some(tables.filter(|(_, a, b)| a != b))
     }
 
+    /// Writes only some roles, resources and replicas, as the estate has them. Returns `None` if one refers to a file.
+    pub(super) fn write_tables(&self, objects: &[(Kind, &Json)], replicas: &[Json]) -> Option<String> {
+        let mut writer = EstateWriter::new(self, FileSharing::SameContent);
+        for (kind, table) in objects {
+            let notes = self.metadata(*kind, text_or_empty(&table[kind.name_key()]));
+            writer.write_table(&format!("[[{}]]", kind.table_key()?.name()), table, Some(notes));
+        }
+        for table in replicas {
+            writer.write_table(&format!("[[{}]]", Key::Replicas.name()), table, None);
+        }
+        writer.files.0.is_empty().then_some(writer.toml)
+    }
+
     pub(super) fn write_and_validate(
         &self,
         check: impl FnMut(&MemoryFiles, &str) -> Report,
@@ -148,15 +161,8 @@ impl ClusterDescription {
     ) -> (WrittenEstate, Report) {
         let mut left_out = BTreeSet::new();
         loop {
-            let mut writer = EstateWriter {
-                description: self,
-                toml: String::new(),
-                files: MemoryFiles::default(),
-                cluster_paths_by_file: Vec::new(),
-                optional_entry_spans: Vec::new(),
-                omitted_entry_indices: left_out,
-                sharing,
-            };
+            let mut writer =
+                EstateWriter { omitted_entry_indices: left_out, ..EstateWriter::new(self, sharing) };
             writer.write_estate();
             writer.files.0.insert(ESTATE_FILE.to_owned(), writer.toml.into_bytes());
             let report = check(&writer.files, ESTATE_FILE);
@@ -184,7 +190,19 @@ impl ClusterDescription {
     }
 }
 
-impl EstateWriter<'_> {
+impl<'a> EstateWriter<'a> {
+    fn new(description: &'a ClusterDescription, sharing: FileSharing) -> EstateWriter<'a> {
+        EstateWriter {
+            description,
+            toml: String::new(),
+            files: MemoryFiles::default(),
+            cluster_paths_by_file: Vec::new(),
+            optional_entry_spans: Vec::new(),
+            omitted_entry_indices: BTreeSet::new(),
+            sharing,
+        }
+    }
+
     fn write_estate(&mut self) {
         let description = self.description;
         let top = description.get(Kind::Estate, "");

@@ -26,6 +26,7 @@ mod estate_files;
 mod fixes;
 mod groups;
 mod identity;
+mod last_model;
 mod listeners;
 mod machines;
 mod manual;
