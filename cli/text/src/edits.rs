@@ -13,11 +13,13 @@ pub fn edits_of_section(section: Key, from: &LiveCluster, to: &LiveCluster) -> V
 
 /// Names what differs, such as `certificate of service MSSQLSERVER of node N1`.
 pub fn name_edit(edit: &Edit) -> String {
-    let path = edit.setting.object.strip_prefix("directory, ").unwrap_or(&edit.setting.object);
-    let object = match (&edit.setting.holder, path.split_once(", ")) {
+    // Its accounts and hosts say by their kind that they are in the directory.
+    let is_in_directory = edit.section == Some(Key::Directory) && edit.path.len() > 1;
+    let object = match (&edit.setting.holder, &edit.path[usize::from(is_in_directory)..]) {
         (Some((group, rest)), _) if rest.contains(' ') => format!("{rest} of {group}"),
-        (None, Some((outer, inner))) if !edit.name.contains(", ") => format!("{inner} of {outer}"),
-        _ => path.to_owned(),
+        (_, []) => edit.setting.object.clone(),
+        (None, [outer, inner @ ..]) if !inner.is_empty() => format!("{} of {outer}", inner.join(", ")),
+        (_, path) => path.join(", "),
     };
     match &edit.setting.key {
         Some(key) => format!("{key} of {object}"),

@@ -22,6 +22,8 @@ pub struct Edit {
     pub kind: KeyKind,
     /// The top-level key under which the difference lies.
     pub section: Option<Key>,
+    /// The labels of the tables that lead to the object, the outermost first.
+    pub path: Vec<String>,
     /// The name of the object, without its kind.
     pub name: String,
     /// The other settings of an added or removed table, each as its key and value.
@@ -40,7 +42,7 @@ impl StatedSettings {
     /// Returns all differences except those of readings.
     pub fn edits_to(&self, other: &StatedSettings) -> Vec<Edit> {
         let mut edits = Vec::new();
-        Pair { object: String::new(), section: None, kind: KeyKind::Setting, tables: [&self.0, &other.0] }
+        Pair { path: Vec::new(), section: None, kind: KeyKind::Setting, tables: [&self.0, &other.0] }
             .compare(&mut edits);
         edits
     }
@@ -48,7 +50,7 @@ impl StatedSettings {
 
 /// The tables that two estates have for one object.
 struct Pair<'a> {
-    object: String,
+    path: Vec<String>,
     section: Option<Key>,
     /// The kind of the table itself, and of those of its entries that are no keys.
     kind: KeyKind,
@@ -68,11 +70,7 @@ impl Pair<'_> {
             let found = self.tables.map(|table| table.subtables.get(identity));
             let part = found[0].or(found[1]).expect("the identity is from one of them");
             let inner = Pair {
-                object: if self.object.is_empty() {
-                    part.label.clone()
-                } else {
-                    format!("{}, {}", self.object, part.label)
-                },
+                path: self.path.iter().chain([&part.label]).cloned().collect(),
                 section: self.section.or(part.key),
                 kind: part.key.map_or(self.kind, Key::kind),
                 tables: found.map(|table| table.unwrap_or(&empty)),
@@ -116,7 +114,7 @@ impl Pair<'_> {
         };
 
         let [a, b] = values.map(|value| value.map(|value| value.display_form.clone()));
-        let object = if self.object.is_empty() { "estate" } else { &self.object }.to_owned();
+        let object = if self.path.is_empty() { "estate".to_owned() } else { self.path.join(", ") };
         (kind != KeyKind::Reading).then(|| Edit {
             setting: ChangedSetting {
                 object,
@@ -129,6 +127,7 @@ impl Pair<'_> {
             key,
             kind,
             section: self.section.or(key),
+            path: self.path.clone(),
             name: self.tables[0].name.clone(),
             values: Vec::new(),
             is_default: values.iter().flatten().all(|value| value.is_default_of(key)),
@@ -140,7 +139,7 @@ impl Pair<'_> {
         let [a, b] = is_present.map(|is_present| is_present.then(|| "present".to_owned()));
         Edit {
             setting: ChangedSetting {
-                object: self.object,
+                object: self.path.join(", "),
                 key: None,
                 a,
                 b,
@@ -150,6 +149,7 @@ impl Pair<'_> {
             key: table.key,
             kind: self.kind,
             section: self.section,
+            path: self.path,
             name: table.name.clone(),
             values: list_values(table),
             is_default: false,
