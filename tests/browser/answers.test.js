@@ -63,6 +63,13 @@ test("the top of a report has the answer in words, and its commands in a fold", 
     assert.match(await page.locator(".answer pre:visible").textContent(), /^Copy-DbaLogin/);
   }));
 
+test("a history begins with the answer about its worst incident", () =>
+  open("history.html", async (page) => {
+    const shown = await labels(page, "main > section:first-of-type");
+    assert.ok(shown.includes("Cause") && shown.includes("Outage"), shown.join());
+    assert.equal(shown.at(-1), "Next");
+  }));
+
 test("the recovery steps of an outage are not folded", () =>
   open("outage.html", async (page) => {
     assert.equal((await labels(page, ".answer"))[0], "Recover");
@@ -70,7 +77,7 @@ test("the recovery steps of an outage are not folded", () =>
   }));
 
 test("no answer names an option of the terminal", async () => {
-  for (const name of ["other-side.html", "outage.html", "blocked.html", "fleet.html"]) {
+  for (const name of ["other-side.html", "outage.html", "blocked.html", "fleet.html", "history.html"]) {
     await open(name, async (page) => {
       const lines = await page.locator(".lines p, .lines li").allTextContents();
       assert.ok(lines.length > 0, name);

@@ -74,6 +74,7 @@ fn pages_tell_the_story_of_the_terminal() {
         ("outage.html", page_on(stopped, &[CONTOSO])),
         ("blocked.html", page(&[&plan(&folder, &[CONTOSO, "--change", "patch"])])),
         ("fleet.html", page(&[CONTOSO, "shipped:second-node", "shipped:other-side"])),
+        ("history.html", history_page("shipped:logs")),
     ];
     browser::run("answers.test.js", &pages);
 }
