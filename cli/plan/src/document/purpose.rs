@@ -65,7 +65,7 @@ fn describe_patch(plan: &Plan, origin: &PlanInputsV1) -> String {
     match &origin.update {
         Some(update) => format!("It installs the update {update} on {nodes}, {way}."),
         None => {
-            format!("It installs updates on {nodes}, {way}. The plan does not say which updates (--update).")
+            format!("It installs updates on {nodes}, {way}. The plan does not say which updates.")
         }
     }
 }
