@@ -167,7 +167,7 @@ impl ApplyAnswer {
         answer.add_all(plan.safety_override_notice().map(|text| Statement::verbatim(LabelV1::Caution, text)));
         answer.add_all(usual_next_step.map(|clause| Statement::next(Priority::Advice, clause)));
         "The plan was simulated again; your cluster was not touched.".clone_into(&mut answer.basis);
-        answer.finish().parts
+        answer.finish().json.parts
     }
 }
 

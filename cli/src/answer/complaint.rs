@@ -10,8 +10,7 @@ use super::checkup::Facts;
 use super::model::fetch::collector_command;
 use super::phrases::known_message::GET_CLUSTER_LOGS;
 use super::phrases::origin::describe_basis;
-use super::{Answer, Headline, Priority, Prominence, Statement};
-use crate::json::answer::{AnswerV1, TableV1};
+use super::{Answer, FinishedAnswer, Headline, Priority, Prominence, Statement, Table};
 use crate::json::parts::{CommandV1, LabelV1, StepV1, ToneV1};
 use crate::json::symptom::{InquiryV1, JudgedCauseV1, NamedSymptomV1};
 use crate::saved_answer::NOTHING_READ;
@@ -21,7 +20,7 @@ pub(crate) fn describe(
     text: &str,
     facts: Option<&Facts<'_>>,
     is_verbose: bool,
-) -> (AnswerV1, InquiryV1) {
+) -> (FinishedAnswer, InquiryV1) {
     let ranked = complaint.rank_causes(text);
     let (mut answer, causes) = match facts {
         Some(facts) => judged_causes(complaint, &ranked, facts, is_verbose),
@@ -51,7 +50,7 @@ pub(crate) fn describe(
 pub(crate) fn describe_normal(
     state: &NormalState,
     facts: Option<&Facts<'_>>,
-) -> Option<(AnswerV1, InquiryV1)> {
+) -> Option<(FinishedAnswer, InquiryV1)> {
     let complaint = state.symptom()?;
     let mut answer = from_reference(Headline::new(ToneV1::Neutral, "LIKELY NORMAL").saying(&state.text));
     if let Some(Facts { inquiry, path, .. }) = facts {
@@ -109,7 +108,7 @@ pub(crate) fn offer(
     text: &str,
     cluster: Option<&str>,
     facts: Option<&Facts<'_>>,
-) -> (AnswerV1, InquiryV1) {
+) -> (FinishedAnswer, InquiryV1) {
     let mut answer = from_reference(
         Headline::new(ToneV1::Neutral, "CHOOSE").saying("your words can mean several symptoms"),
     );
@@ -130,12 +129,12 @@ pub(crate) fn offer(
     (answer.finish(), InquiryV1 { offered, ..InquiryV1::default() })
 }
 
-pub(crate) fn list(cluster: Option<&str>) -> (AnswerV1, InquiryV1) {
+pub(crate) fn list(cluster: Option<&str>) -> (FinishedAnswer, InquiryV1) {
     let all = Complaint::all();
     let headline = Headline::new(ToneV1::Neutral, format!("{} SYMPTOMS", all.len()));
     let mut answer = from_reference(headline.continued("are known, each with its usual causes"));
     let rows = all.iter().map(|one| vec![one.name.clone(), one.title.clone()]);
-    answer.table = TableV1::of(&["NAME", "SYMPTOM"], rows.collect(), usize::MAX);
+    answer.table = Table::of(&["NAME", "SYMPTOM"], rows.collect(), usize::MAX);
     answer.suggest(Priority::Proceed, "ask for one by its name", ask(&all[0].name, cluster));
     (
         answer.finish(),

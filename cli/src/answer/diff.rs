@@ -34,8 +34,7 @@ use super::phrases::data_loss;
 use super::phrases::wording::{format_access_verdict, simulation_disclaimer, spell_out_states};
 use super::simulation::uncertainty;
 use super::{Answer, Headline, Statement, broken_chains};
-use crate::answer::{Priority, Prominence};
-use crate::json::answer::{AnswerV1, TableV1};
+use crate::answer::{FinishedAnswer, Priority, Prominence, Table};
 use crate::json::diff::DiffV1;
 use crate::json::parts::{LabelV1, ToneV1};
 
@@ -52,7 +51,7 @@ pub(crate) fn diff_answer(
     verdict: DiffVerdict,
     summary: &ComparisonSummary,
     causes: Option<&CauseChanges>,
-) -> AnswerV1 {
+) -> FinishedAnswer {
     let groups = &causes.map_or_default(|causes| Groups::of(causes.after.observation.estate()));
     let mut answer = open_answer(diff, settings, groups);
     let clauses = causes.map_or_default(|causes| FaultClauses::of(diff, causes));
@@ -404,7 +403,7 @@ pub(crate) fn unclustered_diff_answer(
     settings: &[ChangedSetting],
     verdict: DiffVerdict,
     [old, new]: [&[Finding]; 2],
-) -> AnswerV1 {
+) -> FinishedAnswer {
     let mut answer = open_answer(diff, settings, &Groups::default());
     let result = describe_same_results(diff, &count_with_noun(diff.compared, "chain"));
     answer.head(headline(diff, verdict, result));
@@ -525,9 +524,9 @@ fn add_tables(answer: &mut Answer, changes: &[ChangeRow], groups: &Groups, estat
     // Beside a better or worse result, a row that only differs mostly repeats its failure.
     let (judged, others): (Vec<_>, Vec<_>) = shown.partition(|row| row[0] != DIFFERS);
     let limit = if judged.is_empty() { MAX_TABLE_ROWS } else { judged.len().min(MAX_TABLE_ROWS) };
-    answer.tables = Some(vec![TableV1::of(&HEADINGS, [judged, others].concat(), limit)]);
+    answer.tables = Some(vec![Table::of(&HEADINGS, [judged, others].concat(), limit)]);
     let in_json = changes.iter().map(|row| change_table_row(row, &row.most_significant_case));
-    answer.table = TableV1::of(&HEADINGS, in_json.collect(), MAX_TABLE_ROWS);
+    answer.table = Table::of(&HEADINGS, in_json.collect(), MAX_TABLE_ROWS);
 }
 
 fn change_table_row(row: &ChangeRow, case: &str) -> Vec<String> {

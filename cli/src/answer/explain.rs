@@ -14,13 +14,12 @@ use callboard_sim::verdict::{
 use callboard_text::phrases::quote_argument;
 use callboard_text::phrases::{display_duration, display_host, quoted_name};
 
-use super::Priority;
 use super::checkup::outages::add_defects;
 use super::phrases::wording::{self, simulation_disclaimer, spell_out_states};
 use super::phrases::{failure_causes, unknown};
 use super::simulation::uncertainty;
 use super::{Answer, Headline, Statement};
-use crate::json::answer::{AnswerV1, TableV1};
+use super::{FinishedAnswer, Priority, Table};
 use crate::json::parts::{LabelV1, ToneV1};
 use crate::json::placement::{NodeEvaluationV1, PlacementV1};
 use crate::json::reasons::VerdictReasonV1;
@@ -35,7 +34,7 @@ pub(crate) fn placement_answer(
     role: GroupId,
     result: &mut PlacementV1,
     takeover: &RoleTakeover,
-) -> AnswerV1 {
+) -> FinishedAnswer {
     for (candidate, effects) in &takeover.effects_by_candidate_node {
         let candidate_name = &estate.cluster.nodes[*candidate].name;
         if let Some(node) =
@@ -95,7 +94,7 @@ pub(crate) fn placement_answer(
         ]
     };
     answer.table =
-        TableV1::of(&["NODE", "CHOICE", "WHY"], result.nodes.iter().map(row).collect(), MAX_TABLE_ROWS);
+        Table::of(&["NODE", "CHOICE", "WHY"], result.nodes.iter().map(row).collect(), MAX_TABLE_ROWS);
     if let Some((assessment, _)) = &takeover.assessment_and_new_owner {
         unknown::list_missing_facts(
             &mut answer,
@@ -175,7 +174,7 @@ pub(crate) fn explain_state_answer(
     result: &StatesV1,
     histories: &[Vec<String>],
     assessment: &Assessment,
-) -> AnswerV1 {
+) -> FinishedAnswer {
     let mut answer = Answer::default();
     answer.basis = simulation_disclaimer(path);
     let time = |ms| display_duration(Millis(ms));
@@ -225,7 +224,7 @@ pub(crate) fn explain_state_answer(
         .zip(histories)
         .take(1)
         .flat_map(|(state, history)| state.facts.iter().zip(history));
-    answer.table = TableV1::of(
+    answer.table = Table::of(
         &[],
         facts.map(|(fact, text)| vec![time(fact.t_ms), text.clone()]).collect(),
         MAX_TABLE_ROWS,

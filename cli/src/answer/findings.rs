@@ -17,12 +17,14 @@ use callboard_validator::rules::by_code;
 use self::ssis_entries::Entry;
 use super::checkup::ExaminedFile;
 use super::model::fetch::Source;
-use super::{Answer, Citation, Headline, Mention, Priority, Prominence, Statement, Unknown, checkup};
+use super::{
+    Answer, Citation, FinishedAnswer, Headline, Mention, Priority, Prominence, Statement, Table, Unknown,
+    checkup,
+};
 use crate::answer::checkup::DescribedProblems;
 use crate::answer::phrases::fixes::describe_refutation;
 use crate::cluster_exports::export_behind;
 use crate::json::accepted::AcceptancesV1;
-use crate::json::answer::{AnswerV1, TableV1};
 use crate::json::checkup::ProblemsV1;
 use crate::json::parts::{CommandV1, LabelV1, ToneV1};
 
@@ -131,7 +133,7 @@ pub(crate) fn validation_answer(
     examined: &[Option<ExaminedFile>],
     suggestions: Option<&Suggestions>,
     acceptances: &[&AcceptancesV1],
-) -> AnswerV1 {
+) -> FinishedAnswer {
     let by_file = problems_by_file(names, examined);
     let problems = by_file.iter().map(|(_, own)| own.to_json()).reduce(ProblemsV1::merged);
     let findings = sorted_findings(reports);
@@ -161,7 +163,7 @@ pub(crate) fn validation_answer(
             finding.message.clone(),
         ]
     });
-    answer.table = TableV1::of(&["FINDING", "PLACE", "PROBLEM"], rows.collect(), MAX_TABLE_ROWS);
+    answer.table = Table::of(&["FINDING", "PLACE", "PROBLEM"], rows.collect(), MAX_TABLE_ROWS);
     if let fixes @ 1.. = findings.iter().filter(|(_, finding, _)| !finding.suggestion.is_empty()).count() {
         let have = singular_or_plural(fixes, "has", "have");
         let advice =

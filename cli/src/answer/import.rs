@@ -8,16 +8,15 @@ use callboard_validator::import::{COLLECTED_ALL_FORMAT, ChainSummary, Imported};
 use callboard_validator::keys::Key;
 
 use super::model::fetch::{self, Source};
-use super::{Answer, Headline, Priority, Statement, Unknown};
+use super::{Answer, FinishedAnswer, Headline, Priority, Statement, Table, Unknown};
 use crate::cluster_exports::failures::is_refused;
-use crate::json::answer::{AnswerV1, TableV1};
 use crate::json::import::ImportV1;
 use crate::json::parts::{CommandV1, LabelV1, ToneV1};
 
 const MAX_LISTED_FINDINGS: usize = 4;
 const MAX_TABLE_ROWS: usize = 8;
 
-pub(crate) fn import_answer(imported: &Imported, result: &ImportV1) -> AnswerV1 {
+pub(crate) fn import_answer(imported: &Imported, result: &ImportV1) -> FinishedAnswer {
     let [nodes, groups, resources, accounts] = imported.counts;
     // The report and Failover Cluster Manager count roles in the same way.
     let counts = [nodes, groups - imported.built_in_groups, resources, accounts];
@@ -72,7 +71,7 @@ pub(crate) fn import_answer(imported: &Imported, result: &ImportV1) -> AnswerV1 
         );
     }
     add_next_steps(&mut answer, imported, result);
-    answer.table = TableV1::of(
+    answer.table = Table::of(
         &["FILE", "READ AS"],
         result.files.iter().map(|file| vec![file.place.clone(), file.text.clone()]).collect(),
         MAX_TABLE_ROWS,

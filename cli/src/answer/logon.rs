@@ -6,8 +6,7 @@ use callboard_text::phrases::quote_argument;
 
 use super::chains::described::{DescribedChain, FaultClause};
 use super::chains::error::rank_by_error;
-use super::{Answer, Statement};
-use crate::json::answer::AnswerV1;
+use super::{Answer, FinishedAnswer, Statement};
 use crate::json::chains::ChainErrorV1;
 use crate::json::parts::{CommandV1, LabelV1, ToneV1};
 use crate::json::symptom::{InquiryV1, JudgedCauseV1, NamedSymptomV1};
@@ -49,7 +48,7 @@ pub(crate) fn describe(
     opinion: HopOpinion,
     path: &str,
     complaint: Option<&'static Complaint>,
-) -> (AnswerV1, InquiryV1) {
+) -> (FinishedAnswer, InquiryV1) {
     let mut causes = complaint.map_or_default(|complaint| opinion.judge(complaint));
     for cause in opinion.error().iter().flat_map(|(_, error)| &error.causes) {
         causes.push(JudgedCauseV1::of_hop(

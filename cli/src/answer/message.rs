@@ -14,8 +14,7 @@ use callboard_text::phrases::truncate_chars;
 use super::chains::error::{common_causes, describe_other_meaning};
 use super::checkup::Facts;
 use super::phrases::known_message::{self, GET_CLUSTER_LOGS, format_title};
-use super::{Answer, Headline, Priority, Statement};
-use crate::json::answer::{AnswerV1, TableV1};
+use super::{Answer, FinishedAnswer, Headline, Priority, Statement, Table};
 use crate::json::parts::{CommandV1, LabelV1, StepV1, ToneV1};
 use crate::json::symptom::{InquiryV1, JudgedCauseV1};
 use crate::saved_answer::NOTHING_READ;
@@ -32,7 +31,7 @@ pub(crate) fn describe(
     lesson: Option<&str>,
     facts: Option<&Facts<'_>>,
     is_verbose: bool,
-) -> (AnswerV1, InquiryV1) {
+) -> (FinishedAnswer, InquiryV1) {
     let mut answer = match found.matches.split_first() {
         None => no_match(query, found),
         Some(_) if found.quality == MatchQuality::Topic => topic(query, &found.matches, lesson, is_verbose),
@@ -156,9 +155,9 @@ fn no_match(query: &str, found: &MessageSearchResult) -> Answer {
     answer
 }
 
-fn list(heading: &str, entries: &[&Entry], query: &str, limit: usize) -> TableV1 {
+fn list(heading: &str, entries: &[&Entry], query: &str, limit: usize) -> Table {
     let rows = entries.iter().map(|entry| vec![list_name(entry, query), entry.title.to_owned()]);
-    TableV1::of(&[heading, "MEANING"], rows.collect(), limit)
+    Table::of(&[heading, "MEANING"], rows.collect(), limit)
 }
 
 fn collect_log(origin: Origin) -> Statement {

@@ -38,5 +38,6 @@ pub(crate) mod sweep;
 pub(crate) mod what_if;
 
 pub(crate) use model::{
-    Answer, Citation, Halves, Headline, Mention, Priority, Prominence, Statement, Subject, Unknown, unquote,
+    Answer, Citation, FinishedAnswer, FixId, Halves, Headline, Mention, Priority, Prominence, Statement,
+    Subject, Table, Unknown, unquote,
 };

@@ -3,13 +3,12 @@
 use callboard_text::count_with_noun;
 use callboard_text::phrases::{join_list, quote_argument};
 
-use super::{Answer, Headline, Statement};
-use crate::json::answer::AnswerV1;
+use super::{Answer, FinishedAnswer, Headline, Statement};
 use crate::json::parts::{CommandV1, LabelV1, ToneV1};
 use crate::json::redact::RedactionSummaryV1;
 
 /// `accepted` is the file of accepted causes that applies to the original.
-pub(crate) fn redaction_answer(result: &RedactionSummaryV1, accepted: Option<&str>) -> AnswerV1 {
+pub(crate) fn redaction_answer(result: &RedactionSummaryV1, accepted: Option<&str>) -> FinishedAnswer {
     let RedactionSummaryV1 { folder, private_list, .. } = result;
     let clause = format!(
         "the copy to share is in {folder}: {} with {} replaced",

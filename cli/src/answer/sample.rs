@@ -4,8 +4,7 @@ use callboard_sim::model::time::Millis;
 use callboard_text::count_with_noun;
 use callboard_text::phrases::{display_duration, join_list, quoted_name};
 
-use super::{Answer, Headline, Statement};
-use crate::json::answer::{AnswerV1, TableV1};
+use super::{Answer, FinishedAnswer, Headline, Statement, Table};
 use crate::json::parts::{LabelV1, ToneV1};
 use crate::json::sample::{CauseV1, IntervalV1, RareOutageEstimateV1, SampleV1, SingleRunV1};
 use crate::json::shard::SampleParametersV1;
@@ -14,7 +13,7 @@ use crate::sampling::subject::ParsedAvailabilitySubject;
 const YEAR_MS: f64 = 365.0 * 86_400_000.0;
 const MAX_TABLE_ROWS: usize = 8;
 
-pub(crate) fn sample_answer(sample: &SampleV1, parameters: &SampleParametersV1) -> AnswerV1 {
+pub(crate) fn sample_answer(sample: &SampleV1, parameters: &SampleParametersV1) -> FinishedAnswer {
     let years = sample.runs as f64 * sample.length_ms as f64 / YEAR_MS;
     let mut answer =
         yearly_downtime_answer(&sample.of, &sample.unavailability, sample.complete, &sample.path);
@@ -65,7 +64,7 @@ pub(crate) fn sample_answer(sample: &SampleV1, parameters: &SampleParametersV1) 
             display_duration(Millis(cause.mean_ms)),
         ]
     };
-    answer.table = TableV1::of(
+    answer.table = Table::of(
         &["WHAT FAILS", "SHARE OF DOWNTIME", "OUTAGES A YEAR", "AVERAGE LENGTH"],
         sample.causes.iter().map(row).collect(),
         MAX_TABLE_ROWS,
@@ -83,7 +82,10 @@ pub(crate) fn sample_answer(sample: &SampleV1, parameters: &SampleParametersV1) 
     answer.finish()
 }
 
-pub(crate) fn rare_outage_answer(rare: &RareOutageEstimateV1, parameters: &SampleParametersV1) -> AnswerV1 {
+pub(crate) fn rare_outage_answer(
+    rare: &RareOutageEstimateV1,
+    parameters: &SampleParametersV1,
+) -> FinishedAnswer {
     let mut answer = yearly_downtime_answer(&rare.of, &rare.unavailability, rare.complete, &rare.path);
     answer.state(
         LabelV1::Note,
@@ -108,7 +110,7 @@ pub(crate) fn rare_outage_answer(rare: &RareOutageEstimateV1, parameters: &Sampl
     answer.finish()
 }
 
-pub(crate) fn single_run_answer(run: &SingleRunV1, parts: u16) -> AnswerV1 {
+pub(crate) fn single_run_answer(run: &SingleRunV1, parts: u16) -> FinishedAnswer {
     let mark = if run.complete { "" } else { "INCOMPLETE: " };
     let mut answer = Answer::new(Headline::new(ToneV1::Neutral, "RESULT").saying(format!(
         "{mark}simulated run {} has {} of downtime in {}, over {}",
@@ -119,7 +121,7 @@ pub(crate) fn single_run_answer(run: &SingleRunV1, parts: u16) -> AnswerV1 {
     )));
     let mut outages: Vec<_> = run.outages.iter().collect();
     outages.sort_by_key(|outage| std::cmp::Reverse(outage.length_ms));
-    answer.table = TableV1::of(
+    answer.table = Table::of(
         &["CAUSE", "OUTAGE"],
         outages
             .iter()

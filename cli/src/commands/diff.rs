@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 
 use crate::answer;
+use crate::answer::FinishedAnswer;
 use crate::commands::options::view::{AnswerFormat, VerbosityOptions, set_show_values};
 use crate::progress::ProgressLine;
 use crate::scenarios::outcome::SimulationResult;
@@ -33,7 +34,6 @@ use crate::error::Error;
 use crate::exit::Exit;
 use crate::inputs;
 use crate::io::Io;
-use crate::json::answer::AnswerV1;
 use crate::json::diff::{CallChainDifferenceV1, DiffV1};
 use crate::json::runs::RunsV1;
 use crate::render;
@@ -223,7 +223,7 @@ fn compare_unclustered_estates(
 
 fn write_diff(
     args: &Args,
-    answer: &AnswerV1,
+    answer: &FinishedAnswer,
     result: &DiffV1,
     changed: &[ChangedSetting],
     verdict: DiffVerdict,

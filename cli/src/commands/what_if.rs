@@ -256,7 +256,7 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         };
         let mut shown = answer.clone();
         if format == AnswerFormat::Text {
-            shown.parts = render::fitting::with_fitting_table(&answer.parts, "roles");
+            shown.json.parts = render::fitting::with_fitting_table(&answer.parts, "roles");
         }
         args.view.write_answer(
             format,

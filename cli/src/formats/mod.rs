@@ -16,10 +16,11 @@ use callboard_validator::rules::by_code;
 use callboard_validator::source::{Place, Position};
 use clap::ValueEnum;
 
+use crate::answer::FinishedAnswer;
 use crate::disk::repository;
 use crate::error::Error;
 use crate::io::Io;
-use crate::json::answer::{AnswerV1, WithAnswer};
+use crate::json::answer::WithAnswer;
 use crate::json::findings::FindingsV1;
 use crate::json::write_json;
 use crate::render::parts::Detail;
@@ -73,7 +74,7 @@ pub fn write(format: FindingsFormat, checked: ValidationResults<'_>, io: &mut Io
 pub(crate) fn write_with_answer(
     format: FindingsFormat,
     checked: ValidationResults<'_>,
-    answer: &AnswerV1,
+    answer: &FinishedAnswer,
     detail: Detail,
     io: &mut Io<'_>,
 ) -> Result<(), Error> {

@@ -59,12 +59,6 @@ pub(crate) struct AnswerV1 {
     /// The answer as the terminal and the pages show it. The file of `plan -o` does not have it.
     #[serde(default, skip_serializing_if = "PartsV1::is_empty")]
     pub parts: PartsV1,
-    /// The titles of a plan's steps, for `CALLBOARD_SENTENCES`.
-    #[serde(skip)]
-    pub step_titles: Vec<String>,
-    /// The `parts` with their details and with every list in full, for `-v`.
-    #[serde(skip)]
-    pub detailed: PartsV1,
 }
 
 /// Whether the cluster survives a fault or a change.
@@ -155,11 +149,8 @@ pub(crate) struct TableV1 {
     pub rows: Vec<Vec<String>>,
     /// The number of rows that were left out of this table; the full result has them.
     pub more: usize,
-    /// All rows, for `-v`; empty if none was left out, or if they were not kept.
-    #[serde(skip)]
-    pub all_rows: Vec<Vec<String>>,
     /// The positions of the rows that go first if the table must be cut, in ascending order.
-    #[serde(skip)]
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub harmless_rows: Vec<usize>,
 }
 
@@ -167,18 +158,9 @@ impl TableV1 {
     /// Creates a table from the first `most` rows, and counts the rest.
     pub(crate) fn of(columns: &[&str], mut rows: Vec<Vec<String>>, most: usize) -> TableV1 {
         let more = rows.len().saturating_sub(most);
-        let all_rows = if more > 0 { rows.clone() } else { Vec::new() };
         rows.truncate(most);
         let columns = columns.iter().map(|&column| column.to_owned()).collect();
-        TableV1 { columns, rows, more, all_rows, harmless_rows: Vec::new() }
-    }
-
-    /// Puts back the rows that were left out.
-    pub(crate) fn expand(&mut self) {
-        if !self.all_rows.is_empty() {
-            self.rows = std::mem::take(&mut self.all_rows);
-            self.more = 0;
-        }
+        TableV1 { columns, rows, more, harmless_rows: Vec::new() }
     }
 }
 

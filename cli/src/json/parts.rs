@@ -76,11 +76,11 @@ pub(crate) struct LineV1 {
     /// The numbered steps that follow the text.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub steps: Vec<StepV1>,
-    /// Whether the line only adds to the one above it.
-    #[serde(skip)]
+    /// Whether the line only adds to the one above it; as the next step, whether it only points to a line above.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_remark: bool,
     /// Whether the line is one of the numbered steps of a fix.
-    #[serde(skip)]
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_step: bool,
 }
 

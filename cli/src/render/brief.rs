@@ -8,8 +8,8 @@ use callboard_text::printable;
 use super::answer::list_sentences;
 use super::layout::LayoutWriter;
 use super::parts::print_lines;
+use crate::answer::FinishedAnswer;
 use crate::io::Io;
-use crate::json::answer::AnswerV1;
 use crate::json::parts::{LabelV1, LineV1, PartsV1, ToneV1};
 
 const MAX_LINES: usize = 30;
@@ -17,11 +17,11 @@ const MAX_CHARACTERS: usize = 2_000;
 const MAX_REASONS: usize = 2;
 
 /// Prints an answer in `--format brief`.
-pub(crate) fn print_brief(answer: &AnswerV1, io: &mut Io<'_>) -> io::Result<()> {
+pub(crate) fn print_brief(answer: &FinishedAnswer, io: &mut Io<'_>) -> io::Result<()> {
     io.out.write_all(to_text(answer, io.prefers_sentences)?.as_bytes())
 }
 
-pub(crate) fn to_text(answer: &AnswerV1, prefers_sentences: bool) -> io::Result<String> {
+pub(crate) fn to_text(answer: &FinishedAnswer, prefers_sentences: bool) -> io::Result<String> {
     let verdict = answer.verdict.map_or_default(|verdict| format!("{}: ", verdict.name()));
     let text = verdict + &if prefers_sentences { in_sentences(answer) } else { in_lines(answer)? };
 
@@ -40,7 +40,7 @@ fn fits(text: &str) -> bool {
     text.lines().count() <= MAX_LINES && text.chars().count() <= MAX_CHARACTERS
 }
 
-fn in_lines(answer: &AnswerV1) -> io::Result<String> {
+fn in_lines(answer: &FinishedAnswer) -> io::Result<String> {
     // The verdict in front already says what the word of line 1 does.
     let headline = answer.headline().filter(|_| answer.verdict.is_none()).unwrap_or(&answer.parts.clause);
 
@@ -53,7 +53,7 @@ fn in_lines(answer: &AnswerV1) -> io::Result<String> {
     Ok(String::from_utf8_lossy(&text).into_owned())
 }
 
-fn in_sentences(answer: &AnswerV1) -> String {
+fn in_sentences(answer: &FinishedAnswer) -> String {
     Vec::from_iter(list_sentences(answer).iter().map(|sentence| printable(sentence))).join("\n")
 }
 

@@ -65,7 +65,7 @@ fn print_chain_details(
         }
     }
 
-    layout.print_table(&hop_table(chain))?;
+    layout.print_table(&hop_table(chain).shown)?;
     print_statements(&if is_explained { defaults(chain) } else { message_and_assumptions(chain) }, layout)
 }
 

@@ -13,9 +13,9 @@ use callboard_validator::source::{Place, Source};
 use super::answer::list_sentences;
 use super::fitting::with_fitting_fixes;
 use super::parts::{Detail, as_shown};
+use crate::answer::FinishedAnswer;
 use crate::answer::findings::{self as short, sorted_findings};
 use crate::io::Io;
-use crate::json::answer::AnswerV1;
 
 /// Maximum length of a source line in a snippet. For longer lines only the position is printed.
 const MAX_SNIPPET_LINE_BYTES: usize = 2000;
@@ -29,7 +29,7 @@ pub fn render(names: &[String], reports: &[Report], io: &mut Io<'_>) -> io::Resu
     print_findings(&short::validation_answer(names, reports, &[], None, &[]), Detail::Short, io)
 }
 
-pub(crate) fn print_findings(answer: &AnswerV1, detail: Detail, io: &mut Io<'_>) -> io::Result<()> {
+pub(crate) fn print_findings(answer: &FinishedAnswer, detail: Detail, io: &mut Io<'_>) -> io::Result<()> {
     let is_cut = detail == Detail::Short && !io.prefers_sentences;
     let parts = if is_cut {
         with_fitting_fixes(&as_shown(&answer.parts, io))

@@ -37,7 +37,7 @@ fn print_warnings(logs: &DescribedLogs, tables: LogTables, layout: &mut LayoutWr
     }
 
     writeln!(layout.out, "Warnings outside any incident, the first of each kind:")?;
-    layout.print_counted_table(&tables.warnings(&logs.warnings, usize::MAX))
+    layout.print_counted_table(&tables.warnings(&logs.warnings, usize::MAX).shown)
 }
 
 fn print_incident(
@@ -52,7 +52,7 @@ fn print_incident(
     )?;
     layout.print_paragraph("", Style::new(), &incident.date)?;
     let timeline = tables.incident_timeline(incident, usize::MAX);
-    layout.print_counted_table(&timeline)?;
+    layout.print_counted_table(&timeline.shown)?;
     let calm = incident.calm();
     let findings = incident
         .reasons

@@ -8,9 +8,9 @@ use clap::builder::styling::{AnsiColor, Style};
 use unicode_width::UnicodeWidthStr;
 
 use super::layout::LayoutWriter;
+use crate::answer::FinishedAnswer;
 use crate::cluster_exports::without_needless_suffix;
 use crate::io::Io;
-use crate::json::answer::AnswerV1;
 use crate::json::parts::{BlockV1, CommandV1, LabelV1, LineV1, PartsV1, ToneV1};
 use crate::library::with_listed_names;
 
@@ -34,7 +34,7 @@ impl Detail {
         if is_verbose { Detail::Verbose } else { Detail::Short }
     }
 
-    pub(crate) fn parts_of(self, answer: &AnswerV1) -> &PartsV1 {
+    pub(crate) fn parts_of(self, answer: &FinishedAnswer) -> &PartsV1 {
         if self == Detail::Verbose { &answer.detailed } else { &answer.parts }
     }
 }

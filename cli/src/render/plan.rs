@@ -1,18 +1,18 @@
 //! Renders the detailed sections of `plan`.
 
+use crate::answer::FinishedAnswer;
+
 use std::io::{self, Write};
 
 use callboard_plan::model::{PlanDocument, PlanReason, ScriptChange, ScriptStep};
 use callboard_text::printable;
-
-use crate::json::answer::AnswerV1;
 
 pub(crate) const SECTION_NAMES: &[&str] = &["steps", "failures", "order", "gate", "limits"];
 
 /// A supplement to the detailed answer leaves out the reasons, warnings, tasks and unknown facts, which that has.
 pub(crate) fn print_section(
     plan: &PlanDocument,
-    answer: &AnswerV1,
+    answer: &FinishedAnswer,
     is_supplement: bool,
     name: &str,
     out: &mut dyn Write,

@@ -18,8 +18,9 @@ use super::format_rule_ids;
 use super::parts::Detail;
 use super::run::print_outages;
 use super::run::print_simulation_section;
+use crate::answer::FinishedAnswer;
 use crate::answer::phrases::wording::spell_out_states;
-use crate::json::answer::{AnswerV1, RiskV1};
+use crate::json::answer::RiskV1;
 use crate::json::what_if::RequestedActionV1;
 
 /// The section names that `--show` accepts.
@@ -27,7 +28,7 @@ pub(crate) const SECTION_NAMES: &[&str] = &["before", "timeline", "after", RECOV
 const RECOVERY: &str = "recovery";
 
 /// Returns the names of the sections that go with an answer. Few have a recovery.
-pub(crate) fn section_names(answer: &AnswerV1) -> Vec<&'static str> {
+pub(crate) fn section_names(answer: &FinishedAnswer) -> Vec<&'static str> {
     let has_recovery = answer.advice.iter().any(|advice| !advice.commands.is_empty());
     SECTION_NAMES.iter().copied().filter(|name| has_recovery || *name != RECOVERY).collect()
 }
@@ -41,14 +42,16 @@ pub fn render(
 ) -> io::Result<()> {
     super::print_sections(
         SECTION_NAMES,
-        &|name, out| print_section((chain, asked, outcome), &AnswerV1::default(), name, Detail::Verbose, out),
+        &|name, out| {
+            print_section((chain, asked, outcome), &FinishedAnswer::default(), name, Detail::Verbose, out)
+        },
         out,
     )
 }
 
 pub(crate) fn print_section(
     (chain, asked, outcome): (&WhatIfSequence, &[RequestedActionV1], &WhatIfSequenceOutcome),
-    answer: &AnswerV1,
+    answer: &FinishedAnswer,
     name: &str,
     detail: Detail,
     out: &mut dyn Write,

@@ -112,7 +112,7 @@ impl ReportLimitsV1 {
         let volumes =
             answer::phrases::shared_volumes::describe_unsimulated_volume_behavior(&report.shared_volumes);
         ReportLimitsV1 {
-            not_checked: truncate_with_count(checked.unknown),
+            not_checked: truncate_with_count(checked.json.unknown),
             not_simulated: truncate_with_count(
                 volumes
                     .iter()

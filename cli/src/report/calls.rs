@@ -37,7 +37,7 @@ impl ServiceCallsReportV1 {
             findings: FindingGroupsV1::from_validation(estate, report, &[]),
             path,
         };
-        calls.parts = calls.to_answer().finish().parts;
+        calls.parts = calls.to_answer().finish().json.parts;
         calls
     }
 

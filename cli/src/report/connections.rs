@@ -109,7 +109,7 @@ impl ConnectionsV1 {
         });
         let Some(rows) = rows.filter(|rows| !rows.is_empty()) else { return };
         let result = HopsV1::of(&estate, KdcMode::Windows, &rows);
-        let answer = package_store_access_answer(path, &estate, (&rows, &result), None).finish();
+        let answer = package_store_access_answer(path, &estate, (&rows, &result), None).finish().json;
         self.stores = answer.table;
         self.unknown.extend(answer.unknown);
         self.assumed.extend(answer.assumed);

@@ -180,11 +180,11 @@ impl EstateReportV1 {
         answer.unknown.extend(collect_unknown_facts(sweep_summary, &parts));
         let data = DataLossRiskV1::from_sweep(swept, is_uncertain, &mut answer);
         let failures = single_failures::list(&checkup.exam, swept, &parts, data.is_uncertain, recoveries);
-        answer.table = recovery_table::draw(&checkup.exam, estate, &failures, &outlook);
-        let recoveries = RecoveriesV1::new(&checkup.exam, estate, &parts, &failures, &answer.table);
+        answer.table.shown = recovery_table::draw(&checkup.exam, estate, &failures, &outlook);
+        let recoveries = RecoveriesV1::new(&checkup.exam, estate, &parts, &failures, &answer.table.shown);
         // No further failure matters until the cluster runs.
         let answer = short.unwrap_or(answer);
-        let AnswerV1 { parts: top, unknown, mut advice, .. } = answer.clone().finish();
+        let AnswerV1 { parts: top, unknown, mut advice, .. } = answer.clone().finish().json;
         advice.retain(|one| one.kind == AdviceKindV1::Recovery);
 
         let mut row =

@@ -58,12 +58,11 @@ use self::html::PageTemplate;
 use self::plan::PlanReportV1;
 use self::replay::{FailureTimelineV1, WhatIfSimulation};
 use self::source::SourceV1;
-use crate::answer::Answer;
 use crate::answer::fleet::Fleet;
 use crate::answer::phrases::wording;
+use crate::answer::{Answer, FinishedAnswer};
 use crate::cluster_exports::export_behind;
 use crate::json::accepted::OfferedEntryV1;
-use crate::json::answer::AnswerV1;
 use crate::json::fleet::ClusterRowV1;
 use crate::json::parts::{LineV1, PartsV1};
 use crate::render::fitting::fits_console;
@@ -157,7 +156,7 @@ impl ReportV1 {
     }
 
     /// Returns the answer about a plan, or about the only estate.
-    pub(crate) fn short_answer(&self) -> AnswerV1 {
+    pub(crate) fn short_answer(&self) -> FinishedAnswer {
         if let Some(plan) = &self.plan {
             return plan.short_answer();
         }
@@ -170,19 +169,21 @@ impl ReportV1 {
     }
 
     /// Returns the answer about several clusters, with as many rows as fit a console unless `lists_all`.
-    pub(crate) fn fleet_answer(&self, fleet: &Fleet<'_>, lists_all: bool) -> AnswerV1 {
+    pub(crate) fn fleet_answer(&self, fleet: &Fleet<'_>, lists_all: bool) -> FinishedAnswer {
         const MIN_ROWS: usize = 3;
         const MAX_ROWS: usize = 12;
         let fits = |rows: &usize| fits_console(&fleet.to_answer(*rows).finish().parts);
         let rows = if lists_all { usize::MAX } else { (MIN_ROWS..=MAX_ROWS).rfind(fits).unwrap_or(MIN_ROWS) };
         let mut answer = fleet.to_answer(rows);
         // The lines are drawn first, because the missing facts of 20 clusters would crowd them.
-        let parts = answer.clone().finish().parts;
+        let parts = answer.clone().finish().json.parts;
         for tab in self.tabs.iter().flatten() {
             let (path, one) = self.answer_of_tab(*tab);
             answer.append_digest(path, one);
         }
-        AnswerV1 { parts, ..answer.finish() }
+        let mut finished = answer.finish();
+        finished.json.parts = parts;
+        finished
     }
 
     pub(crate) fn to_html(&self) -> String {

@@ -16,9 +16,9 @@ use super::drawing::ClusterDrawingV1;
 use super::estate::EstateReportV1;
 use super::source::SourceV1;
 use super::statements::VerdictStatementV1;
-use crate::answer;
 use crate::answer::checkup::DescribedProblems;
 use crate::answer::plan::Remaining;
+use crate::answer::{self, FinishedAnswer};
 use crate::json::answer::{AnswerV1, TableV1};
 use crate::json::availability::DataLossV1;
 use crate::json::checkup::ProblemsV1;
@@ -34,7 +34,8 @@ pub(crate) struct PlanReportV1 {
     /// When and where the facts of the current estate were read; null if it does not say.
     source: Option<SourceV1>,
     /// The short answer that `callboard plan` gives.
-    answer: AnswerV1,
+    #[schemars(with = "AnswerV1")]
+    answer: FinishedAnswer,
     /// The hash by which the plan is approved; null if the plan is blocked or changes nothing.
     hash: Option<String>,
     /// The SHA-256 of the unsigned `apply.ps1` that this version writes; null if `hash` is.
@@ -243,9 +244,10 @@ impl PlanReportV1 {
     }
 
     /// Returns the short answer of `callboard plan` without its table of steps.
-    pub(super) fn short_answer(&self) -> AnswerV1 {
-        let mut answer = AnswerV1 { table: TableV1::default(), ..self.answer.clone() };
-        answer.parts.blocks.retain(|block| matches!(block, BlockV1::Lines { .. }));
+    pub(super) fn short_answer(&self) -> FinishedAnswer {
+        let mut answer = self.answer.clone();
+        answer.json.table = TableV1::default();
+        answer.json.parts.blocks.retain(|block| matches!(block, BlockV1::Lines { .. }));
         answer
     }
 }

@@ -25,7 +25,7 @@ use super::replica_states::{ReplicaChangeV1, ReplicaTrack};
 use crate::answer::phrases::actions;
 use crate::answer::phrases::wording::format_node;
 use crate::answer::simulation::timeline;
-use crate::answer::{Answer, Unknown};
+use crate::answer::{Answer, FinishedAnswer, Unknown};
 use crate::json::answer::AnswerV1;
 use crate::json::parts::LabelV1;
 
@@ -47,7 +47,8 @@ pub(super) struct WhatIfSimulation<'a> {
 #[schemars(rename = "ReplayV1")]
 pub(super) struct FailureTimelineV1 {
     /// The short answer that `callboard what-if` gives for the same fault.
-    pub(super) answer: AnswerV1,
+    #[schemars(with = "AnswerV1")]
+    pub(super) answer: FinishedAnswer,
     /// The typed form of `answer.unknown`.
     #[serde(skip)]
     pub(super) unknown: Vec<Unknown>,

@@ -49,7 +49,7 @@ pub(crate) fn render_runs_page(
     let runs = Vec::from_iter((0..).zip(sorted).map(|(at, one)| ShownRun::new(one, at < MAX_REPLAYS, seed)));
     let (parts, is_suite) = match (&runs[..], unreadable) {
         ([ShownRun { replay: Some(only), .. }], []) => (only.answer.parts.clone(), false),
-        _ => (scenario_suite_answer(outcomes, unreadable, seed).finish().parts, true),
+        _ => (scenario_suite_answer(outcomes, unreadable, seed).finish().json.parts, true),
     };
     (TEMPLATE.render(&RunsPage { parts: &parts, is_suite, runs }), parts)
 }

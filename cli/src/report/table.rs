@@ -123,7 +123,7 @@ impl FailureTableV1 {
     pub(super) fn drop_repeated_problems(&mut self) {
         let cases = self.rows.iter_mut().flat_map(|row| &mut row.cases);
         for replay in cases.filter_map(|case| case.replay.as_mut()) {
-            replay.answer.problems = None;
+            replay.answer.json.problems = None;
         }
     }
 

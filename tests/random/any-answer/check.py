@@ -18,7 +18,7 @@ import history  # noqa: E402
 import nights  # noqa: E402
 import runs  # noqa: E402
 from export import Export  # noqa: E402
-from printed import Miss, Printed, judge_causes, judge_codes, judge_counts, judge_size  # noqa: E402
+from printed import Miss, Printed, judge_advice, judge_causes, judge_codes, judge_counts, judge_size  # noqa: E402
 from renaming import Renaming  # noqa: E402
 from seeds import Json, NoAnswer, Outcome, check_seeds  # noqa: E402
 
@@ -115,6 +115,7 @@ def judge(program: Path, case: Case, folder: Path) -> Iterator[Miss]:
         printed = Printed(words[0], text)
         misses = list(judge_codes(printed, validation["findings"]))
         misses += judge_causes(printed, list_problems(report), validation["findings"])
+        misses += judge_advice(printed)
         misses += renaming.judge(text, start(program, renamed, [renaming.apply(word) for word in words]))
         counted = list_problems(report if words[0] == "report" else validation)
         if words[0] in ("validate", "report"):

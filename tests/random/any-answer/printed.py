@@ -97,6 +97,14 @@ def judge_causes(printed: Printed, problems: list[Json], findings: list[Json]) -
             yield "b-cause", f"states {count} times: {cause}"
 
 
+def judge_advice(printed: Printed) -> Iterator[Miss]:
+    """Findings may each have the same fix, but no task repeats one."""
+    fixes = printed.under("Fix") + printed.under("Try")
+    for task in printed.under("To do"):
+        if any(fix.startswith(task.removesuffix(":")) for fix in fixes):
+            yield "b-cause", f"has a task that repeats a fix: {task}"
+
+
 def count_hidden(lines: list[str]) -> int:
     return sum(int(more[1]) for line in lines if (more := re.search(r"\b(\d+) more\b.*-v", line)))
 

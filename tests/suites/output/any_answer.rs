@@ -19,6 +19,6 @@ fn the_answers_about_many_clusters_keep_their_laws() {
 fn slow_lines_that_share_words_state_no_cause_twice() {
     assert_seeds_hold(
         "any-answer",
-        "45043,45057,45070,45085,47003,47032,50011,50025,50050,50092,50260,50291,50346",
+        "1035,1197,45043,45057,45070,45085,47003,47032,50011,50025,50050,50092,50260,50291,50346",
     );
 }

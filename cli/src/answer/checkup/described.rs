@@ -7,6 +7,7 @@ use callboard_diagnosis::proof::SsisPlan;
 use callboard_sim::impact::cause::CauseId;
 use callboard_sim::model::verb::Action;
 
+use crate::answer::{FixId, Subject};
 use crate::json::checkup::{ProblemV1, ProblemsV1};
 
 pub(crate) type DescribedProblems = ProblemsV1<DescribedProblem>;
@@ -19,6 +20,8 @@ pub(crate) struct DescribedProblem {
     pub(crate) fault: Option<Action>,
     /// The replica that lacks the server objects which its cause names.
     pub(super) incomplete_replica: Option<String>,
+    /// The reason that its cause gives for packages that are not served.
+    pub(super) unserved: Option<Subject>,
     /// Whether its fix has the ordered steps that correct all mistakes of SSIS.
     pub(super) is_ssis_remedy: bool,
     /// The plan of `--change ssis`, if that would end it.
@@ -52,6 +55,8 @@ impl Borrow<ProblemV1> for DescribedProblem {
 pub(crate) struct ProblemOrigin {
     /// The wrong facts that its fix is for.
     pub(crate) causes: BTreeSet<CauseId>,
+    /// The work that its advice asks for, as far as another statement can ask for it too.
+    pub(crate) fixes: BTreeSet<FixId>,
     /// The facts that its findings report; empty if it has none.
     pub(crate) reported: BTreeSet<CauseId>,
     /// The rules whose findings its words quote, each with its code.
@@ -69,6 +74,7 @@ impl ProblemOrigin {
     /// Adds the origin of a problem that shares the words of this one.
     pub(crate) fn extend(&mut self, other: ProblemOrigin) {
         self.causes.extend(other.causes);
+        self.fixes.extend(other.fixes);
         self.reported.extend(other.reported);
         self.quoted_rules.extend(other.quoted_rules);
         self.has_error |= other.has_error;

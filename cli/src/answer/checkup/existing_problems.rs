@@ -124,7 +124,7 @@ pub(crate) fn existing_problems_without_paths(estate: &Estate, report: &Report) 
     }
     let unknown = std::mem::take(&mut answer.unknown).into_iter().take(MAX_UNKNOWN_FACTS);
     answer.state(LabelV1::Unknown, unknown.map(|fact| fact.to_phrase()));
-    answer.finish().sentences
+    answer.finish().json.sentences
 }
 
 /// Describes each role that is Online but not working, now or after an automatic failover. A sweep sees only states.

@@ -343,6 +343,9 @@ fn describe_fix(
         "if that login should have access, map the user to it with ALTER USER ... WITH LOGIN on the primary";
     const SYNCHRONIZE: &str = "make both replicas synchronous, and wait for SYNCHRONIZED; then fail over yourself, \
                                or make them automatic too";
+    const FAIL_OVER: &str = "fail over to a synchronized secondary yourself; this cannot be automatic";
+    const MAKE_ROOM: &str =
+        "first make another secondary asynchronous; only then can this pair be synchronous";
     // Advice on several like findings would repeat the fix of each under every other.
     let is_shared = |problem: &&Problem| {
         matches!((&proof.fact, &problem.remedy), (Fact::Finding(_), Remedy::Untried))
@@ -350,15 +353,25 @@ fn describe_fix(
     };
     let fix = match (proof.problem.filter(|one| !is_shared(one)), &proof.fact) {
         (_, Fact::OrphanedUser(_)) => Statement::new(LabelV1::Try, MAP_USER).not_simulated(),
-        (_, Fact::ManualFailover(_, Some(limit))) => Statement::new(LabelV1::Try, format!("fail over to a synchronized secondary yourself; this cannot be automatic, because {limit}")),
-(_, Fact::Obstacle(_, Some(limit))) => Statement::new(LabelV1::Try, format!("first make another secondary asynchronous; only then can this pair be synchronous, because {limit}")).not_simulated(),
-(_, Fact::Obstacle(unfit, None)) => replicas::advise_on_obstacle(estate, unfit, "").into_fix().not_simulated(),
-(_, Fact::Refused(_, _, failed)) => failure_causes::explain_failed_action(estate, failed).1?.into_fix().not_simulated(),
-(_, Fact::StaysOffline(role, cause)) => failure_causes::advice_on_cause(estate, *role, cause)?,
-(Some(problem), _) => statements::fix(&word_problem(exam, estate, problem)),
+        (_, Fact::ManualFailover(_, Some(limit))) => {
+            Statement::new(LabelV1::Try, format!("{FAIL_OVER}, because {limit}"))
+        }
+        (_, Fact::Obstacle(_, Some(limit))) => {
+            Statement::new(LabelV1::Try, format!("{MAKE_ROOM}, because {limit}")).not_simulated()
+        }
+        (_, Fact::Obstacle(unfit, None)) => {
+            replicas::advise_on_obstacle(estate, unfit, "").into_fix().not_simulated()
+        }
+        (_, Fact::Refused(_, _, failed)) => {
+            failure_causes::explain_failed_action(estate, failed).1?.into_fix().not_simulated()
+        }
+        (_, Fact::StaysOffline(role, cause)) => failure_causes::advice_on_cause(estate, *role, cause)?,
+        (Some(problem), _) => statements::fix(&word_problem(exam, estate, problem)),
         (None, Fact::Finding(finding)) => Statement::new(LabelV1::Try, help_clause(finding)?).not_simulated(),
-        (None, Fact::ManualFailover(id, None)) if !estate.replicas[*id].modes.is_synchronous() => Statement::new(LabelV1::Try, SYNCHRONIZE).not_simulated(),
-(None, _) => own_fix(cause)?,
+        (None, Fact::ManualFailover(id, None)) if !estate.replicas[*id].modes.is_synchronous() => {
+            Statement::new(LabelV1::Try, SYNCHRONIZE).not_simulated()
+        }
+        (None, _) => own_fix(cause)?,
     };
     let sentence = fix.to_sentence().to_lowercase();
     if !sentence.split(|c: char| !c.is_alphanumeric()).any(|word| DESTRUCTIVE_WORDS.contains(&word)) {

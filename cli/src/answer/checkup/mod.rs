@@ -177,6 +177,7 @@ fn find_origin(exam: &Exam, problem: &Problem) -> ProblemOrigin {
     ProblemOrigin {
         quoted_rules: mistakes::quoted_rules(&Naming::own(&exam.estate), problem),
         causes: problem.own_causes(&exam.estate),
+        fixes: remedies::identify(exam, problem),
         reported: findings.iter().flat_map(|finding| finding.causes().into_owned()).collect(),
         has_error: findings.iter().any(|finding| finding.severity == Severity::Error),
         needs_findings: !findings.is_empty() && !says_it_all,
@@ -189,6 +190,7 @@ fn word_problem(exam: &Exam, estate: &Naming<'_>, problem: &Problem) -> Describe
     let mut described = DescribedProblem {
         json: ProblemV1 { outlasts_plan: problem.outlasts_plan, ..ProblemV1::default() },
         incomplete_replica: problem.lead().gaps().first().map(|gap| gap.replica.clone()),
+        unserved: problem.lead().unserved().map(|store| Subject::of_unserved(estate, store)),
         ssis_plan: problem.ssis_plan.clone(),
         ..DescribedProblem::default()
     };

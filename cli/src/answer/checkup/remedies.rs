@@ -1,8 +1,10 @@
 //! Words the remedy of a mistake, with its simulated result and its price.
 
+use std::collections::BTreeSet;
+
 use callboard_diagnosis::checkup::rerun::Rerun;
 use callboard_diagnosis::checkup::ssis_remedy::SsisRemedy;
-use callboard_diagnosis::checkup::{Cure, Problem, Reach, Remedy, Symptom, for_gaps};
+use callboard_diagnosis::checkup::{Cure, Exam, Problem, Reach, Remedy, Symptom, for_gaps};
 use callboard_diagnosis::findings::flaws_of_finding;
 use callboard_plan::only_command;
 use callboard_sim::decisions::availability::fitness::Unfitness;
@@ -24,7 +26,8 @@ use callboard_validator::rules::RULES;
 use super::defects::HOP_ADVICE;
 use super::described::DescribedProblem;
 use super::naming::Naming;
-use super::ssis_steps;
+use super::{ssis, ssis_steps};
+use crate::answer::FixId;
 use crate::answer::phrases::fixes::describe_refutation;
 use crate::answer::phrases::packages::{describe_how_to_serve, ssis_plan_options};
 use crate::answer::phrases::validation::help_clause;
@@ -93,6 +96,68 @@ pub(super) fn describe(estate: &Naming<'_>, problem: &Problem, words: &mut Descr
             described.fix =
                 vec!["fix the others and run this again: the search for fixes reached its limit".to_owned()];
         }
+    }
+}
+
+/// Lists the work that the advice on a problem asks for.
+pub(super) fn identify(exam: &Exam, problem: &Problem) -> BTreeSet<FixId> {
+    if ssis::advice_before_start(exam, problem).is_some() {
+        return BTreeSet::from([FixId::Change("ssis-start", Vec::new())]);
+    }
+
+    let estate = &exam.estate;
+    let mut ids =
+        FixId::of_all(estate, problem.ssis_remedy.as_ref().map_or(problem.fixes(), |all| &all.fixes));
+    match *problem.lead() {
+        Symptom::Defect(Defect::ReplicaWithoutData(id)) => ids.extend([FixId::of_data_movement(estate, id)]),
+        Symptom::Defect(Defect::NodePaused(id)) => {
+            ids.extend(FixId::of_all(estate, &[Fix::resume_node(estate, id)]));
+        }
+        _ if matches!(problem.remedy, Remedy::Untried) => {
+            let has_help = problem.symptoms.iter().any(|one| one.finding().is_some());
+            ids.extend(
+                problem.lead().unserved().filter(|_| !has_help).map(|store| FixId::of_unserved(store.cause)),
+            );
+            ids.extend(FixId::of_all(
+                estate,
+                need_of_harm(estate, problem.lead()).map(Fix::Provide).as_slice(),
+            ));
+            for (_, fact) in problem.facts(estate).into_iter().take(1 + MAX_FURTHER_STEPS) {
+                ids.extend(FixId::of_all(estate, &untried_fixes(estate, fact)));
+            }
+        }
+        _ => {}
+    }
+    // Other advice is the same for the same causes.
+    if ids.is_empty() {
+        ids.extend(problem.own_causes(estate).into_iter().map(FixId::Corrects));
+    }
+    ids
+}
+
+/// Returns what a person must provide so that a role survives. The search has tried the other fixes, in vain.
+fn need_of_harm(estate: &Estate, symptom: &Symptom) -> Option<Need> {
+    let Symptom::Harm(_, harm) = symptom else { return None };
+    let HarmedObject::Role(role) = harm.victim else { return None };
+    if let Fix::Provide(need) = harm.cause.as_ref()?.fix(estate, role)? { Some(need) } else { None }
+}
+
+fn untried_fixes(estate: &Estate, fact: &Symptom) -> Vec<Fix> {
+    match fact {
+        Symptom::Finding(finding) => {
+            let flaws = flaws_of_finding(estate, finding).into_values();
+            flaws.map(|(resource, flaw)| Fix::of_flaw(estate, resource, flaw)).collect()
+        }
+        Symptom::UnfitTarget(UnfitTarget { role, node, objection: Some(objection), .. }) => {
+            Vec::from_iter(Fix::of_objection(estate, *role, *node, objection))
+        }
+        Symptom::Setting(setting) => setting.edits(estate),
+        Symptom::UnfitTarget(_)
+        | Symptom::Defect(_)
+        | Symptom::Harm(..)
+        | Symptom::BrokenPromise(_)
+        | Symptom::Incomplete(_)
+        | Symptom::Unsupported(..) => Vec::new(),
     }
 }
 
@@ -214,18 +279,9 @@ fn describe_cleared(estate: &Estate, finding: &Finding) -> String {
 
 /// Returns the advice on one fact that was not simulated.
 fn advise(estate: &Naming<'_>, fact: &Symptom) -> Option<String> {
-    match fact {
-        Symptom::Finding(finding) => help_clause(finding),
-        Symptom::UnfitTarget(target) => {
-            let fix = Fix::of_objection(estate, target.role, target.node, target.objection.as_ref()?)?;
-            fixes::describe_all(estate, &[fix]).pop()
-        }
-        Symptom::Setting(setting) => fixes::describe_all(estate, &setting.edits(estate)).into_iter().next(),
-        Symptom::Defect(_)
-        | Symptom::Harm(..)
-        | Symptom::BrokenPromise(_)
-        | Symptom::Incomplete(_)
-        | Symptom::Unsupported(..) => None,
+    match fact.finding() {
+        Some(finding) => help_clause(finding),
+        None => fixes::describe_all(estate, &untried_fixes(estate, fact)).into_iter().next(),
     }
 }
 
@@ -298,10 +354,9 @@ fn describe_open_question(estate: &Naming<'_>, problem: &Problem) -> String {
         (HarmedObject::Cluster, _) => {
             Some("add a server, so that quorum survives any single failure".to_owned())
         }
-        // The search has tried the other fixes, in vain.
-        (HarmedObject::Role(role), Some(cause)) => {
-            let fix @ Fix::Provide(need) = cause.fix(estate, role)? else { return None };
-            let advice = fixes::describe_all(estate, &[fix]).concat();
+        (HarmedObject::Role(_), Some(_)) => {
+            let need = need_of_harm(estate, problem.lead())?;
+            let advice = fixes::describe_all(estate, &[Fix::Provide(need)]).concat();
             if !matches!(need, Need::AutomaticPartner(_)) {
                 return Some(advice);
             }

@@ -27,7 +27,9 @@ pub(super) fn describe_entry(checkup: &Checkup) -> Option<DescribedProblem> {
     entry.origin.quoted_rules.extend(rules_of(&mistakes));
     if let Symptom::Defect(defect) = first.lead() {
         let cause = mistakes.iter().find(|(fact, _)| fact.finding().is_some_and(|one| explains(one, defect)));
-        entry.json.cause = cause.map(|(_, clause)| clause.clone()).or(entry.json.cause);
+        if let Some((_, clause)) = cause {
+            (entry.json.cause, entry.unserved) = (Some(clause.clone()), None);
+        }
     }
 
     mistakes.retain(|(_, clause)| entry.json.cause.as_ref() != Some(clause));
@@ -100,6 +102,13 @@ pub(crate) fn note_outdated_page<'a>(findings: impl IntoIterator<Item = &'a Find
 
 /// Replaces the advice for an offline SSIS that no plan may start, because it may fail or load the wrong file.
 pub(super) fn postpone_start(exam: &Exam, problem: &Problem, described: &mut ProblemV1) {
+    if let Some(advice) = advice_before_start(exam, problem) {
+        described.fix = vec![advice.to_owned()];
+        described.command = None;
+    }
+}
+
+pub(super) fn advice_before_start(exam: &Exam, problem: &Problem) -> Option<&'static str> {
     let is_offline = match problem.lead() {
         Symptom::Defect(Defect::Offline(_, resources)) => {
             resources.iter().all(|one| exam.estate.intended_config(*one).is_some())
@@ -114,17 +123,13 @@ pub(super) fn postpone_start(exam: &Exam, problem: &Problem, described: &mut Pro
         !resource.persistent_state && !resource.starts_failed && !resource.checkpoints.is_empty()
     });
     if !is_offline || !matches!(problem.remedy, Remedy::Untried) {
-        return;
-    }
-
-    let advice = if exam.findings.iter().any(spoils_start) {
-        "correct the other errors of SSIS first, and check again before you bring it online"
-    } else if awaits_start_with_checkpoint {
-        "check the ServiceConfigFile entry on the owner node; then remove the checkpoint of SSIS, add it again, and \
-         bring SSIS online"
+        None
+    } else if exam.findings.iter().any(spoils_start) {
+        Some("correct the other errors of SSIS first, and check again before you bring it online")
     } else {
-        return;
-    };
-    described.fix = vec![advice.to_owned()];
-    described.command = None;
+        awaits_start_with_checkpoint.then_some(
+            "check the ServiceConfigFile entry on the owner node; then remove the checkpoint of SSIS, add it again, and \
+             bring SSIS online",
+        )
+    }
 }

@@ -139,7 +139,8 @@ pub(super) fn in_full(lead: &str, one: &DescribedProblem) -> Vec<Statement> {
     let summary = summary(LabelV1::Problem, lead, &one.json);
     let group = match &one.json.cause {
         Some(cause) => {
-            vec![summary, with_further_causes(Statement::new(LabelV1::Cause, cause), one), fix(one)]
+            let cause = Statement::new(LabelV1::Cause, cause).explaining(one.unserved.clone());
+            vec![summary, with_further_causes(cause, one), fix(one)]
         }
         None => vec![with_further_causes(summary, one), fix(one)],
     };
@@ -149,12 +150,14 @@ pub(super) fn in_full(lead: &str, one: &DescribedProblem) -> Vec<Statement> {
 /// Gives the statements about a problem its causes. The first statement describes them.
 pub(super) fn made_from(origin: &ProblemOrigin, group: Vec<Statement>) -> Vec<Statement> {
     let mark = |(at, statement): (usize, Statement)| {
-        let mention = match (at, statement.label()) {
-            (_, LabelV1::Fix | LabelV1::Try) => Mention::Fix(origin.causes.clone()),
-            (0, _) => Mention::Description(&origin.causes | &origin.reported),
-            _ => Mention::Reason(origin.causes.clone()),
+        let marked = match (at, statement.label()) {
+            (_, LabelV1::Fix | LabelV1::Try) => {
+                statement.mentioning(Mention::Fix(origin.causes.clone())).advising(origin.fixes.clone())
+            }
+            (0, _) => statement.mentioning(Mention::Description(&origin.causes | &origin.reported)),
+            _ => statement.mentioning(Mention::Reason(origin.causes.clone())),
         };
-        statement.mentioning(mention).quoting_rules(origin.quoted_rules.clone())
+        marked.quoting_rules(origin.quoted_rules.clone())
     };
     group.into_iter().enumerate().map(mark).collect()
 }
@@ -179,7 +182,7 @@ fn with_further_causes(first: Statement, one: &DescribedProblem) -> Statement {
 
 /// Returns the statements of a problem whose harm the answer has already named.
 pub(super) fn as_cause(one: &DescribedProblem) -> Vec<Statement> {
-    let subject = one.incomplete_replica.clone().map(Subject::Gaps);
+    let subject = one.incomplete_replica.clone().map(Subject::Gaps).or_else(|| one.unserved.clone());
     let cause = match one.json.cause.as_ref().filter(|_| !one.json.faults.is_empty()) {
         Some(cause) => with_further_causes(Statement::new(LabelV1::Cause, cause).explaining(subject), one),
         None if one.json.cause.is_none() && !one.json.further_causes.is_empty() => {
@@ -237,7 +240,7 @@ pub(super) fn steps(lead: &str, one: &DescribedProblem) -> Statement {
     };
     statement
         .with_proof(proof_of_problem(&one.json))
-        .advising(one.json.fix.clone())
+        .advising(one.origin.fixes.clone())
         .with_commands(one.json.command.iter().map(CommandV1::on_server))
 }
 

@@ -14,8 +14,7 @@ use callboard_text::phrases::{join_list, quoted_name};
 use self::rows::Row;
 use self::table::Column;
 use super::phrases::wording::simulation_disclaimer;
-use super::{Answer, Headline, Prominence, Statement};
-use crate::json::answer::{AnswerV1, TableV1};
+use super::{Answer, FinishedAnswer, Headline, Prominence, Statement, Table};
 use crate::json::comparison::{ComparisonV1, EstateV1, ValuePerEstateV1};
 use crate::json::parts::{LabelV1, ToneV1};
 
@@ -29,14 +28,14 @@ pub(crate) fn comparison_answer(
     columns: &ValuePerEstateV1<Column>,
     result: &ComparisonV1,
     problems: Answer,
-) -> AnswerV1 {
+) -> FinishedAnswer {
     let rows = rows::all(columns, result);
     let mut answer = problems;
     answer.head(Headline::new(ToneV1::Neutral, "TRADE-OFF").saying("each SSIS layout has its advantages"));
-    let mut lines = std::mem::take(&mut answer.table.rows);
+    let mut lines = std::mem::take(&mut answer.table.shown.rows);
     lines.extend(rows.iter().map(Row::texts));
     let count = lines.len();
-    answer.table = TableV1::of(&[""], lines, count);
+    answer.table = Table::of(&[""], lines, count);
     for (at, ((_, estate), (_, column))) in result.estates.named().zip(columns.named()).enumerate() {
         let (heading, place) = match estate.placement {
             "same-group" => ("SAME ROLE", "in the SQL Server role"),
@@ -51,7 +50,7 @@ pub(crate) fn comparison_answer(
         let strengths = if strengths.is_empty() { "nothing in this table is better" } else { &strengths };
         let label = label_of(estate, result).map_or_default(|label| format!(" ({})", quoted_name(label)));
         answer.state(LabelV1::Result, [format!("with SSIS {place}{label}, {strengths}")]);
-        answer.table.columns.push(heading.to_owned());
+        answer.table.shown.columns.push(heading.to_owned());
     }
     // Faults and missing facts need the room, and must be dealt with before any choice.
     let is_crowded = answer.has_label(LabelV1::Warning) && !answer.unknown.is_empty();

@@ -40,7 +40,7 @@ pub(crate) fn add_choices(
     );
     let row =
         |heading: &str, cells: [&str; 3]| [heading].into_iter().chain(cells).map(str::to_owned).collect();
-    answer.table.rows = vec![
+    answer.table.shown.rows = vec![
         row(
             "The packages go on",
             setups.map(|one| if exists(one) { one.disk.root.as_str() } else { "a new disk" }),

@@ -11,8 +11,7 @@ use callboard_text::count_with_noun;
 use callboard_text::phrases::{display_host, join_list, quote_argument, singular_or_plural};
 
 use super::checkup::accepted;
-use super::{Answer, Headline, Priority, Statement, checkup};
-use crate::json::answer::TableV1;
+use super::{Answer, Headline, Priority, Statement, Table, checkup};
 use crate::json::checkup::StatusV1;
 use crate::json::fleet::{AcknowledgedV1, CauseStateV1, ClusterCauseV1, ClusterRowV1};
 use crate::json::parts::{CommandV1, LabelV1, ToneV1};
@@ -315,7 +314,7 @@ impl Fleet<'_> {
         );
     }
 
-    fn table(&self, labels: &[String], max_rows: usize) -> TableV1 {
+    fn table(&self, labels: &[String], max_rows: usize) -> Table {
         let is_long = self.clusters.len() > max_rows;
         let mut rows = Vec::new();
         let mut rest: BTreeMap<StatusV1, Vec<&ClusterRowV1>> = BTreeMap::new();
@@ -345,7 +344,7 @@ impl Fleet<'_> {
                 row.remove(SINCE);
             }
         }
-        TableV1::of(&columns, rows, usize::MAX)
+        Table::of(&columns, rows, usize::MAX)
     }
 
     fn next_step(&self) -> Statement {

@@ -18,8 +18,7 @@ use callboard_validator::change::ssis::Layout;
 use super::store_request::StoreRequest;
 use crate::answer::phrases::packages::{advise_on_unserved, describe_why_unserved, setting_of};
 use crate::answer::phrases::wording::{describe_refusal, format_access_verdict, simulation_disclaimer};
-use crate::answer::{Answer, Headline, Priority, Statement};
-use crate::json::answer::TableV1;
+use crate::answer::{Answer, Headline, Priority, Statement, Table};
 use crate::json::hops::{HopsV1, PackageStoreRequestV1};
 use crate::json::parts::{CommandV1, LabelV1, ToneV1};
 
@@ -222,7 +221,7 @@ fn add_unknown_settings(answer: &mut Answer, estate: &Estate, result: &HopsV1) {
 fn access_table(
     pairs: &[PackageStoreAccessResults<'_>],
     is_node: impl Fn(&PackageStoreRequestV1) -> bool,
-) -> TableV1 {
+) -> Table {
     let rows: Vec<&[PackageStoreAccessResults<'_>]> =
         pairs.chunk_by(|a, b| a[0].json.client == b[0].json.client).collect();
     let from = |hop: &PackageStoreRequestV1| {
@@ -237,8 +236,8 @@ fn access_table(
     let row = |row: &&[PackageStoreAccessResults<'_>]| {
         [from(row[0][0].json)].into_iter().chain(row.iter().map(|pair| format_access_cell(pair))).collect()
     };
-    let mut table = TableV1::of(&["FROM"], rows.iter().map(row).collect(), MAX_TABLE_ROWS);
-    table.columns.extend(
+    let mut table = Table::of(&["FROM"], rows.iter().map(row).collect(), MAX_TABLE_ROWS);
+    table.shown.columns.extend(
         rows.iter()
             .take(1)
             .flat_map(|row| row.iter())

@@ -3,15 +3,15 @@
 use callboard_sim::call_chain::{ChainVerdict, HopProtocol};
 use callboard_text::phrases::display_host;
 
+use crate::answer::Table;
 use crate::answer::chains::describe_owner_nodes;
 use crate::answer::chains::described::DescribedChain;
 use crate::answer::chains::wording::{format_chain_path, truncate_identifier};
-use crate::json::answer::TableV1;
 use crate::json::chains::ChainHopV1;
 
 const MAX_TABLE_ROWS: usize = 10;
 
-pub(crate) fn hop_table(chain: &DescribedChain) -> TableV1 {
+pub(crate) fn hop_table(chain: &DescribedChain) -> Table {
     let row = |(index, hop): (usize, &ChainHopV1)| {
         let is_reached = index == 0
             || chain.json.hops[index - 1].arrives_as.is_some()
@@ -43,10 +43,10 @@ pub(crate) fn hop_table(chain: &DescribedChain) -> TableV1 {
         ]
     };
     let rows = chain.json.hops.iter().enumerate().map(row).collect();
-    TableV1::of(&["HOP", "FROM", "TO", "ASKS FOR", "OVER", "ARRIVES AS"], rows, chain.json.hops.len())
+    Table::of(&["HOP", "FROM", "TO", "ASKS FOR", "OVER", "ARRIVES AS"], rows, chain.json.hops.len())
 }
 
-pub(super) fn chain_table(ranked: &[&DescribedChain]) -> TableV1 {
+pub(super) fn chain_table(ranked: &[&DescribedChain]) -> Table {
     let has_roles = ranked.iter().any(|chain| chain.json.placement.is_some());
     let row = |chain: &&DescribedChain| {
         let result = match (chain.json.verdict, chain.json.failing_hop) {
@@ -65,7 +65,7 @@ pub(super) fn chain_table(ranked: &[&DescribedChain]) -> TableV1 {
     };
     let columns: &[&str] =
         if has_roles { &["CHAIN", "WITH", "ARRIVES AS"] } else { &["CHAIN", "ARRIVES AS"] };
-    TableV1::of(columns, ranked.iter().map(row).collect(), MAX_TABLE_ROWS)
+    Table::of(columns, ranked.iter().map(row).collect(), MAX_TABLE_ROWS)
 }
 
 fn short_account_name(account: &str) -> String {

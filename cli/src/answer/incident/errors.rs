@@ -11,8 +11,7 @@ use super::focus::{Focus, Opening};
 use super::position::Position;
 use super::tables::LogTables;
 use crate::answer::phrases::known_message::{self, title_of_match};
-use crate::answer::{Answer, Headline, Priority, Statement};
-use crate::json::answer::TableV1;
+use crate::answer::{Answer, Headline, Priority, Statement, Table};
 use crate::json::parts::{CommandV1, LabelV1, ToneV1};
 
 const MAX_FAULTS: usize = 3;
@@ -118,7 +117,7 @@ fn is_routine(error: &KnownError) -> bool {
 }
 
 /// Lists the errors that are not routine, and that no incident tells of.
-pub(super) fn short_table(focus: &Focus<'_>, tables: LogTables<'_>) -> TableV1 {
+pub(super) fn short_table(focus: &Focus<'_>, tables: LogTables<'_>) -> Table {
     let is_told = |one: &KnownError| one.is_in_timeline && focus.opening == Opening::Incidents;
     let listed = focus.errors.known.iter().filter(|one| !is_routine(one) && !is_told(one));
     // The latest always have a row, so that no older error displaces one.
@@ -127,11 +126,12 @@ pub(super) fn short_table(focus: &Focus<'_>, tables: LogTables<'_>) -> TableV1 {
     let oldest_shown = times.iter().rev().take(LATEST_ROWS).min().copied();
     let kept =
         listed.enumerate().filter(|(rank, one)| *rank < FIRST_ROWS || Some(one.last.order()) >= oldest_shown);
-    let shown = table(kept.map(|(_, error)| error), tables);
-    TableV1 { more: times.len() - shown.rows.len(), ..shown }
+    let short = table(kept.map(|(_, error)| error), tables);
+    let more = times.len() - short.shown.rows.len();
+    short.with_more(more)
 }
 
-pub(crate) fn table<'a>(errors: impl Iterator<Item = &'a KnownError>, tables: LogTables<'_>) -> TableV1 {
+pub(crate) fn table<'a>(errors: impl Iterator<Item = &'a KnownError>, tables: LogTables<'_>) -> Table {
     let row = |error: &KnownError| {
         let last = Position::as_logged(error.last);
         let end = if error.state == ErrorState::Resolved { " (resolved)" } else { "" };
@@ -142,7 +142,7 @@ pub(crate) fn table<'a>(errors: impl Iterator<Item = &'a KnownError>, tables: Lo
             describe_error(error) + end,
         ]
     };
-    TableV1::of(&["LAST LOGGED", "EVIDENCE", "COUNT", "KNOWN ERROR"], errors.map(row).collect(), usize::MAX)
+    Table::of(&["LAST LOGGED", "EVIDENCE", "COUNT", "KNOWN ERROR"], errors.map(row).collect(), usize::MAX)
 }
 
 /// Puts the errors that most servers log into one clause. Every failover brings notices, so those are left out.

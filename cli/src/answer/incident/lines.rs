@@ -10,8 +10,7 @@ use super::focus::{Focus, Opening};
 use super::tables::{LogTables, MAX_LISTED_ROWS};
 use super::{errors, headline};
 use crate::answer::phrases::known_message::{self, title_of_match};
-use crate::answer::{Answer, Headline, Priority, Prominence, Statement};
-use crate::json::answer::AnswerV1;
+use crate::answer::{Answer, FinishedAnswer, Headline, Priority, Prominence, Statement};
 use crate::json::parts::{CommandV1, LabelV1, StepV1, ToneV1};
 use crate::saved_answer::{NOT_TOUCHED, NOTHING_READ};
 
@@ -51,7 +50,7 @@ impl RowLimits {
 }
 
 /// Explains the keyword of a cause, which the answers about logs print.
-pub(crate) fn describe_cause(cause: Cause) -> AnswerV1 {
+pub(crate) fn describe_cause(cause: Cause) -> FinishedAnswer {
     let advice = IncidentAdvice::for_cause(cause);
     let meaning = super::fill_placeholders(advice.description, &MentionedNames::default(), None);
     let mut answer =
@@ -218,9 +217,9 @@ fn add_tables(
 ) {
     let is_several = logs.incidents.len() > 1;
     let mut timeline = tables.incident_timeline(shown, limits.timeline);
-    timeline.columns = ["TIME", "EVIDENCE", "WHAT THE LOG SHOWS"].map(str::to_owned).into();
+    timeline.shown.columns = ["TIME", "EVIDENCE", "WHAT THE LOG SHOWS"].map(str::to_owned).into();
     // A log without times has no such column.
-    timeline.columns.drain(..3 - timeline.rows.first().map_or(3, Vec::len));
+    timeline.shown.columns.drain(..3 - timeline.shown.rows.first().map_or(3, Vec::len));
     let others: Vec<&DescribedIncident> =
         logs.incidents.iter().filter(|one| one.changes.is_empty()).collect();
     let change_count = logs.history().len();
@@ -233,6 +232,6 @@ fn add_tables(
     let list = is_several.then(|| tables.incident_list(&others, limit));
     let has_history = change_count > usize::from(!is_several) || shown.simulated().is_some();
     let mut history = has_history.then(|| tables.history(logs, limits.history));
-    answer.overview = history.take_if(|table| table.rows.len() + table.more <= MAX_OVERVIEW_ROWS);
+    answer.overview = history.take_if(|table| table.shown.rows.len() + table.shown.more <= MAX_OVERVIEW_ROWS);
     answer.tables = Some([timeline].into_iter().chain(history).chain(list).collect());
 }

@@ -5,7 +5,7 @@ use super::described::{ChangeCells, DescribedIncident, DescribedLogs, DescribedR
 use super::position::Position;
 use super::ranking::keep_latest;
 use super::rows::{ChangeRow, RecordRow, fold_changes, most_telling, name_roles};
-use crate::json::answer::TableV1;
+use crate::answer::Table;
 
 /// Maximum rows of a timeline or a list without `-v`.
 pub(crate) const MAX_LISTED_ROWS: usize = 10;
@@ -26,18 +26,18 @@ impl<'a> LogTables<'a> {
         LogTables { files, common_folder_len: common.map_or(0, str::len) }
     }
 
-    pub(crate) fn incident_timeline(self, incident: &DescribedIncident, limit: usize) -> TableV1 {
+    pub(crate) fn incident_timeline(self, incident: &DescribedIncident, limit: usize) -> Table {
         let date = incident.first().date();
         let is_one_day = incident.timeline.iter().all(|record| record.position.date() == date);
         let time = if is_one_day { Position::time_of_day } else { Position::date_and_time };
         self.timeline(&incident.timeline, time, limit)
     }
 
-    pub(crate) fn warnings(self, records: &[DescribedRecord], limit: usize) -> TableV1 {
+    pub(crate) fn warnings(self, records: &[DescribedRecord], limit: usize) -> Table {
         self.timeline(records, Position::date_and_time, limit)
     }
 
-    fn timeline(self, records: &[DescribedRecord], time: fn(Position) -> String, limit: usize) -> TableV1 {
+    fn timeline(self, records: &[DescribedRecord], time: fn(Position) -> String, limit: usize) -> Table {
         let (kept, more) = most_telling(records, limit);
         let has_times = records.iter().any(|record| !time(record.position).is_empty());
         let row = |row: &RecordRow<'_>| {
@@ -45,11 +45,11 @@ impl<'a> LogTables<'a> {
             let time = has_times.then(|| time(record.position));
             time.into_iter().chain([self.format_position(record.position), row.text()]).collect()
         };
-        TableV1 { rows: kept.iter().map(row).collect(), more, ..TableV1::default() }
+        Table::of(&[], kept.iter().map(row).collect(), usize::MAX).with_more(more)
     }
 
     /// Lists the latest changes of a primary or an owner and the pinned ones, oldest first.
-    pub(crate) fn history(self, logs: &DescribedLogs, limit: usize) -> TableV1 {
+    pub(crate) fn history(self, logs: &DescribedLogs, limit: usize) -> Table {
         let history = logs.history();
         let pinned = logs.pinned();
         let mut rows = fold_changes(history.iter().copied());
@@ -63,11 +63,11 @@ impl<'a> LogTables<'a> {
         let mut columns = vec!["WHEN", "ROLE", "FROM", "TO", "DOWNTIME"];
         columns.extend(history.iter().any(|change| change.simulated.is_some()).then_some("SIMULATED"));
         columns.push("CAUSE");
-        TableV1 { more, ..TableV1::of(&columns, rows.iter().map(row).collect(), limit) }
+        Table::of(&columns, rows.iter().map(row).collect(), limit).with_more(more)
     }
 
     /// Lists the latest incidents, oldest first.
-    pub(crate) fn incident_list(self, incidents: &[&DescribedIncident], limit: usize) -> TableV1 {
+    pub(crate) fn incident_list(self, incidents: &[&DescribedIncident], limit: usize) -> Table {
         let more = incidents.len().saturating_sub(limit);
         let row = |incident: &&DescribedIncident| {
             vec![
@@ -78,7 +78,7 @@ impl<'a> LogTables<'a> {
             ]
         };
         let columns = ["WHEN", "LOG", "CAUSE", "INCIDENT WITHOUT A FAILOVER"];
-        TableV1 { more, ..TableV1::of(&columns, incidents[more..].iter().map(row).collect(), limit) }
+        Table::of(&columns, incidents[more..].iter().map(row).collect(), limit).with_more(more)
     }
 
     pub(crate) fn format_position(self, Position { place, .. }: Position) -> String {

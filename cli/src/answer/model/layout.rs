@@ -4,11 +4,11 @@ use callboard_sim::verdict::SettingInfluence;
 use callboard_text::count_with_noun;
 use callboard_text::prose::{Span, spans};
 
+use super::Table;
 use super::fetch::{self, Errand};
 use super::headline::{Headline, Joint};
 use super::{Priority, Prominence, Statement, Unknown, repeated_causes, repeated_fixes};
 use crate::json::advice::{AdviceKindV1, AdviceV1};
-use crate::json::answer::TableV1;
 use crate::json::parts::{BlockV1, LabelV1, LineV1, PartsV1, StepV1, ToneV1};
 
 /// Statements that stay together, such as a problem with its cause and its fix. It is never empty.
@@ -18,9 +18,9 @@ pub(super) type Group = Vec<Statement>;
 #[derive(Clone)]
 pub(super) struct Layout<'a> {
     pub(super) headline: Headline,
-    pub(super) overview: Option<TableV1>,
+    pub(super) overview: Option<Table>,
     pub(super) groups: Vec<Group>,
-    pub(super) tables: Vec<TableV1>,
+    pub(super) tables: Vec<Table>,
     pub(super) closing: String,
     /// The missing facts, the weightiest first.
     pub(super) unknown: &'a [Unknown],
@@ -60,7 +60,7 @@ impl Layout<'_> {
             }
             statement.remarks.append(&mut statement.details);
         }
-        self.overview.iter_mut().chain(&mut self.tables).for_each(TableV1::expand);
+        self.overview.iter_mut().chain(&mut self.tables).for_each(Table::expand);
         self.into_parts(next)
     }
 
@@ -246,7 +246,8 @@ impl Statement {
     }
 }
 
-fn to_block(mut table: TableV1) -> Option<BlockV1> {
+fn to_block(table: Table) -> Option<BlockV1> {
+    let mut table = table.shown;
     if table.rows.is_empty() {
         return None;
     }

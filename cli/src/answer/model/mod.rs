@@ -5,36 +5,42 @@
 //! (`repeated_causes`). They go by causes and subjects: a clause may repeat, but a cause may not.
 
 pub(crate) mod fetch;
+mod fix_id;
 mod headline;
 mod layout;
 mod repeated_causes;
 mod repeated_fixes;
 mod sentence;
 mod statement;
+mod table;
 #[cfg(test)]
 mod tests;
 mod unknown;
 
 use std::collections::BTreeSet;
+use std::ops::Deref;
 
 use callboard_sim::impact::cause::CauseId;
 use callboard_sim::run::SplitBrainPeriod;
 use callboard_sim::verdict::SettingInfluence;
 use callboard_text::count_with_noun;
+use serde::{Serialize, Serializer};
 
 use self::fetch::Source;
+pub(crate) use self::fix_id::FixId;
 pub(crate) use self::headline::Headline;
 pub(crate) use self::layout::unquote;
 use self::layout::{Group, Layout};
 pub(crate) use self::statement::{
     Citation, Halves, Mention, Priority, Prominence, SIDE_EFFECT, Statement, Subject,
 };
+pub(crate) use self::table::Table;
 pub(crate) use self::unknown::{Topic, Unknown};
 use crate::json::advice::{AdviceKindV1, AdviceV1};
-use crate::json::answer::{AnswerV1, InterruptedRoleV1, RiskV1, TableV1, Verdict};
+use crate::json::answer::{AnswerV1, InterruptedRoleV1, RiskV1, Verdict};
 use crate::json::availability::{DataLossV1, ListenerV1};
 use crate::json::checkup::ProblemsV1;
-use crate::json::parts::{CommandV1, LabelV1, ToneV1};
+use crate::json::parts::{CommandV1, LabelV1, PartsV1, ToneV1};
 use crate::json::reasons::VerdictReasonV1;
 
 /// A short answer while it is being built. [`AnswerV1`] describes the fields that it passes on.
@@ -43,10 +49,10 @@ pub(crate) struct Answer {
     headline: Option<Headline>,
     groups: Vec<Group>,
     /// The table that is shown before the lines.
-    pub(crate) overview: Option<TableV1>,
+    pub(crate) overview: Option<Table>,
     /// The tables that are shown after the lines. `None` stands for `table`.
-    pub(crate) tables: Option<Vec<TableV1>>,
-    pub(crate) table: TableV1,
+    pub(crate) tables: Option<Vec<Table>>,
+    pub(crate) table: Table,
     pub(crate) unknown: Vec<Unknown>,
     pub(crate) assumed: Vec<String>,
     pub(crate) basis: String,
@@ -63,6 +69,31 @@ pub(crate) struct Answer {
     pub(super) risks: Vec<RiskV1>,
     pub(super) by_coin_toss: bool,
     pub(super) step_titles: Vec<String>,
+}
+
+/// An answer in all its forms.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct FinishedAnswer {
+    pub(crate) json: AnswerV1,
+    /// The parts with their details and with every list in full, for `-v`.
+    pub(crate) detailed: PartsV1,
+    /// The titles of a plan's steps, for `CALLBOARD_SENTENCES`.
+    pub(crate) step_titles: Vec<String>,
+}
+
+impl Deref for FinishedAnswer {
+    type Target = AnswerV1;
+
+    fn deref(&self) -> &AnswerV1 {
+        &self.json
+    }
+}
+
+/// JSON has only that form.
+impl Serialize for FinishedAnswer {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        self.json.serialize(serializer)
+    }
 }
 
 impl Answer {
@@ -274,7 +305,7 @@ impl Answer {
         }
     }
 
-    fn shown_tables(&self) -> Vec<TableV1> {
+    fn shown_tables(&self) -> Vec<Table> {
         self.tables.clone().unwrap_or_else(|| vec![self.table.clone()])
     }
 
@@ -301,7 +332,7 @@ impl Answer {
     }
 
     /// Draws all forms of the answer.
-    pub(crate) fn finish(mut self) -> AnswerV1 {
+    pub(crate) fn finish(mut self) -> FinishedAnswer {
         let tone = self.tone();
         repeated_fixes::remove(&mut self.groups);
         layout::sort(&mut self.groups, tone);
@@ -324,7 +355,8 @@ impl Answer {
             closing,
             unknown: &self.unknown,
         };
-        AnswerV1 {
+        let detailed = layout.clone().draw_in_detail();
+        let json = AnswerV1 {
             schema: "answer/1",
             verdict: self.verdict,
             sentences,
@@ -335,15 +367,14 @@ impl Answer {
             risks: self.risks,
             by_coin_toss: self.by_coin_toss,
             problems: self.problems,
-            table: self.table,
+            table: self.table.shown,
             to_do: advice.iter().map(|advice| advice.text.clone()).collect(),
             advice,
             unknown: self.unknown.iter().map(Unknown::to_text).collect(),
             assumed: self.assumed,
             basis: self.basis,
-            step_titles: self.step_titles,
-            detailed: layout.clone().draw_in_detail(),
             parts: layout.draw(),
-        }
+        };
+        FinishedAnswer { json, detailed, step_titles: self.step_titles }
     }
 }

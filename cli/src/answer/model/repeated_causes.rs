@@ -46,11 +46,11 @@ pub(super) fn remove(groups: &mut Vec<Group>) -> Vec<OmittedFinding> {
     move_reason_to_cause(groups);
     remove_explained_reasons(groups);
 
-    // A run finds some causes by itself, in the words that the problem has too.
+    // A run finds some reasons by itself that a problem gives too.
     let of_problems = groups.iter().flatten().filter(|statement| statement.mention != Mention::None);
-    let of_problems = BTreeSet::from_iter(of_problems.map(|statement| statement.clause.clone()));
+    let given = Vec::from_iter(of_problems.filter_map(|statement| statement.explains.clone()));
     groups.retain(|group| match &group[..] {
-        [only] if only.mention == Mention::None => !of_problems.contains(&only.clause),
+        [Statement { mention: Mention::None, explains: Some(reason), .. }] => !given.contains(reason),
         _ => !group.is_empty(),
     });
 

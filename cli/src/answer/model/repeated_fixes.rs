@@ -20,9 +20,9 @@ pub(super) fn remove(groups: &mut Vec<Group>) {
             if one.fixes.is_empty() || !one.steps.is_empty() || !one.weight.has_line() {
                 return true;
             }
-            let is_repeated = one.fixes.iter().all(|fix| advised.contains(fix));
+            let is_repeated = one.fixes.is_subset(&advised);
             advised.extend(one.fixes.iter().cloned());
-            if is_repeated || one.fixes.iter().all(|fix| in_recoveries.contains(fix)) {
+            if is_repeated || one.fixes.is_subset(&in_recoveries) {
                 one.commands.clear();
             }
             if is_repeated && let Some(alternative) = one.alternative.take() {

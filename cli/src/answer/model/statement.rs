@@ -1,14 +1,18 @@
 //! One thing that an answer says. Its line, its sentence and its entry in JSON are all drawn from it.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::mem::{Discriminant, discriminant};
 
 use callboard_plan::advice::Proved;
+use callboard_sim::decisions::served::{UnservedCause, UnservedStore};
 use callboard_sim::impact::Gap;
 use callboard_sim::impact::cause::CauseId;
+use callboard_sim::model::estate::Estate;
 use callboard_sim::model::server_object::ServerObjectKind;
 use callboard_text::phrases::to_sentence;
 use callboard_validator::finding::Finding;
 
+use super::FixId;
 use crate::json::advice::{AdviceCommandV1, AdviceKindV1, AdviceV1};
 use crate::json::parts::{CommandV1, LabelV1, StepV1};
 
@@ -19,7 +23,7 @@ pub(crate) const SIDE_EFFECT: &str = "side effect: ";
 
 /// The thing that a statement is about. An answer keeps only the first statement with a given label and
 /// subject. Objects go by name, because two models of one estate can number them differently.
-#[derive(Debug, Clone, Default, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(crate) enum Subject {
     /// The question as a whole, about which an answer can say many things.
     #[default]
@@ -29,6 +33,8 @@ pub(crate) enum Subject {
     Outage(String),
     /// The configuration that a service loads.
     Configuration(String),
+    /// One kind of reason why SSIS on a node does not serve packages.
+    Unserved(String, Discriminant<UnservedCause>),
     /// The setup of SSIS on all nodes.
     SsisSetup,
     /// A login, a job or the like that a replica lacks.
@@ -48,6 +54,10 @@ pub(crate) enum Subject {
 }
 
 impl Subject {
+    pub(crate) fn of_unserved(estate: &Estate, store: UnservedStore) -> Subject {
+        Subject::Unserved(estate.cluster.nodes[store.node].name.clone(), discriminant(&store.cause))
+    }
+
     pub(crate) fn of_gap(gap: &Gap) -> Subject {
         Subject::ServerObject { server: gap.replica.clone(), kind: gap.kind, name: gap.name.clone() }
     }
@@ -126,8 +136,8 @@ pub(crate) struct Statement {
     pub(super) halves: Option<Box<Halves>>,
     /// The reason that the clause of a cause states.
     pub(super) explains: Option<Subject>,
-    /// The fixes that it advises. Each has one wording, which serves as its identity in all models of an estate.
-    pub(super) fixes: Vec<String>,
+    /// The fixes that it advises.
+    pub(super) fixes: BTreeSet<FixId>,
     /// The clause that is left if another statement advises those fixes.
     pub(super) alternative: Option<String>,
     pub(super) mention: Mention,
@@ -331,8 +341,8 @@ impl Statement {
         Statement { explains, ..self }
     }
 
-    pub(crate) fn advising(self, fixes: Vec<String>) -> Statement {
-        Statement { fixes, ..self }
+    pub(crate) fn advising(self, fixes: impl IntoIterator<Item = FixId>) -> Statement {
+        Statement { fixes: fixes.into_iter().collect(), ..self }
     }
 
     /// Offers something else before its own advice.

@@ -1,13 +1,13 @@
 use super::*;
 use crate::json::parts::StepV1;
 
-fn answer_of(statements: impl IntoIterator<Item = Statement>) -> AnswerV1 {
+fn answer_of(statements: impl IntoIterator<Item = Statement>) -> FinishedAnswer {
     let mut answer = Answer::new(Headline::of_verdict(Verdict::No).saying(r#""Data" stays offline"#));
     answer.add_all(statements);
     answer.finish()
 }
 
-fn lines(answer: &AnswerV1) -> Vec<String> {
+fn lines(answer: &FinishedAnswer) -> Vec<String> {
     let all = answer.parts.lines().chain([&answer.parts.next]);
     all.map(|line| format!("{}|{}", line.label.title(), line.text)).collect()
 }

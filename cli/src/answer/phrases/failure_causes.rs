@@ -15,7 +15,7 @@ use callboard_text::takeover::{describe_fix, describe_flaw};
 
 use super::wording::{format_node, format_nodes, format_resource, format_resources, format_role};
 use super::{fixes, replicas};
-use crate::answer::{Statement, Subject};
+use crate::answer::{FixId, Statement, Subject};
 use crate::json::parts::LabelV1;
 
 pub(crate) fn describe_resource_failure(estate: &Estate, failure: &ResourceFailure) -> String {
@@ -43,8 +43,8 @@ pub(crate) fn explain_failed_action(estate: &Estate, order: &FailedCommand) -> (
             node(flaw.node),
             describe_flaw(estate, flaw)
         );
-        let fix = describe_fix(estate, flaw);
-        return (clause, Some(Statement::to_do(format!("first {fix}")).advising(vec![fix])));
+        let fix = Statement::to_do(format!("first {}", describe_fix(estate, flaw)));
+        return (clause, Some(fix.advising([FixId::of_flaw(estate, flaw)])));
     }
     let what = match (order.failure, &order.cause) {
         (CommandFailure::Refused(..), Some(CommandFailureCause::NotAPossibleOwner(..))) => {
@@ -88,10 +88,12 @@ pub(crate) fn explain_failed_action(estate: &Estate, order: &FailedCommand) -> (
             group.map(|group| replicas::sql_failover_advice(estate, group))
         }
         (CommandFailureCause::NotAPossibleOwner(to, barred), _) => {
-            let fixes =
-                describe_all(estate, &Vec::from_iter(barred.iter().map(|one| Fix::AllowOwner(*one, *to))));
-            let clause = format!("choose another node, or {} once it is prepared", fixes.concat());
-            Some(Statement::to_do(clause).advising(fixes))
+            let fixes = Vec::from_iter(barred.iter().map(|one| Fix::AllowOwner(*one, *to)));
+            let clause = format!(
+                "choose another node, or {} once it is prepared",
+                describe_all(estate, &fixes).concat()
+            );
+            Some(Statement::to_do(clause).advising(FixId::of_all(estate, &fixes)))
         }
         (CommandFailureCause::CandidateNodesPaused(paused), _) => {
             Some(replicas::advice_to_resume(estate, *paused))

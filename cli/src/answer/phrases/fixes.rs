@@ -8,14 +8,13 @@ use callboard_text::fixes::{describe_with_precautions, side_effects};
 use callboard_text::phrases::{display_host, quoted_name};
 
 use crate::answer::Statement;
-use crate::answer::model::SIDE_EFFECT;
+use crate::answer::model::{FixId, SIDE_EFFECT};
 use crate::json::parts::{CommandV1, LabelV1};
 
 /// Returns the fixes with their command and their side effects. `ending` follows their words.
 pub(super) fn advise(estate: &Estate, label: LabelV1, fixes: &[Fix], ending: &str) -> Statement {
-    let steps = describe_with_precautions(estate, fixes);
-    Statement::new(label, steps.join("; then ") + ending)
-        .advising(steps)
+    Statement::new(label, describe_with_precautions(estate, fixes).join("; then ") + ending)
+        .advising(FixId::of_all(estate, fixes))
         .with_commands(only_command(estate, fixes).map(CommandV1::on_server))
         .with_remarks(side_effects(estate, fixes).iter().map(|effect| format!("{SIDE_EFFECT}{effect}")))
 }

@@ -13,7 +13,7 @@ use callboard_text::phrases::quote_argument;
 use callboard_validator::change::ssis::Layout;
 
 use super::wording::format_node;
-use crate::answer::{Statement, Subject};
+use crate::answer::{FixId, Statement, Subject};
 
 /// Says that a workstation is assumed, if it is.
 pub(crate) fn describe_assumed_workstation(estate: &Estate) -> Option<String> {
@@ -138,5 +138,7 @@ pub(crate) fn advise_on_unserved(estate: &Estate, client: ClientId, cause: Unser
         UnservedCause::NoService | UnservedCause::NotConfigured(_) | UnservedCause::LocalFolder => true,
     };
     let subject = if can_be_planned { Subject::SsisSetup } else { Subject::Question };
-    Statement::to_do(describe_how_to_serve(estate, cause)).about(subject)
+    Statement::to_do(describe_how_to_serve(estate, cause))
+        .about(subject)
+        .advising([FixId::of_unserved(cause)])
 }

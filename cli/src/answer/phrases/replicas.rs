@@ -22,7 +22,7 @@ use callboard_text::tsql;
 
 use super::wording::{format_node, format_nodes, format_resource, format_role, quoted_group_name};
 use super::{fixes, stalls};
-use crate::answer::Statement;
+use crate::answer::{FixId, Statement};
 use crate::json::parts::{CommandV1, LabelV1};
 
 /// Describes why a replica cannot become the primary, as a clause.
@@ -141,8 +141,9 @@ pub(crate) fn advise_on_obstacle(names: &dyn Names, unfit: &IneligibleReplica, e
         AsynchronousCommit => {
             let mut replicas = estate.replicas.iter().filter(|one| one.availability_group == group);
             let too = if replicas.any(|one| one.modes.is_synchronous()) { "" } else { ", the primary too" };
-            let fix = describe_all(names, &[Fix::Synchronous(unfit.replica)]).concat();
-            to_do(format!("{fix}{too}, and {wait}")).advising(vec![fix])
+            let fix = [Fix::Synchronous(unfit.replica)];
+            let advice = to_do(format!("{}{too}, and {wait}", describe_all(names, &fix).concat()));
+            if names.stands_for_many() { advice } else { advice.advising(FixId::of_all(estate, &fix)) }
         }
         AsynchronousCommitOnPrimary => to_do(format!("set the primary to synchronous commit, and {wait}")),
         NotAPossibleOwner | ManualFailoverMode | ManualFailoverModeOnPrimary => {

@@ -14,7 +14,7 @@ use callboard_text::phrases::{display_duration, display_host, join_list};
 use callboard_text::takeover::describe_fix;
 use callboard_text::{fixes, printable, tsql};
 
-use crate::answer::Statement;
+use crate::answer::{FixId, Statement};
 use crate::json::parts::CommandV1;
 
 pub(crate) struct StallWording {
@@ -111,8 +111,8 @@ pub(super) fn advise(estate: &Estate, id: ReplicaId) -> Option<Statement> {
     steps.extend(stalls.iter().map(|stall| describe(estate, id, *stall, true).fix));
     let fixes: Option<Vec<Fix>> = stalls.iter().map(|stall| Fix::of_stall(estate, id, *stall)).collect();
     let command = fixes.and_then(|fixes| only_command(estate, &fixes)).map(CommandV1::on_server);
-    (!steps.is_empty())
-        .then(|| Statement::to_do(steps.join("; then ")).with_commands(command).advising(steps))
+    let advice = Statement::to_do(steps.join("; then ")).with_commands(command);
+    (!steps.is_empty()).then(|| advice.advising([FixId::of_data_movement(estate, id)]))
 }
 
 /// Returns the steps to take before a replica gets data again, so that no automatic failover upgrades its databases.

@@ -29,10 +29,10 @@ use super::phrases::plan_reasons::{
 };
 use super::phrases::{risks, unknown};
 use super::simulation::harms::PLAN_WORDING;
-use super::{Answer, Priority, Prominence, Statement, checkup};
+use super::{Answer, FinishedAnswer, Priority, Prominence, Statement, checkup};
 use crate::answer::checkup::{DescribedProblem, DescribedProblems};
 use crate::answer::phrases::origin;
-use crate::json::answer::{AnswerV1, InterruptedRoleV1};
+use crate::json::answer::InterruptedRoleV1;
 use crate::json::availability::DataLossV1;
 use crate::json::parts::{CommandV1, LabelV1};
 use crate::json::reasons::{VerdictReasonKind, VerdictReasonV1};
@@ -80,7 +80,7 @@ pub(crate) fn plan_answer(
     remaining: Option<&Remaining>,
     place: PlanPlace<'_>,
     Hints { free_folder, plan_with_group, estate_name }: Hints<'_>,
-) -> AnswerV1 {
+) -> FinishedAnswer {
     let verdict = plan_verdict(plan, document).into();
     let mut answer = Answer::new(headline::headline(document, verdict));
     // A plan that takes the place of this one goes to the same file.
@@ -276,13 +276,12 @@ fn add_outages(answer: &mut Answer, plan: &Plan, document: &PlanDocument) {
 
 fn add_warnings(answer: &mut Answer, plan: &Plan, document: &PlanDocument) {
     let warnings = document.warnings_by_weight();
-    let texts = document
-        .groups
-        .fold_with_positions(&Vec::from_iter(warnings.iter().map(|one| one.reason.line.clone())));
+    let lines = Vec::from_iter(warnings.iter().map(|one| one.reason.line.clone()));
     let joint_risks = redundancy::join(plan, &warnings);
     let mut stated = Vec::new();
-    for (at, text) in texts {
-        let warning = state_warning(warnings[at], text);
+    for class in document.groups.classify_lines(&lines) {
+        let at = class.members[0];
+        let warning = state_warning(warnings[at], class.word(&lines), class.groups.is_some());
         let Some(joint) = joint_risks.iter().find(|joint| joint.members.contains(&at)) else {
             stated.push(vec![warning]);
             continue;
@@ -336,12 +335,12 @@ fn add_held_log(answer: &mut Answer, plan: &Plan) {
     }
 }
 
-fn state_warning(warning: &WeightedWarning, text: String) -> Statement {
+fn state_warning(warning: &WeightedWarning, text: String, is_folded: bool) -> Statement {
     let is_risk = matches!(warning.weight, WarningWeight::LastingRisk | WarningWeight::GraveRisk);
     let label = if is_risk { LabelV1::Risk } else { LabelV1::Warning };
     match warning.rule {
         Some(rule) => Statement::verbatim(label, format!("{text} ({rule})")),
-        None if text != warning.reason.text() => Statement::verbatim(label, text),
+        None if is_folded => Statement::verbatim(label, text),
         None => state_reason(label, &warning.reason),
     }
 }

@@ -14,8 +14,7 @@ use callboard_text::like_groups::MIN_FOLDED_GROUPS;
 use callboard_text::phrases::truncate_chars;
 use callboard_validator::change::{Repair, Setting};
 
-use crate::answer::Answer;
-use crate::json::answer::TableV1;
+use crate::answer::{Answer, Table};
 
 const MAX_LISTED_STEPS: usize = 50;
 
@@ -46,8 +45,8 @@ pub(super) fn add_tables(answer: &mut Answer, plan: &Plan, document: &PlanDocume
         awaited.extend(before.into_iter().chain(after));
     }
     answer.step_titles = document.steps.iter().map(|step| step.title.clone()).collect();
-    answer.table = TableV1::of(&["STEP", "WHO", "INTERRUPTS", "UNDO"], in_json, MAX_LISTED_STEPS);
-    let shown = TableV1::of(&["#", "STEP", "HOW", "INTERRUPTS", "ROLLBACK"], shown, MAX_LISTED_STEPS);
+    answer.table = Table::of(&["STEP", "WHO", "INTERRUPTS", "UNDO"], in_json, MAX_LISTED_STEPS);
+    let shown = Table::of(&["#", "STEP", "HOW", "INTERRUPTS", "ROLLBACK"], shown, MAX_LISTED_STEPS);
     // Nobody may run the steps of a blocked plan, so they are left to `-v`.
     answer.tables = Some(Vec::from_iter(document.gate.open.then_some(shown)));
 }

@@ -24,9 +24,8 @@ use super::phrases::origin;
 use super::phrases::validation::finding_clause;
 use super::phrases::wording::simulation_disclaimer;
 use super::simulation::AssessedRun;
-use super::{Answer, Citation, Headline, Mention, Priority, Prominence, Statement, Subject, checkup};
+use super::{Answer, Citation, Headline, Mention, Priority, Prominence, Statement, Subject, Table, checkup};
 use crate::answer::simulation::harms::PLAN_WORDING;
-use crate::json::answer::TableV1;
 use crate::json::parts::{CommandV1, LabelV1, ToneV1};
 use crate::scenarios::outcome::{Outcome, Relocation, ScenarioImpact, TestDoubt};
 
@@ -300,8 +299,8 @@ fn describe_steps(
 
     // A scenario is judged by its expectations, and has its timeline in a section.
     (answer.verdict, answer.reasons) = (None, Vec::new());
-    if answer.table.columns.is_empty() {
-        answer.table = TableV1::default();
+    if answer.table.shown.columns.is_empty() {
+        answer.table = Table::default();
     }
     answer
 }
@@ -352,7 +351,7 @@ pub(crate) fn scenario_suite_answer(
         .iter()
         .filter(|_| total <= MAX_LISTED_SCENARIOS)
         .map(|one| (one.result_word(), one.title().to_owned()));
-    answer.table = TableV1::of(
+    answer.table = Table::of(
         &["RESULT", "SCENARIO"],
         broken.chain(wrong).chain(fine).map(|(result, text)| vec![result.to_owned(), text]).collect(),
         MAX_LISTED_SCENARIOS,

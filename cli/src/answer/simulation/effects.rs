@@ -255,7 +255,8 @@ impl AssessedRun<'_> {
         }
         answer.state(LabelV1::Problem, [format!("afterwards {}", join_list(replies, "and"))]);
         if let Some((client, unserved)) = refusals.iter().find_map(|one| Some((one.client, one.unserved?))) {
-            answer.state(LabelV1::Cause, [packages::describe_why_unserved(estate, unserved)]);
+            let cause = Statement::new(LabelV1::Cause, packages::describe_why_unserved(estate, unserved));
+            answer.add(cause.explaining(Some(Subject::of_unserved(estate, unserved))));
             return answer.add(packages::advise_on_unserved(estate, client, unserved.cause));
         }
         let hop = CommandV1::callboard(format!("hop {}", quote_argument(self.path)));

@@ -42,10 +42,10 @@ use callboard_validator::finding::Finding;
 
 use super::phrases::wording::{self, format_node, format_resource, format_resources, format_role};
 use super::phrases::{failure_causes, recovery, risks, unknown};
-use super::{Answer, Statement};
+use super::{Answer, Statement, Table};
 use crate::answer::phrases::origin;
 use crate::answer::phrases::takeover;
-use crate::json::answer::{InterruptedRoleV1, TableV1};
+use crate::json::answer::InterruptedRoleV1;
 use crate::json::parts::LabelV1;
 use crate::json::reasons::VerdictReasonV1;
 
@@ -324,11 +324,11 @@ impl AssessedRun<'_> {
     }
 
     /// Returns the timeline if it is short and about one role, or else a row for each role.
-    fn table(&self) -> TableV1 {
+    fn table(&self) -> Table {
         let hits = &self.effects().interrupted_roles;
         let timeline = (hits.len() <= 1).then(|| timeline::timeline_rows(self, hits));
         if let Some(rows) = timeline.filter(|rows| (2..=MAX_TABLE_ROWS).contains(&rows.len())) {
-            return TableV1::of(&[], rows, MAX_TABLE_ROWS);
+            return Table::of(&[], rows, MAX_TABLE_ROWS);
         }
         let row = |hit: &RoleImpact| {
             let offline = match (self.outage_length(hit), self.recovery_time(hit)) {
@@ -343,7 +343,7 @@ impl AssessedRun<'_> {
             let after = hit.offline.map_or("offline".to_owned(), |_| self.owner_name(hit));
             vec![self.role_label(hit), offline, before, after]
         };
-        TableV1::of(&["ROLE", "OFFLINE", "BEFORE", "AFTER"], hits.iter().map(row).collect(), MAX_TABLE_ROWS)
+        Table::of(&["ROLE", "OFFLINE", "BEFORE", "AFTER"], hits.iter().map(row).collect(), MAX_TABLE_ROWS)
     }
 
     fn add_assumptions(&self, answer: &mut Answer) {

@@ -16,8 +16,7 @@ use crate::answer::phrases::actions;
 use crate::answer::phrases::wording::{
     format_node, format_resource, format_resources, format_role, quoted_group_name,
 };
-use crate::answer::{Answer, Headline, Statement};
-use crate::json::answer::TableV1;
+use crate::answer::{Answer, Headline, Statement, Table};
 use crate::json::parts::LabelV1;
 
 const MAX_LISTED_ROLES: usize = 6;
@@ -201,7 +200,7 @@ impl AssessedRun<'_> {
         } else {
             let row = |hit: &&RoleImpact| vec![self.role_label(hit), self.time_offline(hit), self.way(hit)];
             let rows = recovered.iter().map(row).collect();
-            answer.tables = Some(vec![TableV1::of(&["ROLE", "DOWNTIME", "NODE"], rows, MAX_LISTED_ROLES)]);
+            answer.tables = Some(vec![Table::of(&["ROLE", "DOWNTIME", "NODE"], rows, MAX_LISTED_ROLES)]);
             let how = if self.has_manual_recovery() { "" } else { " automatically" };
             if recovered.iter().any(|hit| self.is_not_working(hit)) {
                 format!("{} roles come online again, but not all of them work", recovered.len())

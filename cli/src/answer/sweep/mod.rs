@@ -27,8 +27,7 @@ use super::checkup::existing_problems;
 use super::phrases::actions::{describe_action, describe_action_sequence};
 use super::phrases::wording::{self, format_roles};
 use super::phrases::{shared_volumes, unknown};
-use super::{Answer, Headline, Priority, Prominence, Statement, chains};
-use crate::json::answer::TableV1;
+use super::{Answer, Headline, Priority, Prominence, Statement, Table, chains};
 use crate::json::parts::{CommandV1, LabelV1, ToneV1};
 use crate::json::reasons::{VerdictReasonKind, VerdictReasonV1};
 use crate::json::sweep::SweepV1;
@@ -257,7 +256,7 @@ fn longest_redo(estate: &Estate) -> Option<Millis> {
 }
 
 /// A table that is cut keeps the time that the headline names, and the loss of a node.
-fn fault_table(estate: &Estate, faults: &SingleFaultTable<'_>) -> TableV1 {
+fn fault_table(estate: &Estate, faults: &SingleFaultTable<'_>) -> Table {
     let roles = estate.groups.ids().filter(|role| !estate.groups[*role].is_available_storage);
     let all_roles = roles.filter(|role| !impact::services(estate, *role).is_empty()).count();
     let ranked = faults.ranked();
@@ -271,7 +270,9 @@ fn fault_table(estate: &Estate, faults: &SingleFaultTable<'_>) -> TableV1 {
     shown.sort_unstable();
 
     let shown = shown.into_iter().map(|at| rows[at].clone()).collect();
-    TableV1 { rows: shown, ..TableV1::of(&["IF", "ROLES", "RESULT"], rows, MAX_TABLE_ROWS) }
+    let mut table = Table::of(&["IF", "ROLES", "RESULT"], rows, MAX_TABLE_ROWS);
+    table.shown.rows = shown;
+    table
 }
 
 fn fault_table_row(estate: &Estate, row: &FaultTableRow<'_>, all_roles: usize) -> Vec<String> {

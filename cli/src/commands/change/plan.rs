@@ -346,7 +346,7 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     }
     if let Some(mut file) = file {
         // No hash covers the parts, so the file that people approve must not have them.
-        let answer = AnswerV1 { parts: PartsV1::default(), ..answer };
+        let answer = AnswerV1 { parts: PartsV1::default(), ..answer.json };
         write_json(&WithAnswer { answer: Some(&answer), result: document.to_file() }, &mut file.bytes)?;
         save_result(&PendingWrite { is_private, ..file }, io)?;
     }

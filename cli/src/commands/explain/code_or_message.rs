@@ -210,7 +210,7 @@ fn print_messages_and_incidents(
             let errors = if question.is_some() { errors } else { LogErrors::default() };
             let logs = has_records.then(|| logs.into_json(&errors, &files));
             let mut result = ExplainV1::found(&text, &found).with_logs(logs).with_inquiry(inquiry);
-            result.parts = about_file.is_none().then_some(answer.parts);
+            result.parts = about_file.is_none().then_some(answer.json.parts);
             write_json(&result, io.out)?;
         }
         Format::Text if about_file.is_some() => {}

@@ -7,10 +7,10 @@ use callboard_validator::check;
 
 use super::text::TextQuery;
 use crate::answer;
+use crate::answer::FinishedAnswer;
 use crate::commands::hop::estate::consult;
 use crate::inputs;
 use crate::io::Io;
-use crate::json::answer::AnswerV1;
 use crate::json::symptom::InquiryV1;
 
 impl TextQuery<'_> {
@@ -20,7 +20,7 @@ impl TextQuery<'_> {
         found: &MessageSearchResult,
         complaint: Option<&'static Complaint>,
         io: &mut Io<'_>,
-    ) -> Option<(AnswerV1, InquiryV1)> {
+    ) -> Option<(FinishedAnswer, InquiryV1)> {
         let path = self.cluster?;
         // Beside a file, a topic such as "double hop" is a question about that file.
         let is_topic = found.quality == MatchQuality::Topic;

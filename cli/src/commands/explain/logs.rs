@@ -19,10 +19,9 @@ use crate::answer::incident::lines::{RowLimits, describe_logs};
 use crate::answer::incident::ranking::choose_lead;
 use crate::answer::incident::tables::LogTables;
 use crate::answer::simulation::harms::PLAN_WORDING;
-use crate::answer::{self, Answer};
+use crate::answer::{self, Answer, FinishedAnswer};
 use crate::error::Error;
 use crate::io::Io;
-use crate::json::answer::AnswerV1;
 use crate::json::explain::ExplainV1;
 use crate::json::write_json;
 use crate::notices::NoticeKind;
@@ -150,7 +149,7 @@ pub(super) fn print_logs(
         ExplainFormat::Json => {
             let found = focus.message(&logs).map_or(&found, |error| &error.found);
             let mut result = ExplainV1::found(query, found).with_logs(Some(logs.into_json(&errors, &files)));
-            result.parts = Some(answer.parts);
+            result.parts = Some(answer.json.parts);
             write_json(&result, io.out)?;
         }
     }
@@ -163,7 +162,7 @@ fn describe(
     focus: &Focus<'_>,
     reply: Option<&Answer>,
     limits: RowLimits,
-) -> AnswerV1 {
+) -> FinishedAnswer {
     let mut answer = describe_logs(logs, tables, focus, limits);
     if let Some(reply) = reply {
         answer.append(reply.clone());
@@ -177,7 +176,7 @@ fn fit_to_console(
     tables: LogTables<'_>,
     focus: &Focus<'_>,
     reply: Option<&Answer>,
-) -> AnswerV1 {
+) -> FinishedAnswer {
     let mut limits = RowLimits::FULL;
     loop {
         let answer = describe(logs, tables, focus, reply, limits);

@@ -13,12 +13,12 @@ use callboard_validator::change::ClusterDescription;
 use callboard_validator::check;
 use callboard_validator::finding::NotChecked;
 
+use crate::answer::FinishedAnswer;
 use crate::answer::checkup::Facts;
 use crate::answer::simulation::harms::PLAN_WORDING;
 use crate::commands::accepted::Accepted;
 use crate::error::Error;
 use crate::io::Io;
-use crate::json::answer::AnswerV1;
 use crate::json::symptom::InquiryV1;
 use crate::notices::NoticeKind;
 use crate::{answer, inputs};
@@ -40,7 +40,7 @@ impl TextQuery<'_> {
         &self,
         found: &MessageSearchResult,
         io: &mut Io<'_>,
-    ) -> Result<(AnswerV1, InquiryV1), Error> {
+    ) -> Result<(FinishedAnswer, InquiryV1), Error> {
         let text = self.text;
         if text.trim().eq_ignore_ascii_case(LIST_OF_SYMPTOMS) {
             return Ok(answer::complaint::list(self.cluster));

@@ -5,9 +5,10 @@ use clap::builder::PossibleValuesParser;
 use clap::{Arg, ValueEnum};
 use serde::Serialize;
 
+use crate::answer::FinishedAnswer;
 use crate::error::Error;
 use crate::io::Io;
-use crate::json::answer::{AnswerV1, WithAnswer};
+use crate::json::answer::WithAnswer;
 use crate::json::write_json;
 use crate::render::answer::list_sentences;
 use crate::render::parts::{self, Detail};
@@ -76,7 +77,7 @@ impl VerbosityOptions {
     pub(crate) fn write_answer<T: Serialize>(
         &self,
         format: AnswerFormat,
-        answer: &AnswerV1,
+        answer: &FinishedAnswer,
         result: impl FnOnce() -> T,
         (names, section): (&[&str], SectionPrinter<'_>),
         io: &mut Io<'_>,

@@ -24,6 +24,7 @@ use super::change::stored::LoadedPlan;
 use super::options::files::prepare_output_file;
 use super::options::output_name::{make_room, save_result};
 use super::{accepted, save_files, sweep};
+use crate::answer::FinishedAnswer;
 use crate::answer::checkup::DescribedProblem;
 use crate::answer::checkup::DescribedProblems;
 use crate::answer::fleet::{Earlier, Fleet, reasons};
@@ -34,7 +35,7 @@ use crate::error::Error;
 use crate::exit::Exit;
 use crate::inputs;
 use crate::io::Io;
-use crate::json::answer::{AnswerV1, WithAnswer};
+use crate::json::answer::WithAnswer;
 use crate::json::checkup::StatusV1;
 use crate::json::fleet::ClusterRowV1;
 use crate::json::write_json;
@@ -272,7 +273,7 @@ fn prepare_json_file(
     Ok(None)
 }
 
-fn to_json(report: &ReportV1, answer: &AnswerV1) -> Result<Vec<u8>, Error> {
+fn to_json(report: &ReportV1, answer: &FinishedAnswer) -> Result<Vec<u8>, Error> {
     let mut bytes = Vec::new();
     write_json(&WithAnswer { answer: Some(answer), result: report }, &mut bytes)?;
     Ok(bytes)
@@ -281,7 +282,7 @@ fn to_json(report: &ReportV1, answer: &AnswerV1) -> Result<Vec<u8>, Error> {
 fn write_report(
     args: &Args,
     report: &ReportV1,
-    answer: &AnswerV1,
+    answer: &FinishedAnswer,
     fleet: Option<&Fleet<'_>>,
     outputs: Outputs,
     io: &mut Io<'_>,

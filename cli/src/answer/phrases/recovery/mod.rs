@@ -30,7 +30,7 @@ use self::commands::Instruction;
 use super::failure_causes::availability_group_of_role;
 use super::wording::{format_nodes, format_resources, format_roles};
 use crate::answer::phrases::packages::describe_unserved;
-use crate::answer::{Priority, Prominence, Statement};
+use crate::answer::{FixId, Priority, Prominence, Statement};
 use crate::json::advice::{AdviceKindV1, AdviceV1, WayBackV1};
 use crate::json::parts::{LabelV1, StepV1};
 
@@ -187,16 +187,12 @@ pub(crate) fn describe_giving_way(estate: &Estate, sides: Split) -> String {
     }
 }
 
-fn fixes_in(estate: &Estate, path: &Path) -> Vec<String> {
+fn fixes_in(estate: &Estate, path: &Path) -> BTreeSet<FixId> {
     let resumes = path.actions().filter_map(|action| {
         if let Action::Resume { node, .. } = action { Some(Fix::resume_node(estate, *node)) } else { None }
     });
-    path.steps
-        .iter()
-        .filter_map(|step| step.fix.clone())
-        .chain(resumes)
-        .map(|fix| describe(estate, &fix))
-        .collect()
+    let fixes = path.steps.iter().filter_map(|step| step.fix.clone()).chain(resumes);
+    FixId::of_all(estate, &Vec::from_iter(fixes))
 }
 
 fn label_of_way(at: usize) -> LabelV1 {
