@@ -18,7 +18,15 @@ import history  # noqa: E402
 import nights  # noqa: E402
 import runs  # noqa: E402
 from export import Export  # noqa: E402
-from printed import Miss, Printed, judge_advice, judge_causes, judge_codes, judge_counts, judge_size  # noqa: E402
+from printed import (  # noqa: E402
+    Miss,
+    Printed,
+    judge_advice,
+    judge_causes,
+    judge_codes,
+    judge_counts,
+    judge_size,
+)
 from renaming import Renaming  # noqa: E402
 from seeds import Json, NoAnswer, Outcome, check_seeds  # noqa: E402
 
