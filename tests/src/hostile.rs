@@ -105,6 +105,7 @@ pub fn exported(format: FindingsFormat, name: &str, report: &Report) -> String {
         reports: std::slice::from_ref(report),
         rules: RULES,
         fail_on: Severity::Error,
+        is_complete: true,
     };
     formats::write(format, checked, &mut Io::captured(&mut out, &mut err)).expect("memory can be written");
     String::from_utf8(out).expect("the program prints UTF-8")

@@ -57,6 +57,8 @@ pub struct ValidationResults<'a> {
     pub rules: &'a [&'static Rule],
     /// The lowest severity that fails the command.
     pub fail_on: Severity,
+    /// Whether every file could be read.
+    pub is_complete: bool,
 }
 
 impl<'a> ValidationResults<'a> {

@@ -72,3 +72,20 @@ rm ./*.toml; grep -l S3cret ./* | xargs stat -c '%a %n'; stat -c '%a %n' checkli
 #> 600 ./formatted.json
 #> 600 ./plan.json
 #> 644 checklist.md
+
+## A file in the place of an export fails the check, whatever it holds
+mkdir -p week/alma week/other && cp "$PROJECT/tests/fixtures/exports/alma.collected.json" week/alma
+check() { callboard validate week --only CLU041 | grep -o 'other/.*\|^\[exit.*' | cut -c 1-170; rm week/other/*; }
+echo '<!DOCTYPE html><html>401 Unauthorized</html>' > week/other/export.json && check
+echo 'version https://git-lfs.github.com/spec/v1' > week/other/export.json && check
+echo '{"message": "401 Unauthorized"}' > week/other/callboard-N1-2026-06-01T120000.json && check
+printf '{\n  "sche' > week/other/callboard-N1-2026-06-01T120000.json
+callboard validate week --format sarif | grep -o '"executionSuccessful.*\|^\[exit.*'
+#> other/export.json:1: this file cannot be read, so its facts are not checked: it is a web page
+#> [exit 2]
+#> other/export.json:1: this file cannot be read, so its facts are not checked: it is only a pointer of Git LFS
+#> [exit 2]
+#> other/callboard-N1-2026-06-01T120000.json:1: this file cannot be read, so its facts are not checked: it has the name of the collector's file, but nothing that the collect
+#> [exit 2]
+#> "executionSuccessful": false,
+#> [exit 2]

@@ -161,7 +161,7 @@ pub fn read_file_start(files: &dyn Files, name: &str, origin: FileNameOrigin) ->
 pub fn is_export(files: &dyn Files, name: &str, origin: FileNameOrigin) -> bool {
     if !archive::is_archive(files, name, origin) {
         return read::read_file_start(files, name, origin).is_ok_and(|start| {
-            read::formats::looks_like_export(&start) || read::is_emptied_export(name, origin, &start)
+            read::formats::looks_like_export(&start) || read::is_meant_as_export(name, origin, &start)
         });
     }
     let mut found = false;

@@ -125,7 +125,7 @@ impl ExportPart {
             return Vec::new();
         }
         let is_export =
-            read::formats::looks_like_export(&start) || read::is_emptied_export(name, origin, &start);
+            read::formats::looks_like_export(&start) || read::is_meant_as_export(name, origin, &start);
         let mut history = LoggedTimesAndMoves::default();
         let export = match read::read_export(files, name, origin, &mut history) {
             Ok(export) => export,

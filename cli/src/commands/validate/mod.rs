@@ -179,7 +179,8 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         }
     }
 
-    let checked = ValidationResults { names: &names, reports: &reports, rules: &rules, fail_on };
+    let checked =
+        ValidationResults { names: &names, reports: &reports, rules: &rules, fail_on, is_complete: all_read };
     formats::write_with_answer(args.format, checked, &answer, Detail::of(args.view.verbose), io)?;
     if args.format == FindingsFormat::Text {
         let colour = io.colour;

@@ -49,7 +49,8 @@ pub(super) fn build_sarif_log(checked: ValidationResults<'_>) -> SarifLog {
         .into_iter()
         .map(|name| SarifArtifact { location: artifact_location(name), roles: ["analysisTarget"] })
         .collect();
-    let invocation = Invocation { execution_successful: true, tool_execution_notifications: notifications };
+    let invocation =
+        Invocation { execution_successful: checked.is_complete, tool_execution_notifications: notifications };
     let run = SarifRun {
         tool: SarifTool { driver },
         invocations: [invocation],

@@ -101,17 +101,43 @@ fn with_line_feeds(text: &str) -> String {
     }
 }
 
-/// Returns whether a file in a folder is a JSON file of which nothing was written or copied, as on a full disk. A shell
-/// also empties the file to which it redirects an answer, and only its name tells that one apart.
-pub(super) fn is_emptied_export(name: &str, origin: FileNameOrigin, start: &str) -> bool {
+/// Returns whether a file in a folder stands in the place of an export, whatever it holds.
+pub(super) fn is_meant_as_export(name: &str, origin: FileNameOrigin, start: &str) -> bool {
+    origin == FileNameOrigin::Named && has_name_of_collector(name)
+        || describe_failed_copy(name, origin, start).is_some()
+}
+
+/// The collector names its file `callboard-NODE-2027-01-08T190000.json`.
+fn has_name_of_collector(name: &str) -> bool {
+    const TIME: &str = "-0000-00-00t000000.json";
+    let name = name.rsplit('/').next().unwrap_or(name).to_lowercase();
+    let shape = name.replace(|letter: char| letter.is_ascii_digit(), "0");
+    name.starts_with("callboard-") && !name.starts_with("callboard-chain-") && shape.ends_with(TIME)
+}
+
+/// Says what a JSON file in a folder holds if it was not written or copied, as on a full disk or after a failed download. A
+/// shell also empties the file to which it redirects an answer, and only its name tells that one apart.
+fn describe_failed_copy(name: &str, origin: FileNameOrigin, start: &str) -> Option<&'static str> {
     const OUTPUTS: [&str; 8] = ["answer", "findings", "out", "output", "plan", "report", "result", "results"];
     let name = name.rsplit('/').next().unwrap_or(name).to_lowercase();
     let mut words = name.split(|letter: char| !letter.is_alphabetic());
+    if origin != FileNameOrigin::Named
+        || !name.ends_with(".json")
+        || words.any(|word| OUTPUTS.contains(&word))
+    {
+        return None;
+    }
 
-    origin == FileNameOrigin::Named
-        && name.ends_with(".json")
-        && start.trim().is_empty()
-        && !words.any(|word| OUTPUTS.contains(&word))
+    let begins_with = |words: &str| {
+        start.trim_start().get(..words.len()).is_some_and(|own| own.eq_ignore_ascii_case(words))
+    };
+    if start.trim().is_empty() {
+        Some("it is empty")
+    } else if begins_with("<html") || begins_with("<!doctype html") {
+        Some("it is a web page")
+    } else {
+        begins_with("version https://git-lfs").then_some("it is only a pointer of Git LFS")
+    }
 }
 
 /// Detects the format of one file and parses it into records. The error says why none of it could be read.
@@ -127,8 +153,8 @@ pub(super) fn read_export(
     if let Some(what) = formats::describe_binary_file(&start) {
         return Err(what);
     }
-    if is_emptied_export(name, origin, &start) {
-        return Err("it is empty".to_owned());
+    if let Some(what) = describe_failed_copy(name, origin, &start) {
+        return Err(what.to_owned());
     }
 
     let whole_file = || read_whole_file(files, name, origin, &start).map_err(|why| why.to_string());
@@ -177,6 +203,11 @@ pub(super) fn read_export(
         let other = NON_EXPORT_MARKERS.iter().find(|(words, _)| start.contains(words)).map(|(_, what)| *what);
         export.format =
             other.unwrap_or(if text.trim().is_empty() { "an empty file" } else { "no known export" });
+        if is_meant_as_export(name, origin, &start) {
+            return Err(
+                "it has the name of the collector's file, but nothing that the collector writes".to_owned()
+            );
+        }
         if origin == FileNameOrigin::Typed {
             let what = formats::describe_foreign_file(&start, FileCommand::Import);
             let what = what.unwrap_or_else(|| format!("it is {}", export.format));
