@@ -143,3 +143,25 @@ with_hr
 sed -i '/name = "HR SSIS"/s/, restart-action = 1//' estate.toml
 callboard validate estate.toml --only CLU004 | labelled Fix Try
 #> Fix      set `restart-action = 1` for HR SSIS, or accept it in callboard-accepted.toml if you want the failover
+
+## A local folder for which nobody has looked may hold packages
+finance
+sed -i 's/E:\\Packages/C:\\ETL/' MsDtsSrvr.ini.xml
+callboard plan estate.toml --change fix | labelled 'To do' | grep ETL
+#> To do    Before you start, copy the packages in C:\ETL on N1 to E:\Packages, with dtutil /COPY, because SSIS will no longer show them.
+#>          Before you start, copy the packages in C:\ETL on N2 to E:\Packages, with dtutil /COPY, because SSIS will no longer show them.
+
+## An instance with a slash, or without its host, is corrected and not kept
+for server in FINSQL/FIN FIN; do
+    finance -e '/type = "SQL Server"/{s/depends-on/instance-name = "FIN", &/}'
+    sed -i "s|<ServerName>[^<]*|<ServerName>$server|" MsDtsSrvr.ini.xml
+    callboard validate estate.toml | grep -o 'change ServerName.*'
+done
+#> change ServerName from "FINSQL/FIN" to "FINSQL\FIN" in E:\SSIS\MsDtsSrvr.ini.xml
+#> change ServerName from FIN to "FINSQL\FIN" in E:\SSIS\MsDtsSrvr.ini.xml
+
+## A plan that is blocked by another package folder says how to mean it
+finance
+mkdir new && cp ssis.reg new && for file in estate.toml MsDtsSrvr.ini.xml; do sed 's/E:\\Packages/E:\\Current/' $file > new/$file; done
+callboard plan estate.toml new/estate.toml | labelled Problem
+#> Problem  In step 5, SSIS comes online on N1 with a wrong configuration. If it is meant to serve another folder or server then, state that under `[ssis.intended]` in the desired estate.

@@ -8,7 +8,7 @@ use callboard_sim::model::version::{SSIS_RELEASE_NAMES, SqlVersion};
 use callboard_sim::second_hop::target::StoreTarget;
 
 use super::stores::{PackageFolder, ServedFolder, is_made_by_setup};
-use crate::{Key, LiveCluster};
+use crate::{Key, Kind, LiveCluster, Volume};
 
 /// An entry of the model's list of stores, by the names that stay the same during a change.
 pub struct ListedStore {
@@ -63,7 +63,7 @@ impl LiveCluster {
                 name: place
                     .map_or_else(|| StoreTarget::of_store(estate, id).name(estate), ToString::to_string),
                 can_be_lost: store.matters()
-                    && !store.is_missing()
+                    && (!store.is_missing() || place.is_some_and(|own| self.was_never_looked_for(own)))
                     && place.is_none_or(|own| self.may_be_used(own)),
                 is_overridden: listing.is_overridden,
                 doubtful_server: doubtful_server_of(store),
@@ -82,6 +82,13 @@ impl LiveCluster {
             !after.iter().any(|new| new.is_same(old) && (old.is_overridden || !new.is_overridden))
         });
         dropped
+    }
+
+    /// An estate that says nothing about the folders of a node does not show that one of them is absent.
+    fn was_never_looked_for(&self, folder: &PackageFolder) -> bool {
+        let Some(Volume::Local(node)) = &folder.volume else { return false };
+        let table = self.description.get(Kind::Node, node);
+        table[Key::NodeFolders].is_null() && table[Key::NodeLookedFor].is_null()
     }
 
     /// Setup's folder counts as used only if it is known to hold packages, and any other unless it is known to be empty.

@@ -225,12 +225,19 @@ fn describe_overridable_blocker(
                 format!("When the role {role} is on {node}, {resource} {words}."),
             )
         }
-        OverridableBlocker::WrongConfiguration { step, resource, node } => safety_problem_at_step(
-            *step,
-            "wrong-configuration",
-            &[resource, node],
-            format!("In step {step}, {resource} comes online on {node} with a wrong configuration."),
-        ),
+        OverridableBlocker::WrongConfiguration { step, resource, node, has_other_store } => {
+            const STATE_IT: &str = " If it is meant to serve another folder or server then, state that under \
+                                    `[ssis.intended]` in the desired estate.";
+            let advice = if *has_other_store { STATE_IT } else { "" };
+            safety_problem_at_step(
+                *step,
+                "wrong-configuration",
+                &[resource, node],
+                format!(
+                    "In step {step}, {resource} comes online on {node} with a wrong configuration.{advice}"
+                ),
+            )
+        }
         OverridableBlocker::ReplicaCannotTakeOver { group, replica, why } => plan_wide_safety_problem(
             "cannot-take-over",
             &[group, replica],

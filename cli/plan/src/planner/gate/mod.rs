@@ -25,6 +25,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use callboard_diagnosis::readers::LostReaders;
 use callboard_sim::impact::{lost_coordinators, overloads, wrong_configurations};
+use callboard_sim::ssis::EffectiveConfig;
 use callboard_validator::change::{Key, LiveCluster, Setting, Value};
 use callboard_validator::finding::{Finding, Severity};
 use callboard_validator::rule::Implication;
@@ -230,15 +231,15 @@ impl SafetyGate {
         steps: &[PlanStep],
         bad_owners: &[BadOwner],
     ) {
-        let wrong = |cluster: &LiveCluster| -> Vec<(String, String)> {
+        let wrong = |cluster: &LiveCluster| -> Vec<(String, String, EffectiveConfig)> {
             let (estate, world) = (cluster.estate(), cluster.simulation().world());
             let place = |id| estate.cluster.nodes[world.owner_of(estate, id)].name.clone();
             wrong_configurations(estate, world)
                 .into_iter()
-                .map(|(id, _)| (estate.resources[id].name.clone(), place(id)))
+                .map(|(id, effective)| (estate.resources[id].name.clone(), place(id), effective))
                 .collect()
         };
-        let mut known: BTreeSet<String> = wrong(start).into_iter().map(|(resource, _)| resource).collect();
+        let mut known: BTreeSet<String> = wrong(start).into_iter().map(|(resource, ..)| resource).collect();
         let reported = bad_owners.iter().filter(|bad| bad.problem == ProblemAfterMove::WrongConfiguration);
         known.extend(reported.map(|bad| bad.resource.clone()));
         for (step, one) in (1..)
@@ -250,16 +251,21 @@ impl SafetyGate {
             if !new.is_empty() && desired.description().has_explicit_value("", Key::Ssis) {
                 let mut judged = one.cluster_after().clone();
                 if judged.copy_annotations_from(desired.description()).is_ok() {
-                    new.retain(|found| wrong(&judged).contains(found));
+                    new.retain(|(resource, ..)| wrong(&judged).iter().any(|(other, ..)| other == resource));
                 }
             }
 
             let new = new
                 .into_iter()
-                .filter(|(resource, _)| !keeps_running(one, resource) && known.insert(resource.clone()));
-            self.overridable_blockers.extend(
-                new.map(|(resource, node)| OverridableBlocker::WrongConfiguration { step, resource, node }),
-            );
+                .filter(|(resource, ..)| !keeps_running(one, resource) && known.insert(resource.clone()));
+            self.overridable_blockers.extend(new.map(|(resource, node, effective)| {
+                OverridableBlocker::WrongConfiguration {
+                    step,
+                    resource,
+                    node,
+                    has_other_store: effective == EffectiveConfig::WrongValues,
+                }
+            }));
         }
     }
 

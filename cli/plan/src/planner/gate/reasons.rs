@@ -166,6 +166,8 @@ pub(crate) enum OverridableBlocker {
         step: usize,
         resource: String,
         node: String,
+        /// Whether it loads the intended file, which names another folder or server.
+        has_other_store: bool,
     },
     QuorumLost {
         step: usize,

@@ -16,6 +16,19 @@ const MAX_HOST_LENGTH: usize = 63;
 impl Survey {
     /// Returns the instance or listener whose host looks most like that of `name`.
     pub(super) fn similar_server_name(&self, name: ServerName<'_>) -> Option<String> {
+        // People also write `SQL1\SALES` with a slash, or without its host.
+        let is_misspelled = |host: &str, instance: &str| {
+            name.instance.is_none()
+                && [instance, &format!("{host}/{instance}")]
+                    .iter()
+                    .any(|form| folded(form) == folded(name.host))
+        };
+        if let Some((_, host, instance)) =
+            self.sql_servers().iter().find(|(_, host, own)| is_misspelled(host, own))
+        {
+            return Some(server_name_of(host, instance));
+        }
+
         let wanted = name.instance_or_default();
         let clustered =
             self.sql_servers().iter().map(|(_, host, instance)| (host.as_str(), Some(instance.as_str())));
