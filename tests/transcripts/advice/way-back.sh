@@ -205,7 +205,7 @@ callboard explain "nobody can connect to the databases" stale.toml | sed -n 1,3p
 #>                  ALTER AVAILABILITY GROUP [Sales] FORCE_FAILOVER_ALLOW_DATA_LOSS
 #>              3 check that Sales is Online; if not, run the collector again; run on N1:
 #>                  Get-ClusterGroup
-#>              at risk: the commits in Orders that had not reached N1; only the old primary can tell how many
+#>              at risk: the commits in Orders that had not reached N1, where Orders is suspended and may be far behind; only the old primary can tell how many
 #>              afterwards, save the commits on N2, then resume data movement, then fail back; for these steps, add --show recovery
 #> CHOOSE  your words can mean several symptoms
 #>
@@ -361,3 +361,15 @@ ask again
 #> FIX NEEDED  CLU1 does not survive the loss of N1
 #> FIX NEEDED  CLU1 does not survive the loss of N1
 #> Caution      import warning at again/n1.txt:3: `N1` has no current result here, and no secondary shows whether its databases are online; run the query on the primary, `N1`
+
+## A suspension for a reason that was not read may follow a forced failover
+two_sites
+sed -i 's/"MANUAL"/&, synchronization-state = "NOT SYNCHRONIZING", suspended-databases = ["Shop"]/' sites.toml
+callboard report sites.toml -o page.html | labelled Try | grep RESUME
+#> Try          look in its error log for why it was suspended, save any changes that a forced failover has left behind, then run `ALTER DATABASE [Shop] SET HADR RESUME` on DR1
+
+## After a forced recovery, the nodes get their votes back before anybody buys a server
+two_sites
+sed -i 's/, node-weight = 0//; s/{ name = "A[12]", site = "Main"/&, node-weight = 0/g; s/owner-node = "A1"/owner-node = "DR1"/g' sites.toml
+callboard report sites.toml -o page.html | labelled Try Fix | grep vote
+#> Try          give A1 and A2 a vote (NodeWeight = 1); if that site is only for recovery, add a server, so that quorum survives any single failure

@@ -285,6 +285,19 @@ fn advise(estate: &Naming<'_>, fact: &Symptom) -> Option<String> {
     }
 }
 
+/// Nodes that have lost their votes, as after a forced recovery, come before a new server.
+fn advise_on_quorum(estate: &Estate) -> String {
+    const ADD_SERVER: &str = "add a server, so that quorum survives any single failure";
+    let voteless = estate.cluster.all_nodes().difference(estate.cluster.weighted_nodes());
+    if voteless.is_empty() {
+        return ADD_SERVER.to_owned();
+    }
+    format!(
+        "give {} a vote (NodeWeight = 1); if that site is only for recovery, {ADD_SERVER}",
+        format_nodes(estate, voteless)
+    )
+}
+
 /// Returns the advice for refused clients. `hop` simulates fixes for a chain of calls, but only explains an SSIS folder.
 fn advise_on_refusal(estate: &Estate) -> String {
     let for_ssis =
@@ -351,9 +364,7 @@ fn describe_open_question(estate: &Naming<'_>, problem: &Problem) -> String {
         _ if matches!(harm.kind, HarmKind::ChainBreaks | HarmKind::ClientRefused) && help.is_none() => {
             Some(advise_on_refusal(estate))
         }
-        (HarmedObject::Cluster, _) => {
-            Some("add a server, so that quorum survives any single failure".to_owned())
-        }
+        (HarmedObject::Cluster, _) => Some(advise_on_quorum(estate)),
         (HarmedObject::Role(_), Some(_)) => {
             let need = need_of_harm(estate, problem.lead())?;
             let advice = fixes::describe_all(estate, &[Fix::Provide(need)]).concat();

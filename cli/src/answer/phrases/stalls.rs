@@ -204,7 +204,9 @@ fn suspension(replica: &Replica, names_databases: bool) -> StallWording {
     let reason = replica.health.suspend_reason.as_deref();
     let databases = &replica.suspended_databases;
     let first = match reason.unwrap_or_default() {
-        "" => "look in its error log for why it was suspended",
+        "" => {
+            "look in its error log for why it was suspended, save any changes that a forced failover has left behind"
+        }
         "SUSPEND_FROM_USER" => "ask why somebody suspended it",
         "SUSPEND_FROM_PARTNER" => "save the changes that the forced failover left behind",
         _ => "correct the cause in its error log, such as a full disk",

@@ -152,8 +152,17 @@ fn describe_risk(estate: &Estate, replica: ReplicaId) -> String {
         [] => format_resource(estate, group),
         _ => name_few(databases.iter().map(|name| quoted_name(name)).collect(), "and"),
     };
+    let suspended = &estate.replicas[replica].suspended_databases;
+    let age = match suspended.len() {
+        0 => String::new(),
+        count => format!(
+            ", where {} {} suspended and may be far behind",
+            name_few(suspended.iter().map(|name| quoted_name(name)).collect(), "and"),
+            singular_or_plural(count, "is", "are")
+        ),
+    };
     format!(
-        "at risk: the commits in {names} that had not reached {}; only the old primary can tell how many",
+        "at risk: the commits in {names} that had not reached {}{age}; only the old primary can tell how many",
         display_host(&estate.replicas[replica].server_name)
     )
 }
