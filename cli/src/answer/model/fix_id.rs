@@ -26,7 +26,7 @@ impl FixId {
         for fix in fixes {
             match fix {
                 Fix::Suggestion(one) if !one.causes.is_empty() => {
-                    ids.extend(one.causes.iter().cloned().map(FixId::Corrects))
+                    ids.extend(one.causes.iter().cloned().map(FixId::Corrects));
                 }
                 _ => ids.extend([FixId::of(estate, fix)]),
             }
