@@ -75,14 +75,7 @@ pub(super) fn describe(estate: &Naming<'_>, problem: &Problem, words: &mut Descr
         }
         Remedy::Untried => {
             described.fix = vec![describe_open_question(estate, problem)];
-            let further = problem
-                .facts(estate)
-                .into_iter()
-                .skip(1)
-                .filter(|(_, fact)| {
-                    !matches!(fact, Symptom::Setting(_)) || matches!(problem.lead(), Symptom::Setting(_))
-                })
-                .filter_map(|(_, fact)| advise(estate, fact));
+            let further = further_facts(estate, problem).filter_map(|fact| advise(estate, fact));
             for step in further.take(MAX_FURTHER_STEPS) {
                 if !described.fix.contains(&step) {
                     described.fix.push(step);
@@ -113,19 +106,7 @@ pub(super) fn identify(exam: &Exam, problem: &Problem) -> BTreeSet<FixId> {
         Symptom::Defect(Defect::NodePaused(id)) => {
             ids.extend(FixId::of_all(estate, &[Fix::resume_node(estate, id)]));
         }
-        _ if matches!(problem.remedy, Remedy::Untried) => {
-            let has_help = problem.symptoms.iter().any(|one| one.finding().is_some());
-            ids.extend(
-                problem.lead().unserved().filter(|_| !has_help).map(|store| FixId::of_unserved(store.cause)),
-            );
-            ids.extend(FixId::of_all(
-                estate,
-                need_of_harm(estate, problem.lead()).map(Fix::Provide).as_slice(),
-            ));
-            for (_, fact) in problem.facts(estate).into_iter().take(1 + MAX_FURTHER_STEPS) {
-                ids.extend(FixId::of_all(estate, &untried_fixes(estate, fact)));
-            }
-        }
+        _ if matches!(problem.remedy, Remedy::Untried) => ids.extend(identify_untried(estate, problem)),
         _ => {}
     }
     // Other advice is the same for the same causes.
@@ -133,6 +114,35 @@ pub(super) fn identify(exam: &Exam, problem: &Problem) -> BTreeSet<FixId> {
         ids.extend(problem.own_causes(estate).into_iter().map(FixId::Corrects));
     }
     ids
+}
+
+fn identify_untried(estate: &Estate, problem: &Problem) -> BTreeSet<FixId> {
+    let lead = problem.lead();
+    let need = need_of_harm(estate, lead);
+    let mut ids = FixId::of_all(estate, need.map(Fix::Provide).as_slice());
+    let has_help = problem.symptoms.iter().any(|one| one.finding().is_some());
+    ids.extend(lead.unserved().filter(|_| !has_help).map(|store| FixId::of_unserved(store.cause)));
+
+    // These have advice of their own, in place of that on their first fact.
+    let is_replaced = need.is_some()
+        || matches!(lead, Symptom::BrokenPromise(_))
+        || lead.victim(estate) == Some(HarmedObject::Cluster);
+    let first = problem.facts(estate).first().map(|(_, fact)| *fact).filter(|_| !is_replaced);
+    for fact in first.into_iter().chain(further_facts(estate, problem).take(MAX_FURTHER_STEPS)) {
+        let fixes = untried_fixes(estate, fact);
+        ids.extend(FixId::of_all(estate, &fixes));
+        if let Some(finding) = fact.finding().filter(|_| fixes.is_empty()) {
+            ids.extend(finding.causes().iter().cloned().map(FixId::Corrects));
+        }
+    }
+    ids
+}
+
+/// Iterates over the facts after the first that can get advice of their own.
+fn further_facts<'a>(estate: &Estate, problem: &'a Problem) -> impl Iterator<Item = &'a Symptom> + use<'a> {
+    let is_setting = |symptom: &Symptom| matches!(symptom, Symptom::Setting(_));
+    let facts = problem.facts(estate).into_iter().skip(1).map(|(_, fact)| fact);
+    facts.filter(move |fact| !is_setting(fact) || is_setting(problem.lead()))
 }
 
 /// Returns what a person must provide so that a role survives. The search has tried the other fixes, in vain.
