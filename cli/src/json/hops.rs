@@ -8,6 +8,7 @@ use callboard_sim::delegation::step::HopStep;
 use callboard_sim::model::client::Access;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::second_hop::NOT_SUPPORTED;
+use callboard_sim::second_hop::cited::Cited;
 use callboard_sim::second_hop::conditions::{self, DoubleHopCase};
 use callboard_sim::second_hop::domain;
 use callboard_sim::second_hop::follow::{CredentialPathKind, StoreAccess};
@@ -19,6 +20,7 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::chains::ChainV1;
+use super::cited::CitedV1;
 
 /// The results of all simulated double hops: SSIS requests and chains of calls from a client through several
 /// services.
@@ -96,10 +98,10 @@ pub(crate) struct PackageStoreRequestV1 {
     /// Microsoft's statement that SSIS does not support delegation, if the request would need it.
     pub vendor: Option<&'static str>,
     /// The expected answer of the domain controller (KDC); null if none is involved.
-    pub kdc: Option<String>,
+    pub kdc: Option<CitedV1>,
     /// A description of how the user's token is passed on if SSIS and SQL Server are on one computer. This is
     /// inferred; Microsoft does not document it.
-    pub token_path: Option<String>,
+    pub token_path: Option<CitedV1>,
     /// The error messages that would appear if the SSIS service tried the client's request.
     pub seen: Vec<ErrorMessageV1>,
     /// The configuration changes that make the request's verdict `allowed`. Each was simulated.
@@ -151,7 +153,7 @@ pub(crate) struct RemedyV1 {
     /// A description of the configuration change.
     pub change: String,
     /// The result of the suggested configuration change, with its side effects.
-    pub effect: String,
+    pub effect: CitedV1,
 }
 
 /// The remote DCOM access of one client to the SSIS service on one node.
@@ -258,13 +260,10 @@ fn request_to_json(estate: &Estate, row: &Row) -> PackageStoreRequestV1 {
         rules: answer.rules.to_vec(),
         vendor: (is_double_hop || is_denied).then_some(NOT_SUPPORTED),
         kdc: way.as_ref().map(|way| {
-            if is_denied_by_dcom {
-                format!("if DCOM let the user in: {}", words::describe_kdc_result(way))
-            } else {
-                words::describe_kdc_result(way)
-            }
+            let condition = if is_denied_by_dcom { "if DCOM let the user in: " } else { "" };
+            CitedV1(Cited::from(condition).then(words::describe_kdc_result(way)))
         }),
-        token_path: way.as_ref().and_then(words::explain_local_connection),
+        token_path: way.as_ref().and_then(words::explain_local_connection).map(CitedV1),
         seen: error_messages(estate, &row.followed),
         remedies: row.remedies.iter().map(remedy_to_json).collect(),
         kdc_only: row.kdc_only.iter().map(remedy_to_json).collect(),
@@ -339,5 +338,5 @@ fn error_messages(estate: &Estate, followed: &StoreAccess) -> Vec<ErrorMessageV1
 }
 
 fn remedy_to_json(Remedy { change, effect }: &Remedy) -> RemedyV1 {
-    RemedyV1 { change: change.clone(), effect: effect.clone() }
+    RemedyV1 { change: change.clone(), effect: CitedV1(effect.clone()) }
 }

@@ -10,6 +10,7 @@ pub(crate) mod answer;
 pub(crate) mod apply;
 pub(crate) mod availability;
 pub(crate) mod chains;
+pub(crate) mod cited;
 pub(crate) mod comparison;
 pub(crate) mod diff;
 mod due;

@@ -407,7 +407,7 @@ fn client_request_to_json(estate: &Estate, record: &Record) -> Option<ClientRequ
         target: record_text::target_text(answer),
         connect: answer.connect.name(),
         verdict: answer.verdict.name(),
-        kdc: way.as_deref().map(words::describe_kdc_result),
+        kdc: way.as_deref().map(|way| words::describe_kdc_result(way).with_ids().to_owned()),
         vendor: answer.anonymous.then_some(NOT_SUPPORTED),
         protocol: way.as_deref().and_then(|way| Some(way.played.steps.last()?.kind.protocol().name())),
         seen_as: account_seen_by_package_store(estate, answer),

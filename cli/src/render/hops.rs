@@ -3,6 +3,7 @@
 
 use std::io::{self, Write};
 
+use callboard_sim::second_hop::cited::Cited;
 use callboard_text::printable;
 
 use crate::answer::chains::described::DescribedChain;
@@ -19,27 +20,43 @@ pub(crate) const SECTION_NAMES: &[&str] = &["chains", "fixes", "exchanges", "con
 /// The `--show` sections that have content for an estate without call chains.
 pub(crate) const SSIS_SECTIONS: &[&str] = SECTION_NAMES.split_at(2).1;
 
-const NOT_SIMULATED_NOTE: &str = "not simulated: SID filtering and unreachable domain controllers (chains:T-10), Kerberos ticket lifetimes (delegation:D-66)";
+/// Whether a section names the ids of its sources.
+#[derive(Clone, Copy)]
+pub(crate) struct Ids {
+    pub(crate) are_shown: bool,
+}
+
+impl Ids {
+    fn word(self, text: &Cited) -> String {
+        printable(if self.are_shown { text.with_ids() } else { text.plain() }).into_owned()
+    }
+
+    /// Returns what follows a text with these sources.
+    fn after(self, sources: &[&str]) -> String {
+        self.word(&Cited::new("", sources))
+    }
+}
 
 pub(crate) fn print_section(
     hops: &HopsV1,
     chains: &[DescribedChain],
     lead: Option<LeadChain<'_>>,
     name: &str,
+    ids: Ids,
     out: &mut dyn Write,
 ) -> io::Result<()> {
     super::chains::print_section(chains, lead, name, out)?;
     match name {
         "chains" | "fixes" => Ok(()),
-        "limits" if hops.hops.is_empty() => writeln!(out, "{NOT_SIMULATED_NOTE}"),
+        "limits" if hops.hops.is_empty() => print_not_simulated(ids, out),
         "exchanges" => merge_equal_hops(&hops.hops)
             .chunk_by(|(one, _), (other, _)| has_same_client_and_store(one, other))
-            .try_for_each(|results| print_package_store_access(results, hops.mode, out)),
+            .try_for_each(|results| print_package_store_access(results, hops.mode, ids, out)),
         "conditions" => {
             hops.conditions.iter().try_for_each(|conditions| print_double_hop_conditions(conditions, out))
         }
         "dcom" => print_dcom_access(hops, out),
-        _ => print_simulation_limits(hops, out),
+        _ => print_simulation_limits(hops, ids, out),
     }
 }
 
@@ -54,7 +71,7 @@ fn print_dcom_access(hops: &HopsV1, out: &mut dyn Write) -> io::Result<()> {
     Ok(())
 }
 
-fn print_simulation_limits(hops: &HopsV1, out: &mut dyn Write) -> io::Result<()> {
+fn print_simulation_limits(hops: &HopsV1, ids: Ids, out: &mut dyn Write) -> io::Result<()> {
     if !hops.assumed.is_empty() {
         writeln!(out, "assumed about the domain, because the estate does not state it:")?;
     }
@@ -63,9 +80,17 @@ fn print_simulation_limits(hops: &HopsV1, out: &mut dyn Write) -> io::Result<()>
     }
     writeln!(
         out,
-        "assumed about the programs: Management Studio lets the service delegate, and the service uses that; neither is documented (delegation:D-75)"
+        "assumed about the programs: Management Studio lets the service delegate, and the service uses that; neither is documented{}",
+        ids.after(&["delegation:D-75"])
     )?;
-    writeln!(out, "{NOT_SIMULATED_NOTE}")
+    print_not_simulated(ids, out)
+}
+
+fn print_not_simulated(ids: Ids, out: &mut dyn Write) -> io::Result<()> {
+    let note =
+        Cited::new("not simulated: SID filtering and unreachable domain controllers", &["chains:T-10"])
+            .then(Cited::new(", Kerberos ticket lifetimes", &["delegation:D-66"]));
+    writeln!(out, "{}", ids.word(&note))
 }
 
 fn has_same_client_and_store(one: &PackageStoreRequestV1, other: &PackageStoreRequestV1) -> bool {
@@ -77,6 +102,7 @@ fn has_same_client_and_store(one: &PackageStoreRequestV1, other: &PackageStoreRe
 fn print_package_store_access(
     results: &[(PackageStoreRequestV1, Vec<&str>)],
     mode: &str,
+    ids: Ids,
     out: &mut dyn Write,
 ) -> io::Result<()> {
     let Some((first, _)) = results.first() else { return Ok(()) };
@@ -87,7 +113,7 @@ fn print_package_store_access(
         for placement in placements {
             writeln!(out, "  {}", printable(placement))?;
         }
-        print_hop(hop, mode, out)?;
+        print_hop(hop, mode, ids, out)?;
     }
     let all = |remedies_of: fn(&PackageStoreRequestV1) -> &Vec<RemedyV1>| {
         let mut all: Vec<&RemedyV1> = Vec::new();
@@ -98,10 +124,11 @@ fn print_package_store_access(
         }
         all
     };
-    print_remedies("  to allow it, do one of these:", &all(|hop| &hop.remedies), out)?;
+    print_remedies("  to allow it, do one of these:", &all(|hop| &hop.remedies), ids, out)?;
     print_remedies(
         "  Kerberos settings that would work, but that Microsoft does not support for SSIS:",
         &all(|hop| &hop.kdc_only),
+        ids,
         out,
     )?;
     writeln!(out)
@@ -145,8 +172,8 @@ fn merge_equal_hops(hops: &[PackageStoreRequestV1]) -> Vec<(PackageStoreRequestV
     merged
 }
 
-fn print_hop(hop: &PackageStoreRequestV1, mode: &str, out: &mut dyn Write) -> io::Result<()> {
-    let rules = if hop.rules.is_empty() { String::new() } else { format!(" ({})", hop.rules.join(", ")) };
+fn print_hop(hop: &PackageStoreRequestV1, mode: &str, ids: Ids, out: &mut dyn Write) -> io::Result<()> {
+    let rules = ids.after(&hop.rules);
     writeln!(
         out,
         "    Microsoft's rule: {}; {}{rules}",
@@ -154,16 +181,20 @@ fn print_hop(hop: &PackageStoreRequestV1, mode: &str, out: &mut dyn Write) -> io
         hop.detail
     )?;
     if let Some(kdc) = &hop.kdc {
-        writeln!(out, "    credentials (KDC: {mode}): {}", printable(kdc))?;
+        writeln!(out, "    credentials (KDC: {mode}): {}", ids.word(&kdc.0))?;
     }
     if let Some(vendor) = hop.vendor {
-        writeln!(out, "    Microsoft: delegation is {vendor} (delegation:D-71, delegation:D-72)")?;
+        writeln!(
+            out,
+            "    Microsoft: delegation is {vendor}{}",
+            ids.after(&["delegation:D-71", "delegation:D-72"])
+        )?;
     }
     if let Some(path) = &hop.token_path {
-        writeln!(out, "    token path: {}", printable(path))?;
+        writeln!(out, "    token path: {}", ids.word(&path.0))?;
     }
     for (number, step) in hop.steps.iter().enumerate() {
-        print_authentication_step(number + 1, step, out)?;
+        print_authentication_step(number + 1, step, ids, out)?;
     }
     for seen in &hop.seen {
         writeln!(out, "    {} would show: {}", seen.at, printable(&seen.text))?;
@@ -174,6 +205,7 @@ fn print_hop(hop: &PackageStoreRequestV1, mode: &str, out: &mut dyn Write) -> io
 fn print_authentication_step(
     number: usize,
     step: &ProtocolExchangeV1,
+    ids: Ids,
     out: &mut dyn Write,
 ) -> io::Result<()> {
     let (from, to, acting_as) = (printable(&step.from), printable(&step.to), printable(&step.acting_as));
@@ -181,21 +213,21 @@ fn print_authentication_step(
         Some(error) => format!("refused: {}", printable(error)),
         None => "allowed".to_owned(),
     };
-    let rules = step.rules.join(", ");
+    let rules = ids.after(&step.rules);
     writeln!(
         out,
-        "    {number}. {} ({}): {from} -> {to} as {acting_as}, {}: {end} ({rules})",
+        "    {number}. {} ({}): {from} -> {to} as {acting_as}, {}: {end}{rules}",
         step.step, step.exchange, step.protocol
     )
 }
 
-fn print_remedies(title: &str, remedies: &[&RemedyV1], out: &mut dyn Write) -> io::Result<()> {
+fn print_remedies(title: &str, remedies: &[&RemedyV1], ids: Ids, out: &mut dyn Write) -> io::Result<()> {
     if !remedies.is_empty() {
         writeln!(out, "{title}")?;
     }
     for RemedyV1 { change, effect } in remedies {
         writeln!(out, "    - {}", printable(change))?;
-        writeln!(out, "      {}", printable(effect))?;
+        writeln!(out, "      {}", ids.word(&effect.0))?;
     }
     Ok(())
 }

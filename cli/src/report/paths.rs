@@ -1,7 +1,6 @@
 //! The path from a client to a server as boxes and arrows: a chain of calls, or the two hops to an SSIS
 //! package store.
 
-use callboard_diagnosis::reference::citations;
 use callboard_sim::clients::{ConnectOutcome, RequestVerdict};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::second_hop::table::Row;
@@ -178,7 +177,7 @@ impl ConnectionPathV1 {
         };
         let fixes = hop.remedies.iter().map(|one| ConnectionFixV1 {
             change: to_sentence(&one.change),
-            effect: to_sentence(&citations::strip_source_ids(&one.effect)),
+            effect: to_sentence(one.effect.0.plain()),
             powershell: None,
         });
         let fails = outcome != HopOutcome::Works;

@@ -3,6 +3,7 @@
 use std::fmt;
 use std::slice::from_ref;
 
+use super::cited::Cited;
 use crate::delegation::account::Account;
 use crate::delegation::change::AccountChange;
 use crate::delegation::directory::Directory;
@@ -108,63 +109,60 @@ impl Change {
     }
 
     /// Describes the side effects of the change for users.
-    pub(crate) fn side_effect(&self) -> String {
-        let every_owner_note = |accounts: &[String]| match accounts.len() {
-            0 | 1 => "",
-            _ => "; every possible owner of the service needs this (delegation:D-37)",
-        };
-        match self {
-            Change::Register { spn, .. } if spn.starts_with("RPCSS/") => {
-                "other RPC services at that name then get tickets that they cannot decrypt (delegation:D-32)"
-                    .to_owned()
-            }
-            Change::Register { .. } => {
-                "the service must run as this account (delegation:D-31, delegation:D-32)".to_owned()
-            }
-            Change::List { accounts, .. } => {
-                format!(
-                    "allows delegation to this SPN only (delegation:D-20, delegation:D-27){}",
-                    every_owner_note(accounts)
-                )
-            }
-            Change::AllowToAct { accounts, .. } => {
-                format!(
-                    "allows delegation to every SPN of that account (delegation:D-22){}",
-                    every_owner_note(accounts)
-                )
-            }
-            Change::TrustToAuth { accounts } => format!(
-                "the service can then act as users who never connected to it (delegation:D-15, delegation:D-25){}",
-                every_owner_note(accounts)
+    pub(crate) fn side_effect(&self) -> Cited {
+        let (text, sources): (&str, &[&str]) = match self {
+            Change::Register { spn, .. } if spn.starts_with("RPCSS/") => (
+                "other RPC services at that name then get tickets that they cannot decrypt",
+                &["delegation:D-32"],
             ),
-            other => other.fixed_side_effect_text().to_owned(),
-        }
-    }
-
-    fn fixed_side_effect_text(&self) -> &'static str {
-        match self {
+            Change::Register { .. } => {
+                ("the service must run as this account", &["delegation:D-31", "delegation:D-32"])
+            }
+            Change::List { .. } => {
+                ("allows delegation to this SPN only", &["delegation:D-20", "delegation:D-27"])
+            }
+            Change::AllowToAct { .. } => {
+                ("allows delegation to every SPN of that account", &["delegation:D-22"])
+            }
+            Change::TrustToAuth { .. } => (
+                "the service can then act as users who never connected to it",
+                &["delegation:D-15", "delegation:D-25"],
+            ),
             Change::TrustForDelegation { .. } => {
-                "whoever controls the account can then act as its users on any server (delegation:D-04)"
+                ("whoever controls the account can then act as its users on any server", &["delegation:D-04"])
             }
             Change::NotSensitive { .. } => {
-                "every service with delegation rights can then act as the user (delegation:D-05)"
+                ("every service with delegation rights can then act as the user", &["delegation:D-05"])
             }
             Change::NotProtected { .. } => {
-                "the user loses the other protections of the group (delegation:D-64)"
+                ("the user loses the other protections of the group", &["delegation:D-64"])
             }
             Change::TypeTheNode { .. } => {
-                "stops working when the role moves to another node (delegation:D-26, delegation:D-37)"
+                ("stops working when the role moves to another node", &["delegation:D-26", "delegation:D-37"])
             }
-            Change::ComeByKerberos => "the client then cannot connect without a ticket (delegation:D-40)",
-            Change::AskForwardable => "Windows clients do this by default (delegation:D-05)",
-            Change::NoCredentialGuard => "the computer loses that protection (delegation:D-62)",
-            Change::AllowImpersonate | Change::AllowDelegate => {
-                "the level that Management Studio requests is not documented (delegation:D-50, delegation:D-75)"
+            Change::ComeByKerberos => {
+                ("the client then cannot connect without a ticket", &["delegation:D-40"])
             }
-            Change::Register { .. }
-            | Change::List { .. }
-            | Change::AllowToAct { .. }
-            | Change::TrustToAuth { .. } => "",
+            Change::AskForwardable => ("Windows clients do this by default", &["delegation:D-05"]),
+            Change::NoCredentialGuard => ("the computer loses that protection", &["delegation:D-62"]),
+            Change::AllowImpersonate | Change::AllowDelegate => (
+                "the level that Management Studio requests is not documented",
+                &["delegation:D-50", "delegation:D-75"],
+            ),
+        };
+        let effect = Cited::new(text, sources);
+        match self {
+            Change::List { accounts, .. }
+            | Change::AllowToAct { accounts, .. }
+            | Change::TrustToAuth { accounts }
+                if accounts.len() > 1 =>
+            {
+                effect.then(Cited::new(
+                    "; every possible owner of the service needs this",
+                    &["delegation:D-37"],
+                ))
+            }
+            _ => effect,
         }
     }
 }

@@ -205,12 +205,12 @@ fn add_resource_account(resource: &Resource, domain: Option<&str>, expected: &mu
 }
 
 /// Describes the assumption that a SQL Server running as the computer account has no SPNs. In reality it
-/// would register them at startup.
+/// would register them at startup (`delegation:D-35`).
 fn unregistered_spn_assumption(resource: &Resource) -> Option<String> {
     match &resource.kind {
         ResourceKind::SqlServer { identity: NetworkIdentity::Machine, virtual_server_name, .. } => {
             Some(format!(
-                "no account has the SPNs of SQL Server on `{virtual_server_name}`: it runs as the computer account, and callboard does not simulate automatic SPN registration (delegation:D-35)"
+                "no account has the SPNs of SQL Server on `{virtual_server_name}`: it runs as the computer account, and callboard does not simulate automatic SPN registration"
             ))
         }
         _ => None,

@@ -75,8 +75,8 @@ fn succeeds_with_changes<'c>(
 
 fn describe_changes<'c>(changes: impl Iterator<Item = &'c Change> + Clone) -> Remedy {
     let change: Vec<String> = changes.clone().map(ToString::to_string).collect();
-    let effects: Vec<String> = changes.map(Change::side_effect).collect();
-    Remedy { change: change.join("; "), effect: effects.join("; ") }
+    let effect = changes.map(Change::side_effect).reduce(|all, next| all.then("; ").then(next));
+    Remedy { change: change.join("; "), effect: effect.unwrap_or_default() }
 }
 
 /// Lists the changes to Active Directory or the client that could make a refused double hop work, least

@@ -6,6 +6,8 @@
 #[doc(hidden)]
 pub mod before_and_after;
 pub(crate) mod change;
+#[doc(hidden)]
+pub mod cited;
 pub mod conditions;
 pub mod domain;
 pub mod follow;

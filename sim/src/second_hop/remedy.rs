@@ -3,6 +3,7 @@
 
 use std::collections::BTreeSet;
 
+use super::cited::Cited;
 use super::domain;
 use super::follow::{CredentialPathKind, StoreAccess, simulate_store_access};
 use super::placement::RolePlacement;
@@ -26,7 +27,7 @@ pub struct Remedy {
     /// The description of the change to make.
     pub change: String,
     /// The simulated result of the change, and its side effects.
-    pub effect: String,
+    pub effect: Cited,
 }
 
 /// A client's denied request to a package store, with the state in which it was made.
@@ -103,7 +104,10 @@ fn try_granting_dcom_access(denied: DeniedRequest<'_>) -> Option<Remedy> {
         &changed,
         &followed,
         change,
-        "repeat this on every node, because the cluster does not copy these permissions (ssis:S-20)",
+        Cited::new(
+            "repeat this on every node, because the cluster does not copy these permissions",
+            &["ssis:S-20"],
+        ),
     )
 }
 
@@ -187,9 +191,11 @@ fn try_ssis_on_client(denied: DeniedRequest<'_>) -> Option<Remedy> {
         format!("run the SSIS service on `{computer}`, with the instance as ServerName in its configuration");
     played.is_ok().then(|| Remedy {
         change,
-        effect:
-            "allowed: the user's credentials go directly to SQL Server (delegation:D-77, ssis:S-21); the service must be installed and configured on that computer"
-                .to_owned(),
+        effect: Cited::new(
+            "allowed: the user's credentials go directly to SQL Server",
+            &["delegation:D-77", "ssis:S-21"],
+        )
+        .then("; the service must be installed and configured on that computer"),
     })
 }
 
@@ -197,17 +203,20 @@ fn remedy_if_allowed(
     estate: &Estate,
     followed: &StoreAccess,
     change: String,
-    side_effects: &str,
+    side_effects: impl Into<Cited>,
 ) -> Option<Remedy> {
     let answer = &followed.answer;
     if answer.verdict == RequestVerdict::Unknown
         && answer.store.is_some_and(|store| estate.stores[store].is_unverified)
     {
-        return Some(Remedy { change, effect: format!("allowed, if the store exists; {side_effects}") });
+        return Some(Remedy {
+            change,
+            effect: Cited::from("allowed, if the store exists; ").then(side_effects),
+        });
     }
 
     (answer.verdict == RequestVerdict::Allowed).then(|| Remedy {
         change,
-        effect: format!("allowed: {} ({}); {side_effects}", answer.detail, answer.rules.join(", ")),
+        effect: Cited::new(format!("allowed: {}", answer.detail), answer.rules).then("; ").then(side_effects),
     })
 }

@@ -1,5 +1,6 @@
 //! Describes the result of a simulated credential path in keywords and sentences.
 
+use super::cited::Cited;
 use super::follow::{CredentialPath, CredentialPathKind};
 use crate::delegation::played::{HopTrace, IdentityAtTarget};
 use crate::delegation::refusal::{KrbError, Refusal};
@@ -26,10 +27,10 @@ pub(crate) fn kdc_word(path: Option<&CredentialPath>) -> &'static str {
 }
 
 /// Describes in one sentence how the KDC would answer.
-pub fn describe_kdc_result(path: &CredentialPath) -> String {
+pub fn describe_kdc_result(path: &CredentialPath) -> Cited {
     match path.kind {
         CredentialPathKind::OneMachine if path.reaches_package_store() => {
-            format!("{KDC_NOT_NEEDED} (delegation:D-01)")
+            Cited::new(KDC_NOT_NEEDED, &["delegation:D-01"])
         }
         _ => describe_hop_result(&path.played),
     }
@@ -41,38 +42,41 @@ pub(crate) fn summarize_kdc_result(path: &CredentialPath) -> String {
     match path.played.failed_step().and_then(|step| step.refusal()) {
         Some(refusal) => format!("Kerberos would refuse it too ({refusal})"),
         None if path.kind == CredentialPathKind::OneMachine => format!("KDC: {KDC_NOT_NEEDED}"),
-        None => format!("KDC: {}", describe_hop_result(&path.played)),
+        None => format!("KDC: {}", describe_hop_result(&path.played).plain()),
     }
 }
 
 /// Describes in one sentence how a simulated hop ended.
-fn describe_hop_result(trace: &HopTrace) -> String {
+fn describe_hop_result(trace: &HopTrace) -> Cited {
     if let Some(step) = trace.failed_step() {
         let why = step.refusal().map_or_default(ToString::to_string);
-        return format!("refused at {}: {why} ({})", step.kind.name(), step.rules.join(", "));
+        return Cited::new(format!("refused at {}: {why}", step.kind.name()), &step.rules);
     }
     let mechanism_name = trace.mechanism.map_or("the user's own credentials", |mechanism| mechanism.name());
-    match &trace.arrival {
+    let text = match &trace.arrival {
         IdentityAtTarget::As(account) => format!("allowed by {mechanism_name}: the server sees `{account}`"),
         IdentityAtTarget::TicketToItself | IdentityAtTarget::Anonymous | IdentityAtTarget::Never => {
             format!("allowed by {mechanism_name}")
         }
-    }
+    };
+    Cited::new(text, &[])
 }
 
 /// Explains to users why a connection to a package store works although the SSIS service can't delegate: both
 /// are on one computer. Returns `None` for any other connection.
-pub fn explain_local_connection(path: &CredentialPath) -> Option<String> {
+pub fn explain_local_connection(path: &CredentialPath) -> Option<Cited> {
     if path.kind != CredentialPathKind::OneMachine || !path.reaches_package_store() {
         return None;
     }
-    let caveat =
-        "derived: works only while both services run on this node (delegation:D-01, delegation:D-02)";
+    let caveat = Cited::new(
+        "derived: works only while both services run on this node",
+        &["delegation:D-01", "delegation:D-02"],
+    );
     Some(match &path.over_the_name {
-        Some(over) => format!(
-            "{caveat}; Kerberos to the network name would need delegation, {} (delegation:D-03)",
-            describe_hop_result(over)
-        ),
-        None => caveat.to_owned(),
+        Some(over) => caveat
+            .then("; Kerberos to the network name would need delegation, ")
+            .then(describe_hop_result(over))
+            .then(Cited::new("", &["delegation:D-03"])),
+        None => caveat,
     })
 }

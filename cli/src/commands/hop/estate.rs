@@ -42,7 +42,7 @@ use crate::io::Io;
 use crate::json::chains::ChainV1;
 use crate::json::hops::{HopsV1, PackageStoreRequestV1};
 use crate::json::parts::LabelV1;
-use crate::render::hops::{SECTION_NAMES, SSIS_SECTIONS};
+use crate::render::hops::{Ids, SECTION_NAMES, SSIS_SECTIONS};
 use crate::report::hop::{Simulated, render_page};
 use crate::{inputs, render};
 
@@ -481,8 +481,9 @@ fn write_hop_results(
         Some(_) => answer::hop::error::find_lead(simulated.described),
         None => answer::hop::chains::find_lead(simulated.described),
     };
+    let ids = Ids { are_shown: args.view.verbose };
     let section: render::SectionPrinter<'_> =
-        &|name, out| render::hops::print_section(hops, simulated.described, lead, name, out);
+        &|name, out| render::hops::print_section(hops, simulated.described, lead, name, ids, out);
     let format = match args.format {
         HopsFormat::Text => AnswerFormat::Text,
         HopsFormat::Json => AnswerFormat::Json,

@@ -1,6 +1,5 @@
 //! The options that select the output format and level of detail: `--format`, `-v` and `--show`.
 
-use callboard_diagnosis::reference::citations::strip_source_ids;
 use clap::builder::PossibleValuesParser;
 use clap::{Arg, ValueEnum};
 use serde::Serialize;
@@ -118,9 +117,6 @@ impl VerbosityOptions {
             names.iter().copied().filter(|name| self.is_section_requested(name)).collect();
         let mut text = Vec::new();
         render::print_sections(&wanted, section, &mut text)?;
-        if !self.verbose {
-            text = strip_source_ids(&String::from_utf8_lossy(&text)).into_bytes();
-        }
         if text.is_empty() && !self.show.is_empty() {
             text = format!("This result has no {}.\n", self.show.join(" or ")).into_bytes();
         }

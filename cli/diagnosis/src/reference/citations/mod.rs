@@ -107,23 +107,6 @@ pub fn pages_for_sources<'a>(sources: impl IntoIterator<Item = &'a str>) -> Vec<
     pages
 }
 
-/// Removes parenthesized lists of source ids, such as ` (seed:041, ssis:S-21)`, from a sentence.
-pub fn strip_source_ids(sentence: &str) -> String {
-    let mut parts = sentence.split(" (");
-    let mut text = parts.next().unwrap_or_default().to_owned();
-    for part in parts {
-        match part.split_once(')') {
-            Some((ids, rest))
-                if ids.split(", ").all(|id| id.contains(':') && pages_for_source_id(id).is_some()) =>
-            {
-                text += rest;
-            }
-            _ => text.extend([" (", part]),
-        }
-    }
-    text
-}
-
 /// Explains an evidence grade in a few words.
 pub fn describe_evidence_grade(grade: Grade) -> &'static str {
     match grade {
