@@ -144,7 +144,7 @@ fn print_expectations(outcome: &Outcome, out: &mut dyn Write) -> io::Result<()> 
     for judgement in outcome.judgements() {
         let mark = if judgement.held { "met    " } else { "NOT MET" };
         let detail = if judgement.held { String::new() } else { format!(" ({})", judgement.detail) };
-        writeln!(out, "  {mark} {}", spell_out_states(&printable(&format!("{}{detail}", judgement.text))))?;
+        writeln!(out, "  {mark} {}", printable(&(spell_out_states(&judgement.text) + &detail)))?;
     }
     Ok(())
 }

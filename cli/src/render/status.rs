@@ -2,7 +2,7 @@
 
 use std::io::{self, Write};
 
-use callboard_sim::judge::state_text;
+use callboard_sim::judge::describe_state;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::expectation::Subject;
 use callboard_sim::model::ids::*;
@@ -10,8 +10,6 @@ use callboard_sim::quorum;
 use callboard_sim::world::{GroupState, ResourceState, World};
 use callboard_sim::{record_text, ssis};
 use callboard_text::printable;
-
-use crate::answer::phrases::wording::spell_out_states;
 
 /// Prints the estate's software releases, and the configuration that each SSIS service is meant to
 /// run with.
@@ -31,7 +29,7 @@ pub(super) fn print_cluster_status(estate: &Estate, world: &World, out: &mut dyn
         .cluster
         .nodes
         .pairs()
-        .map(|(id, node)| format!("{} {}", node.name, state_text(estate, world, Subject::Node(id))))
+        .map(|(id, node)| format!("{} {}", node.name, describe_state(estate, world, Subject::Node(id))))
         .collect();
     writeln!(out, "  nodes   {}", printable(&nodes.join(", ")))?;
     if world.votes.total() > 0 {
@@ -46,7 +44,7 @@ pub(super) fn print_cluster_status(estate: &Estate, world: &World, out: &mut dyn
     }
     for group in estate.groups.ids() {
         let name = printable(&estate.groups[group].name);
-        let state = spell_out_states(&printable(&state_text(estate, world, Subject::Group(group))));
+        let state = printable(&describe_state(estate, world, Subject::Group(group))).into_owned();
         writeln!(
             out,
             "  role    {name} {state}{}",
@@ -81,7 +79,7 @@ fn print_ssis_service(
     out: &mut dyn Write,
 ) -> io::Result<()> {
     let name = printable(&estate.resources[resource].name).into_owned();
-    let state = spell_out_states(&printable(&state_text(estate, world, Subject::Resource(resource))));
+    let state = printable(&describe_state(estate, world, Subject::Resource(resource))).into_owned();
     let stale = if ssis::is_loaded_config_stale(estate, world, resource) == Some(true) {
         "; a restart loads a different configuration"
     } else {

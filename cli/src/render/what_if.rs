@@ -5,7 +5,7 @@ use std::io::{self, Write};
 
 use callboard_sim::chain::{WhatIfSequence, WhatIfSequenceOutcome};
 use callboard_sim::due;
-use callboard_sim::judge::state_text;
+use callboard_sim::judge::describe_state;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::expectation::Subject;
 use callboard_sim::model::time::SimTime;
@@ -19,7 +19,6 @@ use super::parts::Detail;
 use super::run::print_outages;
 use super::run::print_simulation_section;
 use crate::answer::FinishedAnswer;
-use crate::answer::phrases::wording::spell_out_states;
 use crate::json::answer::RiskV1;
 use crate::json::what_if::RequestedActionV1;
 
@@ -131,15 +130,15 @@ fn print_changed_states(
         first.resources.pairs().map(|(id, resource)| ("resource", &resource.name, Subject::Resource(id)));
     let mut is_same = true;
     for (kind, name, subject) in nodes.chain(groups).chain(resources) {
-        let (old, new) = (state_text(first, before, subject), state_text(last, after, subject));
+        let (old, new) = (describe_state(first, before, subject), describe_state(last, after, subject));
         if old != new {
             is_same = false;
             writeln!(
                 out,
                 "  {kind:8} {} {old} -> {new}",
                 printable(name),
-                old = spell_out_states(&printable(&old)),
-                new = spell_out_states(&printable(&new))
+                old = printable(&old),
+                new = printable(&new)
             )?;
         }
     }

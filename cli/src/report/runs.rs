@@ -58,7 +58,7 @@ impl<'a> ShownRun<'a> {
     fn new(outcome: &'a Outcome, has_replay: bool, seed: Option<u64>) -> ShownRun<'a> {
         let rows = outcome.judgements().into_iter().map(|one| {
             let result = if one.held { "met" } else { "NOT MET" };
-            vec![result.to_owned(), spell_out_states(&one.text), spell_out_states(&one.detail)]
+            vec![result.to_owned(), spell_out_states(&one.text), one.detail]
         });
         let impact = has_replay.then(|| outcome.impact(seed)).flatten();
         ShownRun {

@@ -65,13 +65,13 @@ pub(crate) fn node_text(world: &World, node: NodeId) -> String {
     }
 }
 
-/// Formats a group's state, owner and status flags.
-pub(crate) fn group_text(estate: &Estate, world: &World, group: GroupId) -> String {
+/// Formats a group's state, owner and status flags. `on` stands before the owner.
+pub(crate) fn group_text(estate: &Estate, world: &World, group: GroupId, on: &str) -> String {
     let owner = &estate.cluster.nodes[world.groups[group].owner].name;
     let state = world.group_state(estate, group).name();
     let bits: Vec<&str> = GroupStatus::of(estate, world, group).into_iter().map(GroupStatus::name).collect();
     match bits.is_empty() {
-        true => format!("{state}@{owner}"),
-        false => format!("{state}@{owner} ({})", bits.join(", ")),
+        true => format!("{state}{on}{owner}"),
+        false => format!("{state}{on}{owner} ({})", bits.join(", ")),
     }
 }

@@ -229,16 +229,26 @@ fn close_last_interval(intervals: &mut Vec<(SimTime, Option<SimTime>)>, now: Sim
 
 /// Formats the state of a node, group or resource in the syntax of expectations.
 pub fn state_text(estate: &Estate, world: &World, subject: Subject) -> String {
+    format_state(estate, world, subject, "@")
+}
+
+/// Formats the state of a node, group or resource for readers, as in `Online on N1`.
+#[doc(hidden)]
+pub fn describe_state(estate: &Estate, world: &World, subject: Subject) -> String {
+    format_state(estate, world, subject, " on ")
+}
+
+fn format_state(estate: &Estate, world: &World, subject: Subject, on: &str) -> String {
     match subject {
         Subject::Node(node) => status::node_text(world, node),
-        Subject::Group(group) => status::group_text(estate, world, group),
+        Subject::Group(group) => status::group_text(estate, world, group, on),
         Subject::Resource(resource) => {
             let owner = &estate.cluster.nodes[world.owner_of(estate, resource)].name;
             let state = world.resources[resource].state.name();
             match ssis::effective_config(estate, world, resource) {
-                Some(EffectiveConfig::AsIntended) | None => format!("{state}@{owner}"),
-                Some(EffectiveConfig::Unknown) => format!("{state}@{owner} (configuration unknown)"),
-                Some(wrong) => format!("{state}@{owner} (wrong configuration: {})", wrong.name()),
+                Some(EffectiveConfig::AsIntended) | None => format!("{state}{on}{owner}"),
+                Some(EffectiveConfig::Unknown) => format!("{state}{on}{owner} (configuration unknown)"),
+                Some(wrong) => format!("{state}{on}{owner} (wrong configuration: {})", wrong.name()),
             }
         }
     }
@@ -292,7 +302,7 @@ fn judge_final_state(estate: &Estate, world: &World, expected: &StateExpectation
         text: expected.text.clone(),
         held: is_certainly_in_state(estate, world, expected),
         at: Some(world.now),
-        detail: format!("at the end: {}", state_text(estate, world, expected.subject)),
+        detail: format!("at the end: {}", describe_state(estate, world, expected.subject)),
     }
 }
 
@@ -325,7 +335,9 @@ fn judge_timed_state(
             )
         }
         (None, Some((from, None))) => format!("seen from {}", from.human_readable()),
-        (None, None) => format!("never seen; at the end: {}", state_text(estate, world, timed.what.subject)),
+        (None, None) => {
+            format!("never seen; at the end: {}", describe_state(estate, world, timed.what.subject))
+        }
     };
     let at = decided.or(watch.matching_intervals.first()).map(|interval| interval.0);
     Judgement { text: timed.what.text.clone(), held: decided.is_some(), at, detail }

@@ -7,7 +7,7 @@
 use crate::decisions::availability::AvailabilityGroupView;
 use crate::decisions::quiescence::{self, Quiescence};
 use crate::decisions::{clients, ssis};
-use crate::judge::{Judgement, is_in_expected_state, state_text};
+use crate::judge::{Judgement, describe_state, is_in_expected_state};
 use crate::model::estate::Estate;
 use crate::model::expectation::{ConfigurationPattern, StateExpectation, Subject};
 use crate::model::fault_class::FaultClass;
@@ -120,7 +120,7 @@ pub(crate) fn describe_violation(estate: &Estate, world: &World, promise: &Promi
                 silent.or_else(|| has_defect.then(|| ", but not working".to_owned()))
             });
             let but = but.unwrap_or_default();
-            format!("{name} is {}{but}", state_text(estate, world, expected.subject))
+            format!("{name} is {}{but}", describe_state(estate, world, expected.subject))
         }
     });
     descriptions.collect::<Vec<_>>().join("; ")

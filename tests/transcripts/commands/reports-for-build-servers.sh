@@ -181,7 +181,7 @@ cat report.xml; tail -1 messages
 #> <testsuites name="callboard run" tests="3" skipped="0" failures="1" errors="1">
 #>     <testsuite name="G moves on" tests="2" skipped="0" errors="0" failures="1">
 #>         <testcase name="final: G is Online@N3" classname="failover.toml" file="failover.toml">
-#>             <failure message="at the end: Online@N2" type="EXP001">final: G is Online@N3: at the end: Online@N2
+#>             <failure message="at the end: Online on N2" type="EXP001">final: G is Online@N3: at the end: Online on N2
 #> decided at 6600 ms
 #> cause: &quot;G&quot; is offline for about 7 s, N1 -&gt; N2</failure>
 #>         </testcase>

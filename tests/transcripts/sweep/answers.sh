@@ -18,7 +18,7 @@ callboard sweep estate.toml --only resources --show promises | sed -n '/^promise
 #>          60 s  N1 Site Online -> Failed: simulated failure [wsfc:W-HP-05]
 #>          60 s  N1 Web Online -> Failed: it follows the state of its resources [wsfc:W-GRP-01]
 #>     1 min 0.5 s  N1 Site Failed -> OnlinePending: restart 1 of 1 allowed on this node [wsfc:W-RST-02 wsfc:W-RST-03]
-#>     1 min 0.5 s  broken: Web is Pending@N1 [EXP001]
+#>     1 min 0.5 s  broken: Web is Pending on N1 [EXP001]
 #>   kept   Site is Online within 60s after any-one-fault
 #> [exit 1]
 
@@ -36,7 +36,7 @@ callboard sweep estate.toml --only directory --show promises | sed -n '/^Problem
 #> promises
 #>   BROKEN Web is Online once at rest after any-one-fault
 #>          60 s  fault: dns-loss [wsfc:W-NN-01]
-#>          60 s  broken: Web is Offline@N1 [EXP001]
+#>          60 s  broken: Web is Offline on N1 [EXP001]
 #> [exit 1]
 
 ## --format lines has a line for each promise, each fault of a counterexample and each outage

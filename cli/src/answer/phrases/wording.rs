@@ -50,7 +50,7 @@ pub(crate) fn package_store_name(store: StoreName) -> &'static str {
     }
 }
 
-/// Rewrites states such as `Online@N1` in a text to `Online on N1`.
+/// Translates a state or an expectation from the syntax of scenario files, `Online@N1`, to `Online on N1`.
 pub(crate) fn spell_out_states(text: &str) -> String {
     let mut result = String::with_capacity(text.len() + " on ".len());
     for part in text.split_inclusive('@') {

@@ -1,7 +1,7 @@
 //! Says of a scenario that does not pass what was expected, what happened, and why.
 
 use callboard_diagnosis::recovery::WaysOut;
-use callboard_sim::judge::{Judgement, state_text};
+use callboard_sim::judge::{Judgement, describe_state};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::expectation::{
     ImpactCheck, StateExpectation, TimeConstraint, TimedExpectation, Workload,
@@ -58,10 +58,7 @@ pub(crate) fn describe_failures(outcome: &Outcome) -> Vec<Failure<'_>> {
             Some(Finding { severity, message, code, .. }) => {
                 format!("{} does not tolerate this {}: {message} ({code})", outcome.path, severity.name())
             }
-            None => format!(
-                "{} ({place})",
-                spell_out_states(&describe_miss(outcome, expected, &judgement, &condition))
-            ),
+            None => format!("{} ({place})", describe_miss(outcome, expected, &judgement, &condition)),
         };
         let expected_verdict = match expected {
             Expected::Impact(ImpactCheck::Verdict { is_yes }) if condition.is_empty() => {
@@ -126,7 +123,7 @@ fn describe_miss(
         Expected::Final(state) => format!(
             "{} should be {} at the end, but is {}",
             state.subject.name(estate),
-            state.written_state,
+            spell_out_states(&state.written_state),
             final_state(simulated, state)
         ),
         Expected::Steps => found.clone(),
@@ -145,7 +142,7 @@ fn found_verdict<'a>(simulated: &SimulatedScenario, judgement: &'a Judgement) ->
 
 fn final_state(simulated: &SimulatedScenario, expected: &StateExpectation) -> String {
     let end = &simulated.run.last;
-    state_text(simulated.rehearsal.scenario.estate_version(end.estate), end, expected.subject)
+    describe_state(simulated.rehearsal.scenario.estate_version(end.estate), end, expected.subject)
 }
 
 /// Returns the advice for a test that fails because of where its roles run.
@@ -205,7 +202,7 @@ pub(super) fn describe_event(outcome: &Outcome, harm: Option<String>) -> Option<
     let estate = &simulated.rehearsal.scenario.estate;
     let (expected, judgement) = &of_run[at];
     let found = &judgement.detail;
-    let event = match *expected {
+    Some(match *expected {
         Expected::Impact(ImpactCheck::Verdict { .. }) => {
             return Some(match outcome.context.causes.get(&(of_findings.len() + at)) {
                 Some(cause) => harm.unwrap_or_else(|| cause.clone()),
@@ -215,15 +212,14 @@ pub(super) fn describe_event(outcome: &Outcome, harm: Option<String>) -> Option<
         Expected::Final(state) => {
             format!("{} is {} at the end", state.subject.name(estate), final_state(simulated, state))
         }
-        Expected::Never(state) => format!("{}, {found}", describe_state(estate, state)),
+        Expected::Never(state) => format!("{}, {found}", describe_expected_state(estate, state)),
         Expected::By(timed) => format!("it does not happen that {}", describe_timed_state(estate, timed)),
         Expected::Promise => format!("a recovery objective is {found}"),
         Expected::DataLoss => format!("the data loss is {found}"),
         Expected::Steps => "a step is not carried out".to_owned(),
         Expected::Listener(_) => "a listener no longer works".to_owned(),
         _ => format!("expected {}, but found {found}", describe_expectation(estate, *expected, judgement)),
-    };
-    Some(spell_out_states(&event))
+    })
 }
 
 fn describe_unmet_finding(results: &[(Expected<'_>, Judgement)]) -> Option<String> {
@@ -252,7 +248,7 @@ pub(crate) fn describe_downtime(name: &str, downtime: Downtime, limit: Option<Mi
 fn describe_expectation(estate: &Estate, expected: Expected<'_>, judgement: &Judgement) -> String {
     match expected {
         Expected::By(timed) => format!("that {}", describe_timed_state(estate, timed)),
-        Expected::Never(state) => format!("that at no time {}", describe_state(estate, state)),
+        Expected::Never(state) => format!("that at no time {}", describe_expected_state(estate, state)),
         Expected::Impact(ImpactCheck::Downtime { of, at_most: None }) => {
             format!("that {} works at the end", of.name(estate))
         }
@@ -261,12 +257,12 @@ fn describe_expectation(estate: &Estate, expected: Expected<'_>, judgement: &Jud
     }
 }
 
-fn describe_state(estate: &Estate, expected: &StateExpectation) -> String {
-    format!("{} is {}", expected.subject.name(estate), expected.written_state)
+fn describe_expected_state(estate: &Estate, expected: &StateExpectation) -> String {
+    format!("{} is {}", expected.subject.name(estate), spell_out_states(&expected.written_state))
 }
 
 fn describe_timed_state(estate: &Estate, timed: &TimedExpectation) -> String {
-    let state = describe_state(estate, &timed.what);
+    let state = describe_expected_state(estate, &timed.what);
     match timed.when {
         TimeConstraint::At(at) => format!("{state} at {at}"),
         TimeConstraint::Within(limit) => format!("{state} within {limit}"),
