@@ -73,7 +73,8 @@ pub fn steps_that_break_first_promise(
     }
     let breaks_promise = |scenario: &Scenario| {
         let run = run::run(scenario, &mut FixedChoices::new(&[]));
-        CounterExample { scenario: scenario.clone(), run, ..example.clone() }.is_confirmed(promise)
+        CounterExample { scenario: scenario.clone(), run, ..example.clone() }
+            .is_confirmed(broken.breach.promise)
     };
     // The time of a single fault seldom matters, and the command is shorter without it.
     let mut immediate = example.scenario.clone();

@@ -2,6 +2,7 @@
 
 use super::path::{Path, SweepInitialState};
 use super::{BrokenPromise, Exploration};
+use crate::judge::promise::ScenarioPromiseChecker;
 use crate::model::expectation::{Expectations, PromisesExpectation};
 use crate::model::promise::Promise;
 use crate::model::scenario::Scenario;
@@ -45,10 +46,14 @@ impl CounterExample {
         CounterExample { run, scenario, broken_at: broken.breach.at, instead: broken.breach.instead.clone() }
     }
 
-    /// Returns whether the replayed scenario violates the promise, as the fault search predicted.
-    pub fn is_confirmed(&self, promise: &Promise) -> bool {
-        let text = format!("promise: {}", promise.text);
-        self.run.judgements.iter().any(|judgement| judgement.text == text && !judgement.held)
+    /// Returns whether the replayed scenario violates the promise at this position, as the fault search predicted.
+    pub fn is_confirmed(&self, promise: usize) -> bool {
+        // The scenario expects nothing else, so it has one judgement for each promise that applies.
+        let checkers = ScenarioPromiseChecker::all_for_scenario(&self.scenario);
+        checkers
+            .iter()
+            .zip(&self.run.judgements)
+            .any(|(checker, one)| checker.promise_index == promise && !one.held)
     }
 }
 

@@ -140,8 +140,10 @@ fn is_shorter(scenario: &Scenario, settings: &Settings, text: &str) -> bool {
     assert!(found.is_complete(), "{text}");
     assert_eq!(results(scenario, &found), results(scenario, &plain), "{text}");
     for broken in &found.broken {
-        let promise = &scenario.estate.promises[broken.breach.promise];
-        assert!(CounterExample::of(scenario, false, &found, broken).is_confirmed(promise), "{text}");
+        assert!(
+            CounterExample::of(scenario, false, &found, broken).is_confirmed(broken.breach.promise),
+            "{text}"
+        );
     }
     found.courses < plain.courses
 }

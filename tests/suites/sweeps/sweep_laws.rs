@@ -8,7 +8,6 @@ use callboard_sim::choices::Seeded;
 use callboard_sim::event::Event;
 use callboard_sim::model::fault_class::FaultClass;
 use callboard_sim::model::ids::{EstateId, Id};
-use callboard_sim::model::promise::Promise;
 use callboard_sim::model::scenario::{Scenario, ScriptStep};
 use callboard_sim::model::time::{Millis, SimTime};
 use callboard_sim::quiescence::{self, Quiescence};
@@ -319,7 +318,7 @@ fn whatever_chance_leads_to_a_sweep_has_visited() {
 }
 
 /// The files of a counter-example that was written beside its estate.
-fn assert_breaks(estate: &str, promise: &Promise, example: &CounterExample) {
+fn assert_breaks(estate: &str, promise: usize, example: &CounterExample) {
     assert!(example.is_confirmed(promise), "{:?}", example.run.judgements);
     let text = written::render_scenario(&example.scenario, "estate.toml", &["a comment".to_owned()], &[]);
     let (report, rehearsal) =
@@ -340,8 +339,7 @@ fn every_counter_example_breaks_its_promise_when_it_is_run() {
         let found = of(&scenario, &settings);
         for broken in &found.broken {
             let example = CounterExample::of(&scenario, false, &found, broken);
-            let promise = &scenario.estate.promises[broken.breach.promise];
-            assert_breaks(&estate, promise, &example);
+            assert_breaks(&estate, broken.breach.promise, &example);
             count(0);
             if broken.path.links.len() > 1 {
                 count(2);
