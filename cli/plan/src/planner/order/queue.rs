@@ -4,11 +4,11 @@
 //! If there is none, it picks the one that interrupts the fewest roles. So all preparation precedes an
 //! outage, and one outage ends before the next begins.
 
-use std::collections::BTreeSet;
+use std::collections::BTreeMap;
 
 use callboard_validator::change::{Refusal, Setting, Value};
 
-use crate::planner::tasks::Task;
+use crate::planner::tasks::{Milestone, Task};
 
 /// The task at which a plan cannot go on.
 #[derive(Debug)]
@@ -20,7 +20,11 @@ pub(crate) struct Blocked {
 }
 
 /// The tasks that are not done yet, in order of preference.
-pub(super) struct Queue<'a>(Vec<Pending<'a>>);
+pub(super) struct Queue<'a> {
+    pending: Vec<Pending<'a>>,
+    /// How many of them provide each milestone.
+    providers: BTreeMap<&'a (Milestone, String), usize>,
+}
 
 struct Pending<'a> {
     task: &'a Task,
@@ -30,11 +34,18 @@ struct Pending<'a> {
 
 impl<'a> Queue<'a> {
     pub(super) fn new(tasks: &'a [Task]) -> Self {
-        Queue(tasks.iter().map(|task| Pending { task, was_postponed: false }).collect())
+        let mut providers = BTreeMap::new();
+        for milestone in tasks.iter().flat_map(|task| &task.provided) {
+            *providers.entry(milestone).or_default() += 1;
+        }
+        Queue {
+            pending: tasks.iter().map(|task| Pending { task, was_postponed: false }).collect(),
+            providers,
+        }
     }
 
     pub(super) fn is_empty(&self) -> bool {
-        self.0.is_empty()
+        self.pending.is_empty()
     }
 
     /// Removes the task to do next from a queue that is not empty. `attempt` tries a task, and returns the
@@ -44,8 +55,14 @@ impl<'a> Queue<'a> {
         mut attempt: impl FnMut(&Task) -> Result<(usize, T), Refusal>,
     ) -> Result<(&'a Task, T), Blocked> {
         let (mut accepted, mut refused) = (Vec::new(), None);
-        for at in self.ready() {
-            let Pending { task, was_postponed } = &mut self.0[at];
+        // Postponed tasks come last, because an attempt is a simulation, and they would most likely be postponed again.
+        let mut turns = Vec::from_iter(0..self.pending.len());
+        turns.sort_by_key(|at| self.pending[*at].was_postponed);
+        for at in turns {
+            let Pending { task, was_postponed } = &mut self.pending[at];
+            if task.required.iter().any(|one| self.providers.get(one).is_some_and(|count| *count > 0)) {
+                continue;
+            }
             match attempt(task) {
                 Err(why) => refused = refused.or(Some((at, why))),
                 Ok((roles, result)) => {
@@ -58,23 +75,17 @@ impl<'a> Queue<'a> {
             }
         }
         if let Some((_, at, result)) = accepted.into_iter().min_by_key(|(roles, at, _)| (*roles, *at)) {
-            return Ok((self.0.remove(at).task, result));
+            let task = self.pending.remove(at).task;
+            for milestone in &task.provided {
+                self.providers.entry(milestone).and_modify(|count| *count -= 1);
+            }
+            return Ok((task, result));
         }
         let circle = || Refusal("it and other steps wait for each other; make two plans".to_owned());
         let (at, why) = refused.unwrap_or_else(|| (0, circle()));
-        let task = &self.0[at].task;
+        let task = &self.pending[at].task;
         let write = task.writes.last().map(|(setting, value, _)| Box::new((setting.clone(), value.clone())));
         Err(Blocked { title: task.title.clone(), why, write })
-    }
-
-    /// Returns the positions of the tasks that wait for no other. Postponed ones come last, because an
-    /// attempt is a simulation, and they would most likely be postponed again.
-    fn ready(&self) -> Vec<usize> {
-        let unreached: BTreeSet<_> = self.0.iter().flat_map(|one| &one.task.provided).collect();
-        let waits = |at: usize| self.0[at].task.required.iter().any(|one| unreached.contains(one));
-        let mut ready: Vec<usize> = (0..self.0.len()).filter(|at| !waits(*at)).collect();
-        ready.sort_by_key(|at| self.0[*at].was_postponed);
-        ready
     }
 }
 
