@@ -78,7 +78,7 @@ mkdir -p week/alma week/other && cp "$PROJECT/tests/fixtures/exports/alma.collec
 check() { callboard validate week --only CLU041 | grep -o 'other/.*\|^\[exit.*' | cut -c 1-170; rm week/other/*; }
 echo '<!DOCTYPE html><html>401 Unauthorized</html>' > week/other/export.json && check
 echo 'version https://git-lfs.github.com/spec/v1' > week/other/export.json && check
-echo '{"message": "401 Unauthorized"}' > week/other/callboard-N1-2026-06-01T120000.json && check
+echo '{"size": 0}' > week/other/callboard-N1-2026-06-01T120000.json && check
 printf '{\n  "sche' > week/other/callboard-N1-2026-06-01T120000.json
 callboard validate week --format sarif | grep -o '"executionSuccessful.*\|^\[exit.*'
 #> other/export.json:1: this file cannot be read, so its facts are not checked: it is a web page
@@ -89,3 +89,16 @@ callboard validate week --format sarif | grep -o '"executionSuccessful.*\|^\[exi
 #> [exit 2]
 #> "executionSuccessful": false,
 #> [exit 2]
+
+## So does the error message of a server, but no other JSON file
+mkdir -p week/alma week/other && cp "$PROJECT/tests/fixtures/exports/alma.collected.json" week/alma
+for text in '{"message": "401 Unauthorized"}' '{"title": "Not Found", "status": 404}' '404: Not Found' \
+    '<?xml version="1.0"?><Error><Code>BlobNotFound</Code></Error>' '{"title": "Sales", "owner": "dba"}'; do
+    echo "$text" > week/other/export.json
+    callboard validate week --only CLU041 | grep -o 'it is only.*\|^\[exit.*' | paste -s -d ' ' | grep . || echo skipped
+done
+#> it is only an error message [exit 2]
+#> it is only an error message [exit 2]
+#> it is only an error message [exit 2]
+#> it is only an error message [exit 2]
+#> skipped

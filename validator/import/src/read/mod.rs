@@ -39,6 +39,7 @@ use callboard_check::source::files::{FileNameOrigin, Files};
 use callboard_check::source::input::{self, FileFormat, ReadError};
 use callboard_check::source::{Sources, text};
 use encoding_rs_io::DecodeReaderBytesBuilder;
+use serde_json::Value as Json;
 
 use super::chain::read::printed::PrintedChecks;
 use super::record::ParsedExport;
@@ -135,8 +136,27 @@ fn describe_failed_copy(name: &str, origin: FileNameOrigin, start: &str) -> Opti
         Some("it is empty")
     } else if begins_with("<html") || begins_with("<!doctype html") {
         Some("it is a web page")
+    } else if begins_with("version https://git-lfs") {
+        Some("it is only a pointer of Git LFS")
     } else {
-        begins_with("version https://git-lfs").then_some("it is only a pointer of Git LFS")
+        is_error_response(start.trim()).then_some("it is only an error message")
+    }
+}
+
+/// Recognizes what a web server, an API or a storage service answers instead of a file.
+fn is_error_response(text: &str) -> bool {
+    const MAX_LENGTH: usize = 2_000;
+    if text.len() > MAX_LENGTH || formats::looks_like_export(text) {
+        return false;
+    }
+    match serde_json::from_str(text) {
+        Ok(Json::Object(fields)) if !fields.contains_key("schema") => {
+            let has = |keys: &[&str]| fields.keys().any(|key| keys.contains(&key.to_lowercase().as_str()));
+            has(&["error", "errors", "errormessage", "message", "detail"])
+                || has(&["title"]) && has(&["status"])
+        }
+        Ok(_) => false,
+        Err(_) => text.contains("<Error>") || !text.contains(['\n', '{', '[', '<']),
     }
 }
 
