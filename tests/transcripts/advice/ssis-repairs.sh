@@ -165,3 +165,25 @@ finance
 mkdir new && cp ssis.reg new && for file in estate.toml MsDtsSrvr.ini.xml; do sed 's/E:\\Packages/E:\\Current/' $file > new/$file; done
 callboard plan estate.toml new/estate.toml | labelled Problem
 #> Problem  In step 5, SSIS comes online on N1 with a wrong configuration. If it is meant to serve another folder or server then, state that under `[ssis.intended]` in the desired estate.
+
+## A share of one node is replaced, and its packages are copied unless it is the role's own disk
+for path in 'N1\\E$\\Packages' 'N1\\Packages'; do
+    finance
+    sed -i 's/E:\\Packages/\\\\'"$path/" MsDtsSrvr.ini.xml
+    plan_steps --change fix
+    callboard plan estate.toml --change fix | labelled 'To do' | grep -i copy
+    fixed
+done
+#> READY  3 steps, with an outage, takes about 8 s, can be rolled back
+#> #  STEP
+#> 1  Take SSIS offline
+#> 2  Write E:\SSIS\MsDtsSrvr.ini.xml
+#> 3  Bring SSIS online
+#> NOTHING TO FIX
+#> READY  3 steps, with an outage, takes about 8 s, can be rolled back
+#> #  STEP
+#> 1  Take SSIS offline
+#> 2  Write E:\SSIS\MsDtsSrvr.ini.xml
+#> 3  Bring SSIS online
+#> To do    Before you start, copy the packages in \\N1\Packages to E:\Packages, with dtutil /COPY, because SSIS will no longer show them.
+#> NOTHING TO FIX

@@ -2,12 +2,12 @@
 
 use std::fmt;
 
-use callboard_check::survey::paths::{canonical, is_same_setup_path};
+use callboard_check::survey::paths::{canonical, is_same_setup_path, path_behind_administrative_share};
 use callboard_check::words::names::{folded, same_name};
 use callboard_sim::model::ids::{NodeId, ResourceId, ServiceId};
 use callboard_sim::model::service::ServiceKind;
 use callboard_sim::model::ssis::{FolderStore, TopLevelFolder};
-use callboard_sim::model::storage::{self, Store, StoreKind};
+use callboard_sim::model::storage::{self, Store, StoreHost, StoreKind};
 use callboard_sim::model::version::{SSIS_RELEASE_NAMES, SqlVersion, ssis_versions_of_service};
 use callboard_sim::ssis::config_if_started_now;
 use callboard_sim::world::{LoadedSsisConfig, SsisConfigOrigin};
@@ -282,6 +282,12 @@ impl LiveCluster {
             Some(installed) if is_made_by_setup(path) => format!(r"{installed}\Packages"),
             _ => path.trim_end_matches('\\').to_owned(),
         };
+
+        // A node's administrative share of a clustered disk is only another way to the same folder.
+        let on_disk = path_behind_administrative_share(&path).filter(|local| {
+            matches!(store.host, Some(StoreHost::Node(_))) && super::choice::disk_with(self, local).is_some()
+        });
+        let path = on_disk.unwrap_or(path);
 
         let shared = || super::choice::disk_with(self, &path).map(|disk| Volume::Disk(disk.name));
         let folder = PackageFolder { volume: self.volume_by_name(*volume).or_else(shared), path };

@@ -8,7 +8,7 @@ use crate::finding::{ACCEPT_IT, Findings, Grade, Severity, SkipReason, Subject};
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::Survey;
 use crate::survey::package_stores::{Existence, FileFolder, PathForm, ResolvedConfiguration, StoreServer};
-use crate::survey::paths::{PathKind, Volumes, canonical, expand, kind};
+use crate::survey::paths::{PathKind, Volumes, canonical, expand, kind, path_behind_administrative_share};
 
 pub(super) static RULE: Rule = rule! {
     code: "SSIS016",
@@ -144,6 +144,12 @@ fn check_configuration(survey: &Survey, configuration: &ResolvedConfiguration, f
             ));
             continue;
         }
+        if let Some(path) = path_on_own_disk(survey, configuration, folder).filter(|path| is_unused(path)) {
+            free_path.take_if(|free| canonical(free) == canonical(&path));
+            finding.help(format!("set `StorePath` to `{path}`, then {}", configuration.restart_advice()));
+            finding.suggest(Edit::element_text(written.place, &path));
+            continue;
+        }
         if let Some(path) = unlisted.take() {
             let all = configuration.file.configuration.as_ref().map_or(&[][..], |file| &file.folders);
             let title = unused_folder_name("File System", all);
@@ -171,6 +177,20 @@ fn check_configuration(survey: &Survey, configuration: &ResolvedConfiguration, f
         finding.help(format!("{edit}, then {}", configuration.restart_advice()));
         finding.suggest(Edit::element_text(written.place, &path)).manual_step = copy;
     }
+}
+
+/// Returns the path of a folder on a disk of the SSIS role, if `StorePath` reaches it through a node, as in `\\N1\S$`.
+fn path_on_own_disk(
+    survey: &Survey,
+    configuration: &ResolvedConfiguration,
+    folder: &FileFolder,
+) -> Option<String> {
+    let PathForm::Share(StoreServer::Node(_)) = folder.resolved.form else { return None };
+    let path = path_behind_administrative_share(&folder.resolved.shared()?.path)?;
+    let behind = survey.resolve_store_path(&path);
+    let PathForm::Disk(disk) = behind.form else { return None };
+    let exists = behind.shared()?.existence != Existence::Missing;
+    (exists && survey.shares_group(disk, configuration.resource?)).then_some(path)
 }
 
 /// Names a folder with packages that a file leaves out, although all its own folders are right.
@@ -202,7 +222,7 @@ fn check_main_folder_is_listed(
     );
 }
 
-/// Returns the `Packages` folder of the role, if SSIS is meant to serve it but lists only file shares.
+/// Returns the `Packages` folder of the role, if SSIS is meant to serve it but lists only shares of other servers.
 fn unlisted_packages_folder<'a>(
     survey: &'a Survey,
     configuration: &ResolvedConfiguration,
@@ -211,8 +231,10 @@ fn unlisted_packages_folder<'a>(
     let path = survey.only_packages_folder(ssis).filter(|path| has_packages(survey, path))?;
     let is_stated =
         survey.intended_configuration_for(ssis).is_some_and(|one| one.store_path.text().is_some());
-    let is_other_share =
-        |one: &FileFolder| matches!(one.resolved.form, PathForm::Share(_)) && !one.resolved.leads_to(path);
+    let is_other_share = |one: &FileFolder| {
+        matches!(one.resolved.form, PathForm::Share(server) if !matches!(server, StoreServer::Node(_)))
+            && !one.resolved.leads_to(path)
+    };
     let folders = &configuration.file_folders;
     (!is_stated && folders.iter().all(is_other_share) && !survey.is_old_copy(ssis, path, folders))
         .then_some(path)
@@ -284,11 +306,13 @@ fn problem_in_role(
     usual: Option<UsualFolder<'_>>,
 ) -> Option<PathProblem> {
     Some(match folder.resolved.form {
-        PathForm::Empty
-        | PathForm::Quoted
-        | PathForm::DriveRelative
-        | PathForm::Variable
-        | PathForm::Share(StoreServer::Node(_)) => problem_in_any_layout(survey, folder)?,
+        PathForm::Empty | PathForm::Quoted | PathForm::DriveRelative | PathForm::Variable => {
+            problem_in_any_layout(survey, folder)?
+        }
+        // Such a folder is as local as any other on that node.
+        PathForm::Share(StoreServer::Node(_)) => {
+            PathProblem { may_be_replaced: true, ..problem_in_any_layout(survey, folder)? }
+        }
         PathForm::Relative => {
             PathProblem::replaceable("is relative, so each node has its own package folder")
         }

@@ -82,6 +82,13 @@ pub fn unc_host(path: &str) -> Option<String> {
     canonical(path).strip_prefix(r"\\").and_then(|rest| rest.split('\\').next().map(str::to_owned))
 }
 
+/// Returns `P:\Packages` for `\\SERVER\P$\Packages`, and `None` for any other kind of share.
+pub fn path_behind_administrative_share(path: &str) -> Option<String> {
+    let mut parts = path.trim_start_matches('\\').splitn(3, '\\');
+    let drive = parts.nth(1)?.strip_suffix('$')?;
+    Some(format!(r"{drive}:\{}", parts.next().unwrap_or_default())).filter(|local| has_drive(local))
+}
+
 /// Whether a path is the `usual` one of Setup, in whichever folder SQL Server was installed.
 pub fn is_same_setup_path(path: &str, usual: &str) -> bool {
     canonical(usual).split_once("sql server").is_some_and(|(_, end)| canonical(path).ends_with(end))

@@ -7,7 +7,10 @@ use callboard_sim::model::version::{SqlVersion, ssis_versions_of_service};
 use super::{ByNode, StoreServer};
 use crate::survey::Survey;
 use crate::survey::files::FileLocation;
-use crate::survey::paths::{self, PathKind, canonical, expand, has_drive, is_in_cluster_storage, unc_host};
+use crate::survey::paths::{
+    self, PathKind, canonical, expand, has_drive, is_in_cluster_storage, path_behind_administrative_share,
+    unc_host,
+};
 use crate::survey::witness::{ShareServer, unc_server_name};
 use crate::words::names::strip_prefix_ignore_case;
 
@@ -278,11 +281,4 @@ impl Survey {
         }
         parts.join(r"\")
     }
-}
-
-/// Returns `P:\Packages` for `\\SERVER\P$\Packages`, and `None` for any other kind of share.
-fn path_behind_administrative_share(path: &str) -> Option<String> {
-    let mut parts = path.trim_start_matches('\\').splitn(3, '\\');
-    let drive = parts.nth(1)?.strip_suffix('$')?;
-    Some(format!(r"{drive}:\{}", parts.next().unwrap_or_default())).filter(|local| has_drive(local))
 }
