@@ -1,10 +1,36 @@
 //! What was measured on the instance of a replica, beyond its synchronization state.
 
 use super::availability_group::{Replica, SynchronizationState, SystemPermission};
+use super::spelling::same_name;
 use super::time::Millis;
 
 /// The `suspend_reason_desc` of every secondary after a forced failover.
 pub const SUSPENDED_BY_FORCED_FAILOVER: &str = "SUSPEND_FROM_PARTNER";
+/// The only `suspend_reason_desc` that a resume alone puts right.
+pub const SUSPENDED_BY_USER: &str = "SUSPEND_FROM_USER";
+
+/// Why data movement to a replica is suspended.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+#[doc(hidden)]
+pub enum SuspendCause {
+    Unread,
+    User,
+    ForcedFailover,
+    /// SQL Server could not capture, apply or redo the log.
+    Error,
+}
+
+#[doc(hidden)]
+impl ReplicaHealth {
+    pub fn suspend_cause(&self) -> SuspendCause {
+        match self.suspend_reason.as_deref() {
+            None | Some("") => SuspendCause::Unread,
+            Some(reason) if same_name(reason, SUSPENDED_BY_USER) => SuspendCause::User,
+            Some(reason) if same_name(reason, SUSPENDED_BY_FORCED_FAILOVER) => SuspendCause::ForcedFailover,
+            Some(_) => SuspendCause::Error,
+        }
+    }
+}
 
 /// A kind of fact that an estate states only if it is bad, so that its absence alone proves nothing.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]

@@ -373,3 +373,32 @@ two_sites
 sed -i 's/, node-weight = 0//; s/{ name = "A[12]", site = "Main"/&, node-weight = 0/g; s/owner-node = "A1"/owner-node = "DR1"/g' sites.toml
 callboard report sites.toml -o page.html | labelled Try Fix | grep vote
 #> Try          give A1 and A2 a vote (NodeWeight = 1); if that site is only for recovery, add a server, so that quorum survives any single failure
+
+## A resume says what it can cost, by the cause of the suspension
+for cause in USER PARTNER REDO ''; do
+    two_sites
+    sed -i "/\"A2\", avail/s/ }/, suspended-databases = ['Shop']${cause:+, suspend-reason = 'SUSPEND_FROM_$cause'} }/" sites.toml
+    callboard what-if sites.toml resume AG1 node=A2 | labelled Verdict Data Caution 'To do'
+done
+
+#> YES  you can resume data movement of AG1 to A2
+#> YES  you can resume data movement of AG1 to A2
+#> Data     resuming rolls back the commits in AG1 that only A2 has
+#> To do    first save them from a database snapshot on A2
+#> YES  you can resume data movement of AG1 to A2
+#> Caution  an error has suspended AG1 on A2, and does so again while its cause remains
+#> To do    first correct the cause in the error log of A2, such as a full disk
+#> YES  you can resume data movement of AG1 to A2
+#> Data     if a forced failover has caused the suspension, resuming rolls back the commits in AG1 that only A2 has
+#> To do    first look in the error log of A2 for why it was suspended
+## A suspended database stops the replica, or those of its primary, unless they state otherwise
+for server in A2 A1; do
+    two_sites
+    sed -i "/\"$server\", avail/s/ }/, suspended-databases = ['Shop'] }/" sites.toml
+    callboard report sites.toml -o page.html | labelled Verdict Problem
+done
+#> BROKEN NOW  "sites" has 1 active problem
+#> Problem      broken now: replica A2 of AG1 is not synchronizing
+#> BROKEN NOW  "sites" has 2 active problems
+#> Problem      broken now: replica A2 of AG1 is not synchronizing
+#> Problem      broken now: replica DR1 of AG1 is not synchronizing

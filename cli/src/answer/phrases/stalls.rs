@@ -8,7 +8,7 @@ use callboard_sim::model::down_state::DownState;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::flaw::{Flaw, FlawKind};
 use callboard_sim::model::ids::ReplicaId;
-use callboard_sim::model::replica_health::{EndpointFault, UnusableState};
+use callboard_sim::model::replica_health::{EndpointFault, SuspendCause, UnusableState};
 use callboard_sim::model::stall::{Excess, Stall};
 use callboard_text::phrases::{display_duration, display_host, join_list};
 use callboard_text::takeover::describe_fix;
@@ -203,13 +203,13 @@ fn endpoint(estate: &Estate, replica: &Replica, flaw: &Flaw) -> StallWording {
 fn suspension(replica: &Replica, names_databases: bool) -> StallWording {
     let reason = replica.health.suspend_reason.as_deref();
     let databases = &replica.suspended_databases;
-    let first = match reason.unwrap_or_default() {
-        "" => {
+    let first = match replica.health.suspend_cause() {
+        SuspendCause::Unread => {
             "look in its error log for why it was suspended, save any changes that a forced failover has left behind"
         }
-        "SUSPEND_FROM_USER" => "ask why somebody suspended it",
-        "SUSPEND_FROM_PARTNER" => "save the changes that the forced failover left behind",
-        _ => "correct the cause in its error log, such as a full disk",
+        SuspendCause::User => "ask why somebody suspended it",
+        SuspendCause::ForcedFailover => "save the changes that the forced failover left behind",
+        SuspendCause::Error => "correct the cause in its error log, such as a full disk",
     };
     let mut clause = "data movement is suspended".to_owned();
     clause.extend(reason.map(|reason| format!(" ({})", printable(reason))));

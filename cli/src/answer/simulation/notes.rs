@@ -1,16 +1,17 @@
 //! Statements about the side effects of a failover: suspended replicas, listener clients, and SSISDB.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use callboard_sim::decisions::availability::catalog::SsisdbTask;
 use callboard_sim::decisions::availability::listener::{ListenerConnectionDelay, OFFLINE_ADDRESS_TIMEOUT};
 use callboard_sim::impact::UpgradedDatabases;
 use callboard_sim::model::estate::Estate;
-use callboard_sim::model::ids::{NodeSet, ResourceId};
+use callboard_sim::model::ids::{NodeSet, ReplicaId, ResourceId};
+use callboard_sim::model::replica_health::SuspendCause;
 use callboard_sim::run::{Failover, ListenerChange};
 use callboard_sim::verdict::availability::worst_per_group;
 use callboard_sim::verdict::{MissingEvidence, RunEffects};
-use callboard_text::phrases::{display_duration, join_list};
+use callboard_text::phrases::{display_duration, display_host, join_list};
 
 use crate::answer::phrases::wording::{format_nodes, format_resource, quoted_group_name};
 use crate::answer::phrases::{data_loss, replicas};
@@ -68,6 +69,7 @@ pub(in crate::answer) fn add_failover_side_effects(
             one.diverged_nodes,
         ));
     }
+    add_risks_of_resuming(answer, estate, &availability.resumed_replicas);
     let is_registered = |change: &&ListenerChange| {
         !effects.missing_evidence.contains(&MissingEvidence::AddressNotRegisteredInDns(
             change.latest_registration.listener.resource,
@@ -82,6 +84,39 @@ pub(in crate::answer) fn add_failover_side_effects(
     }
     add_ssisdb_notes(answer, estate, effects);
     add_database_upgrades(answer, estate, effects);
+}
+
+/// Says what a resume costs, or why it may not last, unless a person had suspended the replica.
+fn add_risks_of_resuming(answer: &mut Answer, estate: &Estate, resumed: &BTreeSet<ReplicaId>) {
+    let mut alike: BTreeMap<(&str, SuspendCause), Vec<String>> = BTreeMap::new();
+    for replica in resumed.iter().map(|id| &estate.replicas[*id]) {
+        let groups = alike.entry((&replica.server_name, replica.health.suspend_cause())).or_default();
+        groups.push(quoted_group_name(estate, replica.availability_group));
+    }
+    for ((server, cause), groups) in alike {
+        let (server, groups) = (display_host(server), join_list(groups, "and"));
+        let rollback = format!("resuming rolls back the commits in {groups} that only {server} has");
+        let (label, risk, precaution) = match cause {
+            SuspendCause::User => continue,
+            SuspendCause::ForcedFailover => {
+                (LabelV1::Data, rollback, format!("first save them from a database snapshot on {server}"))
+            }
+            SuspendCause::Unread => (
+                LabelV1::Data,
+                format!("if a forced failover has caused the suspension, {rollback}"),
+                format!("first look in the error log of {server} for why it was suspended"),
+            ),
+            SuspendCause::Error => (
+                LabelV1::Caution,
+                format!(
+                    "an error has suspended {groups} on {server}, and does so again while its cause remains"
+                ),
+                format!("first correct the cause in the error log of {server}, such as a full disk"),
+            ),
+        };
+        answer.state(label, [risk]);
+        answer.add(Statement::to_do(precaution));
+    }
 }
 
 fn needs_failover(failovers: &[Failover], group: ResourceId) -> bool {

@@ -7,7 +7,7 @@ mod repair;
 mod safety;
 mod upgrades;
 
-pub use self::repair::{Repair, SUSPENDED_BY_USER, has_running_node};
+pub use self::repair::{Repair, has_running_node};
 pub use self::safety::{Concern, Safety, are_near, is_primary};
 pub use self::upgrades::UpgradingFailover;
 use super::cause::CauseId;

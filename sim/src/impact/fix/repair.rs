@@ -10,11 +10,9 @@ use crate::model::estate::Estate;
 use crate::model::flaw::{Flaw, FlawKind};
 use crate::model::ids::{ReplicaId, ResourceId};
 use crate::model::replica_health::LoginFault;
+use crate::model::replica_health::SuspendCause;
 use crate::model::server_object::{Difference, ServerObjectKind};
 use crate::model::service::NetworkIdentity;
-
-/// The only `suspend_reason_desc` that a resume alone puts right.
-pub const SUSPENDED_BY_USER: &str = "SUSPEND_FROM_USER";
 
 /// One repair, with what its rollback needs. A `server` is an instance, by its `replica_server_name`.
 ///
@@ -119,7 +117,9 @@ impl Repair {
     /// Returns the resume of the databases of a replica, if a person has suspended them.
     pub fn of_suspension(estate: &Estate, replica: ReplicaId) -> Option<Repair> {
         let replica = &estate.replicas[replica];
-        replica.health.suspend_reason.as_ref().filter(|reason| same_name(reason, SUSPENDED_BY_USER))?;
+        if replica.health.suspend_cause() != SuspendCause::User {
+            return None;
+        }
         let databases = if replica.suspended_databases.is_empty() {
             estate.availability_group(replica.availability_group)?.databases.clone()?
         } else {

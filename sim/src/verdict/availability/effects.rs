@@ -12,7 +12,7 @@ use crate::history::record::RecordKind;
 use crate::impact::{self, Gap, GroupSideEffect, SideEffect, UpgradedDatabases, side_effects_in};
 use crate::model::availability_group::{DataLoss, ReplicaInstance};
 use crate::model::estate::Estate;
-use crate::model::ids::{NodeSet, ResourceId};
+use crate::model::ids::{NodeSet, ReplicaId, ResourceId};
 use crate::run::{Failover, ListenerChange, MissingFailoverInput, Run};
 use crate::verdict::completed_run::CompletedRun;
 use crate::world::World;
@@ -35,6 +35,8 @@ pub struct AvailabilityGroupEffects {
     pub stopped_secondary_replicas: Vec<IneligibleReplica>,
     /// The replicas that a forced failover leaves suspended.
     pub suspended_replicas: Vec<SuspendedReplicas>,
+    /// The replicas that were suspended before the run, and that it resumes.
+    pub resumed_replicas: BTreeSet<ReplicaId>,
     /// The availability group listeners that are online at the end of the run with other IP addresses than
     /// before, or with other addresses in DNS.
     pub changed_listeners: Vec<ListenerChange>,
@@ -79,6 +81,10 @@ impl AvailabilityGroupEffects {
             RecordKind::CommitsBlocked { resource, blocked: true } => Some(resource),
             _ => None,
         });
+        let resumed = run.trace().iter().filter_map(|record| match record.what {
+            RecordKind::DataMovementSuspended { replica, suspended: false } => Some(replica),
+            _ => None,
+        });
         let unplaced =
             all.iter().filter(|failover| failover.missing_fact == Some(MissingFailoverInput::Replicas));
         let mut lasting = side_effects_until(run, world, run.initial_world());
@@ -107,6 +113,7 @@ impl AvailabilityGroupEffects {
             suspended_replicas: AvailabilityGroupView::all(estate, world)
                 .filter_map(|view| newly_suspended_replicas(view, run.initial_world()))
                 .collect(),
+            resumed_replicas: resumed.filter(|one| run.initial_world().replica(*one).is_suspended).collect(),
             changed_listeners: run
                 .simulation_result
                 .run

@@ -3,7 +3,8 @@
 mod apply;
 mod sessions;
 
-pub use callboard_sim::impact::fix::{Repair, SUSPENDED_BY_USER};
+pub use callboard_sim::impact::fix::Repair;
+pub use callboard_sim::model::replica_health::SUSPENDED_BY_USER;
 
 use super::Value;
 

@@ -81,8 +81,8 @@ pub struct ReplicaDocument {
     /// The databases whose log this instance backed up in the 24 hours before it was read. An empty list means
     /// none. Default: not read.
     pub log_backups: Field<Vec<Located<String>>>,
-    /// The databases whose data movement is suspended on this replica. They explain its
-    /// `synchronization-state`, and do not change it. Default: not read.
+    /// The databases whose data movement is suspended on this replica. With any here or on the primary, a
+    /// secondary is "NOT SYNCHRONIZING" unless it states its `synchronization-state`. Default: not read.
     pub suspended_databases: Vec<Located<String>>,
     /// The computers that were reading from this secondary, by its name or through read-only routing.
     /// Default: not read.

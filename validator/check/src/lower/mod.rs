@@ -319,7 +319,7 @@ impl Lowering<'_, '_> {
                 .value()
                 .is_some_and(|only| only.0),
             availability_groups: Vec::new(),
-            replicas: IdVec::new(),
+            replicas: IdVec::from_vec(Vec::with_capacity(self.survey.replicas.len())),
             listeners: Vec::new(),
             availability_groups_with_unknown_owners: Vec::new(),
             call_graph: CallGraph::default(),

@@ -203,7 +203,9 @@ impl Survey {
 
     /// Resolves `[[replica]]`, and adds the SQL Server services that the replicas imply to their nodes.
     pub(super) fn resolve_replicas(&mut self, reader: &mut Reader<'_>) {
-        for (position, written) in self.document.replica.clone().iter().enumerate() {
+        let tables = std::mem::take(&mut self.document.replica);
+        self.replicas.reserve(tables.len());
+        for (position, written) in tables.iter().enumerate() {
             let Some(replica) = self.resolve_replica(position, written, reader) else { continue };
             if self.check_replica_is_unique(&replica, reader) {
                 let sorts_before =
@@ -211,12 +213,34 @@ impl Survey {
                 self.replicas.insert(self.replicas.partition_point(sorts_before), replica);
             }
         }
+        self.document.replica = tables;
+        self.stall_suspended_replicas();
         // If a replica was rejected, these checks would report false errors about the remaining ones.
         if self.replicas.len() == self.document.replica.len() {
             let mut resources: Vec<usize> =
                 self.replicas.iter().map(|replica| replica.availability_group).collect();
             resources.dedup();
             resources.into_iter().for_each(|resource| self.check_availability_group_role(resource, reader));
+        }
+    }
+
+    /// Lets a secondary without a stated state get no data, if a database is suspended on it or on its primary.
+    fn stall_suspended_replicas(&mut self) {
+        let table = |replica: &ReplicaFacts| &self.document.replica[replica.document_index].value;
+        let has_suspension = |replica: &ReplicaFacts| !table(replica).suspended_databases.is_empty();
+        if !self.replicas.iter().any(has_suspension) {
+            return;
+        }
+
+        let is_stalled = |replica: &ReplicaFacts| {
+            let Some(primary) = self.initial_primary(replica.availability_group) else { return false };
+            table(replica).synchronization_state.0.is_none()
+                && !replica.is_sync_state_unknown
+                && replica.document_index != primary.document_index
+                && (has_suspension(replica) || has_suspension(primary))
+        };
+        for at in Vec::from_iter((0..self.replicas.len()).filter(|at| is_stalled(&self.replicas[*at]))) {
+            self.replicas[at].synchronization_state = SynchronizationState::NotSynchronizing;
         }
     }
 

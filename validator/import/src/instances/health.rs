@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 
 use callboard_check::words::names::{folded, same_name};
 use callboard_check::words::releases::parse_sql_release;
-use callboard_sim::impact::fix::SUSPENDED_BY_USER;
 use callboard_sim::model::availability_group::SynchronizationState;
+use callboard_sim::model::replica_health::SUSPENDED_BY_USER;
 use callboard_sim::model::replica_health::{EndpointFault, LoginFault, ReplicaCheck, UnusableState};
 use callboard_sim::model::server_object::ServerObjectKind;
 use callboard_sim::model::unknown::{WarnedState, WarningKind};

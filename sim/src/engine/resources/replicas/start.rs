@@ -5,7 +5,7 @@ use crate::model::availability_group::{AvailabilityGroup, Replica, ReplicaInstan
 use crate::model::estate::Estate;
 use crate::model::ids::ReplicaId;
 use crate::model::object::Object;
-use crate::model::replica_health::SUSPENDED_BY_FORCED_FAILOVER;
+use crate::model::replica_health::SuspendCause;
 use crate::model::service::StartType;
 use crate::model::stall::Stall;
 use crate::world::replicas::{AvailabilityGroupWorld, ReplicaSessionState, ReplicaWorld};
@@ -89,8 +89,7 @@ fn initial_replica_state(estate: &Estate, group: &AvailabilityGroup, id: Replica
         is_suspended,
         never_synchronizes: is_synchronous && state == SynchronizationState::Synchronizing,
         sync_state_is_unknown: is_synchronous && replica.synchronization_state_is_unknown,
-        has_diverged: is_suspended
-            && replica.health.suspend_reason.as_deref() == Some(SUSPENDED_BY_FORCED_FAILOVER),
+        has_diverged: is_suspended && replica.health.suspend_cause() == SuspendCause::ForcedFailover,
         is_excluded_from_owners: false,
         stopped_since_last_session: false,
         hung_as_primary: false,
