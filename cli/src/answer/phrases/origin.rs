@@ -119,7 +119,13 @@ pub(crate) fn state_import_warning(estate: &Estate, warning: &ImportWarning) -> 
         return Statement::new(LabelV1::Caution, clause);
     }
     let clause = format!("import warning at {}: {}", warning.source, warning.text);
+    // The section of the export and its line mean nothing to somebody who must make a server answer.
+    let brief = warning
+        .text
+        .split_once("` could not be read: The ")
+        .map(|(_, what)| format!("could not read the {what}"));
     Statement::new(LabelV1::Caution, printable(&clause))
+        .briefly(brief.map(|brief| printable(brief.trim_end_matches('.')).into_owned()))
 }
 
 /// Returns the closing line of an answer, with the day of the oldest reading in UTC, so that a stale export shows.
