@@ -9,8 +9,7 @@ use crate::model::availability_group::SystemPermission;
 use crate::model::estate::Estate;
 use crate::model::flaw::{Flaw, FlawKind};
 use crate::model::ids::{ReplicaId, ResourceId};
-use crate::model::replica_health::LoginFault;
-use crate::model::replica_health::SuspendCause;
+use crate::model::replica_health::{LoginFault, SuspendCause};
 use crate::model::server_object::{Difference, ServerObjectKind};
 use crate::model::service::NetworkIdentity;
 
