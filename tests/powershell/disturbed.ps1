@@ -82,7 +82,7 @@ function Test-LossBeforeFailover {
 function Test-EarlyFailover {
     New-Change early $Pair $NewerPair N2
     $seeded = Save-Stage '^Fail Ord'
-    Assert-Said '^YOUR TURN. Step 7.*\nRight before this failover, back up.*do step 8 at once'
+    Assert-Said '^YOUR TURN. Step 7.*\nBefore this failover, note.*TRUSTWORTHY.*Right before this failover, back up.*do step 8 at once'
     Assert-Cluster 'N1 N2 N3 N4: Online on N1'
 
     # Any new replica upgrades the databases, so a second failover would only be another outage.
@@ -222,6 +222,6 @@ function Test-BasicGroup {
 function Test-MixedMode {
     New-Change mixed $Pair ($NewPair -replace '(?m)^windows-server = .*', 'windows-server = "2022"') N2
     Assert-Said '^YOUR TURN. Step 1'
-    Assert-Said '^YOUR TURN. Step 3.*\nContinue on N3' @{ Done = $true }
+    Assert-Said '^YOUR TURN. Step 2.*\nOn N3, whose tools know its newer Windows, run:\s+Add-ClusterNode' @{ Done = $true }
     Invoke-Migration '^DONE\.'
 }

@@ -25,6 +25,8 @@ function Invoke-Migration([string] $Expected, [hashtable] $Options = @{}) {
         if ($task -match 'On (\w+), run SQL Server Setup.*(/ACTION=\w+).*SQL Server \((\w+)\)') {
             Invoke-Command $Matches[1] ([scriptblock]::Create("setup.exe $($Matches[2]) /INSTANCENAME=$($Matches[3])"))
         }
+        # The mock has no server outside the cluster, so the command runs on a member.
+        if ($task -match 'whose tools know its newer Windows, run:\s+(.*)') { $null = & ([scriptblock]::Create($Matches[1])) }
         $result = ./apply.ps1 -Json -RunSql @Options -Done:($task -match ' -Done') | ConvertFrom-Json
     }
     if ($result.message -cnotmatch $Expected) { throw "expected '$Expected': $($result.message)" }
