@@ -1,6 +1,7 @@
 //! Migrates a simulation state to another estate, in which the same objects have different ids. Cut links and
 //! running packages are not migrated.
 
+use std::cell::LazyCell;
 use std::collections::BTreeMap;
 
 use crate::containers::sparse::SparseIdMap;
@@ -34,8 +35,17 @@ struct IdMapping {
 type ListObjectNames = fn(&Estate) -> Vec<(&str, &str)>;
 
 fn map_ids_by_name<I: Id>(old: &Estate, new: &Estate, names: ListObjectNames) -> OldToNewIds<I> {
-    let known: BTreeMap<(&str, &str), usize> = names(new).into_iter().zip(0..).collect();
-    names(old).iter().map(|name| known.get(name).copied().map(I::from_index)).collect()
+    let new = names(new);
+    let index = LazyCell::new(|| BTreeMap::from_iter(new.iter().zip(0..)));
+    // Most objects keep their order, so the place after the last match is tried first.
+    let mut next = 0;
+    let find = |name: &(&str, &str)| {
+        let at =
+            (next..next + 2).find(|at| new.get(*at) == Some(name)).or_else(|| index.get(name).copied())?;
+        next = at + 1;
+        Some(I::from_index(at))
+    };
+    names(old).iter().map(find).collect()
 }
 
 fn old_and_new_ids<I: Id>(ids: &OldToNewIds<I>) -> impl Iterator<Item = (I, I)> {

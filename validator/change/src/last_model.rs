@@ -53,8 +53,8 @@ pub(super) fn build(description: &ClusterDescription) -> Report {
 fn read_anew(description: &ClusterDescription) -> (Report, Option<Base>) {
     let mut attempts = Vec::new();
     let (written, report) = description.write_and_validate(|files, name| {
-        let estate = DecodedEstate::read(files, name);
-        let report = estate.as_ref().and_then(|estate| estate.build_model(files));
+        let mut estate = DecodedEstate::read(files, name);
+        let report = estate.as_mut().and_then(|estate| estate.build_model(files));
         attempts.push(estate);
         report.unwrap_or_else(|| check::build_model_without_rules(files, name))
     });

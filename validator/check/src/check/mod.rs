@@ -493,13 +493,12 @@ pub fn build_model_without_rules(files: &dyn Files, name: &str) -> Report {
         reader.load_text(name, None).zip(reader.load_toml(name, None)).and_then(|(source, tree)| {
             let document =
                 size::check_estate_size(&tree, &mut reader).then(|| reader.deserialize_document(tree))?;
-            lower_document(reader, source, document)
+            build_model_of(&Survey::build(document, source, &mut reader), reader)
         });
     lowered.unwrap_or_else(|| estate(files, name))
 }
 
-fn lower_document(mut reader: Reader<'_>, source: SourceId, document: EstateDocument) -> Option<Report> {
-    let survey = Survey::build(document, source, &mut reader);
-    let (model, _) = lower::lower_estate(&survey, &Script::default(), &mut reader)?;
+fn build_model_of(survey: &Survey, mut reader: Reader<'_>) -> Option<Report> {
+    let (model, _) = lower::lower_estate(survey, &Script::default(), &mut reader)?;
     Some(build_report(reader, None, Some(model)))
 }

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::ops::Range;
 
-use super::{lower_document, validate_document, validate_survey};
+use super::{build_model_of, validate_document, validate_survey};
 use crate::document::estate::EstateDocument;
 use crate::finding::Report;
 use crate::reader::{Reader, size};
@@ -51,8 +51,15 @@ impl DecodedEstate {
 
     /// Does the rest of what [`build_model_without_rules`](super::build_model_without_rules) does. Returns `None` if there
     /// is no model. The files must be those that were read.
-    pub fn build_model(&self, files: &dyn Files) -> Option<Report> {
-        lower_document(self.reader.continue_with(files), self.source, self.document.clone())
+    pub fn build_model(&mut self, files: &dyn Files) -> Option<Report> {
+        // A survey edits its document, but not the replicas, which are most of it. So those are only lent.
+        let replica = std::mem::take(&mut self.document.replica);
+        let mut reader = self.reader.continue_with(files);
+        let survey =
+            Survey::build(EstateDocument { replica, ..self.document.clone() }, self.source, &mut reader);
+        let report = build_model_of(&survey, reader);
+        self.document.replica = survey.document.replica;
+        report
     }
 }
 

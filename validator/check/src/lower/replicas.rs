@@ -51,7 +51,9 @@ impl Lowering<'_, '_> {
 
     /// Reports a word that a key does not take. The model has no place for the value.
     fn check_keyword(&mut self, key: Key, field: &Field<String>) {
-        if let ValueType::NamedEnum(words) = key.row().value_type {
+        if field.0.is_some()
+            && let ValueType::NamedEnum(words) = key.row().value_type
+        {
             parse_sql_keyword(self.reader, field, &Vec::from_iter(words.iter().map(|word| (word[0], ()))));
         }
     }

@@ -71,6 +71,7 @@ pub(crate) fn parse_sql_keyword<T: Copy>(
     field: &Field<String>,
     named: &[(&str, T)],
 ) -> Option<T> {
+    field.located()?;
     let find =
         |written: &str| named.iter().find(|(name, _)| same_word(name, written)).map(|(_, value)| *value);
     parse_keyword_field(reader, field, find, &named.iter().map(|(name, _)| *name).collect::<Vec<_>>())
