@@ -4,7 +4,7 @@
 use callboard_sim::decisions::availability::AvailabilityGroupView;
 use callboard_sim::model::ids::ResourceId;
 use callboard_sim::world::changes::ChangedRoles;
-use callboard_validator::change::{LiveCluster, Setting};
+use callboard_validator::change::{LiveCluster, ReplicaOperation, Setting};
 use callboard_validator::words::names::same_name;
 
 use super::step::PlanStep;
@@ -12,6 +12,12 @@ use super::step::PlanStep;
 pub(super) fn roles(before: &LiveCluster, after: &LiveCluster) -> ChangedRoles {
     let [before, after] = [before, after].map(|one| (one.estate(), one.simulation().world()));
     ChangedRoles::between(before, after)
+}
+
+/// Returns whether all that a step does is to add or remove a replica. That moves nothing, and leaves other groups alone.
+pub(super) fn only_replicas(step: &PlanStep) -> bool {
+    matches!(&step.changes[..], [change] if matches!(&change.setting, Setting::ReplicaTaskDone(task)
+        if matches!(task.operation, ReplicaOperation::Add(_) | ReplicaOperation::Remove(_))))
 }
 
 /// Lists the instances and availability groups of `cluster` that can be elsewhere in `other`.
@@ -41,9 +47,18 @@ pub(super) struct States<'a>(Vec<(&'a LiveCluster, ChangedRoles)>);
 impl<'a> States<'a> {
     pub(super) fn after(steps: &'a [PlanStep]) -> States<'a> {
         let mut previous = None;
-        let compare =
-            |state| (state, previous.replace(state).map_or(ChangedRoles::All, |one| roles(one, state)));
-        States(steps.iter().map(PlanStep::cluster_after).map(compare).collect())
+        let compare = |step: &'a PlanStep| {
+            let state = step.cluster_after();
+            let Some(previous) = previous.replace(state) else { return (state, ChangedRoles::All) };
+            // Such a step has a new model, so no comparison could tell. Roles keep their ids.
+            let role =
+                step.last_change().role().filter(|_| state.estate().allows_shortcuts && only_replicas(step));
+            match role.and_then(|name| state.role(name).ok()) {
+                Some(role) => (state, ChangedRoles::Only(vec![role])),
+                None => (state, roles(previous, state)),
+            }
+        };
+        States(steps.iter().map(compare).collect())
     }
 
     /// Returns the positions of the first and the last step after which something holds of a group.

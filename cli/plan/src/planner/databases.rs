@@ -43,6 +43,9 @@ pub(super) fn older_secondary<'a>(cluster: &'a LiveCluster, group: &str) -> Opti
 
 impl PlanStep {
     pub(crate) fn database_upgrades(&self) -> Vec<DatabaseUpgrade> {
+        if changed::only_replicas(self) {
+            return Vec::new();
+        }
         let (before, after) = (self.cluster_before(), self.cluster_after());
         let is_same_estate = std::ptr::eq(before.estate(), after.estate());
         changed::database_hosts(after, before)

@@ -174,18 +174,21 @@ impl SafetyGate {
     fn check_endpoint(&mut self, desired: &LiveCluster, change: &SettingChange) {
         let Setting::ReplicaTaskDone(task) = &change.setting else { return };
         let (group, replica) = (&task.availability_group, &task.replica);
+        let old_url = match &task.operation {
+            ReplicaOperation::SetEstateKey { key: Key::EndpointUrl, from, .. } => Some(from),
+            ReplicaOperation::Add(_) => None,
+            _ => return,
+        };
         let url = endpoint_url(&change.cluster_after, group, replica);
-        match &task.operation {
-            ReplicaOperation::SetEstateKey { key: Key::EndpointUrl, from, .. } => match from.as_str() {
+        if let Some(from) = old_url {
+            match from.as_str() {
                 // The undo needs the old URL, which has no default.
                 None => self.settings_with_unknown_value.push(change.setting.clone()),
                 Some(old) => self.overridable_blockers.extend(
                     (endpoint_port(&url).filter(|port| Some(*port) != endpoint_port(old)))
                         .map(|port| OverridableBlocker::EndpointNotMoved { replica: replica.clone(), port }),
                 ),
-            },
-            ReplicaOperation::Add(_) => {}
-            _ => return,
+            }
         }
         let names = desired.availability_group(group).into_iter().flat_map(|view| {
             view.group.replicas.iter().map(move |id| &view.estate.replicas[*id].server_name)

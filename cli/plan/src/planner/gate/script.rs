@@ -169,8 +169,9 @@ impl SafetyGate {
     /// from the cluster's state.
     pub(super) fn check_progress_is_detectable(&mut self, steps: &[PlanStep]) {
         // A state is the set of settings that differ from their first value, each with its present one.
-        let (mut first, mut changed) = (BTreeMap::new(), BTreeMap::new());
-        let mut seen = BTreeSet::from([changed.clone()]);
+        // Each such pair has a number, so that a state is small.
+        let (mut first, mut changed, mut numbers) = (BTreeMap::new(), BTreeMap::new(), BTreeMap::new());
+        let mut seen = BTreeSet::from([Vec::new()]);
         for (number, step) in (1..).zip(steps) {
             for change in &step.changes {
                 let from =
@@ -182,13 +183,18 @@ impl SafetyGate {
                     if first.entry(setting.identity()).or_insert(from).is_equivalent_to(to) {
                         changed.remove(&setting.identity());
                     } else {
-                        changed.insert(setting.identity(), to.to_string().to_lowercase());
+                        let (pair, next) =
+                            ((setting.identity(), to.to_string().to_lowercase()), numbers.len());
+                        changed.insert(setting.identity(), *numbers.entry(pair).or_insert(next));
                     }
                 }
                 // In doubt, the script resumes at the earlier point, and renewing a checkpoint or a default twice does no harm.
                 let is_renewal =
                     matches!(change.setting, Setting::Checkpoint { .. }) && change.to == Value::PRESENT;
-                if !seen.insert(changed.clone()) && !is_renewal && !change.pins_default() {
+                if !seen.insert(Vec::from_iter(changed.values().copied()))
+                    && !is_renewal
+                    && !change.pins_default()
+                {
                     return self
                         .hard_blockers
                         .push(HardPlanBlocker::StepProgressUndetectable { step: number });

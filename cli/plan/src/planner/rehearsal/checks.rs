@@ -53,6 +53,8 @@ pub(crate) struct Checks {
     pub(crate) quorum_votes: [u32; 3],
     /// The databases in availability groups, which tell a later state's new databases from the old ones.
     pub(crate) databases: Arc<BTreeSet<String>>,
+    /// The roles that may not work on another node, whatever the simulation shows.
+    pub(super) suspects: Vec<GroupId>,
 }
 
 /// A client that cannot list the packages in a store.
@@ -94,29 +96,36 @@ impl PartialEq for StateProblem<'_> {
 pub(super) struct Checker<'a> {
     last: Option<Validated<'a>>,
     validator: StateValidator,
+    /// Whether steps have passed since `last`.
+    is_outdated: bool,
 }
 
 /// The state of a cluster as a validated estate.
-pub(super) struct Validated<'a> {
+struct Validated<'a> {
     snapshot: Arc<ClusterDescription>,
-    pub(super) estate: Option<Box<Estate>>,
-    /// The roles that may not work on another node, whatever the simulation shows.
-    pub(super) suspects: Vec<GroupId>,
+    estate: Option<Box<Estate>>,
     /// The findings, and the promises as tested to `depth`.
     results: Checks,
     depth: Depth<'a>,
 }
 
 impl<'a> Checker<'a> {
-    /// Returns the state before a step, which must begin in the state that was checked last, if any.
-    pub(super) fn before(&mut self, step: &PlanStep) -> &Validated<'a> {
-        match self.last {
-            Some(ref last) => last,
-            None => self.validate(step.cluster_before()),
-        }
+    /// Returns the model of the state before a step, with its suspects. The step must begin in the state that was
+    /// checked last, if any. Within a series, the cluster's own model serves if it states the present.
+    pub(super) fn before(&mut self, step: &PlanStep) -> Option<(Estate, Vec<GroupId>)> {
+        let cluster = step.cluster_before();
+        let last = match &self.last {
+            Some(last) if !self.is_outdated => last,
+            Some(last) if cluster.description().has_same_files(&cluster.snapshot()) => {
+                return Some((cluster.estate().clone(), last.results.suspects.clone()));
+            }
+            _ => self.validate(cluster),
+        };
+        Some((Estate::clone(last.estate.as_ref()?), last.results.suspects.clone()))
     }
 
     fn validate(&mut self, cluster: &LiveCluster) -> &mut Validated<'a> {
+        self.is_outdated = false;
         let snapshot = Arc::new(cluster.snapshot());
         self.last.take_if(|last| !last.snapshot.has_same_files(&snapshot));
         self.last.get_or_insert_with(|| {
@@ -125,18 +134,18 @@ impl<'a> Checker<'a> {
             let suspects =
                 estate.iter().flat_map(|one| roles_with_unsimulated_problems(one, &findings)).collect();
             let databases = Arc::new(database_names(cluster.estate()));
-            let results = Checks { findings, databases, ..Checks::default() };
-            Validated { snapshot, estate, suspects, results, depth: Depth::Skipped }
+            let results = Checks { findings, databases, suspects, ..Checks::default() };
+            Validated { snapshot, estate, results, depth: Depth::Skipped }
         })
     }
 
     pub(super) fn check(&mut self, cluster: &LiveCluster, depth: Depth<'a>) -> Checks {
-        let Validated { estate, suspects, results, depth: tested, .. } = self.validate(cluster);
+        let Validated { estate, results, depth: tested, .. } = self.validate(cluster);
         if std::mem::replace(tested, depth) != depth {
-            let Checks { findings, databases, .. } = std::mem::take(results);
-            *results = Checks { findings, databases, ..Default::default() };
+            let Checks { findings, databases, suspects, .. } = std::mem::take(results);
+            *results = Checks { findings, databases, suspects, ..Default::default() };
             if let Some(estate) = estate.as_ref().filter(|_| depth != Depth::Skipped) {
-                results.test_promises(estate, depth, suspects);
+                results.test_promises(estate, depth);
             }
         }
         Checks {
@@ -149,6 +158,7 @@ impl<'a> Checker<'a> {
     /// Returns the checks of a step within a series, with the findings of the state that was validated last.
     pub(super) fn repeat(&mut self, step: &'a PlanStep) -> Checks {
         let Some(last) = &self.last else { return self.check_step(step) };
+        self.is_outdated = true;
         let cluster = step.cluster_after();
         Checks {
             client_refusals: client_refusals(cluster),
@@ -211,7 +221,7 @@ impl Checks {
             .chain(self.client_refusals.iter().map(StateProblem::Refusal))
     }
 
-    fn test_promises(&mut self, estate: &Estate, depth: Depth<'_>, suspects: &[GroupId]) {
+    fn test_promises(&mut self, estate: &Estate, depth: Depth<'_>) {
         let mut estate = Cow::Borrowed(estate);
         if let Depth::SingleFaults(Some(role)) = depth {
             let is_about = |promise: &&Promise| {
@@ -228,7 +238,7 @@ impl Checks {
         if estate.promises.is_empty() {
             return;
         }
-        let (sweeps, open) = test_promises_against_faults(&estate, depth, suspects);
+        let (sweeps, open) = test_promises_against_faults(&estate, depth, &self.suspects);
         let tested_depth = sweeps.iter().take_while(|found| found.is_complete()).count();
         for (at, promise) in estate.promises.iter().enumerate() {
             if sweeps.iter().any(|found| found.breach_of(at).is_some()) {

@@ -10,6 +10,7 @@ use callboard_sim::model::time::Millis;
 use callboard_validator::change::{Kind, LiveCluster, Refusal, ReplicaOperation, Setting, Software, Value};
 
 use super::like_steps;
+use super::stretches::Stretch;
 use crate::planner::changed;
 use crate::planner::step::{
     PlanStep, SettingChange, is_set_only_by_its_step, owning_object, run_until_stable, time_between,
@@ -105,7 +106,18 @@ pub(super) fn simulate_step_failures(
     // Also undo the plan in reverse from its point of no return, because one undo can leave a state that breaks the next.
     let last = steps.iter().position(|step| step.point_of_no_return.is_some());
     let mut cluster = last.map_or(end, |at| steps[at].cluster_before()).clone();
-    for (step, failures) in steps[..last.unwrap_or(steps.len())].iter().zip(&mut per_step).rev() {
+    let reversible = &steps[..last.unwrap_or(steps.len())];
+    let series = if end.defers_modes() { Stretch::of_migrations(reversible) } else { Vec::new() };
+    let inner = BTreeSet::from_iter(series.into_iter().flat_map(|stretch| stretch.inner));
+    let mut is_on_track = false;
+    for (at, (step, failures)) in reversible.iter().zip(&mut per_step).enumerate().rev() {
+        // While the undo leaves no trace, the first and the last of like groups stand for those between them.
+        is_on_track = inner.contains(&at)
+            && (is_on_track || cluster.snapshot().has_same_files(&step.cluster_after().snapshot()));
+        if is_on_track {
+            cluster = step.cluster_before().clone();
+            continue;
+        }
         if let Err(why) = simulator.simulate_undo(step, &mut cluster) {
             failures.undo_outage_times = Err(why);
             break;

@@ -121,10 +121,20 @@ impl Rehearsal {
             ),
             false => Default::default(),
         };
-        let (checked, moves): (Vec<_>, Vec<_>) = early.into_iter().chain(late).unzip();
+        let (checked, mut moves): (Vec<_>, Vec<_>) = early.into_iter().chain(late).unzip();
         let mut checked: Vec<Checks> = checked.into_iter().flatten().collect();
-        // If a series brings or ends an error, only its steps can tell which of them does.
         for Stretch { steps: range, inner } in stretches {
+            // A doubt about one role may arise for each of its kind, so each move then needs a validation.
+            if checked[range.clone()].iter().any(|one| !one.suspects.is_empty()) {
+                let mut checker = Checker::default();
+                for (&(first, period), assessment) in periods.iter().zip(&mut moves) {
+                    if assessment.is_some() && first > 1 && inner.contains(&(first - 2)) {
+                        checker.check_step(&steps[first - 2]);
+                        *assessment = moves::assess(first, period, &mut checker);
+                    }
+                }
+            }
+            // If a series brings or ends an error, only its steps can tell which of them does.
             if checked[range].array_windows().any(|[one, next]| !one.problems().eq(next.problems())) {
                 let mut checker = Checker::default();
                 inner.into_iter().for_each(|at| checked[at] = checker.check_step(&steps[at]));

@@ -88,8 +88,7 @@ pub(super) fn assess(
     let before = steps[0].cluster_before();
     let actions: Vec<Action> =
         steps.iter().map(|step| step_to_move_action(before, step)).collect::<Option<_>>()?;
-    let validated = checker.before(&steps[0]);
-    let mut estate = *validated.estate.clone()?;
+    let (mut estate, suspects) = checker.before(&steps[0])?;
     // No file states to which node an earlier step has given an address in the cloud network.
     for (role, node) in before.routed_roles() {
         estate.route_role_to(role, node);
@@ -99,10 +98,8 @@ pub(super) fn assess(
     trial.set_up(&actions, Pace::WhenSettled);
     // A move can only worsen the loss of a node, which `end_state` already tests.
     let skips_risks = matches!(actions[0], Action::Move { .. } | Action::Failover { .. });
-    let options = AssessmentOptions {
-        roles_with_doubtful_failover: &validated.suspects,
-        skips_further_failures: skips_risks,
-    };
+    let options =
+        AssessmentOptions { roles_with_doubtful_failover: &suspects, skips_further_failures: skips_risks };
     let (_, assessment) = trial.assess(options);
     Some(RoleMoveAssessment { first_step: step, cluster: before.clone(), assessment })
 }

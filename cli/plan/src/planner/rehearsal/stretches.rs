@@ -2,8 +2,6 @@
 
 use std::ops::Range;
 
-use callboard_validator::change::Setting;
-
 use super::like_steps;
 use crate::planner::series;
 use crate::planner::step::PlanStep;
@@ -24,15 +22,18 @@ impl Stretch {
         for turns in series::find(steps).iter().filter(|turns| turns.len() > 1) {
             stretches.push(Stretch::around(turns[0].steps.end..turns[turns.len() - 1].steps.end - 1));
         }
+        stretches.extend(Stretch::of_migrations(steps));
+        stretches
+    }
 
-        // A failover is assessed from the validated state before it.
-        let precedes_failover = |at: usize| matches!(steps[at + 1].last_change().setting, Setting::Owner(_));
+    /// The inner steps are those of all groups but the first and the last of each class.
+    pub(super) fn of_migrations(steps: &[PlanStep]) -> Vec<Stretch> {
+        let mut stretches = Vec::new();
         for turns in series::find_migrations(steps) {
             let mut inner = Vec::new();
             for class in like_steps::classify(steps, &turns) {
                 let [_, middle @ .., _] = &class[..] else { continue };
-                let positions = middle.iter().flat_map(|turn| turns[*turn].steps.clone());
-                inner.extend(positions.filter(|at| !precedes_failover(*at)));
+                inner.extend(middle.iter().flat_map(|turn| turns[*turn].steps.clone()));
             }
             stretches.push(Stretch { steps: turns[0].steps.start..turns[turns.len() - 1].steps.end, inner });
         }
