@@ -261,11 +261,14 @@ impl LiveCluster {
     }
 
     /// An address that is offline in `other` because its role is in another subnet was only observed to be so.
-    /// Once the role is in its subnet, it is meant to start.
+    /// Once the role is in its subnet, it is meant to start. So is a new address that is a copy of such a table.
     fn forget_standby_states(&self, other: &LiveCluster, placed: &mut ClusterDescription) {
         for (id, address) in self.estate().resources.pairs().filter(|(_, one)| !one.starts_online) {
-            let was_standby =
-                other.resource(&address.name).is_ok_and(|id| other.estate().is_standby_address(id));
+            let is_wanted = *self.description.value(&address.name, Key::ResourcePersistentState) == json!(1);
+            let was_standby = match other.resource(&address.name) {
+                Ok(id) => other.estate().is_standby_address(id),
+                Err(_) => is_wanted && self.estate().is_alternative(id),
+            };
             let owner =
                 placed.text_value(placed.role_of(&address.name), Key::OwnerNode).map(|name| self.node(name));
             if was_standby && matches!(owner, Some(Ok(node)) if !self.estate().is_outside_subnet(id, node)) {
