@@ -24,13 +24,13 @@ upgraded() {
         -e '/"server_name":"ERP2"\|"Node":"ERP2"/s/15\.0\.[0-9.]*/16.0.4135.4/' \
         -e 's/"failover_mode_desc":"AUTOMATIC"/"failover_mode_desc":"MANUAL"/' \
         -e '/"replica_server_name":"ERP2".*"ErpDocs"/{s/ready":"True/ready":"False/; s/"SYNCHRONIZED/"NOT SYNCHRONIZING/; s/suspended":"False/suspended":"True/}' \
-        -e '/"read_on":"ERP2","fact":"HAS_LOG_WAIT".*"ErpMain"/i {"read_on":"ERP2","fact":"HAS_DATABASE_STATE","fact_state":"'"$1"'","fact_detail":"-","fact_name":"ErpMain"},' > erp.json
+        -e '/"read_on":"ERP2", "fact":"HAS_LOG_WAIT".*"ErpMain"/i {"read_on":"ERP2","fact":"HAS_DATABASE_STATE","fact_state":"'"$1"'","fact_detail":"-","fact_name":"ErpMain"},' > erp.json
     callboard report erp.json -v -o page.html | grep -q 'ErpMain is '"$1" && echo damaged || echo sound
 }
 upgraded RECOVERING
 #> sound
 upgraded SUSPECT
-#> sound
+#> damaged
 
 ## Gate names the unfinished step of a migration, and does not wait for an old node that is down
 export CALLBOARD_NOW=2027-01-05T12:00Z
@@ -74,16 +74,39 @@ sed 's/N2/NEW2/g' now.toml > desired.toml
 callboard plan now.toml desired.toml | grep -o 'give NEW2 another.*'
 #> give NEW2 another address than 192.0.2.12, which N2 has.
 
-## Gate accepts the lower HostRecordTTL that a subnet move asks for
+## A subnet move says that a lower HostRecordTTL needs a new plan, and that plan passes the gate
 pair -e 's/dns-name = "ORDLSN"/&, host-record-ttl = 1200/' > now.toml
 sed 's/192\.0\.2\./10.20.30./g' now.toml > desired.toml
+callboard plan now.toml desired.toml -v | grep -m1 -o 'If clients must follow.*'
+sed -i 's/ttl = 1200/ttl = 60/' now.toml desired.toml
 hash=$(callboard plan now.toml desired.toml -o plan.json | sed -n 's/^Approve  *//p')
-sed 's/ttl = 1200/ttl = 60/' now.toml > today.toml
-callboard gate plan.json --approved "$hash" --current today.toml | labelled Verdict Problem Exit
-#> No go. The cluster has changed since the plan was made.
-#> Problem  HostRecordTTL of Ord name: should be 1200, is 60
-#> [exit 2]
+callboard gate plan.json --approved "$hash" --current now.toml | labelled Verdict Problem Exit
 
+#> If clients must follow quickly, lower HostRecordTTL, export again, and make a new plan.
+#> GO  the export matches the plan; next is step 1 of 10: Rename the network Net to Net (old)
+## A subnet move beside a new node takes two plans
+pair > now.toml
+sed 's/N2/N3/g' now.toml > first.toml
+sed 's/192\.0\.2\./10.20.30./g' first.toml > desired.toml
+callboard plan now.toml desired.toml -v | grep -m1 -o 'Net gets another subnet.*'
+callboard plan now.toml first.toml | labelled Verdict
+callboard plan first.toml desired.toml | labelled Verdict
+
+#> Net gets another subnet and other nodes. Make two plans: one for the nodes, and one for the subnet.
+#> READY  6 steps, no outage, no full rollback
+#> READY  10 steps, with an outage, no full rollback
+## So does one beside another change that replaces the listener
+pair > now.toml
+sed 's/ORDLSN/APPDB/g' now.toml > first.toml
+sed 's/192\.0\.2\./10.20.30./g' first.toml > desired.toml
+callboard plan now.toml desired.toml | labelled Verdict Problem Exit
+callboard plan now.toml first.toml | labelled Verdict
+callboard plan first.toml desired.toml | labelled Verdict
+
+#> error: the listener ORDLSN would be replaced twice; make two plans: one for the other changes, and then one for the subnet
+#> [exit 2]
+#> READY  4 steps, with an outage, no full rollback
+#> READY  10 steps, with an outage, no full rollback
 ## A subnet with two groups can move
 pair -e '/"Ord/{p; s/Ord/Stock/g; s/ORD/STOCK/; s/2\.50/2.51/; s/"Sales", "Archive"/"Items"/}' -e '/^group/d; /^\[directory/,$d' | grep -v '^group' > now.toml
 echo 'group = [{ name = "Cluster Group" }, { name = "Ord", owner-node = "N1" }, { name = "Stock", owner-node = "N1" }]' >> now.toml

@@ -107,16 +107,6 @@ impl Sides<'_> {
             }
             // Whoever moves or builds a node chooses its address.
             Setting::Other { .. } if setting.key() == Some(Key::NodeAddresses) => false,
-            // The plan of a subnet move asks to lower it first.
-            Setting::Other { .. }
-                if setting.key() == Some(Key::HostRecordTtl)
-                    && plan
-                        .steps
-                        .iter()
-                        .any(|one| matches!(one.step.last_change().setting, Setting::Adapter(_))) =>
-            {
-                false
-            }
             // Each source has its own labels for subnets. The nodes of each network are compared.
             Setting::Other { .. } if setting.key() == Some(Key::Subnet) => {
                 let [planned, found] =

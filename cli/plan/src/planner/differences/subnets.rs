@@ -39,7 +39,8 @@ impl SubnetMove {
     pub(super) fn preparation(&self) -> String {
         format!(
             "Before you start, have {} routed to {}, with a domain controller and the witness in reach of both. \
-             Lower HostRecordTTL, and look for the old addresses in firewalls and endpoint URLs.",
+             Look for the old addresses in firewalls and endpoint URLs. If clients must follow quickly, lower \
+             HostRecordTTL, export again, and make a new plan.",
             self.new_prefix, self.old_prefix
         )
     }

@@ -102,13 +102,23 @@ impl SafetyGate {
         }
     }
 
-    /// Names a cause of a refused step: only a network that keeps its nodes can move to another subnet.
-    pub(super) fn check_subnets_with_other_nodes(&mut self, differences: &Differences) {
+    /// Only a network that keeps all its nodes can move to another subnet. One that keeps none is simply a new network,
+    /// unless a step is refused.
+    pub(super) fn check_subnets_with_other_nodes(
+        &mut self,
+        differences: &Differences,
+        has_refused_step: bool,
+    ) {
         let Differences { current, desired, subnet_moves, .. } = differences;
         for name in current.description().names(Kind::Network) {
             let is_changed =
                 current.subnet_of(&name).zip(desired.subnet_of(&name)).is_some_and(|(old, new)| old != new);
-            if is_changed && subnet_moves.iter().all(|one| !same_name(&one.new_network, &name)) {
+            let [old, new] = [current, desired].map(|cluster| cluster.nodes_of_network(&name));
+            let keeps_node = old.iter().any(|node| new.iter().any(|other| same_name(node, other)));
+            if is_changed
+                && (keeps_node || has_refused_step)
+                && subnet_moves.iter().all(|one| !same_name(&one.new_network, &name))
+            {
                 self.block_edit(EditBlocker::SubnetWithOtherNodes(name));
             }
         }

@@ -159,9 +159,7 @@ impl SafetyGate {
         gate.check_replaced_objects(steps);
         gate.check_releases(differences, steps);
         gate.check_subnet_moves(differences, steps);
-        if order.blocked.is_some() {
-            gate.check_subnets_with_other_nodes(differences);
-        }
+        gate.check_subnets_with_other_nodes(differences, order.blocked.is_some());
         gate.check_cloud_steps(steps);
         gate.settle_listener_accounts(steps);
         gate.check_ports(differences);

@@ -187,6 +187,7 @@ pub(crate) fn tasks_in_phases(
             build_tasks(&left)
         }
     };
+    subnets::require_one_replacement(&first.tasks, &rest)?;
     if is_fix {
         repairs::supply_once(&mut rest);
     }

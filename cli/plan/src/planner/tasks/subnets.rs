@@ -2,7 +2,8 @@
 //! a node that is there already, and gets its new addresses on the way.
 
 use callboard_validator::change::{
-    AVAILABLE_STORAGE, Adapter, AdapterSubnet, Key, Kind, LiveCluster, Setting, Value,
+    AVAILABLE_STORAGE, Adapter, AdapterSubnet, GroupOperation, Key, Kind, LiveCluster, Refusal, Setting,
+    Value,
 };
 use callboard_validator::words::names::same_name;
 
@@ -12,6 +13,26 @@ use crate::planner::differences::Differences;
 use crate::planner::differences::replicas::availability_group_name;
 use crate::planner::differences::subnets::SubnetMove;
 use crate::planner::step::{Lifecycle, SettingChange};
+
+/// Refuses to replace a listener again after the move to another subnet. A script does each piece of work only once.
+pub(super) fn require_one_replacement(first: &[Task], rest: &[Task]) -> Result<(), Refusal> {
+    fn removed_listeners(tasks: &[Task]) -> impl Iterator<Item = &str> {
+        tasks.iter().flat_map(|task| &task.writes).filter_map(|(setting, ..)| match setting {
+            Setting::GroupTaskDone(work)
+                if let GroupOperation::RemoveListener(listener) = &work.operation =>
+            {
+                Some(&*listener.name)
+            }
+            _ => None,
+        })
+    }
+    let earlier = Vec::from_iter(removed_listeners(first));
+    removed_listeners(rest).find(|name| earlier.iter().any(|other| same_name(name, other))).map_or(Ok(()), |name| {
+        Err(Refusal(format!(
+            "the listener {name} would be replaced twice; make two plans: one for the other changes, and then one for the subnet"
+        )))
+    })
+}
 
 pub(super) fn move_nodes(sequence: &mut Sequence, differences: &Differences) {
     for change in &differences.subnet_moves {
