@@ -62,6 +62,7 @@ def doubts(request: Request, old: Cluster, new: Cluster) -> Iterator[str]:
     """Patterns for true reasons against a request that can work. A plan need not give them."""
     yield from (word(item) for _, item in old.lacks)
     yield from (f"{word(node)}|is lost|fails|loss of|loses quorum" for node in old.down)
+    yield from (word(node) for node in new.down - old.down)  # A copy of a node that is down.
     if len(request.changes) > 1:
         yield "two plans|second plan|separate plan"
     if len({one.get("product-version") for node in request.desired.all("node") for one in node["service"]} - {None}) > 1:
