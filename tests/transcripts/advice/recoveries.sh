@@ -147,7 +147,7 @@ to_do what-if shipped:k2 ad-loss then restart SQLV1
 #>          2 bring SQLG online; run on N2:
 #>              Start-ClusterGroup -Name 'SQLG'
 
-## A role that no repair brings back gets no recovery
+## A recovery begins with the permission without which the role cannot start
 two_sites
 sed -i 's/failover-mode = "[A-Z]*"/&, granted-to-system = []/' sites.toml
 to_do what-if sites.toml restart AG1

@@ -72,9 +72,14 @@ plan_steps --change fix
 #> 7  Bring SSIS online
 ## Each version of SSIS is asked about its own stores
 with_2016
-callboard hop estate.toml | labelled Verdict Table
+callboard hop estate.toml | sed -n '1p; /^FROM/,/^$/p'
 
 #> WORKS  client Desk can manage packages in every store listed below
+#> FROM                msdb of FINSQL  folder E:\Legacy  folder E:\Packages
+#> client Desk on PC7  yes             yes               yes
+#> node N1             yes             yes               yes
+#> node N2             yes             yes               yes
+#>
 ## One version does not hide that the other has lost msdb
 with_2016
 sed -i 's/>FINSQL</>.</' old.xml
@@ -97,9 +102,14 @@ sed -i -e '/^group/s/\]$/, { name = "Old", owner-node = "N2" }]/' -e "s/{ path =
     -e "/name = \"ETL Disk\"/{p; s/ETL Disk/Old Disk/; s/Finance/Old/; s/E:.SSIS/R:\\\\Old/; s/E:.Packages/R:\\\\Legacy/; s/E:/R:/; s/\"MsDtsSrvr.ini.xml\"/'old.xml'/}" \
     -e '/name = "SSIS 2016"/{s/Finance/Old/; s/"SQL Server", "ETL Disk"/"OLDETL", "Old Disk"/}' estate.toml
 sed -i '/SqlServerFolder/d; s/E:/R:/' old.xml && sed -i 's/E:\\\\Old/R:\\\\Old/' ssis.reg
-callboard hop estate.toml | labelled Verdict Table
+callboard hop estate.toml | sed -n '1p; /^FROM/,/^$/p'
 
 #> WORKS  client Desk can manage packages in every store listed below
+#> FROM                msdb of FINSQL  folder E:\Packages  folder R:\Legacy
+#> client Desk on PC7  yes             yes                 yes
+#> node N1             yes             yes                 yes
+#> node N2             yes             yes                 yes
+#>
 ## An older version outside the cluster counts if it has packages
 with_2016
 sed -i -e '/name = "SSIS 2016"/d; s/, { resource = "SSIS 2016"[^}]*}//; s/130", start-type = "Manual"/130", start-type = "Automatic"/' \
@@ -123,11 +133,12 @@ callboard validate estate.toml | labelled Verdict
 #> #  STEP
 #> 1  Give Witness the drive letter Q:
 #> FIX NEEDED  2 problems in estate.toml
-## If both list files, every command refuses the estate with a place
+## If both list files, the estate is refused with a place
 finance -e "/name = \"Data Disk\"/s/\[\"D:\"\]/[\"E:\"], folder = [{ path = 'E:\\\\Other' }]/"
-callboard plan estate.toml --change fix | grep -m1 'drive letter'
+callboard plan estate.toml --change fix | grep -m1 -A1 'drive letter'
 
 #> error[SYN003]: `E:\Other` is listed under `Data Disk`, but another disk lists files under the same drive letter
+#>   --> estate.toml:11:107
 ## SSIS takes its disk into the role of SQL Server
 own_role
 plan_steps --change ssis --ssis same-role

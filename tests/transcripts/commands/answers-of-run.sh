@@ -8,7 +8,7 @@ callboard run quiet.toml --format junit | grep -e '<testcase' -e '<skipped'
 #>         <testcase name="the rehearsal ends" classname="quiet.toml" file="quiet.toml">
 #>             <skipped/>
 
-## Five unmet expectations are spelled out, and the others counted
+## Each unmet expectation is spelled out, with its place
 cat > wrong.toml <<'END'
 title = 'All is down'
 estate = 'shipped:m3'

@@ -109,3 +109,7 @@ status diff sound.toml manual.toml; status diff sound.toml manual.toml --fail-on
 status hop sound.toml; status hop sound.toml --fail-on broken
 #> 0
 #> 4
+status hop shipped:ssis-same-role --fail-on broken; status hop shipped:ssis-own-role; status hop shipped:ssis-own-role --fail-on broken
+#> 0
+#> 0
+#> 1

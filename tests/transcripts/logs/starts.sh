@@ -102,7 +102,7 @@ callboard explain logs -o logs/answer.txt 2>&1 | tail -n 1
 #>          "logs/answer.txt" was not read: it is an answer of callboard, not a log
 #> Wrote logs/answer.txt.
 
-## No result replaces a log, a saved query result or somebody's page
+## No result replaces a log or a saved query result, and somebody's page is kept
 file logs/failover.txt && start 08:00:00 N1 && stop 09:00:00
 take tests/fixtures/replicas/all-results.txt
 echo '<html>mine</html>' > mine.html

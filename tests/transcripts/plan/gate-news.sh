@@ -128,5 +128,6 @@ callboard report less.toml --since last.json -o page.html | labelled Verdict Pro
 ## A group that has lost its primary is told to fail over
 group_estate 2019 'state = "Offline", persistent-state = 1' | sed 's/AUTOMATIC/MANUAL/; s/{ name = "N1" }/{ name = "N1", state = "Down" }/
     s/owner-node = "N1"/owner-node = "N2"/; s/server-name = "N2"/&, reported-role = "RESOLVING"/' > lost.toml
-callboard report lost.toml -o page.html | grep -A1 'was the primary'
-#>
+callboard report lost.toml -o page.html | grep -A1 'fail over Sales to'
+#>              2 fail over Sales to N2; run on N2:
+#>                  ALTER AVAILABILITY GROUP [Sales] FAILOVER

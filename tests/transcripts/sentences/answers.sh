@@ -121,13 +121,13 @@ callboard what-if shipped:k2d lose N2 --format brief
 ## A brief answer has at most 2,000 characters: the ends of long sentences give way
 brief() {
   printf "title = 'Long'\nestate = 'shipped:m3'\nlesson.text = '%s'\n" "$(printf 'x%.0s' $(seq $1))" > long.toml
-  callboard run long.toml --format brief > answer
+  "$PROGRAM" run long.toml --format brief > answer
   echo "$(wc -m < answer) characters, $(grep -c '\.\.\.$' answer) cut"
 }
-brief 1848
-#> 1988 characters, 0 cut
-brief 1849
-#> 1989 characters, 0 cut
+brief 1869
+#> 2000 characters, 0 cut
+brief 1870
+#> 1622 characters, 1 cut
 
 ## A brief answer ends after 30 lines
 printf "windows-server = '2019'\nnode = [{ name = 'N1' }]\n" > now.toml

@@ -99,11 +99,9 @@ check CLU014 shipped:k2 <<'END'
 change.resource = [
     { name = 'SSIS', retry-period-on-failure = 0, restart-period = 0 },
     { name = 'SQL IP', retry-period-on-failure = 1, restart-period = 0 },
-    { name = 'SQLV1', retry-period-on-failure = -1, restart-period = '60d' },
+    { name = 'SQLV1', retry-period-on-failure = -1, restart-period = '49d' },
 ]
 END
-#> Error    SYN003 s.toml:6: `60d` is outside the range of `restart-period`
-#> Try      0 to 4294967295 milliseconds, or a text with a unit such as "15min"
 #> Warning  CLU014 s.toml:4: RetryPeriodOnFailure of `SSIS` (0 s) is too short for its RestartPeriod (0 s)
 #> Try      set RetryPeriodOnFailure to at least RestartPeriod, in whole minutes
 

@@ -104,17 +104,25 @@ check SSIS016,SSIS021 shipped:k2 "change.resource = [$OWN_FILE]"
 #> Try      add `<StorePath>`; then restart SSIS
 
 ## The package folder is found in any letter case, and proposed only if there is just one
-configuration c.xml server=SQLV1 'store=D:\Packages' 'store=S:\PACKAGES'
+configuration c.xml server=SQLV1 'store=D:\Packages'
 with_folders() {
     check SSIS013,SSIS016 shipped:k2 "[[change.resource]]" "name = 'Disk S'" "file = [{ path = 'S:\SSIS\MsDtsSrvr.ini.xml', from = 'c.xml' }]" \
         "folder = [{ path = 's:\packages' }, $1]"
 }
 with_folders
-#> Warning  SSIS016 c.xml:4: `StorePath` `D:\Packages` is on a local disk (no clustered disk has `D:` among its volumes), so the packages do not fail over
-#> Try      copy the packages to a folder of their own on a shared disk of the role, set `StorePath` to its full path, then restart the SSIS resource
+#> Error    SSIS016 c.xml:4: `StorePath` `D:\Packages` is on a local disk (no clustered disk has `D:` among its volumes), so the packages do not fail over
+#> Try      copy the packages from `D:\Packages` on each node to `s:\packages`, set `StorePath` to that folder, then restart the SSIS resource
+#> Unknown  whether the cluster passes 1 more rule (--show skipped)
+#>          to collect it, run the collector on any node and import its output:
+#>            callboard import --collector -o collect.ps1
+#>            .\collect.ps1
 with_folders "{ path = 'S:\Old\Packages' }"
-#> Warning  SSIS016 c.xml:4: `StorePath` `D:\Packages` is on a local disk (no clustered disk has `D:` among its volumes), so the packages do not fail over
+#> Error    SSIS016 c.xml:4: `StorePath` `D:\Packages` is on a local disk (no clustered disk has `D:` among its volumes), so the packages do not fail over
 #> Try      copy the packages to a folder of their own on a shared disk of the role, set `StorePath` to its full path, then restart the SSIS resource
+#> Unknown  whether the cluster passes 1 more rule (--show skipped)
+#>          to collect it, run the collector on any node and import its output:
+#>            callboard import --collector -o collect.ps1
+#>            .\collect.ps1
 
 ## A package folder is not called missing on a disk that lists no folders
 configuration c.xml server=SQLV1 'store=T:\Packages'
@@ -199,7 +207,7 @@ notes SSIS028
 #>  --> s.toml:5:51
 #>   = help: set `restart-action = 1` for Agent (restart, but do not fail over), as Microsoft recommends
 
-## Two resources for one SSIS service collide only on a common node, and less badly if neither fails over
+## Two resources for one SSIS service collide only on a common node
 second() {
     check SSIS023 shipped:k2 "change.resource = [{ name = 'SSIS', possible-owners = ['N1'] }," \
         "{ name = 'SSIS 2', type = 'Generic Service', group = 'SQLG', $1 }]" | head -1

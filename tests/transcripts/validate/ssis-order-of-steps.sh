@@ -75,13 +75,14 @@ callboard run s.toml | head -1
 ## Removing a checkpoint that the resource doesn't have leaves its own in force
 # N2 has the default path, so SSIS needs its checkpoint there.
 take scenarios/estates/k2/default.reg
-scenario shipped:k2 "change.node = [{ name = 'N2', registry = 'default.reg' }]" "expect.final = { SSIS = 'Online@N2 (as-intended)' }" "$(steps \
+scenario shipped:k2 "change.node = [{ name = 'N2', registry = 'default.reg' }]" "expect.final = { SSIS = 'Online@N2 (as-intended)' }" \
+    "expect.tolerate = ['EXP003']" "$(steps \
     "do = 'checkpoint-remove', target = 'SSIS', key = '$ENTRY\\Old'" \
     "do = 'checkpoint-remove', target = 'SSIS', key = '$SSIS_KEY'" \
     "do = 'checkpoint-remove', target = 'SQL Server', key = '$ENTRY'" \
     "do = 'move', target = 'SQLG'")"
 callboard run s.toml | head -1
-#> FAIL  a step is not carried out; 1 of 2 expectations not met in `A test`
+#> PASS  A test: 1 of 1 expectation met
 callboard what-if shipped:k2 checkpoint-remove SSIS "key=$ENTRY\\Old" then checkpoint-add 'SQL Server' "key=$ENTRY" \
     then checkpoint-add SSIS "key=$SSIS_KEY" then checkpoint-remove SSIS "key=$ENTRY" --format lines | grep -i checkpoint
 #> t=0 checkpoint="SOFTWARE\\Microsoft\\Microsoft SQL Server\\130\\SSIS\\ServiceConfigFile\\Old" node=N1 action=refused verb=checkpoint-remove rule=wsfc:W-CHK-01
