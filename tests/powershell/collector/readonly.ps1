@@ -11,7 +11,7 @@ $Reads = @(
     'Get-ClusterResourceDependency', 'Get-ClusterResourceType', 'Get-ClusterSharedVolume'
 )
 $Computes = 'ConvertTo-Json', 'ForEach-Object', 'Join-Path', 'Select-Object', 'Where-Object', 'Set-StrictMode', 'Write-Error', 'Write-Progress'
-$OwnFunctions = 'Read-Part', 'Get-Cause', 'Select-Text', 'Find-Account', 'Read-Installation', 'Read-Instance', 'Read-Result', 'Get-Cluster', 'Get-ClusterGroup', 'Get-ClusterNetwork', 'Get-ClusterNode', 'Get-ClusterResource'
+$OwnFunctions = 'Read-Part', 'Get-Cause', 'Get-AccessPoint', 'Select-Text', 'Find-Account', 'Read-Installation', 'Read-Instance', 'Read-Result', 'Get-Cluster', 'Get-ClusterGroup', 'Get-ClusterNetwork', 'Get-ClusterNode', 'Get-ClusterResource'
 $Types = 'string', 'string[]', 'char[]', 'ordered', 'adsi', 'switch'
 # No computer, no credentials, no -Force, nothing that names a variable.
 $Allowed = 'Activity', 'ArgumentList', 'ChildPath', 'ClassName', 'Compress', 'Encoding', 'ErrorAction', 'First', 'Format', 'InputObject', 'ItemType', 'LiteralPath', 'Message', 'Name',
@@ -26,7 +26,7 @@ function Find-Change([string]$Text) {
         $finding = switch ($node.GetType().Name) {
             CommandAst { Find-CommandChange $node; if ($node.GetCommandName() -eq 'New-Item') { $created++ } }
             FunctionDefinitionAst { if ($node.Name -notin $OwnFunctions) { 'defines a function that is not listed' } }
-            InvokeMemberExpressionAst { if ($node.Extent.Text -notin '$search.FindOne()', '$_.Exception.GetBaseException()', '$adapter.Fill($results)', '$account.TrimStart(''\'')') { 'calls a method' } }
+            InvokeMemberExpressionAst { if ($node.Extent.Text -notin '$search.FindOne()', '$first.Found.Clone()', '$_.Exception.GetBaseException()', '$adapter.Fill($results)', '$account.TrimStart(''\'')') { 'calls a method' } }
             AssignmentStatementAst {
                 $left = $node.Left
                 if ($left -is [VariableExpressionAst]) { if ($left.VariablePath.IsDriveQualified -or "$($left.VariablePath)" -match '^(global|local|private|using):') { 'sets a variable of the session' } }
@@ -46,8 +46,8 @@ function Find-Change([string]$Text) {
 # The two texts that SQL Server gets stand in the script, and have only SELECT.
 function Find-QueryChange($Tree) {
     $uses = @($Tree.FindAll({ $args[0] -is [VariableExpressionAst] -and "$($args[0].VariablePath)" -match '(^|:)(Query|FileQuery|PSCommandPath)$' }, $true))
-    if ("$($uses.Extent.Text)" -ne '$PSCommandPath $Query $FileQuery $Query $FileQuery $PSCommandPath') { return 'may send another script or query' }
-    $query = $uses[1, 2].Parent.Right.Expression
+    if ("$($uses.Extent.Text)" -ne '$PSCommandPath $PSCommandPath $Query $FileQuery $Query $FileQuery $PSCommandPath') { return 'may send another script or query' }
+    $query = $uses[2, 3].Parent.Right.Expression
     if ($query.StringConstantType -ne 'SingleQuotedHereString') { return 'computes its query' }
     if ("$(Get-QueryWay $Tree)" -cne "$QueryWay") { return 'may send another query' }
     $query.Value -split '(?m)^(?=-- What stays)' | ForEach-Object { Find-SqlChange $_ }
@@ -114,6 +114,7 @@ function Find-CommandChange([CommandAst]$Command) {
     }
     # On another node it runs only itself, so the proof holds there too.
     if ($Command.Extent.Text -match '^Invoke-Command -ComputerName \$node\.Name -FilePath \$PSCommandPath -ErrorAction Stop\W+-ArgumentList \$Folder, @\{ (Services = \$clustered; Drives = \$drives|IsSecondVisit = \$true; Folders = \$tempdb) \}$') { return }
+    if ($Command.Extent.Text -ceq 'Invoke-Command -ComputerName $ComputerName -FilePath $PSCommandPath -ErrorAction Stop -ArgumentList $Folder, @{ IsFirst = $true }') { return }
     if ($Command.Extent.Text -ceq 'Get-ChildItem -LiteralPath $path -Filter *.dtsx -Recurse -ErrorAction Stop') { return }
     # Here -Force only shows archived certificates.
     if ($Command.Extent.Text -ceq 'Get-ChildItem -Path Cert:\LocalMachine\My -Force -ErrorAction Stop') { return }
