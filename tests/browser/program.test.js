@@ -344,7 +344,7 @@ test("hostile names stay text", () =>
 
 test("no edit is lost to a file that is too large, a run that is stopped, or a crash", () =>
   usePage(async (page) => {
-    await type(page, "example k2d-rates");
+    await type(page, "example ssis-with-rates");
     const edited = (await page.locator("#editor").inputValue()).replace(/^name = .*/m, 'name = "Mine"');
     await page.locator("#editor").fill(edited);
     const assertKept = async (notice) => {
