@@ -150,8 +150,8 @@ fn assert_exports_agree(is_chosen: impl Fn(&Rule) -> bool, count: usize) {
 
 #[test]
 #[ignore = "in .ci/run"]
-fn slow_three_examples_keep_their_verdict_in_an_export() {
-    assert_exports_agree(|rule| ["CLU043", "CLU075", "CLU077"].contains(&rule.code), 1);
+fn slow_some_examples_keep_their_verdict_in_an_export() {
+    assert_exports_agree(|rule| ["CLU043", "CLU045", "CLU075", "CLU077"].contains(&rule.code), 1);
 }
 
 #[test]
