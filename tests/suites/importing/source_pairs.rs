@@ -33,8 +33,9 @@ fn sources(text: &str, servers: &str, collects: bool) -> (TestFolder, Vec<String
 fn assert_each_pair_agrees(clusters: &[(&str, &str)], collects: bool) {
     let mut wrong = Vec::new();
     for (shipped, servers) in clusters {
+        let folder = if *shipped == "ssis-not-clustered" { "stand-alone" } else { shipped };
         let text = estate(shipped, &[])
-            .replace(&format!("= \"{shipped}/"), &format!("= \"shipped:estates/{shipped}/"));
+            .replace(&format!("= \"{folder}/"), &format!("= \"shipped:estates/{folder}/"));
         let (change, same) = sources(&text, servers, collects);
         // A manual failover mode alone could be the first step of the plan.
         let manual = text
