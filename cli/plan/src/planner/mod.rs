@@ -3,10 +3,10 @@
 //!
 //! | Stage | Result |
 //! |---|---|
-//! | `differences` | [`Differences`]: what must change |
+//! | `differences` | `Differences`: what must change |
 //! | `tasks` | a list of tasks, each with its prerequisites |
-//! | `order` | [`Order`]: the steps, with the cluster before and after each |
-//! | `rehearsal` | [`Rehearsal`]: what failures, undos and moves would do |
+//! | `order` | `Order`: the steps, with the cluster before and after each |
+//! | `rehearsal` | `Rehearsal`: what failures, undos and moves would do |
 //! | `gate` | [`SafetyGate`]: the reasons against running the plan |
 //!
 //! All stages share `workloads`, `step`, `health`, `databases`, `services`, `addresses`, `seeding`,
@@ -79,7 +79,7 @@ pub enum PlanGoal {
     },
     /// Update and restart each node. The update can be removed again only if `--update` names it.
     PatchNodes { can_be_removed: bool, needs_replicas: bool, fails_back: bool },
-    /// Fail some roles over and back. The options are those of [`DrTest::choose`].
+    /// Fail some roles over and back. The options are those of `DrTest::choose`.
     TestDr { to: Option<String>, roles: Vec<String> },
 }
 
