@@ -44,8 +44,16 @@ fn the_shortcuts_change_no_plan() {
 #[test]
 fn the_shortcuts_change_no_migration() {
     let current = estate_with_groups(7, &[(4, 3)]);
-    let change = TestFolder::between(&current, &current.replace("N1", "N4").replace("N2", "N5"));
+    let desired = current.replace("N1", "N4").replace("N2", "N5");
+    let change = TestFolder::between(&current, &desired);
     assert_shortcuts_change_nothing(&current, "plan", &change.path("desired.toml"));
+
+    // An upgrade has a point of no return, so that only the new replicas are taken back.
+    if cfg!(thorough) {
+        let change = TestFolder::between(&current, &desired.replace("N3", "N6"));
+        let older = current.replace("sql-server = '2022'", "sql-server = '2019'");
+        assert_shortcuts_change_nothing(&older, "plan", &change.path("desired.toml"));
+    }
 }
 
 #[test]
