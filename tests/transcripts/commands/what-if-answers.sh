@@ -334,3 +334,25 @@ callboard what-if estate.toml online Till --show after | grep -e ^NO -e ^Problem
 ## A failure after a patch does not read like one during it
 callboard what-if shipped:k2 patch N1 --then lose N2 | labelled Verdict
 #> YES, BUT  the cluster survives when you patch N1 and afterwards N2 loses power only if nothing else fails
+
+## A step that fails does not repeat the cause of the outage, except in the long answer
+cat > disabled.toml <<'END'
+windows-server = "2019"
+sql-server = "2019"
+quorum.quorum-resource = "Witness"
+node = [
+    { name = "N1", service = [{ name = "Spooler" }] },
+    { name = "N2", service = [{ name = "Spooler", start-type = "Disabled" }] },
+]
+group = [{ name = "Cluster Group", owner-node = "N2" }, { name = "Print", owner-node = "N1" }]
+resource = [
+    { name = "Witness", type = "File Share Witness", group = "Cluster Group" },
+    { name = "Queue", type = "Generic Service", group = "Print", service-name = "Spooler" },
+]
+END
+callboard what-if disabled.toml node-power-off N1 --then online Print | labelled Problem Cause
+#> Problem  role Print (Queue) stays offline until you act
+#>          role Print does not come online
+#> Cause    Queue fails on N2 (the service is disabled)
+callboard what-if disabled.toml node-power-off N1 --then online Print -v | grep 'not come online, because'
+#>          role Print does not come online, because Queue fails on N2 (the service is disabled)

@@ -34,19 +34,10 @@ pub(crate) fn availability_group_of_role(estate: &Estate, role: GroupId) -> Opti
     estate.groups[role].resources.iter().copied().find(|one| estate.resources[*one].is_availability_group())
 }
 
-/// Describes why an administrator's action failed, and returns the advice if there is any.
-pub(crate) fn explain_failed_action(estate: &Estate, order: &FailedCommand) -> (String, Option<Statement>) {
+/// Describes how an administrator's action failed, without the reason.
+fn describe_failed_action(estate: &Estate, order: &FailedCommand) -> String {
     let (role, node) = (|id| format_role(estate, id), |id| format_node(estate, id));
-    if let Some(flaw) = flaw_of_refused_start(estate, order) {
-        let clause = format!(
-            "SQL Server does not start again on {}: {}",
-            node(flaw.node),
-            describe_flaw(estate, flaw)
-        );
-        let fix = Statement::to_do(format!("first {}", describe_fix(estate, flaw)));
-        return (clause, Some(fix.advising([FixId::of_flaw(estate, flaw)])));
-    }
-    let what = match (order.failure, &order.cause) {
+    match (order.failure, &order.cause) {
         (CommandFailure::Refused(..), Some(CommandFailureCause::NotAPossibleOwner(..))) => {
             "the cluster refuses".to_owned()
         }
@@ -69,7 +60,39 @@ pub(crate) fn explain_failed_action(estate: &Estate, order: &FailedCommand) -> (
         (CommandFailure::NodeDoesNotJoin(one), _) => {
             format!("{} does not join the cluster", node(one))
         }
-    };
+    }
+}
+
+/// Returns the failure of an action without its reason, if one of the stated causes gives that.
+pub(crate) fn shorten_failed_action(
+    estate: &Estate,
+    order: &FailedCommand,
+    stated: &[&OfflineCause],
+) -> Option<String> {
+    let Some(CommandFailureCause::ResourceFailed(own)) = &order.cause else { return None };
+    let is_stated = stated.iter().any(|cause| match cause {
+        OfflineCause::ResourcesFailed { failure, .. }
+        | OfflineCause::FailoverThresholdReached { failure, .. }
+        | OfflineCause::KeepsFailing { failure, .. } => failure == own,
+        _ => false,
+    });
+    (is_stated && flaw_of_refused_start(estate, order).is_none())
+        .then(|| describe_failed_action(estate, order))
+}
+
+/// Describes why an administrator's action failed, and returns the advice if there is any.
+pub(crate) fn explain_failed_action(estate: &Estate, order: &FailedCommand) -> (String, Option<Statement>) {
+    let (role, node) = (|id| format_role(estate, id), |id| format_node(estate, id));
+    if let Some(flaw) = flaw_of_refused_start(estate, order) {
+        let clause = format!(
+            "SQL Server does not start again on {}: {}",
+            node(flaw.node),
+            describe_flaw(estate, flaw)
+        );
+        let fix = Statement::to_do(format!("first {}", describe_fix(estate, flaw)));
+        return (clause, Some(fix.advising([FixId::of_flaw(estate, flaw)])));
+    }
+    let what = describe_failed_action(estate, order);
     let Some(cause) = &order.cause else { return (what, None) };
     if let CommandFailureCause::ReplicaState(refusal) = cause {
         return replicas::explain_failed_action(estate, order, refusal, &what);

@@ -223,16 +223,19 @@ impl AssessedRun<'_> {
     fn add_failed_actions(&self, answer: &mut Answer) {
         let mut failures: Vec<_> = self.effects().failed_commands.iter().collect();
         failures.dedup();
-        let mut clauses = Vec::new();
+        let causes = self.effects().roles_left_offline.iter().filter_map(|lost| lost.cause.as_ref());
+        let stated = Vec::from_iter(causes.take(MAX_EFFECTS_PER_KIND));
+        let mut problems = Vec::new();
         let mut remedies = Vec::new();
         for failed in failures {
             let (clause, remedy) = failure_causes::explain_failed_action(self.estate(), failed);
-            if clauses.len() < MAX_EFFECTS_PER_KIND {
+            if problems.len() < MAX_EFFECTS_PER_KIND {
                 remedies.extend(remedy.map(|advice| (advice, Workaround::of(self.estate(), failed))));
             }
-            clauses.push(clause);
+            let brief = failure_causes::shorten_failed_action(self.estate(), failed, &stated);
+            problems.push(vec![Statement::new(LabelV1::Problem, clause).briefly(brief)]);
         }
-        answer.state_first(MAX_EFFECTS_PER_KIND, LabelV1::Problem, clauses);
+        answer.add_first(MAX_EFFECTS_PER_KIND, problems);
         let shown = Vec::from_iter(remedies.iter().filter_map(|(_, workaround)| *workaround));
         for (advice, workaround) in remedies {
             let proof = workaround.and_then(|one| Proved::by_workaround(self.ways_out, one, &shown));
