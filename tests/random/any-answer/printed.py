@@ -75,8 +75,8 @@ def is_closing(row: str) -> bool:
 
 def judge_codes(printed: Printed, findings: list[Json]) -> Iterator[Miss]:
     for code, count in Counter(RULE_CODE.findall("\n".join(printed.prose))).items():
-        # A finding's `object` can be a file, in which each wrong folder is an object of its own.
-        objects = {(one["object"], one["message"]) for one in findings if one["rule"] == code}
+        # A finding's `object` can be a file, in which each wrong folder is an object of its own. Each node can have its own file.
+        objects = {(one["path"], one["object"], one["message"]) for one in findings if one["rule"] == code}
         if count > max(len(objects), 1):
             yield "a-code", f"prints {code} {count} times, for {len(objects)} findings"
 
@@ -89,11 +89,14 @@ def judge_causes(printed: Printed, problems: list[Json], findings: list[Json]) -
     """A line states the cause of a problem if it ends with it. Two causes, as in two files, can have the same words."""
     lines = [without_quotes(CITATION.sub("", line)) for label in STATING for line in printed.under(label)]
     causes = Counter(without_quotes(CITATION.sub("", one.get("cause") or one["summary"])) for one in problems)
+    further = Counter(
+        without_quotes(cause) for one in problems for cause in set(one.get("further_causes", [])) - {one.get("cause")}
+    )
     messages = Counter(without_quotes(one["message"]) for one in findings)
 
     for cause, problem_count in causes.items():
         count = sum(line.removesuffix(".").endswith(cause) for line in lines)
-        if count > max(problem_count, messages[cause]):
+        if count > max(problem_count + further[cause], messages[cause]):
             yield "b-cause", f"states {count} times: {cause}"
 
 
