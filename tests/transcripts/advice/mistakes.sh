@@ -97,3 +97,30 @@ finance -e '/name = "N2"/s/"Manual"/"Disabled"/; s/, restart-action = 1//'
 callboard hop estate.toml --fail-on broken | labelled Verdict Exit
 #> FAILS AFTER A FAILOVER  client Desk can manage packages in msdb of FINSQL today, but not with Finance on N2 (not reachable)
 #> [exit 1]
+
+## A partner that is only stopped is not replaced by the asynchronous replica
+cat > stopped.toml <<'END'
+windows-server = "2022"
+sql-server = "2022"
+quorum.quorum-resource = "Witness"
+node = [{ name = "N1" }, { name = "N2", service = [{ name = "MSSQLSERVER", stopped = true }] }, { name = "REPORTS" }]
+group = [{ name = "Cluster Group", owner-node = "N1" }, { name = "Shop", owner-node = "N1" }]
+resource = [
+    { name = "Witness", type = "File Share Witness", group = "Cluster Group" },
+    { name = "Shop", type = "SQL Server Availability Group", group = "Shop", databases = ["Orders"] },
+]
+replica = [
+    { availability-group = "Shop", replica-server-name = "N1", product-version = "16.0.4165.4", availability-mode = "SYNCHRONOUS_COMMIT", failover-mode = "MANUAL" },
+    { availability-group = "Shop", replica-server-name = "N2", availability-mode = "SYNCHRONOUS_COMMIT", failover-mode = "MANUAL" },
+    { availability-group = "Shop", replica-server-name = "REPORTS", availability-mode = "ASYNCHRONOUS_COMMIT", failover-mode = "MANUAL" },
+]
+END
+callboard plan stopped.toml --change fix | labelled Verdict Fix
+#> NO STEPS  nothing can be scripted: the problems need a manual fix or a decision
+#> Fix      manual step: start N2, and check that all replicas have the same major version; then set replica N1 of Shop to automatic failover; then set replica N2 of Shop to automatic failover
+#>          with this fix, Shop recovers automatically in about 25 s, once nothing else is broken (simulated)
+sed 's/service = \[[^]]*\]/state = "Down"/' stopped.toml > down.toml
+callboard plan down.toml --change fix | labelled Verdict Fix
+#> NO STEPS  nothing can be scripted: the problems need a manual fix or a decision
+#> Fix      manual step: start N2, and check that all replicas have the same major version; then set replica N1 of Shop to automatic failover; then set replica N2 of Shop to automatic failover
+#>          with this fix, Shop recovers automatically in about 25 s, once nothing else is broken (simulated)

@@ -212,6 +212,7 @@ fn for_harm(estate: &Estate, faults: &[Action], consequence: &Consequence) -> Ve
             let mut targets: Vec<(NodeId, Vec<Fix>)> =
                 others.iter().filter_map(|node| Some((node, for_target(estate, role, node)?))).collect();
             targets.retain(|(_, edits)| !edits.is_empty());
+            keep_stopped_partner(estate, role, &mut targets);
             targets.sort_by_key(|(node, edits)| (!are_near(estate, owner, *node), edits.len()));
             let targets =
                 targets.into_iter().take(MAX_TARGETS).map(|(_, edits)| [edits, policy.clone()].concat());
@@ -219,6 +220,24 @@ fn for_harm(estate: &Estate, faults: &[Action], consequence: &Consequence) -> Ve
         }
         // These follow from facts, which have corrections of their own.
         _ => Vec::new(),
+    }
+}
+
+/// Drops the asynchronous targets if a synchronous one is only stopped for now. Its fix may have to wait, but an outage is
+/// no reason to make commits wait for another replica for good.
+fn keep_stopped_partner(estate: &Estate, role: GroupId, targets: &mut Vec<(NodeId, Vec<Fix>)>) {
+    let Some(group) = estate.availability_group_in_role(role) else { return };
+    let synchronous_on = |node| {
+        let replica = &estate.replicas[estate.replica_able_to_run_on(group, node)?];
+        replica.modes.is_synchronous().then_some(replica)
+    };
+    let is_stopped_partner = |node| {
+        are_near(estate, estate.groups[role].owner_node, node)
+            && synchronous_on(node)
+                .is_some_and(|one| one.health.is_instance_stopped || !estate.cluster.nodes[node].starts_up)
+    };
+    if targets.iter().any(|(node, _)| is_stopped_partner(*node)) {
+        targets.retain(|(node, _)| synchronous_on(*node).is_some());
     }
 }
 
