@@ -187,3 +187,8 @@ done
 #> 3  Bring SSIS online
 #> To do    Before you start, copy the packages in \\N1\Packages to E:\Packages, with dtutil /COPY, because SSIS will no longer show them.
 #> NOTHING TO FIX
+## Such a share keeps its own folder, also if the disk has one named Packages
+finance -e "s/folder = \[/&{ path = 'E:\\\\Live', packages = ['Tax'] }, /"
+sed -i 's/E:\\Packages/\\\\N1\\E$\\Live/' MsDtsSrvr.ini.xml
+store_paths --change fix
+#> <StorePath>E:\\Live
