@@ -21,6 +21,8 @@ import ordinary
 
 ROOT = Path(__file__).resolve().parent.parent
 GAVE_UP = "the search for fixes reached its limit"
+# `gate` refuses an old export, so the clock stands at the time of the fleet's.
+ENVIRONMENT = os.environ | {"CALLBOARD_NOW": f"{fleet.FIRST_MONDAY:%Y-%m-%dT%H:%MZ}"}
 
 PAIR = """windows-server = "2022"
 sql-server = "2019"
@@ -148,7 +150,7 @@ class Bench:
     def measure(self, call: Call) -> Cost:
         with tempfile.TemporaryFile("w+") as out:
             command = [call.program or str(self.program), *call.line.split()]
-            process = subprocess.Popen(command, cwd=self.folder, stdout=out, stderr=out)
+            process = subprocess.Popen(command, cwd=self.folder, env=ENVIRONMENT, stdout=out, stderr=out)
             _, status, used = os.wait4(process.pid, 0)
             process.returncode = os.waitstatus_to_exitcode(status)
             out.seek(0)
