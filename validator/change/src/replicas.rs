@@ -215,7 +215,10 @@ impl LiveCluster {
     fn add_replica(&mut self, group: &str, table: &Json) -> Result<(), Refusal> {
         self.require_primary(group)?;
         let mut next = self.snapshot();
-        next.replicas_mut().push(table.clone());
+        // Beside the others of its group, the table is at the position of its id.
+        let tables = next.replicas_mut();
+        let last = tables.iter().rposition(|one| same_name(text_or_empty(&one[Key::ReplicaGroup]), group));
+        tables.insert(last.map_or(tables.len(), |at| at + 1), table.clone());
         self.commit_description(next)?;
         self.admit_replica(group, table)
     }

@@ -81,8 +81,8 @@ fn clusters(plan: &Plan) -> Vec<&LiveCluster> {
 }
 
 fn distinct<'a>(names: impl Iterator<Item = &'a String>) -> Vec<String> {
-    let mut seen = BTreeSet::new();
-    names.filter(|name| seen.insert(folded(name))).cloned().collect()
+    let (mut spellings, mut seen) = (BTreeSet::new(), BTreeSet::new());
+    names.filter(|name| spellings.insert(*name) && seen.insert(folded(name))).cloned().collect()
 }
 
 fn replica_names<'a>(cluster: &'a LiveCluster, group: &str) -> Vec<&'a String> {

@@ -117,7 +117,8 @@ impl SafetyGate {
                 gate.hard_blockers.push(harms::refusal(blocked, rehearsal.refused_move.as_ref()));
             }
             // The cause is often an error in the desired estate, so report those too.
-            let flaws = rehearsal.after.clone().without_preexisting_problems(&rehearsal.before).findings;
+            let flaws =
+                rehearsal.after.clone().without_preexisting_problems(&rehearsal.before).findings.to_vec();
             gate.overridable_blockers.extend(
                 flaws
                     .into_iter()
@@ -383,7 +384,7 @@ impl SafetyGate {
         self.warnings.extend(new.client_refusals.into_iter().map(PlanWarning::ClientRequestRefused));
         // Findings about a paused node or an offline resource are skipped, because the desired estate asks
         // for that state.
-        for finding in new.findings.into_iter().filter(|finding| !is_runtime_state_rule(finding.code)) {
+        for finding in new.findings.iter().filter(|finding| !is_runtime_state_rule(finding.code)).cloned() {
             if is_plan_blocking_finding(&finding) {
                 self.overridable_blockers.push(OverridableBlocker::NewValidationFinding(finding));
             } else if !is_left_of_fixed_error(&finding, before, after) {

@@ -41,8 +41,8 @@ pub(super) enum Depth<'a> {
 /// plan.
 #[derive(Clone, Default)]
 pub(crate) struct Checks {
-    /// The errors and warnings of validation.
-    pub(crate) findings: Vec<Finding>,
+    /// The errors and warnings of validation. The steps of a series share them.
+    pub(crate) findings: Arc<[Finding]>,
     pub(crate) kept_promises: BTreeSet<String>,
     pub(crate) broken_promises: BTreeSet<String>,
     /// The estate's promises that are not fully tested, because they cover longer fault sequences than were
@@ -134,7 +134,7 @@ impl<'a> Checker<'a> {
             let suspects =
                 estate.iter().flat_map(|one| roles_with_unsimulated_problems(one, &findings)).collect();
             let databases = Arc::new(database_names(cluster.estate()));
-            let results = Checks { findings, databases, suspects, ..Checks::default() };
+            let results = Checks { findings: findings.into(), databases, suspects, ..Checks::default() };
             Validated { snapshot, estate, results, depth: Depth::Skipped }
         })
     }
@@ -255,15 +255,17 @@ impl Checks {
     /// Removes the findings, broken promises and refused client requests that the earlier state `before`
     /// already had.
     pub(crate) fn without_preexisting_problems(mut self, before: &Checks) -> Checks {
-        excuse_new_databases(&mut self.findings, &before.databases);
+        let mut findings = self.findings.to_vec();
+        excuse_new_databases(&mut findings, &before.databases);
 
         // Each earlier finding excuses only one, because not every rule tells its findings about one object apart.
         // Both lists have the same order, so the match is usually the first that is left.
-        let mut earlier = VecDeque::from_iter(&before.findings);
-        self.findings.retain(|new| {
+        let mut earlier = VecDeque::from_iter(before.findings.iter());
+        findings.retain(|new| {
             let known = earlier.iter().position(|old| old.severity == new.severity && old.covers(new));
             known.and_then(|at| earlier.remove(at)).is_none()
         });
+        self.findings = findings.into();
         self.broken_promises = &self.broken_promises - &before.broken_promises;
         self.client_refusals = &self.client_refusals - &before.client_refusals;
         self
