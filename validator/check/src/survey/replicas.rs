@@ -283,7 +283,7 @@ impl Survey {
         let failover = parse_sql_keyword(reader, &document.failover_mode, FailoverMode::NAMED);
         let stated = parse_sql_keyword(reader, &document.synchronization_state, SynchronizationState::NAMED);
         let is_unread = lists_as_unknown(&document.unknown, SYNCHRONIZATION_STATE_KEY, "replica", reader);
-        let is_stopped = !is_unread && instance.is_some_and(|one| self.is_instance_stopped(one));
+        let is_stopped = instance.is_some_and(|one| self.is_instance_stopped(one));
         let is_cut_off = is_stopped
             || !document.missing_databases.is_empty()
             || document.unusable_databases().next().is_some();
