@@ -81,3 +81,28 @@ sales_with_log 950 REPLICATION
 sed -i 's/log-reuse-waits/read-at = "2027-01-01T06:00:00Z", &/' sales.toml
 callboard report sales.toml | labelled Problem
 #> Problem      broken now: the log of Orders on N1 is nearly full and cannot be truncated (50 MB left, or about 30 min of writes, counted from 2027-01-01T06:00:00Z)
+
+## A stopped instance is named although the state of its replica was not read
+take tests/fixtures/way-back/two-primaries.toml
+sed -i '/name = "N2", subnet/s/"MSSQLSERVER"/&, stopped = true/; s/"Crm", owner-node = "N2"/"Crm", owner-node = "N1"/' two-primaries.toml
+sed -i 's/replica-server-name = "N2"/&, unknown = ["synchronization-state"]/' two-primaries.toml
+callboard report two-primaries.toml -o page.html | labelled Verdict Cause
+#> BROKEN NOW  CLU has 2 active problems
+#> Cause        SQL Server is stopped on N2
+
+## Builds of different major versions get no automatic failover, whichever of them `sql-server` states
+take tests/fixtures/way-back/two-primaries.toml
+sed -i 's/"Crm", owner-node = "N2"/"Crm", owner-node = "N1"/; /availability-group = "Hr"/s/AUTOMATIC/MANUAL/' two-primaries.toml
+for builds in '15.0.4385.2 16.0.4165.4' '14.0.3465.1 15.0.4385.2'; do
+    set -- $builds
+    sed "/\"Hr\", replica/s/\"N1\"/&, product-version = '$1'/; /\"Hr\", replica/s/\"N2\"/&, product-version = '$2'/" two-primaries.toml > mixed.toml
+    callboard plan mixed.toml --change fix | labelled Verdict Problem Fix | grep -v '^  '
+done
+#> NO STEPS  nothing can be scripted: the problems need a manual fix or a decision
+#> Problem  needs a manual fix: Hr stays offline if N1 fails
+#> Fix      manual step: keep manual failover until all replicas are upgraded; then set replica N1 of Hr to automatic failover; then set replica N2 of Hr to automatic failover
+#> Problem  needs a manual fix: replica N2 of Crm runs SQL Server 2022 and the primary 2019, so a failover to it upgrades the databases for good (CLU049); likewise for Hr
+#> NO STEPS  nothing can be scripted: the problems need a manual fix or a decision
+#> Problem  needs a manual fix: Hr stays offline if N1 fails
+#> Fix      manual step: check that all replicas have the same major version, because their builds differ; then set replica N1 of Hr to automatic failover; then set replica N2 of Hr to automatic failover
+#> Problem  needs a manual fix: replica N2 of Hr has a build of SQL Server 2019 and the primary one of 2017 (CLU049)

@@ -9,7 +9,7 @@ use callboard_sim::decisions::availability::AvailabilityGroupView;
 use callboard_sim::live::SETTLE_TIMEOUT;
 use callboard_sim::model::availability_group::ReplicaInstance;
 use callboard_sim::model::estate::Estate;
-use callboard_sim::model::ids::{GroupId, NodeId, NodeSet, ReplicaId};
+use callboard_sim::model::ids::{GroupId, NodeId, NodeSet, ReplicaId, ServiceId};
 use callboard_sim::model::resource::ResourceKind;
 use callboard_sim::model::scenario::Action;
 use callboard_sim::model::service::engine_service_name;
@@ -325,9 +325,30 @@ impl LiveCluster {
             simulation.wait(SETUP_TIME);
         });
         self.commit_releases(&releases)?;
+        self.forget_builds_of(service)?;
         // Setup ends well even if the instance then does not start.
         let _ = self.simulate(|simulation| simulation.start_service(service));
         left_behind.into_iter().try_for_each(|id| self.let_catch_up(id, node))
+    }
+
+    /// Deletes the stated builds of an upgraded stand-alone instance. Nobody knows which one Setup installs.
+    fn forget_builds_of(&mut self, service: ServiceId) -> Result<(), Refusal> {
+        let (estate, mut next) = (self.estate(), self.snapshot());
+        let (host, name) =
+            (&estate.cluster.nodes[estate.services[service].node].name, &estate.services[service].name);
+
+        let mut is_changed = !self.installed_service_table(host, name)[Key::ServiceBuild].is_null();
+        if is_changed {
+            next.service_table(host, name)[Key::ServiceBuild] = Json::Null;
+        }
+        for replica in estate.replicas.iter().filter(|one| one.product_version.is_some()) {
+            if replica.instance == ReplicaInstance::StandAlone(service) {
+                let group = &estate.resources[replica.availability_group].name;
+                next.set_replica_value(group, &replica.server_name, Key::ProductVersion.name(), Json::Null);
+                is_changed = true;
+            }
+        }
+        if is_changed { self.commit_description(next) } else { Ok(()) }
     }
 
     /// Ends the stated NOT SYNCHRONIZING of a replica that got no data only because its version was older.

@@ -7,6 +7,7 @@ use super::replicas::{InstanceRef, ReplicaFacts};
 use crate::reader::Reader;
 use crate::reader::names::parse_keyword_field;
 use crate::syntax::field::Field;
+use crate::words::releases::parse_sql_release;
 
 pub(super) fn parse_windows_field(reader: &mut Reader<'_>, field: &Field<String>) -> Option<WindowsVersion> {
     parse_keyword_field(reader, field, WindowsVersion::named, &WindowsVersion::ALL.map(|(_, name)| name))
@@ -72,5 +73,34 @@ impl Survey {
             let stated = known.iter().find(|(instance, _)| *instance == replica.instance);
             replica.release = stated.map(|(_, release)| *release);
         }
+        self.follow_newer_builds();
+    }
+
+    /// Takes the release of a stand-alone instance from its build, if that is newer than its default and makes its
+    /// group mixed. An older build decides nothing, because an upgrade outdates it.
+    fn follow_newer_builds(&mut self) {
+        let mut newer: Vec<(InstanceRef, SqlVersion)> = Vec::new();
+        for group in self.replicas.chunk_by(|one, next| one.availability_group == next.availability_group) {
+            let shown = |replica| self.release_of_build(replica).or(self.replica_release(replica));
+            for replica in group.iter().filter(|one| one.release.is_none()) {
+                let Some(build) = self.release_of_build(replica) else { continue };
+                let is_mixed = group.iter().filter_map(shown).any(|other| other != build);
+                if is_mixed && Some(build) > self.replica_release(replica) {
+                    newer.push((replica.instance, build));
+                }
+            }
+        }
+        for replica in &mut self.replicas {
+            let of_build = newer.iter().find(|(instance, _)| *instance == replica.instance);
+            replica.release = replica.release.or(of_build.map(|(_, release)| *release));
+        }
+    }
+
+    /// Returns the release that the build of a stand-alone instance belongs to.
+    pub(crate) fn release_of_build(&self, replica: &ReplicaFacts) -> Option<SqlVersion> {
+        let engine = self.engine_of(replica);
+        let own = self.document.replica[replica.document_index].value.product_version.text();
+        let build = own.or_else(|| engine?.product_version.text());
+        parse_sql_release(build.filter(|_| matches!(replica.instance, InstanceRef::StandAlone(..)))?)
     }
 }
