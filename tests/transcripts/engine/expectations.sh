@@ -232,3 +232,17 @@ expect.promises = 'kept'
 END
 callboard run scenario.toml --show expectations | grep 'promise:' | tail -1
 #>   met     promise: A is Online once at rest after any-one-fault
+
+## A doubt about one role leaves the expectations about the others alone
+take tests/random/any-mistake/clusters/two-instances/estate.toml
+sed -i "/name = \"Crm Disk\"/s/\"K:\"/&, 'H:\\\\System'/" estate.toml
+cat > scenario.toml <<'END'
+title = 'Without B2'
+estate = 'estate.toml'
+script = [{ do = 'lose', target = 'B2' }]
+expect.works = ['role:Hr', 'role:Crm', 'role:Jobs']
+END
+callboard run scenario.toml --show expectations | grep ' works: '
+#>   met     works: role:Hr
+#>   NOT MET works: role:Crm (the result is unknown)
+#>   met     works: role:Jobs

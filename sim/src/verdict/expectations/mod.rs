@@ -161,7 +161,7 @@ impl AssessedWhatIf {
         };
         match self.assessment.verdict {
             Verdict::Yes | Verdict::YesUnlessAnotherFailure => false,
-            Verdict::Unknown => true,
+            Verdict::Unknown => !self.doubts_only_other_roles(role),
             // The certain harm to another role must not hide a doubt about this one.
             Verdict::No => {
                 self.harmed_by_unread_facts.contains(&HarmedObject::Role(role))
@@ -169,6 +169,20 @@ impl AssessedWhatIf {
                     || !effects.for_role(&self.what_if.scenario.estate, role).missing_evidence.is_empty()
             }
         }
+    }
+
+    /// Whether all that is unknown is whether other roles work. A group or SSIS may rely on one of those.
+    fn doubts_only_other_roles(&self, role: GroupId) -> bool {
+        let (estate, missing) = (&self.what_if.scenario.estate, &self.assessment.effects.missing_evidence);
+        let relies_on_others = estate.availability_group_in_role(role).is_some()
+            || estate.intended.iter().any(|ssis| estate.resources[ssis.resource].group == role);
+
+        !relies_on_others
+            && !missing.is_empty()
+            && !self.assessment.is_harm_uncertain
+            && self.harmed_by_unread_facts.is_empty()
+            && self.assessment.decisive_unknown_settings().next().is_none()
+            && missing.iter().all(|one| one.doubted_role(estate).is_some_and(|(other, _)| other != role))
     }
 
     fn judge_access(&self, expected: &AccessExpectation) -> Observation<'_> {
