@@ -281,3 +281,11 @@ callboard plan two-data-centers.toml --change patch | labelled Risk
 #> Risk     While N2 is paused or down, Orders could stop working if N1 fails, and a forced failover could lose data. Likewise for N1 in place of N2.
 callboard plan named.toml --change patch | labelled Risk
 #> Risk     While BRAVO is paused or down, Orders could stop working if ALPHA fails, and a forced failover could lose data. Likewise for ALPHA in place of BRAVO.
+
+## A service that starts at boot on every node is one cause
+take scenarios/estates/ssis-own-role.toml scenarios/estates/k2 scenarios/estates/k2d
+sed -i 's/start-type = "Manual"/start-type = "Automatic"/' ssis-own-role.toml
+callboard validate ssis-own-role.toml | labelled Verdict Cause
+#> FIX NEEDED  1 problem in ssis-own-role.toml
+#> Cause    the startup type of MsDtsServer130 on N1 is Automatic, so SSIS starts at boot without its configuration file (SSIS035); likewise on N2
+#>          see ssis-own-role.toml:21

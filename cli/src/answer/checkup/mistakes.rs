@@ -17,6 +17,7 @@ use callboard_text::phrases::{display_host, join_list, quoted_name, singular_or_
 use callboard_text::side_effects::{describe_gaps, describe_state};
 use callboard_text::takeover::{describe_flaw, describe_objection};
 use callboard_validator::finding::Severity;
+use callboard_validator::rule::Implication;
 
 use super::naming::Naming;
 use super::{name_loss, other_side};
@@ -32,8 +33,10 @@ use crate::json::checkup::ProblemV1;
 /// Fills in `summary`, `cause`, `further_causes` and `breaks_promise`.
 pub(super) fn describe(estate: &Naming<'_>, problem: &Problem, described: &mut ProblemV1) {
     let (lead, others) = (problem.lead(), &problem.symptoms[1..]);
-    let facts = problem.facts(estate);
-    let mut clauses = Vec::from_iter(facts.iter().filter_map(|(_, fact)| describe_fact(estate, fact)));
+    let facts = problem.facts(estate).into_iter().map(|(_, fact)| fact);
+    let is_first_apart = lead.finding().is_some() || is_first_replaced(estate, problem);
+    let mut clauses =
+        Vec::from_iter(describe_facts(estate, facts, is_first_apart).into_iter().map(|(_, clause)| clause));
     let first = clauses.first().cloned();
     let mut is_first_told = true;
     match lead {
@@ -88,20 +91,27 @@ fn is_first_fact_simulated(estate: &Estate, problem: &Problem) -> bool {
         || facts.first().is_some_and(|(fit, fact)| *fit == Fit::Exact && !says_more_than_simulation(fact))
 }
 
-/// Returns the codes of the findings whose messages [`describe`] quotes.
-pub(super) fn quoted_rules(estate: &Naming<'_>, problem: &Problem) -> BTreeSet<&'static str> {
-    let is_first_replaced = match problem.lead() {
-        Symptom::Defect(_) => return BTreeSet::new(),
+/// Returns whether [`describe`] has other words for the first fact of a problem.
+fn is_first_replaced(estate: &Naming<'_>, problem: &Problem) -> bool {
+    match problem.lead() {
         Symptom::Harm(_, harm) => {
             describe_cause(estate, harm).is_some() && is_first_fact_simulated(estate, problem)
         }
         Symptom::Incomplete(_) => true,
         Symptom::UnfitTarget(_) => !problem.lead().is_effect(estate),
         _ => false,
-    };
+    }
+}
+
+/// Returns the codes of the findings whose messages [`describe`] quotes.
+pub(super) fn quoted_rules(estate: &Naming<'_>, problem: &Problem) -> BTreeSet<&'static str> {
+    if matches!(problem.lead(), Symptom::Defect(_)) {
+        return BTreeSet::new();
+    }
 
     let facts = problem.facts(estate);
-    let quoted = facts.iter().skip(usize::from(is_first_replaced)).filter_map(|(_, fact)| fact.finding());
+    let replaced = usize::from(is_first_replaced(estate, problem));
+    let quoted = facts.iter().skip(replaced).filter_map(|(_, fact)| fact.finding());
     quoted.chain(problem.lead().finding()).map(|finding| finding.code).collect()
 }
 
@@ -124,8 +134,33 @@ fn says_more_than_simulation(fact: &Symptom) -> bool {
     })
 }
 
+/// Pairs facts with their clauses. An SSIS that starts at boot on several nodes gets one, since Setup leaves it so on all.
+pub(super) fn describe_facts<'a>(
+    estate: &Naming<'_>,
+    facts: impl IntoIterator<Item = &'a Symptom>,
+    is_first_apart: bool,
+) -> Vec<(&'a Symptom, String)> {
+    let mut all =
+        Vec::from_iter(facts.into_iter().filter_map(|fact| Some((fact, describe_fact(estate, fact)?))));
+    let booting_node = |fact: &Symptom| {
+        let finding = fact.finding().filter(|one| one.severity == Severity::Warning)?;
+        (finding.implies(Implication::StartsAtBoot) && estate.intended.len() == 1)
+            .then(|| finding.object.clone())
+    };
+
+    let first = (usize::from(is_first_apart)..all.len()).find(|at| booting_node(all[*at].0).is_some());
+    if let Some(first) = first {
+        let others = all.extract_if(first + 1.., |(fact, _)| booting_node(fact).is_some());
+        let nodes = Vec::from_iter(others.filter_map(|(fact, _)| booting_node(fact)));
+        if !nodes.is_empty() {
+            all[first].1 += &format!("; likewise on {}", join_list(nodes, "and"));
+        }
+    }
+    all
+}
+
 /// Returns the clause for what a symptom states; `None` for one that can only be an effect.
-pub(super) fn describe_fact(estate: &Naming<'_>, symptom: &Symptom) -> Option<String> {
+fn describe_fact(estate: &Naming<'_>, symptom: &Symptom) -> Option<String> {
     Some(match symptom {
         Symptom::Finding(finding) => estate.finding(finding),
         Symptom::UnfitTarget(target) => describe_unfitness(estate, target),

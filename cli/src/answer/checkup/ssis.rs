@@ -54,8 +54,7 @@ fn list_mistakes<'a>(exam: &Exam, problems: impl Iterator<Item = &'a Problem>) -
     let mut facts = Vec::from_iter(facts.filter(|fact| fact.unserved().is_none()));
     facts.sort_by_key(|fact| fact.finding().is_none_or(|one| one.severity != Severity::Error));
 
-    let naming = Naming::own(estate);
-    facts.into_iter().filter_map(|fact| Some((fact, mistakes::describe_fact(&naming, fact)?))).collect()
+    mistakes::describe_facts(&Naming::own(estate), facts, false)
 }
 
 fn rules_of(mistakes: &[(&Symptom, String)]) -> BTreeSet<&'static str> {
