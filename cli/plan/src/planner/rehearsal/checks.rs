@@ -204,8 +204,15 @@ pub(super) fn keep_new_problems(
     before: &Checks,
 ) -> impl Iterator<Item = Checks> {
     let mut broken = BTreeSet::new();
+    let mut last_findings: Arc<[Finding]> = Arc::default();
     per_step.map(move |checks| {
-        let checks = checks.without_preexisting_problems(before);
+        let mut checks = checks.without_preexisting_problems(before);
+        // Most steps of a long plan have the same findings, which are then kept once.
+        if checks.findings == last_findings {
+            checks.findings = Arc::clone(&last_findings);
+        }
+        last_findings = Arc::clone(&checks.findings);
+
         // A promise that was not tested again keeps its previous result.
         broken = &(&broken - &checks.kept_promises) | &checks.broken_promises;
         Checks { broken_promises: broken.clone(), ..checks }
