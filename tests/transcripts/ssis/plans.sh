@@ -65,3 +65,13 @@ grep -o '"title": ".*checkpoint.*"' new-plan.json
 #> [exit 3]
 #> "title": "Remove the registry checkpoint of SSIS"
 #> "title": "Add a registry checkpoint to SSIS"
+
+## A damaged configuration file is replaced only if it names no server outside the cluster
+take scenarios/estates/ssis-own-role.toml scenarios/estates/k2 scenarios/estates/k2d
+sed -i 's|MSDB</Name>|MSDB</name>|' k2d/MsDtsSrvr.ini.xml
+callboard plan ssis-own-role.toml --change ssis --ssis own-role | labelled Verdict
+sed -i 's/SQLV1/DWHOST/' k2d/MsDtsSrvr.ini.xml
+callboard plan ssis-own-role.toml --change ssis --ssis own-role | labelled Verdict Exit
+#> READY  5 steps, with an outage, can be rolled back
+#> error: correct P:\SSIS\MsDtsSrvr.ini.xml first, or its folders would be lost; `callboard validate` names the line
+#> [exit 2]

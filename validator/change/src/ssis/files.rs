@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use callboard_check::artefact::service_configuration::{Folder, FolderKind};
 use callboard_check::survey::paths::{canonical, has_drive, is_in_cluster_storage, unc_host};
+use callboard_check::survey::server_names::{is_local_server_name, split_server_name};
 use callboard_check::words::names::same_name;
 use serde_json::{Value as Json, json};
 
@@ -167,9 +168,17 @@ impl Choice<'_> {
     fn may_list_other_folders(&self, text: &str) -> bool {
         let text = text.to_lowercase();
         let usual = [r"..\packages".to_owned(), package_folder(&self.disk.root).to_lowercase()];
-        let mut paths = text.split("<storepath>").skip(1).filter_map(|rest| rest.split('<').next());
-        text.matches("<servername>").count() > 1
-            || paths.any(|path| !usual.iter().any(|one| one == path.trim()))
+        let values = |tag| text.split(tag).skip(1).filter_map(|rest| rest.split('<').next()).map(str::trim);
+        let is_in_cluster = |server: &str| {
+            let (host, _) = split_server_name(server);
+            is_local_server_name(server)
+                || self.cluster.node(&host).is_ok()
+                || self.instance.is_some_and(|sql| same_name(sql.host, &host))
+        };
+
+        values("<servername>").count() > 1
+            || !values("<servername>").all(is_in_cluster)
+            || values("<storepath>").any(|path| !usual.iter().any(|one| one == path))
     }
 
     /// Returns a file with the folders that somebody has added to another one.

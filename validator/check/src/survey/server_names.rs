@@ -104,7 +104,7 @@ pub fn split_server_name(server_name: &str) -> (String, Option<String>) {
 }
 
 /// Whether a server name means the computer that reads it, as `.` and `localhost\SALES` do.
-pub(crate) fn is_local_server_name(server_name: &str) -> bool {
+pub fn is_local_server_name(server_name: &str) -> bool {
     let host = ServerName::parse(server_name).short_host();
     LOCAL_HOST_NAMES.iter().any(|local| same_name(local, host))
 }
