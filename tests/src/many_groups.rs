@@ -55,14 +55,24 @@ pub fn estate_with_groups(count: usize, odd: &[(usize, usize)]) -> String {
 
 /// Asserts that a command gives the same result with `CALLBOARD_NO_SHORTCUTS`.
 pub fn assert_shortcuts_change_nothing(estate: &str, command: &str, options: &str) {
+    assert_same_without_shortcuts(estate, command, &Vec::from_iter(options.split_whitespace()));
+}
+
+/// The same for the plan that leads to a desired estate.
+pub fn assert_shortcuts_change_no_plan(current: &str, desired: &str) {
+    let change = TestFolder::between("", desired);
+    assert_same_without_shortcuts(current, "plan", &[&change.path("desired.toml")]);
+}
+
+fn assert_same_without_shortcuts(estate: &str, command: &str, options: &[&str]) {
     let change = TestFolder::between(estate, "");
     let [quick, full] = [None, Some(("CALLBOARD_NO_SHORTCUTS", "1"))].map(|variable| {
         let mut call = Command::new(program());
-        call.args([command, &change.path("current.toml"), "--format=json"]).args(options.split_whitespace());
+        call.args([command, &change.path("current.toml"), "--format=json"]).args(options);
         let done = call.envs(variable).output().unwrap();
         assert!(!done.stdout.is_empty(), "{}", String::from_utf8_lossy(&done.stderr));
         String::from_utf8(done.stdout).unwrap()
     });
     let difference = quick.lines().zip(full.lines()).filter(|(one, other)| one != other).last();
-    assert_eq!(difference, None, "{command} {options} of\n{estate}");
+    assert_eq!(difference, None, "{command} {options:?} of\n{estate}");
 }

@@ -5,7 +5,9 @@ use std::fmt::Write;
 use callboard_sim::verdict::trial::are_nodes_identical;
 use callboard_tests::changes::TestFolder;
 use callboard_tests::drawn;
-use callboard_tests::many_groups::{ODDITIES, PATCH, assert_shortcuts_change_nothing, estate_with_groups};
+use callboard_tests::many_groups::{
+    ODDITIES, PATCH, assert_shortcuts_change_no_plan, assert_shortcuts_change_nothing, estate_with_groups,
+};
 use callboard_tests::served::run_script_or_skip;
 use callboard_validator::check;
 use callboard_validator::files::MemoryFiles;
@@ -45,14 +47,12 @@ fn the_shortcuts_change_no_plan() {
 fn the_shortcuts_change_no_migration() {
     let current = estate_with_groups(7, &[(4, 3)]);
     let desired = current.replace("N1", "N4").replace("N2", "N5");
-    let change = TestFolder::between(&current, &desired);
-    assert_shortcuts_change_nothing(&current, "plan", &change.path("desired.toml"));
+    assert_shortcuts_change_no_plan(&current, &desired);
 
     // An upgrade has a point of no return, so that only the new replicas are taken back.
     if cfg!(thorough) {
-        let change = TestFolder::between(&current, &desired.replace("N3", "N6"));
         let older = current.replace("sql-server = '2022'", "sql-server = '2019'");
-        assert_shortcuts_change_nothing(&older, "plan", &change.path("desired.toml"));
+        assert_shortcuts_change_no_plan(&older, &desired.replace("N3", "N6"));
     }
 }
 
