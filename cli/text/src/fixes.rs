@@ -96,9 +96,6 @@ fn before_automatic_failover(estate: &Estate, fix: &Fix) -> Option<String> {
             "start {}, and check that all replicas have the same major version",
             display_host(&estate.replicas[replica].server_name)
         )),
-        Safety::Decision(Concern::ContradictingBuilds) => Some(
-            "check that all replicas have the same major version, because their builds differ".to_owned(),
-        ),
         Safety::Routine | Safety::Decision(_) => None,
     }
 }

@@ -104,5 +104,38 @@ done
 #> Problem  needs a manual fix: replica N2 of Crm runs SQL Server 2022 and the primary 2019, so a failover to it upgrades the databases for good (CLU049); likewise for Hr
 #> NO STEPS  nothing can be scripted: the problems need a manual fix or a decision
 #> Problem  needs a manual fix: Hr stays offline if N1 fails
-#> Fix      manual step: check that all replicas have the same major version, because their builds differ; then set replica N1 of Hr to automatic failover; then set replica N2 of Hr to automatic failover
-#> Problem  needs a manual fix: replica N2 of Hr has a build of SQL Server 2019 and the primary one of 2017 (CLU049)
+#> Fix      manual step: keep manual failover until all replicas are upgraded; then set replica N1 of Hr to automatic failover; then set replica N2 of Hr to automatic failover
+#> Problem  needs a manual fix: replica N2 of Crm runs SQL Server 2019 and the primary 2017, so a failover to it upgrades the databases for good (CLU049); likewise for Hr
+
+## An older build beside a newer one gives a patch its point of no return, and a desired estate outdates it
+take scenarios/estates/clustered-replica.toml
+for older in SQLV1 N3; do
+    sed "s/^replica-server-name = .*/&\nproduct-version = '16.0.4165.4'/" clustered-replica.toml |
+        sed "/^replica-server-name = \"$older\"/{n; s/16.0.4165.4/15.0.4385.2/}" > 2019.toml
+    sed 's/^sql-server = "2019"/sql-server = "2022"/' 2019.toml > 2022.toml
+    sed 's/15.0.4385.2/16.0.4165.4/' 2022.toml > upgraded.toml
+    callboard validate 2022.toml | labelled Problem | grep -v '^  '
+    callboard plan 2019.toml 2022.toml | labelled Verdict Change
+    callboard plan 2022.toml upgraded.toml | labelled Verdict Change
+    callboard plan upgraded.toml 2022.toml | labelled Verdict
+done
+sed 's/^replica-server-name = "N3"/&\nsql-server = "2022"/' 2022.toml > stated.toml
+callboard plan 2022.toml stated.toml | labelled Verdict Change
+take tests/fixtures/way-back/two-primaries.toml
+sed -i 's/"Crm", owner-node = "N2"/"Crm", owner-node = "N1"/; s/^sql-server = .*/sql-server = "2022"/' two-primaries.toml
+sed -i "/, replica-server/s/\"N1\"/&, product-version = '15.0.4385.2'/; /, replica-server/s/\"N2\"/&, product-version = '16.0.4165.4'/" two-primaries.toml
+callboard plan two-primaries.toml --change patch | labelled Verdict Rollback
+#> Problem  replica N3 of "Sales AG" runs SQL Server 2022 and the primary 2019, so a failover to it upgrades the databases for good (CLU049)
+#> READY  3 steps, with an outage, no full rollback
+#> Change   Go to SQL Server 2022, node by node
+#> READY  3 steps, with an outage, no full rollback
+#> Change   Go to SQL Server 2022, node by node
+#> NOTHING TO DO  the cluster has all that the desired estate states
+#> Problem  replica N3 of "Sales AG" runs SQL Server 2019 and the primary 2022, so it receives nothing (CLU049)
+#> READY  1 step, no outage, no full rollback
+#> READY  1 step, no outage, no full rollback
+#> NOTHING TO DO  the cluster has all that the desired estate states
+#> READY  1 step, no outage, no full rollback
+#> READY  rolling patch in 16 steps, with an outage, no full rollback
+#> Rollback     step 8 is the point of no return: SQL Server 2019 cannot open the upgraded databases of Crm
+#>              step 6 cannot be rolled back

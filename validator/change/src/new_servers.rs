@@ -1,6 +1,6 @@
-//! Finds the version of SQL Server on the servers that a desired estate adds.
+//! Finds the version of SQL Server on the servers of a desired estate.
 //!
-//! It is the `sql-server` of the replica or its node, else that of its build, else that of the estate.
+//! On a new server, it is the `sql-server` of the replica or its node, else that of its build, else that of the estate.
 
 use callboard_check::document::keys::Key;
 use callboard_check::survey::server_names::split_server_name;
@@ -31,6 +31,11 @@ fn release_in(value: &Json) -> Option<SqlVersion> {
 
 fn server_of(replica: &Json) -> &str {
     text_or_empty(&replica[Key::ReplicaServerName])
+}
+
+fn node_and_engine(server: &str) -> (String, String) {
+    let (node, instance) = split_server_name(server);
+    (node, engine_service_name(instance.as_deref().unwrap_or(DEFAULT_INSTANCE)))
 }
 
 impl NewServer {
@@ -92,8 +97,12 @@ impl ClusterDescription {
 
     /// Leaves out a failover cluster instance, which has the release of its nodes.
     fn new_instance(&self, server: &str) -> Option<NewServer> {
-        let (node, instance) = split_server_name(server);
-        let engine = engine_service_name(instance.as_deref().unwrap_or(DEFAULT_INSTANCE));
+        let (stated, builds) = self.stated_release_and_builds(server);
+        NewServer::of(server, stated, builds).filter(|_| self.has(Kind::Node, &split_server_name(server).0))
+    }
+
+    fn stated_release_and_builds(&self, server: &str) -> (Option<SqlVersion>, Vec<&Json>) {
+        let (node, engine) = node_and_engine(server);
         let replicas = list_items(self.value("", Key::Replicas))
             .iter()
             .filter(|table| same_name(server_of(table), server));
@@ -102,7 +111,47 @@ impl ClusterDescription {
         let stated = stated.chain([self.value(&node, Key::NodeSqlServer)]).find_map(release_in);
         let mut builds = Vec::from_iter(replicas.map(|table| &table[Key::ProductVersion]));
         builds.extend(self.builds_on(&node, |service| same_name(service, &engine)));
-        NewServer::of(server, stated, builds).filter(|_| self.has(Kind::Node, &node))
+        (stated, builds)
+    }
+
+    /// Returns the release that an instance states, the one that it inherits, and that of its build. A failover cluster
+    /// instance inherits from the oldest node.
+    fn releases_of(&self, server: &str) -> [Option<SqlVersion>; 3] {
+        let (stated, builds) = self.stated_release_and_builds(server);
+        let default = release_in(self.value("", Key::SqlServerRelease));
+        let of_node = |node: &String| release_in(self.value(node, Key::NodeSqlServer)).or(default);
+        let inherited = match self.has(Kind::Node, &split_server_name(server).0) {
+            true => default,
+            false => self.names(Kind::Node).iter().filter_map(of_node).min(),
+        };
+        [stated, inherited, builds.into_iter().find_map(release_in)]
+    }
+
+    /// Deletes the builds that an edit of `sql-server` has outdated, if they are mixed and so would overrule it.
+    pub(super) fn forget_outdated_builds(&mut self, cluster: &ClusterDescription) {
+        let servers = self.replica_servers().into_iter().map(|one| (one.to_owned(), self.releases_of(one)));
+        let servers = Vec::from_iter(servers);
+        let newest = servers.iter().filter_map(|(_, [.., build])| *build).max();
+
+        for (server, releases @ [stated, inherited, build]) in servers {
+            let is_older = build.is_some() && build < stated.or(inherited).min(newest);
+            if is_older && releases != cluster.releases_of(&server) {
+                let (node, engine) = node_and_engine(&server);
+                self.forget_service_build(&node, &engine);
+                let tables =
+                    self.replicas_mut().iter_mut().filter(|table| same_name(server_of(table), &server));
+                tables.for_each(|table| table[Key::ProductVersion] = Json::Null);
+            }
+        }
+    }
+
+    /// Returns whether the service had a build.
+    pub(super) fn forget_service_build(&mut self, node: &str, service: &str) -> bool {
+        let has_build = !self.builds_on(node, |name| same_name(name, service)).is_empty();
+        if has_build {
+            self.service_table(node, service)[Key::ServiceBuild] = Json::Null;
+        }
+        has_build
     }
 
     fn new_node(&self, node: &str) -> Option<NewServer> {

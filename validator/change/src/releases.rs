@@ -9,7 +9,7 @@ use callboard_sim::decisions::availability::AvailabilityGroupView;
 use callboard_sim::live::SETTLE_TIMEOUT;
 use callboard_sim::model::availability_group::ReplicaInstance;
 use callboard_sim::model::estate::Estate;
-use callboard_sim::model::ids::{GroupId, NodeId, NodeSet, ReplicaId, ServiceId};
+use callboard_sim::model::ids::{GroupId, NodeId, NodeSet, ReplicaId};
 use callboard_sim::model::resource::ResourceKind;
 use callboard_sim::model::scenario::Action;
 use callboard_sim::model::service::engine_service_name;
@@ -81,6 +81,7 @@ impl ClusterDescription {
     /// Returns a copy whose nodes and replicas keep their releases when they are added to `cluster`.
     pub fn with_releases_stated_for(mut self, cluster: &ClusterDescription) -> ClusterDescription {
         self.state_releases_of_builds(cluster);
+        self.forget_outdated_builds(cluster);
 
         let default = |key| Some(self.value("", key).clone()).filter(|own| own != cluster.value("", key));
         let windows = default(Key::WindowsServer);
@@ -325,24 +326,21 @@ impl LiveCluster {
             simulation.wait(SETUP_TIME);
         });
         self.commit_releases(&releases)?;
-        self.forget_builds_of(service)?;
+        self.forget_builds_of(ReplicaInstance::StandAlone(service))?;
         // Setup ends well even if the instance then does not start.
         let _ = self.simulate(|simulation| simulation.start_service(service));
         left_behind.into_iter().try_for_each(|id| self.let_catch_up(id, node))
     }
 
-    /// Deletes the stated builds of an upgraded stand-alone instance. Nobody knows which one Setup installs.
-    fn forget_builds_of(&mut self, service: ServiceId) -> Result<(), Refusal> {
-        let (estate, mut next) = (self.estate(), self.snapshot());
-        let (host, name) =
-            (&estate.cluster.nodes[estate.services[service].node].name, &estate.services[service].name);
-
-        let mut is_changed = !self.installed_service_table(host, name)[Key::ServiceBuild].is_null();
-        if is_changed {
-            next.service_table(host, name)[Key::ServiceBuild] = Json::Null;
+    /// Deletes the stated builds of an upgraded instance. Nobody knows which one Setup installs.
+    fn forget_builds_of(&mut self, instance: ReplicaInstance) -> Result<(), Refusal> {
+        let (estate, mut next, mut is_changed) = (self.estate(), self.snapshot(), false);
+        if let ReplicaInstance::StandAlone(id) = instance {
+            let service = &estate.services[id];
+            is_changed = next.forget_service_build(&estate.cluster.nodes[service.node].name, &service.name);
         }
         for replica in estate.replicas.iter().filter(|one| one.product_version.is_some()) {
-            if replica.instance == ReplicaInstance::StandAlone(service) {
+            if replica.instance == instance {
                 let group = &estate.resources[replica.availability_group].name;
                 next.set_replica_value(group, &replica.server_name, Key::ProductVersion.name(), Json::Null);
                 is_changed = true;
@@ -384,6 +382,11 @@ impl LiveCluster {
         self.run_across_releases(&moves)?;
         self.simulate(|simulation| simulation.wait(SETUP_TIME));
         releases.cluster.nodes[node].sql_server = Some(release);
+        for replica in releases.replicas.ids().filter(|id| releases.replica_nodes(*id).contains(node)) {
+            if let instance @ ReplicaInstance::Clustered(_) = releases.replicas[replica].instance {
+                self.forget_builds_of(instance)?;
+            }
+        }
         self.commit_releases(&releases)?;
         self.update_builds(node, release)?;
         moves.iter().try_for_each(|action| match action {

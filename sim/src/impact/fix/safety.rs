@@ -34,8 +34,6 @@ pub enum Concern {
     RestartPending,
     /// It would open automatic failover to this replica, whose instance was stopped and may be in an upgrade.
     UnreadVersion(ReplicaId),
-    /// It would open automatic failover between builds of different major versions, which the estate states as one.
-    ContradictingBuilds,
 }
 
 impl Fix {
@@ -70,9 +68,7 @@ impl Fix {
                 let mut pair = awaited.union(estate.replica_nodes(*replica)).iter();
                 pair.any(|node| is_remote_from_role(group, node)).then_some(Concern::Distance)
             }
-            Fix::Automatic(replica) => find_unread_version(estate, *replica)
-                .map(Concern::UnreadVersion)
-                .or(has_contradicting_builds(estate, *replica).then_some(Concern::ContradictingBuilds)),
+            Fix::Automatic(replica) => find_unread_version(estate, *replica).map(Concern::UnreadVersion),
             Fix::Vote(node) => {
                 let mut voters = estate.cluster.weighted_nodes().iter();
                 voters.all(|voter| !are_near(estate, voter, *node)).then_some(Concern::Distance)
@@ -136,19 +132,6 @@ fn find_unread_version(estate: &Estate, changed: ReplicaId) -> Option<ReplicaId>
             || estate.replica_nodes(*id).iter().all(|node| !estate.cluster.nodes[node].starts_up)
     };
     group.replicas.iter().copied().find(|id| takes_part(id) && is_silent(id) && !is_read(id))
-}
-
-fn has_contradicting_builds(estate: &Estate, changed: ReplicaId) -> bool {
-    let Some(group) = estate.availability_group(estate.replicas[changed].availability_group) else {
-        return false;
-    };
-    let major = |id: ReplicaId| estate.replicas[id].product_version.as_deref()?.split('.').next();
-    let release = |id| estate.release_of_replica(id, estate.replica_nodes(id).iter().next()?);
-    let contradicts = |other: &ReplicaId| {
-        major(changed).zip(major(*other)).is_some_and(|(own, other)| own != other)
-            && release(changed) == release(*other)
-    };
-    group.replicas.iter().any(contradicts)
 }
 
 fn may_have_startup_task(estate: &Estate, node: NodeId, name: &str) -> bool {

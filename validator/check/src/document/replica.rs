@@ -47,8 +47,8 @@ pub struct ReplicaDocument {
     /// "CONNECT SQL" and "VIEW SERVER STATE". The cluster needs all three. Default: all three (assumed).
     pub granted_to_system: Field<Vec<Located<String>>>,
     /// The release of the replica's stand-alone instance, such as "2022". A secondary that is older than the
-    /// primary receives nothing. Default: that of its node, or that of a newer `product-version` which the
-    /// group does not share.
+    /// primary receives nothing. Default: that of its node. If a group has builds of different major
+    /// versions, they decide.
     pub sql_server: Field<String>,
     /// ENDPOINT_URL, such as `TCP://n1.example.com:5022`. Only `plan` uses it. Default: unknown; a plan then
     /// assumes the name of the host and port 5022.

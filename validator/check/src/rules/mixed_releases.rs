@@ -16,12 +16,7 @@ pub(super) static RULE: Rule = rule! {
     sources: &["ag:AG-101", "upgrade:SC-42", "upgrade:SC-48"],
     page: include_str!("mixed_releases.md"),
     harm: HarmDemonstration::Scenario("scenarios/availability-groups/ag-101-an-older-secondary.toml"),
-    checks: &[
-        Check::Estate(check_windows),
-        Check::Estate(check_replicas),
-        Check::Estate(check_builds),
-        Check::Estate(check_instances),
-    ],
+    checks: &[Check::Estate(check_windows), Check::Estate(check_replicas), Check::Estate(check_instances)],
     effect: OlderRelease,
     implies: [BreaksFailover],
 };
@@ -64,27 +59,6 @@ fn check_replicas(survey: &Survey, findings: &mut Findings<'_>) {
                 .filter(|one| survey.replica_release(one).is_some_and(|release| release < newest));
             let causes = behind.map(|one| CauseId::new(CauseKind::Rule(RULE.code)).on(&one.name.value));
             findings.report(name, replica.name.place, message).caused_by(causes).help(HELP);
-        }
-    }
-}
-
-/// Reports replicas that the estate gives one release, although their builds belong to different ones.
-fn check_builds(survey: &Survey, findings: &mut Findings<'_>) {
-    for group in survey.resources_of_type(ResourceType::AvailabilityGroup) {
-        let Some(primary) = survey.initial_primary(group) else { continue };
-        let Some(of_primary) = survey.release_of_build(primary) else { continue };
-        let name = &survey.resources[group].name.value;
-        for replica in survey.replicas_of(group) {
-            if let Some(own) = survey.release_of_build(replica).filter(|own| *own != of_primary)
-                && survey.replica_release(replica) == survey.replica_release(primary)
-            {
-                let message = format!(
-                    "replica `{}` of `{name}` has a build of SQL Server {own} and the primary one of {of_primary}",
-                    replica.name.value
-                );
-                let help = "state `sql-server` on the older replica, or correct its `product-version`";
-                findings.report(name, replica.name.place, message).help(help);
-            }
         }
     }
 }

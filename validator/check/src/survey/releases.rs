@@ -73,34 +73,43 @@ impl Survey {
             let stated = known.iter().find(|(instance, _)| *instance == replica.instance);
             replica.release = stated.map(|(_, release)| *release);
         }
-        self.follow_newer_builds();
+        self.follow_mixed_builds();
     }
 
-    /// Takes the release of a stand-alone instance from its build, if that is newer than its default and makes its
-    /// group mixed. An older build decides nothing, because an upgrade outdates it.
-    fn follow_newer_builds(&mut self) {
-        let mut newer: Vec<(InstanceRef, SqlVersion)> = Vec::new();
+    /// Takes the release of an instance from its build, if the builds of a group belong to different releases.
+    /// Otherwise an upgrade may have outdated the build, so only one that is newer than the default counts.
+    fn follow_mixed_builds(&mut self) {
+        let mut shown: Vec<(InstanceRef, SqlVersion, Vec<usize>)> = Vec::new();
         for group in self.replicas.chunk_by(|one, next| one.availability_group == next.availability_group) {
-            let shown = |replica| self.release_of_build(replica).or(self.replica_release(replica));
-            for replica in group.iter().filter(|one| one.release.is_none()) {
-                let Some(build) = self.release_of_build(replica) else { continue };
-                let is_mixed = group.iter().filter_map(shown).any(|other| other != build);
-                if is_mixed && Some(build) > self.replica_release(replica) {
-                    newer.push((replica.instance, build));
+            for replica in group {
+                let stated = self.replica_release(replica);
+                let Some(build) = self.release_of_build(replica).filter(|build| Some(*build) != stated)
+                else {
+                    continue;
+                };
+                let is_newer = replica.release.is_none() && Some(build) > stated;
+                let is_mixed = group.iter().any(|other| {
+                    let by_default = || self.replica_release(other).filter(|_| is_newer);
+                    self.release_of_build(other).or_else(by_default).is_some_and(|other| other != build)
+                });
+                if is_mixed && shown.iter().all(|(instance, ..)| *instance != replica.instance) {
+                    shown.push((replica.instance, build, self.possible_replica_nodes(replica).to_vec()));
                 }
             }
         }
-        for replica in &mut self.replicas {
-            let of_build = newer.iter().find(|(instance, _)| *instance == replica.instance);
-            replica.release = replica.release.or(of_build.map(|(_, release)| *release));
+
+        for (instance, release, nodes) in shown {
+            if let InstanceRef::Clustered(_) = instance {
+                nodes.into_iter().for_each(|node| self.nodes[node].sql_server = Some(release));
+            } else {
+                let replicas = self.replicas.iter_mut().filter(|replica| replica.instance == instance);
+                replicas.for_each(|replica| replica.release = Some(release));
+            }
         }
     }
 
-    /// Returns the release that the build of a stand-alone instance belongs to.
-    pub(crate) fn release_of_build(&self, replica: &ReplicaFacts) -> Option<SqlVersion> {
-        let engine = self.engine_of(replica);
+    fn release_of_build(&self, replica: &ReplicaFacts) -> Option<SqlVersion> {
         let own = self.document.replica[replica.document_index].value.product_version.text();
-        let build = own.or_else(|| engine?.product_version.text());
-        parse_sql_release(build.filter(|_| matches!(replica.instance, InstanceRef::StandAlone(..)))?)
+        parse_sql_release(own.or_else(|| self.engine_of(replica)?.product_version.text())?)
     }
 }
