@@ -79,10 +79,9 @@ fn is_unacknowledged_error(finding: &Finding) -> bool {
 /// registries of two nodes still differ once SSIS has its checkpoint, but that no longer does any harm.
 fn is_left_of_fixed_error(warning: &Finding, before: &Checks, after: &Checks) -> bool {
     let Some(cause) = by_code(warning.code).and_then(|rule| rule.fixed_with) else { return false };
-    let has_cause =
-        |checks: &Checks| checks.findings.iter().any(|one| one.code == cause && one.object == warning.object);
+    let has_cause = after.findings.iter().any(|one| one.code == cause && one.object == warning.object);
     let was_error = before.findings.iter().any(|old| old.severity == Severity::Error && old.is_same(warning));
-    was_error && has_cause(before) && !has_cause(after)
+    was_error && !has_cause
 }
 
 fn is_plan_blocking_finding(finding: &Finding) -> bool {
