@@ -192,3 +192,15 @@ finance -e "s/folder = \[/&{ path = 'E:\\\\Live', packages = ['Tax'] }, /"
 sed -i 's/E:\\Packages/\\\\N1\\E$\\Live/' MsDtsSrvr.ini.xml
 store_paths --change fix
 #> <StorePath>E:\\Live
+## An entry that the corrected checkpoint restores is no warning of the plan
+finance -e '/^checkpoint/s/150/100/' -e '/name = "N2"/s/ssis.reg/other.reg/; /name = "N2"/s/{ name = "MsDts[^}]*}//'
+sed '/^@/d' ssis.reg > other.reg
+callboard plan estate.toml --change fix | labelled Fixes Warning
+#> Fixes    N2 has no registry entry for the SSIS configuration file (SSIS018)
+## A finding that the fix plan leaves as a problem is not also a warning
+finance -e "s/packages = \[\"Ledger\"\]/grant = [{ to = 'CORP\\\\ana', rights = [\"List Folders\", \"Read\"] }, { to = 'N2\\\\Etl', rights = [\"Write\"] }]/" \
+    -e "/^client/s/ }/, groups = ['N1\\\\Etl', 'N2\\\\Etl'] }/" \
+    -e 's/"Finance", owner-node = "N1"/"Finance", owner-node = "N2"/; s/restart-action = 1/&, state = "Offline"/'
+sed -i 's/E:\\Packages/..\\Packages/' MsDtsSrvr.ini.xml
+callboard plan estate.toml --change fix | labelled Problem Warning | grep SSIS014
+#> Problem  needs a manual fix: "N2\Etl" is a local account, so its permission on "E:\Packages" counts only on N2 (SSIS014)

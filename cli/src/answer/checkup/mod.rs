@@ -50,7 +50,8 @@ pub(crate) use self::run::WordedProblems;
 pub(super) use self::run::add_to_run;
 pub(crate) use self::selection::describe_selection;
 pub(crate) use self::statements::{
-    Form, add_problems, add_remaining, add_to_plan, list_first_causes, stored_advice, suggest_ssis_plan,
+    Form, add_problems, add_remaining, add_to_plan, is_left_to_reader, list_first_causes, stored_advice,
+    suggest_ssis_plan,
 };
 use super::phrases::actions::describe_action;
 use super::phrases::wording::{format_node, format_site};

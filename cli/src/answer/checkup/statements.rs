@@ -6,7 +6,7 @@ use callboard_diagnosis::proof::SsisPlan;
 use callboard_plan::advice::{Proved, proof_of_fix_plan, proof_of_problem};
 use callboard_sim::impact::cause::CauseId;
 use callboard_text::phrases::quote_argument;
-use callboard_validator::finding::ACCEPT_IT;
+use callboard_validator::finding::{ACCEPT_IT, Finding};
 
 use super::described::{DescribedProblem, DescribedProblems, ProblemOrigin};
 use super::{MAX_LISTED, fix_command};
@@ -99,6 +99,15 @@ pub(crate) fn add_remaining(answer: &mut Answer, problems: &DescribedProblems) {
         );
     }
     answer.problems = Some(problems.to_json());
+}
+
+/// Returns whether [`add_to_plan`] states this finding as a problem that the plan leaves to the reader.
+pub(crate) fn is_left_to_reader(finding: &Finding, problems: &DescribedProblems) -> bool {
+    let listed =
+        problems.shown().map(|list| list.iter().filter(|one| !one.json.is_planned()).take(MAX_LISTED));
+    listed.into_iter().flatten().any(|DescribedProblem { origin, .. }| {
+        origin.is_finding && finding.causes().iter().all(|cause| origin.reported.contains(cause))
+    })
 }
 
 /// Adds to the answer of a plan what it fixes, and what it leaves to the reader.

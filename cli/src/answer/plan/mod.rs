@@ -108,7 +108,7 @@ pub(crate) fn plan_answer(
     answer
         .assumed
         .extend(super::phrases::packages::describe_assumed_workstation(plan.final_cluster.estate()));
-    add_warnings(&mut answer, plan, document);
+    add_warnings(&mut answer, plan, document, cures);
     add_held_log(&mut answer, plan);
     add_problems(&mut answer, plan, document, cures, remaining);
     add_accepted_causes(&mut answer, document);
@@ -274,8 +274,20 @@ fn add_outages(answer: &mut Answer, plan: &Plan, document: &PlanDocument) {
     }
 }
 
-fn add_warnings(answer: &mut Answer, plan: &Plan, document: &PlanDocument) {
-    let warnings = document.warnings_by_weight();
+fn add_warnings(
+    answer: &mut Answer,
+    plan: &Plan,
+    document: &PlanDocument,
+    cures: Option<&DescribedProblems>,
+) {
+    let is_a_problem = |rule| {
+        let mut findings =
+            plan.safety_gate.non_blocking_findings.iter().filter(|one| one.code == rule).peekable();
+        findings.peek().is_some()
+            && findings.all(|one| cures.is_some_and(|cures| checkup::is_left_to_reader(one, cures)))
+    };
+    let mut warnings = document.warnings_by_weight();
+    warnings.retain(|one| !one.rule.is_some_and(is_a_problem));
     let lines = Vec::from_iter(warnings.iter().map(|one| one.reason.line.clone()));
     let joint_risks = redundancy::join(plan, &warnings);
     let mut stated = Vec::new();
