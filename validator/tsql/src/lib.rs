@@ -3,7 +3,7 @@
 //! [`read`] gives the [`Statement`]s of a script. A [`Query`] runs against a [`Catalog`].
 //!
 //! ```
-//! use callboard_validator::tsql::{self, GroupAction, Statement};
+//! use callboard_tsql::{self as tsql, GroupAction, Statement};
 //!
 //! let items = tsql::read(":Connect N2\nALTER AVAILABILITY GROUP [Sales] FAILOVER;\nGO")?;
 //! let failover = Statement::AlterGroup { group: "Sales".to_owned(), action: GroupAction::Failover };
