@@ -150,7 +150,8 @@ impl Estate {
     pub fn moving_state(&self, id: ReplicaId) -> Option<SynchronizationState> {
         let replica = &self.replicas[id];
         if replica.synchronization_state != SynchronizationState::NotSynchronizing {
-            return Some(replica.synchronization_state);
+            // Without the primary, an export shows only that such a replica is not ready for a failover.
+            return (!self.is_server_down(id)).then_some(replica.synchronization_state);
         }
         let implied = replica.health.moving_lag.map(|_| SynchronizationState::Synchronizing);
         let state = replica.health.moving_state.or(implied)?;
@@ -233,7 +234,7 @@ impl Estate {
         if role == Some(ReportedRole::Primary) {
             return vec![Stall::SecondPrimary];
         }
-        if nodes.iter().all(|node| !self.cluster.nodes[node].starts_up) {
+        if self.is_server_down(id) {
             return vec![Stall::ServerDown];
         }
         let error = replica.health.connect_error.as_deref();
@@ -266,6 +267,10 @@ impl Estate {
             all.extend(is_resolving.then_some(Stall::Resolving));
         }
         all
+    }
+
+    fn is_server_down(&self, replica: ReplicaId) -> bool {
+        self.replica_nodes(replica).iter().all(|node| !self.cluster.nodes[node].starts_up)
     }
 
     fn is_first_primary(&self, replica: ReplicaId) -> bool {

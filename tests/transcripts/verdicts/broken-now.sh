@@ -139,3 +139,13 @@ callboard plan two-primaries.toml --change patch | labelled Verdict Rollback
 #> READY  rolling patch in 16 steps, with an outage, no full rollback
 #> Rollback     step 8 is the point of no return: SQL Server 2019 cannot open the upgraded databases of Crm
 #>              step 6 cannot be rolled back
+
+## A replica on a node that is down does not lag
+take scenarios/estates/replica-pair.toml
+sed '/^replica-server-name = "N2"$/a synchronization-state = "SYNCHRONIZING"' replica-pair.toml > up.toml
+sed 's/^owner-node = "N2"/owner-node = "N1"/; /^name = "N2"$/a state = "Down"' up.toml > down.toml
+for file in up.toml down.toml; do callboard report "$file" | labelled Verdict Problem; done
+#> BROKEN NOW  "Replica pair" has 1 active problem
+#> Problem      broken now: replica N2 of Sales has not caught up
+#> BROKEN NOW  "Replica pair" has 1 active problem
+#> Problem      broken now: server N2 is down (CLU042)
