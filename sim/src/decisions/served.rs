@@ -236,6 +236,15 @@ pub(crate) fn first_client_of_each_name(estate: &Estate) -> Vec<ClientId> {
     clients
 }
 
+/// Returns whether SSIS is clustered, and a client connects to a name outside its role.
+pub fn uses_other_name(estate: &Estate, client: ClientId) -> bool {
+    let role_of = |resource: ResourceId| estate.resources[resource].group;
+    let target = estate.clients[client].connects_to.as_ref().map(|name| name.target);
+    let follows = |ssis: ResourceId| matches!(target, Some(NameTarget::NetworkName(name)) if role_of(name) == role_of(ssis));
+
+    !estate.intended.is_empty() && !estate.intended.iter().any(|ssis| follows(ssis.resource))
+}
+
 /// Returns the server name that a client uses for one store.
 pub(crate) fn server_for(estate: &Estate, client: ClientId, store: StoreId) -> Option<ConnectName> {
     let client = &estate.clients[client];

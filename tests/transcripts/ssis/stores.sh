@@ -88,3 +88,12 @@ callboard what-if shipped:ssis-own-role offline 'SQL Server' | labelled Impact
 #> Impact   SSIS stays online, but cannot reach its packages in msdb while "SQL Server" is offline
 callboard what-if shipped:ssis-own-role restart 'SQL Server' | grep -c 'cannot reach'
 #> 0
+
+## SSIS that is disabled on the passive node needs a startup type, and no installation
+without_resource
+sed -i 's/P:/C:/' node.reg
+edit "\$s/Automatic/Disabled/; /^registry/a file = [{ path = 'C:\\\\SSIS\\\\MsDtsSrvr.ini.xml', from = 'shared.xml' }]"
+callboard what-if estate.toml lose NODE1 | labelled Verdict Cause 'To do' Fix Try
+#> NO  if NODE1 loses power, WORKSTATION loses access to packages
+#> Cause        no SSIS service runs on NODE2
+#> Try          set the startup type of the service MsDtsServer150 on NODE2 to Automatic, and start it with the same configuration as elsewhere; `plan` with `--change ssis --ssis not-clustered` has the steps

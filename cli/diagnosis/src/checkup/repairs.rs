@@ -3,7 +3,6 @@
 use std::cell::LazyCell;
 use std::sync::atomic::AtomicBool;
 
-use callboard_sim::decisions::served::{UnservedCause, UnservedStore};
 use callboard_sim::impact::Gap;
 use callboard_sim::impact::shared_objects::Gaps;
 use callboard_sim::live::SETTLE_TIMEOUT;
@@ -11,7 +10,6 @@ use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{GroupId, ReplicaId, ResourceId};
 use callboard_sim::model::resource::ResourceKind;
 use callboard_sim::model::server_object::Cost;
-use callboard_sim::model::service::StartType;
 use callboard_sim::verdict::HarmKind;
 use callboard_sim::verdict::diagnosis::{Defect, IncompleteReplica, Known, find_defects};
 use callboard_sim::working::condition;
@@ -33,7 +31,7 @@ pub(super) fn candidate(estate: &Estate, defect: &Defect) -> Vec<Fix> {
             Vec::from_iter(was_taken_offline(estate, *witness).then_some(Fix::BringOnline(*witness)))
         }
         Defect::Offline(role, resources) => for_role(estate, *role, resources),
-        Defect::PackagesUnserved(unserved) => for_stopped_ssis(estate, *unserved),
+        Defect::PackagesUnserved(unserved) => Fix::of_stopped_ssis(estate, *unserved),
         Defect::NoQuorum
         | Defect::ForcedQuorum
         | Defect::NodeDown(_)
@@ -51,17 +49,6 @@ pub(super) fn candidate(estate: &Estate, defect: &Defect) -> Vec<Fix> {
     };
     fixes.retain(|fix| fix.is_routine(estate));
     fixes
-}
-
-/// Outside the cluster, SSIS must start by itself on every node.
-fn for_stopped_ssis(estate: &Estate, unserved: UnservedStore) -> Vec<Fix> {
-    if unserved.cause != UnservedCause::NoService {
-        return Vec::new();
-    }
-    let installed = estate.services.pairs().filter(|(id, service)| estate.is_ssis(*id) && !service.is_idle);
-    let stopped =
-        installed.map(|(_, service)| service).filter(|service| service.start_type != StartType::Automatic);
-    stopped.map(|service| Fix::StartType(service.node, service.name.clone(), StartType::Automatic)).collect()
 }
 
 fn for_replica(estate: &Estate, replica: ReplicaId) -> Vec<Fix> {

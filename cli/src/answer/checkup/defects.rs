@@ -342,9 +342,7 @@ fn advise(estate: &Estate, defect: &Defect) -> String {
         }
         Defect::PartnerStopped(_, server) => stalls::advise_start(&display_host(server)),
         Defect::BrokenLink(_, link) => links::advise(link),
-        Defect::PackagesUnserved(unserved) => {
-            packages::describe_how_to_serve(estate, unserved.cause).to_owned()
-        }
+        Defect::PackagesUnserved(unserved) => packages::describe_how_to_serve(estate, *unserved),
         Defect::BrokenChains(_) => HOP_ADVICE.to_owned(),
         Defect::NodeDown(node) => advise_on_node(estate, *node),
         Defect::NodePaused(node) => fixes::describe(estate, &Fix::resume_node(estate, *node)),

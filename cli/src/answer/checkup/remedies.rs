@@ -327,7 +327,7 @@ fn describe_open_question(estate: &Naming<'_>, problem: &Problem) -> String {
     let of_fact = problem.facts(estate).first().and_then(|(_, fact)| advise(estate, fact));
     let help = of_fact.or_else(|| problem.symptoms.iter().filter_map(Symptom::finding).find_map(help_clause));
     if let Some(store) = problem.lead().unserved().filter(|_| help.is_none()) {
-        return describe_how_to_serve(estate, store.cause).to_owned();
+        return describe_how_to_serve(estate, store);
     }
     let harm = match problem.lead() {
         Symptom::Harm(Action::SiteLoss(_), harm) if harm.victim == HarmedObject::Cluster => {

@@ -172,7 +172,7 @@ fn add_cause(answer: &mut Answer, path: &str, estate: &Estate, denied: &Row) {
         let clause = "compare the SSIS layouts, because remote users get the double hop even with a correct ServerName";
         answer.suggest(Priority::Fix, clause, format!("compare {}", quote_argument(path)));
     } else if let Some(unserved) = reply.unserved {
-        answer.add(advise_on_unserved(estate, reply.client, unserved.cause).claiming_next(Priority::Advice));
+        answer.add(advise_on_unserved(estate, reply.client, unserved).claiming_next(Priority::Advice));
     } else if leads_nowhere {
         answer.suggest(
             Priority::Fix,

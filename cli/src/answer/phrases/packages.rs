@@ -2,13 +2,14 @@
 
 use callboard_diagnosis::proof::SsisPlan;
 use callboard_sim::clients::has_several_versions;
-use callboard_sim::decisions::served::{UnservedCause, UnservedStore};
-use callboard_sim::model::client::NameTarget;
+use callboard_sim::decisions::served::{UnservedCause, UnservedStore, uses_other_name};
+use callboard_sim::impact::fix::Fix;
 use callboard_sim::model::estate::Estate;
-use callboard_sim::model::ids::{ClientId, ResourceId};
+use callboard_sim::model::ids::ClientId;
 use callboard_sim::model::verb::StoreName;
 use callboard_sim::record_text::source_text;
 use callboard_sim::second_hop::target::StoreTarget;
+use callboard_text::fixes;
 use callboard_text::phrases::quote_argument;
 use callboard_validator::change::ssis::Layout;
 
@@ -97,8 +98,18 @@ pub(crate) fn ssis_plan_options(plan: &SsisPlan) -> String {
 }
 
 /// Says how a person makes a store available on a node that does not serve it.
-pub(crate) fn describe_how_to_serve(estate: &Estate, cause: UnservedCause) -> &'static str {
-    match cause {
+pub(crate) fn describe_how_to_serve(estate: &Estate, unserved: UnservedStore) -> String {
+    let mut start_types = Fix::of_stopped_ssis(estate, unserved).into_iter();
+    if let Some(fix) =
+        start_types.find(|fix| matches!(fix, Fix::StartType(node, ..) if *node == unserved.node))
+    {
+        return format!(
+            "{}, and start it with the same configuration as elsewhere",
+            fixes::describe(estate, &fix)
+        );
+    }
+
+    let advice = match unserved.cause {
         UnservedCause::OtherReplica => {
             "deploy the packages to every replica, or keep them in a store that fails over"
         }
@@ -114,20 +125,13 @@ pub(crate) fn describe_how_to_serve(estate: &Estate, cause: UnservedCause) -> &'
         UnservedCause::LocalFolder | UnservedCause::DiskElsewhere => {
             "move the packages of each such folder to shared storage of the role, and correct its StorePath"
         }
-    }
-}
-
-/// Returns whether SSIS is clustered, and a client connects to a name outside its role.
-fn uses_other_name(estate: &Estate, client: ClientId) -> bool {
-    let role_of = |resource: ResourceId| estate.resources[resource].group;
-    let target = estate.clients[client].connects_to.as_ref().map(|name| name.target);
-    let follows = |ssis: ResourceId| matches!(target, Some(NameTarget::NetworkName(name)) if role_of(name) == role_of(ssis));
-
-    !estate.intended.is_empty() && !estate.intended.iter().any(|ssis| follows(ssis.resource))
+    };
+    advice.to_owned()
 }
 
 /// Advises how to make a node serve a store to a client. A proved fix of SSIS takes its place.
-pub(crate) fn advise_on_unserved(estate: &Estate, client: ClientId, cause: UnservedCause) -> Statement {
+pub(crate) fn advise_on_unserved(estate: &Estate, client: ClientId, unserved: UnservedStore) -> Statement {
+    let cause = unserved.cause;
     if cause == UnservedCause::NoService && uses_other_name(estate, client) {
         return Statement::to_do("connect to SSIS by a network name of its role");
     }
@@ -138,7 +142,7 @@ pub(crate) fn advise_on_unserved(estate: &Estate, client: ClientId, cause: Unser
         UnservedCause::NoService | UnservedCause::NotConfigured(_) | UnservedCause::LocalFolder => true,
     };
     let subject = if can_be_planned { Subject::SsisSetup } else { Subject::Question };
-    Statement::to_do(describe_how_to_serve(estate, cause))
+    Statement::to_do(describe_how_to_serve(estate, unserved))
         .about(subject)
         .advising([FixId::of_unserved(cause)])
 }

@@ -260,7 +260,7 @@ impl AssessedRun<'_> {
         if let Some((client, unserved)) = refusals.iter().find_map(|one| Some((one.client, one.unserved?))) {
             let cause = Statement::new(LabelV1::Cause, packages::describe_why_unserved(estate, unserved));
             answer.add(cause.explaining(Some(Subject::of_unserved(estate, unserved))));
-            return answer.add(packages::advise_on_unserved(estate, client, unserved.cause));
+            return answer.add(packages::advise_on_unserved(estate, client, unserved));
         }
         let hop = CommandV1::callboard(format!("hop {}", quote_argument(self.path)));
         answer.add(Statement::to_do("see what would give the client access").with_commands([hop]));

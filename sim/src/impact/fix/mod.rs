@@ -13,6 +13,7 @@ pub use self::upgrades::UpgradingFailover;
 use super::cause::CauseId;
 use super::objection::Objection;
 use crate::decisions::availability::fitness::Unfitness;
+use crate::decisions::served::{UnservedCause, UnservedStore};
 use crate::model::estate::Estate;
 use crate::model::flaw::{Flaw, FlawKind};
 use crate::model::ids::{GroupId, NodeId, ReplicaId, ResourceId};
@@ -154,6 +155,21 @@ impl Fix {
             Some(StartType::Disabled) => Some(Fix::StartType(node, service_name.clone(), StartType::Manual)),
             Some(StartType::Automatic | StartType::Manual) => None,
         }
+    }
+
+    /// Returns the startup types that SSIS lacks. Outside the cluster, it must start by itself on every node.
+    pub fn of_stopped_ssis(estate: &Estate, unserved: UnservedStore) -> Vec<Fix> {
+        if unserved.cause != UnservedCause::NoService || !estate.intended.is_empty() {
+            return Vec::new();
+        }
+        let installed =
+            estate.services.pairs().filter(|(id, service)| estate.is_ssis(*id) && !service.is_idle);
+        let stopped = installed
+            .map(|(_, service)| service)
+            .filter(|service| service.start_type != StartType::Automatic);
+        stopped
+            .map(|service| Fix::StartType(service.node, service.name.clone(), StartType::Automatic))
+            .collect()
     }
 
     /// Returns the fix of a reason why a replica gets no data; `None` if somebody must find its cause first.
