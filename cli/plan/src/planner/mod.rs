@@ -166,12 +166,13 @@ pub fn build_plan(current: ClusterDescription, goal: &PlanGoal) -> Result<Plan, 
         PlanGoal::ReachDesiredEstate { desired, renames, .. } => {
             let new_servers = desired.new_servers(&current);
             let desired = desired.clone().with_user_edits(is_edited).with_releases_stated_for(&current);
-            let mut start = LiveCluster::new(current.with_setup_files_of(&desired), desired.clone())?;
+            let start = LiveCluster::new(current.with_setup_files_of(&desired), desired.clone())?;
+            let desired = LiveCluster::new(desired, ClusterDescription::default())?;
+            let mut start = start.with_clients_following_ssis(&desired)?;
             if series::allows_shortcuts(&start) {
                 start.defer_modes();
             }
-            let desired = LiveCluster::new(desired, ClusterDescription::default())?
-                .without_outdated_observations(&start)?;
+            let desired = desired.without_outdated_observations(&start)?;
             let mut differences = Differences::between(&start, &desired, renames)?;
             if is_fix {
                 let repairs = differences.repairs();

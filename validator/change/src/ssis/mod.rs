@@ -2,6 +2,7 @@
 
 mod checkpoint;
 mod choice;
+mod clients;
 pub mod configuration;
 mod disks_in_use;
 mod entry;
