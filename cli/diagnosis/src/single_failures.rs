@@ -328,18 +328,28 @@ pub fn stranding_faults(sweep: &SweepResult) -> Vec<(ResourceId, &Action)> {
     let world = World::new(&Scenario::without_script(estate.clone()));
     let mut found = Vec::new();
     for view in AvailabilityGroupView::all(estate, &world) {
-        let strands = |fault: &&Action| {
+        let strands = |downtime: &AvailabilityGroupDowntime, fault: &Action| {
             let lost = lost_nodes(estate, fault);
             let is_left = |one: &ReplicaId| !estate.replica_nodes(*one).difference(lost).is_empty();
             let mut left = view.group.replicas.iter().copied().filter(is_left).peekable();
+            // Where the sweep has found a failover to such a replica, it has the loss too.
+            let is_down = |one: ReplicaId| {
+                one != view.primary()
+                    && downtime.data_loss == DataLoss::None
+                    && estate.replica_nodes(one).iter().all(|node| !estate.cluster.nodes[node].starts_up)
+            };
             // A recovery fixes any other unfitness.
             left.peek().is_some()
                 && left.all(|one| {
-                    view.has_unusable_copy(one) || view.unfitness(one) == Some(Unfitness::NoListenerAddress)
+                    is_down(one)
+                        || view.has_unusable_copy(one)
+                        || view.unfitness(one) == Some(Unfitness::NoListenerAddress)
                 })
         };
-        let own = downtimes.iter().filter(|one| one.availability_group == view.group.resource);
-        found.extend(own.flat_map(single_faults).filter(strands).map(|fault| (view.group.resource, fault)));
+        for downtime in downtimes.iter().filter(|one| one.availability_group == view.group.resource) {
+            let faults = single_faults(downtime).filter(|fault| strands(downtime, fault));
+            found.extend(faults.map(|fault| (view.group.resource, fault)));
+        }
     }
     found
 }

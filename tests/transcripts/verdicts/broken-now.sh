@@ -149,3 +149,10 @@ for file in up.toml down.toml; do callboard report "$file" | labelled Verdict Pr
 #> Problem      broken now: replica N2 of Sales has not caught up
 #> BROKEN NOW  "Replica pair" has 1 active problem
 #> Problem      broken now: server N2 is down (CLU042)
+
+## While the only replica of the other site is down, the loss of the main site puts data at risk
+take scenarios/estates/two-data-centers.toml
+sed '/^name = "N3"$/a state = "Down"' two-data-centers.toml > down.toml
+callboard report down.toml | grep -e '^Data' -e '^site Main'
+#> Data         if site Main loses power (N1 and N2 together), no remaining replica can take over Orders, so its data is unavailable
+#> site Main is lost             manual: bring it back; Orders stays offline  until you act     since last backup
