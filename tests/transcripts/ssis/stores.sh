@@ -94,6 +94,25 @@ without_resource
 sed -i 's/P:/C:/' node.reg
 edit "\$s/Automatic/Disabled/; /^registry/a file = [{ path = 'C:\\\\SSIS\\\\MsDtsSrvr.ini.xml', from = 'shared.xml' }]"
 callboard what-if estate.toml lose NODE1 | labelled Verdict Cause 'To do' Fix Try
+callboard plan estate.toml --change fix | labelled Verdict Table
 #> NO  if NODE1 loses power, WORKSTATION loses access to packages
 #> Cause        no SSIS service runs on NODE2
-#> Try          set the startup type of the service MsDtsServer150 on NODE2 to Automatic, and start it with the same configuration as elsewhere; `plan` with `--change ssis --ssis not-clustered` has the steps
+#> Fix          set the startup type of MsDtsServer150 on NODE2 to Automatic; then start the SSIS service on NODE2
+#>              this resolves it (simulated)
+#> READY  2 steps, no outage, takes about 6 s, can be rolled back
+#> #  STEP                                                        HOW              INTERRUPTS  ROLLBACK
+#> 1  Set the start type of MsDtsServer150 on NODE2 to Automatic  script on NODE2  -           back to Disabled
+#> 2  Start MsDtsServer150 on NODE2                               script on NODE2  -           stop it
+
+## A client that types the name of a node is told to use a network name
+without_resource
+sed -i 's/P:/C:/' node.reg
+edit "/^registry/a file = [{ path = 'C:\\\\SSIS\\\\MsDtsSrvr.ini.xml', from = 'shared.xml' }]"
+edit "1a client = [{ name = 'PC', user = 'ops@corp.example', connects-to = 'NODE1' }]"
+problems Try
+edit "s/'NODE1' }/'SALESSQL' }/"
+problems
+#> FIX NEEDED  CLU1 does not survive the loss of NODE1
+#> Problem      client PC loses access to packages if NODE1 fails
+#> Try          connect to SSIS by a network name in the role of the packages, and not as NODE1
+#> NOTHING TO FIX  CLU1 survives the loss of any one server or the witness; review 1 warning

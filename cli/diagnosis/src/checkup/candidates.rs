@@ -50,6 +50,7 @@ pub(super) fn candidates(exam: &Exam, symptom: &Symptom) -> Vec<Vec<Fix>> {
         | Symptom::Defect(_)
         | Symptom::Unsupported(..) => vec![corrections(estate, [symptom])],
     };
+    all.extend(symptom.unserved().map(|store| Fix::of_stopped_ssis(estate, store)));
     // The fix of another finding would only hide a fact that has a correction of its own.
     let may_follow_from_others =
         symptom.causes(estate).iter().all(|cause| matches!(cause.kind, CauseKind::Rule(_)));

@@ -10,12 +10,13 @@ use callboard_plan::only_command;
 use callboard_sim::decisions::availability::fitness::Unfitness;
 use callboard_sim::impact::fix::{Fix, Need, Repair};
 use callboard_sim::impact::readiness::Objection;
+use callboard_sim::model::client::NameTarget;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::flaw::FlawKind;
 use callboard_sim::model::ids::{NodeSet, ResourceId};
 use callboard_sim::model::service::StartType;
 use callboard_sim::model::verb::Action;
-use callboard_sim::verdict::diagnosis::{Defect, UnfitTarget, find_defects};
+use callboard_sim::verdict::diagnosis::{Defect, UnfitTarget, find_defects, lost_nodes};
 use callboard_sim::verdict::{HarmKind, HarmedObject};
 use callboard_text::fixes;
 use callboard_text::phrases::{rough_duration, to_sentence};
@@ -315,6 +316,23 @@ fn advise_on_refusal(estate: &Estate) -> String {
     if estate.call_graph.calls.is_empty() { for_ssis } else { HOP_ADVICE }.to_owned()
 }
 
+/// Returns the advice for a client of SSIS that types the name of the node which fails.
+fn advise_on_lost_server(estate: &Estate, symptom: &Symptom) -> Option<String> {
+    let Symptom::Harm(fault, harm) = symptom else { return None };
+    let HarmedObject::Client(client) = harm.victim else { return None };
+    let client = &estate.clients[client];
+    let NameTarget::Node(node) = client.connects_to.as_ref()?.target else { return None };
+
+    let is_lost =
+        !client.has_assumed_server && client.node != Some(node) && lost_nodes(estate, fault).contains(node);
+    is_lost.then(|| {
+        format!(
+            "connect to SSIS by a network name in the role of the packages, and not as {}",
+            format_node(estate, node)
+        )
+    })
+}
+
 /// Whether SSIS runs with a wrong configuration today, so that its owner node is no model for another.
 fn is_wrong_on_owner(estate: &Estate, ssis: ResourceId) -> bool {
     find_defects(estate)
@@ -372,7 +390,7 @@ fn describe_open_question(estate: &Naming<'_>, problem: &Problem) -> String {
     };
     let of_harm = harm.and_then(|harm| match (harm.victim, &harm.cause) {
         _ if matches!(harm.kind, HarmKind::ChainBreaks | HarmKind::ClientRefused) && help.is_none() => {
-            Some(advise_on_refusal(estate))
+            Some(advise_on_lost_server(estate, problem.lead()).unwrap_or_else(|| advise_on_refusal(estate)))
         }
         (HarmedObject::Cluster, _) => Some(advise_on_quorum(estate)),
         (HarmedObject::Role(_), Some(_)) => {
