@@ -152,6 +152,14 @@ fn changed_services<'a>(differences: &'a Differences) -> Vec<NodeService<'a>> {
     services
 }
 
+/// Returns whether a new service is to run outside the cluster, and reads a setting that the plan changes.
+fn is_reconfigured_after_setup(differences: &Differences, new: NodeService<'_>) -> bool {
+    let mut readers = (differences.changes.iter())
+        .flat_map(|(setting, _)| services_reading_setting(differences, &differences.desired, setting));
+    differences.desired_value(&new.state_setting()) == Some(&Value::RUNNING)
+        && readers.any(|one| same_name(&one.label(), &new.label()))
+}
+
 fn is_disabled(start_type: &Value) -> bool {
     start_type.is_equivalent_to(&Value::Text("Disabled".to_owned()))
 }
@@ -185,8 +193,16 @@ pub(super) fn service_tasks(differences: &Differences) -> Vec<Task> {
                 tasks.push(
                     task(format!("Install {name}"))
                         .with_write(start_type, to)
+                        .provides(ServicesInstalled, &name)
                         .provides(ServicesInstalled, ""),
                 );
+                // Setup starts the service with its own configuration.
+                tasks.extend(is_reconfigured_after_setup(differences, one).then(|| {
+                    task(format!("Stop {name}"))
+                        .with_write(one.state_setting(), Value::STOPPED)
+                        .requires(ServicesInstalled, &name)
+                        .provides(ServicesInstalled, "")
+                }));
             }
             // A rollback can start a disabled service only after it has restored the startup type.
             Some(to) if stops && differences.current.description().has_user_edits() && is_disabled(&to) => {
