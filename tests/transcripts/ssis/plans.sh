@@ -79,13 +79,25 @@ callboard plan ssis-own-role.toml --change ssis --ssis own-role | labelled Verdi
 ## A client that names the server follows SSIS into its own role, unless the desired estate keeps the old name
 edit 's/\["SALESSQL", "Disk"\]/["SALESSQL", "Data"]/; /name = "Address"/i { name = "Data", type = "Physical Disk", group = "Sales", volumes = ["S:"] },'
 edit "1a client = [{ name = 'PC', user = 'ops@corp.example', connects-to = 'SALESSQL' }]"
-callboard plan estate.toml --change ssis --ssis own-role --ssis-name ETL --ssis-address 192.0.2.40 | labelled Verdict Problem
+callboard plan estate.toml --change ssis --ssis own-role --ssis-name ETL --ssis-address 192.0.2.40 | grep -o -e '^READY.*' -e 'Tell.*'
 sed 's/^group = \[/&{ name = "Etl", owner-node = "NODE2" }, /; /name = "Disk"\|name = "SSIS"/s/"Sales"/"Etl"/; s/"SQL Server", "Disk"/"ETL", "Disk"/' estate.toml |
     sed '/name = "Address"/{p; s/"Address"/"Address 2"/; s/Sales/Etl/; s/\.30/.40/}; /name = "SALESSQL"/{p; s/SALESSQL/ETL/; s/Sales/Etl/; s/Address/& 2/}' > kept.toml
 sed "s/connects-to = 'SALESSQL'/connects-to = 'ETL'/" kept.toml > told.toml
 callboard plan estate.toml told.toml | labelled Verdict Problem
 callboard plan estate.toml kept.toml | labelled Verdict Problem
 #> READY  10 steps, with an outage, takes about 35 s, can be rolled back
+#> Tell the users on PC to connect to SSIS as ETL, and no longer as SALESSQL.
 #> READY  9 steps, with an outage, takes about 35 s, can be rolled back
 #> NOT READY  blocked by a safety check; do not run this plan
 #> Problem  in step 9, SSIS on NODE1 does not serve the packages in folder P:\Packages
+
+## SSIS that Setup has just started is restarted with its configuration, and hides no outage
+sed -i '$d' estate.toml
+callboard plan estate.toml --change ssis --ssis not-clustered | labelled Verdict Outage Table | grep -e READY -e Outage -e NODE2
+#> READY  12 steps, with an outage, can be rolled back
+#> Outage   SSIS is offline for about 10 s
+#> 1   Install MsDtsServer150 on NODE2                                         manual on NODE2  -           remove it
+#> 2   Stop MsDtsServer150 on NODE2                                            script on NODE2  -           start it
+#> 4   Write C:\Program Files\Microsoft SQL Server\150\DTS\Binn\MsDtsSrvr....  script on NODE2  -           remove it
+#> 10  Point SSIS on NODE2 to C:\Program Files\Microsoft SQL Server\150\DT...  script on NODE2  -           the old value
+#> 11  Start MsDtsServer150 on NODE2                                           script on NODE2  -           stop it

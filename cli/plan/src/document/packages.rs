@@ -1,5 +1,7 @@
 //! What any plan that stops or moves SSIS asks of other people.
 
+use std::collections::BTreeMap;
+
 use callboard_sim::model::resource::ResourceKind;
 use callboard_validator::change::{LiveCluster, Setting, Value};
 use callboard_validator::words::names::same_name;
@@ -28,24 +30,26 @@ pub(super) fn preparations(plan: &Plan) -> Vec<String> {
     all
 }
 
-/// Ends the follow-ups with the task of those who run the jobs.
+/// Ends the follow-ups with the task of those who run the jobs and manage the packages.
 pub(super) fn with_jobs(plan: &Plan, mut follow_ups: Vec<String>) -> Vec<String> {
     if !concerns_ssis(plan) {
         return follow_ups;
     }
 
-    let mut task = match (job_steps(plan), running_packages(plan)) {
-        (Some(changes), Some(_)) => format!("{changes} Then resume the SSIS jobs."),
-        (Some(changes), None) => changes,
-        (None, Some(_)) => "At the end, resume the SSIS jobs.".to_owned(),
-        (None, None) => return follow_ups,
-    };
+    let mut task = Vec::from_iter(match (job_steps(plan), running_packages(plan)) {
+        (Some(changes), Some(_)) => Some(format!("{changes} Then resume the SSIS jobs.")),
+        (Some(changes), None) => Some(changes),
+        (None, Some(_)) => Some("At the end, resume the SSIS jobs.".to_owned()),
+        (None, None) => None,
+    });
+    task.extend(new_server_names(plan));
+    if task.is_empty() {
+        return follow_ups;
+    }
 
     // An old folder is needed until the jobs run without it.
-    if let Some(at) = plan.cleanup {
-        task = format!("{task} {}", follow_ups.remove(at));
-    }
-    follow_ups.push(task);
+    task.extend(plan.cleanup.map(|at| follow_ups.remove(at)));
+    follow_ups.push(task.join(" "));
     follow_ups
 }
 
@@ -151,6 +155,19 @@ fn lost_rights(plan: &Plan) -> Option<String> {
     }
     (!clauses.is_empty())
         .then(|| format!("Check who must keep access to the packages: {}.", clauses.join("; ")))
+}
+
+fn new_server_names(plan: &Plan) -> impl Iterator<Item = String> {
+    let mut clients: BTreeMap<_, Vec<_>> = BTreeMap::new();
+    for one in &plan.redirections {
+        clients.entry((&one.from, &one.to)).or_default().push(one.client.clone());
+    }
+    clients.into_iter().map(|((from, to), names)| {
+        format!(
+            "Tell the users on {} to connect to SSIS as {to}, and no longer as {from}.",
+            join_with_and(&names)
+        )
+    })
 }
 
 /// The text of a job step can hold a password, so nothing collects it.

@@ -48,6 +48,7 @@ pub(crate) mod workloads;
 
 use callboard_diagnosis::shortcuts;
 use callboard_sim::verdict::Verdict;
+use callboard_validator::change::ssis::clients::Redirection;
 use callboard_validator::change::ssis::stores::StoreMove;
 use callboard_validator::change::{ClusterDescription, Key, LiveCluster, Refusal, Setting};
 use callboard_validator::words::names::same_name;
@@ -118,6 +119,7 @@ pub struct Plan {
     pub(crate) cleanup: Option<usize>,
     /// The package folders that SSIS gets in place of others.
     pub(crate) store_moves: Vec<StoreMove>,
+    pub(crate) redirections: Vec<Redirection>,
     pub safety_gate: SafetyGate,
     pub kind: PlanKind,
     /// Whether each change cures a fault, which somebody may cure by hand first.
@@ -162,13 +164,15 @@ pub fn build_plan(current: ClusterDescription, goal: &PlanGoal) -> Result<Plan, 
     let group_order = GroupOrder::choose(&current);
     let current = current.with_shortcuts(shortcuts::are_allowed()).with_user_edits(is_edited);
 
+    let mut redirections = Vec::new();
     let (start, differences) = match goal {
         PlanGoal::ReachDesiredEstate { desired, renames, .. } => {
             let new_servers = desired.new_servers(&current);
             let desired = desired.clone().with_user_edits(is_edited).with_releases_stated_for(&current);
             let start = LiveCluster::new(current.with_setup_files_of(&desired), desired.clone())?;
             let desired = LiveCluster::new(desired, ClusterDescription::default())?;
-            let mut start = start.with_clients_following_ssis(&desired)?;
+            redirections = start.redirections(&desired);
+            let mut start = start.with_clients_following_ssis(&redirections)?;
             if series::allows_shortcuts(&start) {
                 start.defer_modes();
             }
@@ -258,6 +262,7 @@ pub fn build_plan(current: ClusterDescription, goal: &PlanGoal) -> Result<Plan, 
         cleanup: differences.cleanup,
         leftovers,
         store_moves: differences.current.store_moves(&differences.desired),
+        redirections,
         manual_preparations,
         manual_follow_ups: differences.manual_follow_ups,
         safety_gate,

@@ -1,6 +1,6 @@
 //! The server name that clients of SSIS use while a plan gives SSIS another one.
 
-use callboard_check::words::names::folded;
+use callboard_check::words::names::same_name;
 use callboard_sim::decisions::served::uses_other_name;
 use callboard_sim::model::client::{Client, NameTarget};
 use callboard_sim::model::estate::Estate;
@@ -9,21 +9,31 @@ use serde_json::Value as Json;
 use crate::object::text_or_empty;
 use crate::{Key, Kind, LiveCluster, Refusal};
 
+/// A stated client that reaches SSIS by another server name after a plan.
+#[doc(hidden)]
+pub struct Redirection {
+    pub client: String,
+    pub from: String,
+    pub to: String,
+}
+
 #[doc(hidden)]
 impl LiveCluster {
-    /// Lets a client follow SSIS from step to step, if it uses the name of SSIS both today and in `desired`, and these
-    /// differ. No step changes a client, so it would otherwise keep asking a server that SSIS has left.
-    pub fn with_clients_following_ssis(self, desired: &LiveCluster) -> Result<LiveCluster, Refusal> {
-        let followers =
-            Vec::from_iter(self.estate().clients.iter().filter(|one| is_sent_on(one, desired.estate())));
-        if followers.is_empty() || self.estate().intended.is_empty() {
+    pub fn redirections(&self, desired: &LiveCluster) -> Vec<Redirection> {
+        self.estate().clients.iter().filter_map(|client| redirection(client, desired.estate())).collect()
+    }
+
+    /// Lets the redirected clients follow SSIS from step to step, if they use its name today. No step changes a client,
+    /// so they would otherwise keep asking a server that SSIS has left.
+    pub fn with_clients_following_ssis(self, redirections: &[Redirection]) -> Result<LiveCluster, Refusal> {
+        if redirections.is_empty() || self.estate().intended.is_empty() {
             return Ok(self);
         }
 
         let mut description = self.description().clone();
         let tables = description.table_mut(Kind::Estate, "")[Key::Clients].as_array_mut();
         for table in tables.into_iter().flatten() {
-            if followers.iter().any(|client| client.name == text_or_empty(&table["name"])) {
+            if redirections.iter().any(|one| one.client == text_or_empty(&table["name"])) {
                 table[Key::ConnectsTo] = Json::Null;
             }
         }
@@ -34,11 +44,11 @@ impl LiveCluster {
     }
 }
 
-/// Returns whether the desired estate sends a client to SSIS by another name.
-fn is_sent_on(client: &Client, desired: &Estate) -> bool {
-    let name_of = |client: &Client| client.connects_to.as_ref().map(|server| folded(&server.name));
-    let later = desired.clients.find(|one| one.name == client.name && !one.is_assumed);
-    later.is_some_and(|id| name_of(&desired.clients[id]) != name_of(client) && !uses_other_name(desired, id))
+fn redirection(client: &Client, desired: &Estate) -> Option<Redirection> {
+    let later = desired.clients.find(|one| one.name == client.name && !one.is_assumed)?;
+    let (from, to) = (&client.connects_to.as_ref()?.name, &desired.clients[later].connects_to.as_ref()?.name);
+    let is_redirected = !same_name(from, to) && !uses_other_name(desired, later);
+    is_redirected.then(|| Redirection { client: client.name.clone(), from: from.clone(), to: to.clone() })
 }
 
 fn servers(estate: &Estate) -> impl Iterator<Item = Option<NameTarget>> {

@@ -2,7 +2,7 @@
 
 mod checkpoint;
 mod choice;
-mod clients;
+pub mod clients;
 pub mod configuration;
 mod disks_in_use;
 mod entry;
