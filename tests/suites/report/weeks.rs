@@ -214,6 +214,18 @@ fn a_fault_returns_as_new_while_another_instance_stays_unread() {
 }
 
 #[test]
+fn a_login_is_not_fixed_by_a_second_week_that_cannot_tell_whether_it_is_needed() {
+    let offline: &[&str] = &["other-sid:Crm:AZ1:crm_app", "address:Crm::Crm_192.0.2.50"];
+    let Some(history) = History::new("az", &[&offline[..1], offline, offline, &[]]) else { return };
+
+    let states = (0..4).map(|week| {
+        let row = history.report(week);
+        items(&row["causes"]).iter().find(|cause| cause["fact"]["kind"] == "login").unwrap()["state"].clone()
+    });
+    assert_eq!(Vec::from_iter(states), ["new", "not-checked", "not-checked", "fixed"]);
+}
+
+#[test]
 fn only_a_server_that_an_older_version_had_read_is_newly_unread() {
     let facts = ["witness", r"unread::SQLFIN\FIN", r"unread::SQLSAP\SAP"];
     let Some(history) = History::new("fci", &[&facts[..2], &facts]) else { return };

@@ -202,7 +202,7 @@ impl Evidence {
             NoPermissions => self.has_checked(FlawCheck::Replica(ReplicaCheck::Permissions), id),
             NoService => self.has_checked(FlawCheck::Services, id),
             BrokenLink => self.has_states && self.has_settings && self.has_made(&Check::Link.at_both(id)),
-            Gap(_) => self.has_objects,
+            Gap(_) => self.has_objects && self.has_made(&Check::Need.at(&id.item)),
             Objection(condition) => self.has_made(&Check::Cell(condition).at_both(id)),
             NodeDown | NodePaused | WitnessOffline | ForcedQuorum | Offline => self.has_states,
             NotSynchronizing => self.has_states && !self.unlisted_groups.contains(&id.object),
