@@ -3,12 +3,10 @@
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
-use callboard_sim::decisions::availability::AvailabilityGroupView;
-use callboard_sim::decisions::availability::fitness::Unfitness;
 use callboard_sim::impact::is_needed_by_clients;
 use callboard_sim::model::availability_group::DataLoss;
 use callboard_sim::model::estate::Estate;
-use callboard_sim::model::ids::{GroupId, NodeSet, ReplicaId, ResourceId};
+use callboard_sim::model::ids::{GroupId, NodeSet};
 use callboard_sim::model::object::Object;
 use callboard_sim::model::scenario::Scenario;
 use callboard_sim::model::time::Millis;
@@ -83,7 +81,7 @@ pub fn list<'a, T>(
     mut recoveries: FaultRecoveries<'_>,
 ) -> Vec<FailureRow<'a, T>> {
     let estate = &sweep.vocabulary.estate;
-    let risks = Risks { sweep, stranding: stranding_faults(sweep), is_uncertain: is_data_uncertain };
+    let risks = Risks { sweep, is_uncertain: is_data_uncertain };
     let mut rows = BTreeMap::new();
     let mut add = |scope, mut new: FailureRow<'a, T>| {
         // The loss of the witness or of an idle server must not share the downtime of a failover.
@@ -250,7 +248,6 @@ fn recovery_of_component(survives: Survives, harm: Option<Harm>) -> RecoveryMode
 /// The results of a sweep for the data of availability groups.
 struct Risks<'a> {
     sweep: &'a SweepResult,
-    stranding: Vec<(ResourceId, &'a Action)>,
     is_uncertain: bool,
 }
 
@@ -279,11 +276,11 @@ impl Risks<'_> {
 
     /// Returns the data that the recovery from those faults loses.
     fn data_at_risk(&self, recovery: RecoveryMode, is_own: &dyn Fn(&Action) -> bool) -> DataRisk {
-        if self.stranding.iter().any(|(_, fault)| is_own(fault)) {
-            return DataRisk::SinceBackup;
-        }
         let downtimes = self.sweep.availability_groups.downtimes.iter();
         let own = Vec::from_iter(downtimes.filter(|one| single_faults(one).any(is_own)));
+        if own.iter().any(|one| one.is_stranded) {
+            return DataRisk::SinceBackup;
+        }
         let lost = |one: &AvailabilityGroupDowntime| unjoined_databases(&self.sweep.vocabulary.estate, one);
         let worst = own.iter().max_by_key(|one| (lost(one).len(), one.data_loss));
         let has_groups = self.sweep.vocabulary.estate.resources.iter().any(|one| one.is_availability_group());
@@ -315,43 +312,6 @@ pub fn unjoined_databases<'a>(estate: &'a Estate, downtime: &AvailabilityGroupDo
 
 fn single_faults(downtime: &AvailabilityGroupDowntime) -> impl Iterator<Item = &Action> {
     downtime.fault_sequences.iter().filter(|one| one.faults.len() == 1).map(|one| &one.faults[0])
-}
-
-/// Lists, by group, the faults that leave it only replicas which can't take over. No failover loses data then,
-/// because there is none, which must not read as good news.
-pub fn stranding_faults(sweep: &SweepResult) -> Vec<(ResourceId, &Action)> {
-    let estate = &sweep.vocabulary.estate;
-    let downtimes = &sweep.availability_groups.downtimes;
-    if downtimes.is_empty() {
-        return Vec::new();
-    }
-    let world = World::new(&Scenario::without_script(estate.clone()));
-    let mut found = Vec::new();
-    for view in AvailabilityGroupView::all(estate, &world) {
-        let strands = |downtime: &AvailabilityGroupDowntime, fault: &Action| {
-            let lost = lost_nodes(estate, fault);
-            let is_left = |one: &ReplicaId| !estate.replica_nodes(*one).difference(lost).is_empty();
-            let mut left = view.group.replicas.iter().copied().filter(is_left).peekable();
-            // Where the sweep has found a failover to such a replica, it has the loss too.
-            let is_down = |one: ReplicaId| {
-                one != view.primary()
-                    && downtime.data_loss == DataLoss::None
-                    && estate.replica_nodes(one).iter().all(|node| !estate.cluster.nodes[node].starts_up)
-            };
-            // A recovery fixes any other unfitness.
-            left.peek().is_some()
-                && left.all(|one| {
-                    is_down(one)
-                        || view.has_unusable_copy(one)
-                        || view.unfitness(one) == Some(Unfitness::NoListenerAddress)
-                })
-        };
-        for downtime in downtimes.iter().filter(|one| one.availability_group == view.group.resource) {
-            let faults = single_faults(downtime).filter(|fault| strands(downtime, fault));
-            found.extend(faults.map(|fault| (view.group.resource, fault)));
-        }
-    }
-    found
 }
 
 #[cfg(test)]

@@ -1,6 +1,8 @@
 //! The report section that answers "Would we lose data?".
 
-use callboard_diagnosis::single_failures::{stranding_faults, unjoined_databases};
+use std::collections::BTreeSet;
+
+use callboard_diagnosis::single_failures::unjoined_databases;
 use callboard_diagnosis::sweep::SweepResult;
 use callboard_sim::impact;
 use callboard_sim::model::availability_group::DataLoss;
@@ -12,8 +14,7 @@ use callboard_text::phrases::{join_list, to_sentence};
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::answer::phrases::actions::describe_action;
-use crate::answer::phrases::data_loss::{describe_data_loss, describe_faults};
+use crate::answer::phrases::data_loss::{describe_data_loss, describe_faults, describe_first_faults};
 use crate::answer::phrases::wording::quoted_group_name;
 use crate::answer::{Answer, Prominence, Statement};
 use crate::json::parts::LabelV1;
@@ -39,18 +40,13 @@ impl DataLossRiskV1 {
     pub(super) fn from_sweep(swept: &SweepResult, is_uncertain: bool, answer: &mut Answer) -> DataLossRiskV1 {
         let estate = &swept.vocabulary.estate;
         let role = |group| quoted_group_name(estate, group);
-        let mut risky: Vec<&AvailabilityGroupDowntime> = swept
-            .availability_groups
-            .downtimes
-            .iter()
-            .filter(|one| one.data_loss != DataLoss::None)
-            .collect();
+        let downtimes = swept.availability_groups.downtimes.iter();
+        let (stranded, mut risky): (Vec<_>, Vec<_>) =
+            downtimes.filter(|one| one.data_loss != DataLoss::None).partition(|one| one.is_stranded);
         risky.sort_by_key(|one| unjoined_databases(estate, one).is_empty());
         let mut clauses = limited(describe_cases(estate, &risky));
         let further_cases = 1..clauses.len();
-        let stranded = describe_stranded_groups(swept);
-        let has_stranded = !stranded.is_empty();
-        clauses.extend(stranded);
+        clauses.extend(limited(describe_stranded_groups(estate, &stranded)));
         let unplaced = &estate.availability_groups_with_unknown_owners;
         let unknown = if !unplaced.is_empty() {
             let groups = join_list(unplaced.iter().copied().map(role), "and");
@@ -65,9 +61,8 @@ impl DataLossRiskV1 {
         } else {
             None
         };
-        let worst = (risky.iter().map(|one| one.data_loss))
+        let worst = (risky.iter().chain(&stranded).map(|one| one.data_loss))
             .chain(unknown.as_ref().map(|_| DataLoss::Unknown))
-            .chain(has_stranded.then_some(DataLoss::Possible { estimate: None }))
             .max();
         let is_uncertain = unknown.is_some();
         clauses.extend(unknown);
@@ -111,18 +106,16 @@ fn describe_cases(estate: &Estate, downtimes: &[&AvailabilityGroupDowntime]) -> 
 }
 
 /// Describes the first loss of each group that leaves it no replica which can take over.
-fn describe_stranded_groups(swept: &SweepResult) -> Vec<String> {
-    let estate = &swept.vocabulary.estate;
-    let mut stranded = stranding_faults(swept);
-    stranded.dedup_by_key(|(group, _)| *group);
-    let describe = |(group, fault)| {
+fn describe_stranded_groups(estate: &Estate, downtimes: &[&AvailabilityGroupDowntime]) -> Vec<String> {
+    let mut named = BTreeSet::new();
+    let describe = |one: &&AvailabilityGroupDowntime| {
         format!(
             "if {}, no remaining replica can take over {}, so its data is unavailable",
-            describe_action(estate, fault),
-            quoted_group_name(estate, group)
+            describe_first_faults(estate, one),
+            quoted_group_name(estate, one.availability_group)
         )
     };
-    limited(stranded.into_iter().map(describe).collect())
+    downtimes.iter().filter(|one| named.insert(one.availability_group)).map(describe).collect()
 }
 
 fn limited(mut cases: Vec<String>) -> Vec<String> {

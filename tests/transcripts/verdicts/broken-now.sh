@@ -156,3 +156,14 @@ sed '/^name = "N3"$/a state = "Down"' two-data-centers.toml > down.toml
 callboard report down.toml | grep -e '^Data' -e '^site Main'
 #> Data         if site Main loses power (N1 and N2 together), no remaining replica can take over Orders, so its data is unavailable
 #> site Main is lost             manual: bring it back; Orders stays offline  until you act     since last backup
+callboard sweep down.toml | labelled Data
+#> Data     if site Main loses power (N1 and N2 together), Orders is down until manual recovery; no remaining replica can take over, so all data since the last backup is at risk
+#>          if network "Main network" fails, Orders is down until manual recovery; no data is at risk
+
+## The loss of a site with all replicas puts their data at risk
+take scenarios/estates/two-data-centers.toml
+head -n -7 two-data-centers.toml > one-site.toml
+callboard report one-site.toml | grep -e '^Data' -e '^site Main' -e '^network'
+#> Data         if site Main loses power (N1 and N2 together), no remaining replica can take over Orders, so its data is unavailable
+#> site Main is lost                             manual: bring it back; Orders stays offline  until you act     since last backup
+#> network "Main network" fails                  manual                                       until you act     none

@@ -240,15 +240,20 @@ fn describe_lag(estate: &Estate, world: &World, failover: &Failover) -> String {
     }
 }
 
-/// Describes the first fault sequence that causes the downtime, and counts the others.
-pub(crate) fn describe_faults(estate: &Estate, downtime: &AvailabilityGroupDowntime) -> String {
+/// Describes the first fault sequence that causes the downtime.
+pub(crate) fn describe_first_faults(estate: &Estate, downtime: &AvailabilityGroupDowntime) -> String {
     let first = &downtime.fault_sequences[0];
     let phrases: Vec<String> = first.faults.iter().map(|fault| describe_action(estate, fault)).collect();
-    let text = match (phrases.as_slice(), first.is_simultaneous) {
+    match (phrases.as_slice(), first.is_simultaneous) {
         ([one, other], false) if one == other => format!("{one} twice"),
         (_, false) => phrases.join(" and then "),
         (_, true) => phrases.join(" and ") + " at once",
-    };
+    }
+}
+
+/// Like [`describe_first_faults`], and counts the other sequences.
+pub(crate) fn describe_faults(estate: &Estate, downtime: &AvailabilityGroupDowntime) -> String {
+    let text = describe_first_faults(estate, downtime);
     match downtime.fault_sequences.len() - 1 {
         0 => text,
         more => format!("{text}, or in {}", count_with_noun(more, "similar case")),
@@ -260,6 +265,9 @@ pub(crate) fn describe_data_loss(estate: &Estate, downtime: &AvailabilityGroupDo
         .required_failover
         .map_or("another replica".to_owned(), |failover| format_node(estate, failover.new_primary_node));
     match downtime.data_loss {
+        _ if downtime.is_stranded => {
+            "no remaining replica can take over, so all data since the last backup is at risk".to_owned()
+        }
         DataLoss::None => "no data is at risk".to_owned(),
         DataLoss::Unknown => format!("it is unknown whether {with} has all data"),
         DataLoss::Possible { .. } if !unjoined_databases(estate, downtime).is_empty() => {

@@ -93,7 +93,10 @@ pub(in crate::answer) fn add_downtime_summary(answer: &mut Answer, sweep: &Sweep
                 join_list(counts, "and"),
                 match count(&|one, _| one.data_loss != DataLoss::None) {
                     0 => "no data is at risk in any of these".to_owned(),
-                    risky if risky == count(&|_, _| true) =>
+                    _ if found
+                        .downtimes
+                        .iter()
+                        .all(|one| one.data_loss != DataLoss::None && !one.is_stranded) =>
                         "a forced failover can then lose data".to_owned(),
                     risky =>
                         format!("{risky} of them {} data at risk", singular_or_plural(risky, "puts", "put")),
@@ -135,7 +138,7 @@ struct Case<'a> {
 fn merge_like_downtimes(sweep: &SweepResult) -> Vec<Case<'_>> {
     let result = |one: &AvailabilityGroupDowntime| {
         let target = one.required_failover.map(|failover| failover.new_primary_node);
-        (describe_duration(one), one.data_loss, target)
+        (describe_duration(one), one.data_loss, one.is_stranded, target)
     };
     let mut cases: Vec<Case<'_>> = Vec::new();
     for (downtime, recovery) in with_recoveries(sweep) {

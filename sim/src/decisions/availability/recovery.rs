@@ -58,15 +58,29 @@ impl AvailabilityGroupView<'_> {
     /// Returns whether a node with the data of a replica is on, and has a network.
     #[doc(hidden)]
     pub fn has_node_left(self, replica: ReplicaId) -> bool {
+        self.running_nodes_with_data(replica)
+            .any(|node| self.world.links.reaches_outside(&self.estate.cluster, node))
+    }
+
+    fn running_nodes_with_data(self, replica: ReplicaId) -> impl Iterator<Item = NodeId> {
         let mut nodes = self.estate.replica_nodes(replica);
         // A recovery can add a node to the possible owners.
         if let ReplicaInstance::Clustered(instance) = self.estate.replicas[replica].instance {
             nodes = nodes.union(self.estate.resources[instance].checked_on.folders);
         }
-        nodes.iter().any(|node| {
-            self.world.nodes[node].machine == Machine::On
-                && self.world.links.reaches_outside(&self.estate.cluster, node)
-        })
+        nodes.iter().filter(move |node| self.world.nodes[*node].machine == Machine::On)
+    }
+
+    /// Returns whether no replica can take over, unless a lost server returns. No failover loses data then, because
+    /// there is none.
+    pub(crate) fn is_stranded(self) -> bool {
+        let replicas = self.group.replicas.iter().copied();
+        let mut left = replicas.filter(|one| self.running_nodes_with_data(*one).next().is_some()).peekable();
+        if left.peek().is_none() {
+            return self.needed_failover().is_none();
+        }
+        // A recovery fixes any other unfitness.
+        left.all(|one| self.has_unusable_copy(one) || !self.has_listener_address(one))
     }
 
     /// Returns the node of a primary whose commits are at stake because the other of two clusters was forced. The

@@ -70,6 +70,8 @@ pub struct AvailabilityGroupDowntime {
     pub required_failover: Option<Failover>,
     /// The data that the best recovery loses if no failed component returns.
     pub data_loss: DataLoss,
+    /// Whether no replica is left that can take over, so that only a backup has the data.
+    pub is_stranded: bool,
     /// Whether the same faults do less harm if a random choice, such as the failover target, turns out
     /// differently.
     pub depends_on_chance: bool,
@@ -114,7 +116,8 @@ impl AvailabilityGroupDowntime {
             }
             (a, b) => a == b,
         };
-        is_same_recovery && (self.harm(), self.depends_on_chance) == (other.harm(), other.depends_on_chance)
+        let result = |one: &Self| (one.harm(), one.is_stranded, one.depends_on_chance);
+        is_same_recovery && result(self) == result(other)
     }
 }
 
@@ -325,6 +328,10 @@ impl AvailabilityGroupSweep {
                     one.availability_group == group && one.at.is_none() && one.data_loss <= data_loss
                 });
                 let began = run.offline_since(group);
+                let estate = &scenario.estate;
+                let is_stranded = estate.availability_group(group).is_some_and(|group| {
+                    AvailabilityGroupView { estate, world: &run.last, group }.is_stranded()
+                });
                 AvailabilityGroupDowntime {
                     availability_group: group,
                     fault_sequences: Vec::new(),
@@ -334,7 +341,8 @@ impl AvailabilityGroupSweep {
                         .zip(began)
                         .map(|(back, began)| back.since(began)),
                     cause: causes::find_offline_cause(&observed, &hit),
-                    data_loss,
+                    data_loss: if is_stranded { DataLoss::Possible { estimate: None } } else { data_loss },
+                    is_stranded,
                     required_failover: failover,
                     depends_on_chance: false,
                 }
