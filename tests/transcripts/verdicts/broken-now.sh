@@ -167,3 +167,9 @@ callboard report one-site.toml | grep -e '^Data' -e '^site Main' -e '^network'
 #> Data         if site Main loses power (N1 and N2 together), no remaining replica can take over Orders, so its data is unavailable
 #> site Main is lost                             manual: bring it back; Orders stays offline  until you act     since last backup
 #> network "Main network" fails                  manual                                       until you act     none
+
+## An instance that is offline is not known to start on its owner
+take scenarios/estates/second-node.toml
+sed '/^missing-folders/d; /^type = "SQL Server"$/a state = "Failed"' second-node.toml | sed '0,/"Manual"/s//"Disabled"/' > failed.toml
+callboard report failed.toml | labelled 'Not checked'
+#> Not checked  SQL Server's account, tempdb folders and certificate on SQL1 and SQL2

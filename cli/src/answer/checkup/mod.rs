@@ -32,6 +32,7 @@ use callboard_diagnosis::findings::role_of_finding;
 use callboard_plan::advice::Proved;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::NodeSet;
+use callboard_sim::model::resource::Resource;
 use callboard_sim::model::verb::Action;
 use callboard_sim::placement::possible_owners;
 use callboard_sim::verdict::diagnosis::Defect;
@@ -100,9 +101,11 @@ pub(crate) fn add_reservations(answer: &mut Answer, checkup: &Checkup) {
     answer.state_first(MAX_LISTED, LabelV1::NotChecked, links::describe_other_sides(estate));
     answer.state_first(MAX_LISTED, LabelV1::NotChecked, origin::describe_uncollectable(estate));
     answer.state(LabelV1::Assumed, super::phrases::packages::describe_assumed_workstation(estate));
-    let passive =
-        |role| possible_owners(estate, role).difference(NodeSet::of(estate.groups[role].owner_node));
-    answer.add_all(takeover::unchecked_starts(estate, passive));
+    let idle = |instance: &Resource| {
+        let running = instance.starts_online.then_some(estate.groups[instance.group].owner_node);
+        possible_owners(estate, instance.group).difference(NodeSet::from_iter(running))
+    };
+    answer.add_all(takeover::unchecked_starts(estate, idle));
     answer.state_first(
         MAX_LISTED,
         LabelV1::Risk,

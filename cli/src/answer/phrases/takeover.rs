@@ -7,8 +7,8 @@ use callboard_sim::impact::fix::Fix;
 use callboard_sim::impact::readiness::{Gravity, MetObjection, Objection};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::flaw::{FlawEffect, FlawKind, TakeoverCondition};
-use callboard_sim::model::ids::{GroupId, NodeSet};
-use callboard_sim::model::resource::ResourceKind;
+use callboard_sim::model::ids::NodeSet;
+use callboard_sim::model::resource::{Resource, ResourceKind};
 use callboard_sim::verdict::{HarmKind, HarmedObject, RunEffects};
 use callboard_text::takeover::{describe_flaw, describe_objection_on, describe_remedy};
 
@@ -70,19 +70,23 @@ fn is_cause_of_failure(met: &MetObjection, harms: &BTreeSet<(HarmKind, HarmedObj
         && own.any(|(kind, _)| matches!(kind, HarmKind::RoleOffline | HarmKind::CommandFails))
 }
 
-/// Says on which of the `targets` of their roles nothing shows whether the clustered instances would start.
-pub(crate) fn unchecked_starts(estate: &Estate, targets: impl Fn(GroupId) -> NodeSet) -> Option<Statement> {
+/// Says on which of their `targets` nothing shows whether the clustered instances would start.
+pub(crate) fn unchecked_starts(estate: &Estate, targets: impl Fn(&Resource) -> NodeSet) -> Option<Statement> {
     let mut nodes = NodeSet::EMPTY;
     for instance in estate.resources.iter().filter(|one| matches!(one.kind, ResourceKind::SqlServer { .. })) {
-        let judged = instance.flaws.iter().filter(|flaw| flaw.kind.info().effect != FlawEffect::Warning);
+        // A disabled service is enabled at once, and then the rest decides.
+        let judged = instance.flaws.iter().filter(|flaw| {
+            flaw.kind.info().effect != FlawEffect::Warning && flaw.kind != FlawKind::ServiceDisabled
+        });
         let judged = instance.checked_on.start.union(judged.map(|flaw| flaw.node).collect());
-        nodes = nodes.union(targets(instance.group).difference(judged));
+        nodes = nodes.union(targets(instance).difference(judged));
     }
     (!nodes.is_empty()).then(|| {
         let clause = format!(
             "SQL Server's account, tempdb folders and certificate on {}",
             format_nodes(estate, nodes)
         );
-        Statement::new(LabelV1::NotChecked, clause).with_detail("`collect.ps1` reads them")
+        Statement::new(LabelV1::NotChecked, clause)
+            .with_detail("`collect.ps1` reads them while the instance runs")
     })
 }

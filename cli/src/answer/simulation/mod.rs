@@ -103,8 +103,9 @@ impl AssessedRun<'_> {
         self.add_reservations(&mut answer);
         self.add_failing_connections(&mut answer);
         takeover::add_objections(&mut answer, estate, effects);
-        answer
-            .add_all(takeover::unchecked_starts(estate, |role| effects.new_owners(self.initial_state, role)));
+        answer.add_all(takeover::unchecked_starts(estate, |one| {
+            effects.new_owners(self.initial_state, one.group)
+        }));
         answer.state(LabelV1::Effect, self.failbacks());
         answer.state(LabelV1::Effect, self.broken_promises());
         answer.state(LabelV1::Effect, self.aborted_packages());
