@@ -209,7 +209,7 @@ fn cluster_object(cluster: &LiveCluster) -> Json {
         "FixQuorum": u8::from(world.forced),
         "AvailableStorage": localized_role(cluster, AVAILABLE_STORAGE),
         "BuiltInAccounts": WindowsLanguage::detect(cluster).built_in_accounts(),
-        "Runs": !world.working_members().is_empty(),
+        "Runs": world.answers_commands(),
     })
 }
 

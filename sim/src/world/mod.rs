@@ -460,6 +460,12 @@ impl World {
         self.view.intersection(self.alive()).difference(elsewhere)
     }
 
+    /// Whether a member is left that is not frozen.
+    #[doc(hidden)]
+    pub fn answers_commands(&self) -> bool {
+        !self.working_members().difference(self.links.frozen_nodes).is_empty()
+    }
+
     /// Whether no node can use the witness, because of a fault or because the host of its share is down.
     pub fn witness_is_lost(&self) -> bool {
         !self.witness_reachable || self.witness_lost_at.is_some()

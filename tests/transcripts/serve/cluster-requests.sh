@@ -287,3 +287,11 @@ sed -n '/^\[\[promise/,$p' now/estate.toml
 #> after = "any-one-loss"
 #> group = "Kept"
 #> is = "Online"
+
+## A cluster whose last member is frozen answers no cmdlet
+callboard serve shipped:k2 <<'END' | grep -o '"Runs":[a-z]*,"SameSubnet'
+{"do":"step","words":["node-power-off","N2"],"wait":-1}
+{"do":"step","words":["node-hang","N1"],"wait":-1}
+END
+#> "Runs":true,"SameSubnet
+#> "Runs":false,"SameSubnet
