@@ -12,11 +12,18 @@ function Save-Result([string] $Instance) {
     if ($lines) { $lines | Set-Content "$PWD/query/$($Instance -replace '\\', '-').txt" }
 }
 
+# The mock takes a setting only through its cmdlet.
+function Invoke-Step([string[]] $Words) {
+    if ($Words -notcontains 'property=start-type') { return Invoke-CallboardStep -Words $Words }
+    $named = ConvertFrom-StringData ($Words -like '*=*' -join "`n")
+    Invoke-Command -ComputerName $named.node -ArgumentList $Words[1], $named.value { Set-Service -Name $args[0] -StartupType $args[1] }
+}
+
 if (-not (Test-Path "$PWD/before")) { ./collect.ps1 -All -Folder (New-Item -ItemType Directory "$PWD/before").FullName }
 Start-Sleep 3600
 foreach ($step in ConvertFrom-Json $Night -NoEnumerate | ForEach-Object { $_ }) {
     # The cluster may refuse an administrator's action, as it has in the simulation.
-    try { Invoke-CallboardStep -Words $step.words } catch { "refused: $($step.words): $_" }
+    try { Invoke-Step $step.words } catch { "refused: $($step.words): $_" }
 }
 Start-Sleep 1000
 
