@@ -195,3 +195,10 @@ grep -v 'server-name = "N2"' now.toml > desired.toml
 callboard plan now.toml desired.toml --override test -o plan.json > /dev/null
 grep -o -m 1 'First start [^.]*' plan.json
 #> First start N2, which is down
+
+## So does the rollback of a removed database
+group_estate 2019 'databases = ["Orders", "Stock"]' | sed 's/{ name = "N2"/&, state = "Down"/' > now.toml
+sed 's/, "Stock"//' now.toml > desired.toml
+callboard plan now.toml desired.toml --override test -o plan.json > /dev/null
+grep -o -m 1 'First start [^.]*' plan.json
+#> First start N2, which is down

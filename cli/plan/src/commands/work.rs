@@ -131,18 +131,23 @@ impl<'a> GroupWork<'a> {
     }
 
     pub(super) fn allow_seeding(&mut self, replica: &str, effect: Option<SqlFactV1>) {
+        self.start_if_down(replica);
         let grant = SqlActionV1::run(replica, alter_group(self.group, "GRANT CREATE ANY DATABASE"));
         self.work.push(SqlActionV1 { effect, starts_seeding: Some(self.group.to_owned()), ..grant });
     }
 
-    /// Joins a secondary to the group, and gives it every database.
-    pub(super) fn join(&mut self, replica: &str) {
+    fn start_if_down(&mut self, replica: &str) {
         if let Ok((view, id)) = self.after.find_replica(self.group, replica)
             && let node = &view.estate.cluster.nodes[view.replica_node(id)]
             && !node.starts_up
         {
             self.work.note(format!("First start {}, which is down.", node.name));
         }
+    }
+
+    /// Joins a secondary to the group, and gives it every database.
+    pub(super) fn join(&mut self, replica: &str) {
+        self.start_if_down(replica);
         self.work.run(replica, alter_group(self.group, "JOIN"), Some(self.reads.has_joined(replica)));
         let all_joined = self.reads.databases_have_joined(replica, None);
         match self.reads.databases() {
@@ -182,6 +187,7 @@ impl<'a> GroupWork<'a> {
 
     /// Asks for a restored copy of a database on secondaries.
     pub(super) fn restore(&mut self, database: &str, replicas: &[String]) {
+        replicas.iter().for_each(|replica| self.start_if_down(replica));
         let (old, replicas): (Vec<_>, Vec<_>) =
             replicas.iter().partition(|one| self.before.has_old_copy(one, database));
         if !old.is_empty() {
