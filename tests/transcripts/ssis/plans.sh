@@ -80,6 +80,7 @@ callboard plan ssis-own-role.toml --change ssis --ssis own-role | labelled Verdi
 edit 's/\["SALESSQL", "Disk"\]/["SALESSQL", "Data"]/; /name = "Address"/i { name = "Data", type = "Physical Disk", group = "Sales", volumes = ["S:"] },'
 edit "1a client = [{ name = 'PC', user = 'ops@corp.example', connects-to = 'SALESSQL' }]"
 callboard plan estate.toml --change ssis --ssis own-role --ssis-name ETL --ssis-address 192.0.2.40 | grep -o -e '^READY.*' -e 'Tell.*'
+callboard plan estate.toml --change ssis --ssis own-role --ssis-name ETL --ssis-address 192.0.2.40 --format checklist | grep -o -m 1 'After a rollback, tell[^.]*'
 sed 's/^group = \[/&{ name = "Etl", owner-node = "NODE2" }, /; /name = "Disk"\|name = "SSIS"/s/"Sales"/"Etl"/; s/"SQL Server", "Disk"/"ETL", "Disk"/' estate.toml |
     sed '/name = "Address"/{p; s/"Address"/"Address 2"/; s/Sales/Etl/; s/\.30/.40/}; /name = "SALESSQL"/{p; s/SALESSQL/ETL/; s/Sales/Etl/; s/Address/& 2/}' > kept.toml
 sed "s/connects-to = 'SALESSQL'/connects-to = 'ETL'/" kept.toml > told.toml
@@ -87,6 +88,7 @@ callboard plan estate.toml told.toml | labelled Verdict Problem
 callboard plan estate.toml kept.toml | labelled Verdict Problem
 #> READY  10 steps, with an outage, takes about 35 s, can be rolled back
 #> Tell the users on PC to connect to SSIS as ETL, and no longer as SALESSQL.
+#> After a rollback, tell the users on PC to connect to SSIS as SALESSQL again
 #> READY  9 steps, with an outage, takes about 35 s, can be rolled back
 #> NOT READY  blocked by a safety check; do not run this plan
 #> Problem  in step 9, SSIS on NODE1 does not serve the packages in folder P:\Packages

@@ -61,7 +61,10 @@ pub(super) fn after_rollback(plan: &Plan) -> Vec<String> {
     let restoration =
         job_steps(plan).map(|_| "After a rollback, restore any job steps that you have changed.");
     let resumption = running_packages(plan).map(|_| "After a rollback, resume the SSIS jobs.");
-    restoration.into_iter().chain(resumption).map(str::to_owned).collect()
+    let old_names = redirected_clients(plan).map(|((old, _), clients)| {
+        format!("After a rollback, tell the users on {clients} to connect to SSIS as {old} again.")
+    });
+    restoration.into_iter().chain(resumption).map(str::to_owned).chain(old_names).collect()
 }
 
 /// Asks to check each unread checkpoint with which a step starts SSIS.
@@ -157,16 +160,18 @@ fn lost_rights(plan: &Plan) -> Option<String> {
         .then(|| format!("Check who must keep access to the packages: {}.", clauses.join("; ")))
 }
 
-fn new_server_names(plan: &Plan) -> impl Iterator<Item = String> {
+/// Iterates over each old and new name of SSIS, with the list of the clients that type it.
+fn redirected_clients(plan: &Plan) -> impl Iterator<Item = ((&String, &String), String)> {
     let mut clients: BTreeMap<_, Vec<_>> = BTreeMap::new();
     for one in &plan.redirections {
         clients.entry((&one.from, &one.to)).or_default().push(one.client.clone());
     }
-    clients.into_iter().map(|((from, to), names)| {
-        format!(
-            "Tell the users on {} to connect to SSIS as {to}, and no longer as {from}.",
-            join_with_and(&names)
-        )
+    clients.into_iter().map(|(servers, names)| (servers, join_with_and(&names)))
+}
+
+fn new_server_names(plan: &Plan) -> impl Iterator<Item = String> {
+    redirected_clients(plan).map(|((from, to), clients)| {
+        format!("Tell the users on {clients} to connect to SSIS as {to}, and no longer as {from}.")
     })
 }
 
