@@ -103,3 +103,9 @@ callboard plan estate.toml --change ssis --ssis not-clustered | labelled Verdict
 #> 4   Write C:\Program Files\Microsoft SQL Server\150\DTS\Binn\MsDtsSrvr....  script on NODE2  -           remove it
 #> 10  Point SSIS on NODE2 to C:\Program Files\Microsoft SQL Server\150\DT...  script on NODE2  -           the old value
 #> 11  Start MsDtsServer150 on NODE2                                           script on NODE2  -           stop it
+
+## A wrong service name beside a missing file is left to the plan for SSIS
+edit 's/service-name = "MsDtsServer150"/service-name = "MsDtsServer", state = "Failed"/; s/file = \[[^]]*\]/file = []/'
+callboard report estate.toml | labelled Problem Note Try | grep -A 1 SSIS009
+#> Problem      the SSIS resource has the service name MsDtsServer, but the service of this version is MsDtsServer150 (SSIS009)
+#> Try          set "service-name" to MsDtsServer150; MsDtsServer is the service of SQL Server 2005; `plan` with `--change ssis --ssis same-role` has the steps

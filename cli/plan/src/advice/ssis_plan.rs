@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use callboard_diagnosis::checkup::{Checkup, Problem, Remedy, Symptom};
 use callboard_diagnosis::ssis_layout::present_layout;
 use callboard_sim::verdict::diagnosis::Defect;
+use callboard_validator::change::ssis::repair::correction_of;
 use callboard_validator::change::ssis::{self, Request};
 use callboard_validator::change::{ClusterDescription, LiveCluster};
 use callboard_validator::finding::Severity;
@@ -22,7 +23,9 @@ pub(super) fn is_open_about_ssis(problem: &Problem) -> bool {
     let implies =
         |what| problem.symptoms.iter().filter_map(Symptom::finding).any(|finding| finding.implies(what));
     let is_misconfigured = |one: &Symptom| {
-        one.unserved().is_some() || matches!(one, Symptom::Defect(Defect::WrongConfiguration(..)))
+        one.unserved().is_some()
+            || matches!(one, Symptom::Defect(Defect::WrongConfiguration(..)))
+            || one.finding().is_some_and(|finding| correction_of(finding.code).is_some())
     };
     !matches!(problem.remedy, Remedy::Change(_))
         && (problem.symptoms.iter().any(is_misconfigured) || implies(Implication::ConcernsSsis))
@@ -55,6 +58,10 @@ pub(super) fn offer(checkup: &mut Checkup, stated: &ClusterDescription, gate: &G
         let problem = &mut checkup.problems[at];
         let plan = SsisPlan::new(Proved::by_gate(), layout, managers.clone());
         problem.ssis_plan = is_open_about_ssis(problem).then_some(plan);
+        // A smaller fix that has failed is no longer all that is known.
+        if problem.ssis_plan.is_some() && matches!(problem.remedy, Remedy::Refuted(..)) {
+            problem.remedy = Remedy::Untried;
+        }
     }
     Some(())
 }
