@@ -7,7 +7,7 @@ $ErrorActionPreference = 'Stop'
 # The position that each file records, by the hash of its plan.
 $positions = @{
     '6f0b7176d4f4' = 5; '947098aef47e' = 0; '2094bb4da4b7' = 0; '8a0ca4afed25' = 16; 'f81c16b5a1ab' = 16; 'e5502448eb67' = 1
-    '9671a140e3b8' = 3; '5f0f906341c3' = 0; 'db674ed24c13' = 8; '619fb96c7033' = 5; 'b83917b41176' = 3
+    '9671a140e3b8' = 3; '5f0f906341c3' = 0; 'db674ed24c13' = 8; '619fb96c7033' = 5; 'b83917b41176' = 3; 'e51e61f62436' = 3
 }
 $files = @(Get-ChildItem "$PSScriptRoot/../released/files" -Recurse -Filter 'progress-*.txt')
 if ($files.Count -ne $positions.Count) { throw "There are $($files.Count) files, but $($positions.Count) positions." }

@@ -20,6 +20,7 @@ RELEASES: dict[str, list[str]] = {
     "2f286231": [],
     "3ca6dbec": [],
     "5ac4eea7": [],
+    "29c1f981": [],
 }
 
 

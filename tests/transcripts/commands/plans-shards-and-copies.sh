@@ -9,11 +9,11 @@ END
 sed 's/threshold = 1/threshold = 2/' now.toml > desired.toml
 callboard plan now.toml desired.toml --format checklist | sed 's/`[0-9a-f]\{12,\}`/HASH/' | grep HASH
 #> Hash to approve: HASH
-#> SHA-256 of the unsigned `apply.ps1` of callboard 0.3.0: HASH
+#> SHA-256 of the unsigned `apply.ps1` of callboard 0.4.0: HASH
 echo "cluster.name = 'SHOPCLU'" | tee -a now.toml >> desired.toml
 callboard plan now.toml desired.toml --format checklist | sed 's/`[0-9a-f]\{12,\}`/HASH/' | grep HASH
 #> Cluster SHOPCLU. Hash to approve: HASH
-#> SHA-256 of the unsigned `apply.ps1` of callboard 0.3.0: HASH
+#> SHA-256 of the unsigned `apply.ps1` of callboard 0.4.0: HASH
 
 ## The check list of a closed gate has its reasons and no steps, and an override makes the verdict conditional
 cat > now.toml <<'END'

@@ -250,22 +250,22 @@ for name in automatic build last-copy spns; do
     callboard apply $name.json | labelled Verdict Problem Exit | grep -v '^           '
     callboard plan $name.json | labelled Verdict Exit
 done
-#> STALE  this plan is from version 0.2.6, and callboard 0.3.0 would run other commands
+#> STALE  this plan is from version 0.2.6, and callboard 0.4.0 would run other commands
 #> Problem  at the first difference, the plan has step 4 (Add the replica NEW1 to Ord):
 #>          this version has step 4 (Add the replica NEW1 to Ord):
 #> [exit 3]
 #> READY  12 steps, with an outage, no full rollback
-#> STALE  this plan is from version 0.2.6, and callboard 0.3.0 would run other commands
+#> STALE  this plan is from version 0.2.6, and callboard 0.4.0 would run other commands
 #> Problem  at the first difference, the plan has step 2 (Add the replica N3 to Ord):
 #>          this version has step 2 (Add the replica N3 to Ord):
 #> [exit 3]
 #> READY  4 steps, with an outage, no full rollback
-#> STALE  this plan is from version 0.2.6, and callboard 0.3.0 would run other commands
+#> STALE  this plan is from version 0.2.6, and callboard 0.4.0 would run other commands
 #> Problem  at the first difference, the plan has step 3 (Remove the database Archive from Ord):
 #>          this version has step 3 (Add the replica N3 to Ord):
 #> [exit 3]
 #> READY  8 steps, with an outage, no full rollback
-#> STALE  this plan is from version 0.2.6, and callboard 0.3.0 would run other commands
+#> STALE  this plan is from version 0.2.6, and callboard 0.4.0 would run other commands
 #> Problem  at the first difference, the plan has step 8 (Remove the replica N1 from Ord):
 #>          this version has step 8 (Move the SPNs of ORDLSN from svc-old to svc-new):
 #> [exit 3]

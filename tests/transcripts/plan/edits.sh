@@ -131,17 +131,17 @@ for name in account copies spns; do
     callboard apply plan.json | labelled Verdict Problem Exit | grep -v '^           '
     callboard plan plan.json | labelled Verdict Exit
 done
-#> STALE  this plan is from version 0.2.6, and callboard 0.3.0 would run other commands
+#> STALE  this plan is from version 0.2.6, and callboard 0.4.0 would run other commands
 #> Problem  at the first difference, the plan has step 1 (Change the setting directory):
 #>          this version has step 1 (Create the account svc-new in Active Directory):
 #> [exit 3]
 #> READY  5 steps, with an outage, can be rolled back
-#> STALE  this plan is from version 0.2.6, and callboard 0.3.0 would run other commands
+#> STALE  this plan is from version 0.2.6, and callboard 0.4.0 would run other commands
 #> Problem  at the first difference, the plan has step 1 (Copy login "report_ro" from RPT to N1):
 #>          this version has step 1 (Remove the replica RPT from Sales):
 #> [exit 3]
 #> READY  2 steps, no outage, no full rollback
-#> STALE  this plan is from version 0.2.6, and callboard 0.3.0 would run other commands
+#> STALE  this plan is from version 0.2.6, and callboard 0.4.0 would run other commands
 #> Problem  at the first difference, the plan has step 1 (Change the setting directory):
 #>          this version has step 1 (Create the account svc-new in Active Directory):
 #> [exit 3]

@@ -44,7 +44,7 @@ done
 gzip -dc "$PROJECT/tests/released/files/written-d0b8ea07/ssis-plan.json.gz" > plan.json
 callboard apply plan.json | without_basis
 callboard plan plan.json -o new-plan.json | labelled Verdict Result
-#> STALE  this plan is from version 0.2.3, and callboard 0.3.0 would run other commands
+#> STALE  this plan is from version 0.2.3, and callboard 0.4.0 would run other commands
 #>
 #> Problem  at the first difference, the plan has step 4 (Copy the packages to E:\Packages):
 #>            Request-Confirmation -Id '08edab62' -IfAny @((Test-Package -Node 'ERPDB01' -Path 'C:\Program Files\Microsoft SQL Server\150\DTS\Packages'), (Test-Package -Node 'ERPDB02' -Path 'C:\Program Files\Microsoft SQL Server\150\DTS\Packages')) -Task 'Copy the packages from C:\Program Files\Microsoft SQL Server\150\DTS\Packages on ERPDB01 and ERPDB02 to E:\Packages, with their subfolders, and overwrite none (robocopy /E /XC /XN /XO). Compare those of the same name. Keep the originals, and let nobody save packages until the plan is done.'
@@ -68,7 +68,7 @@ callboard apply plan.json --backend script | labelled Verdict Caution Note Next 
 callboard plan plan.json -o new-plan.json > /dev/null
 callboard apply new-plan.json --backend script
 cmp apply.ps1 approved.ps1
-#> STALE  this plan is from version 0.2.3, and callboard 0.3.0 would run other commands
+#> STALE  this plan is from version 0.2.3, and callboard 0.4.0 would run other commands
 #> Caution  the plan's own commands were not rehearsed again; read the difference first, because it may correct a mistake
 #> Note     that script can also roll the change back:
 #>            .\apply.ps1 -Undo

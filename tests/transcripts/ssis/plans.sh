@@ -49,7 +49,7 @@ gunzip < "$PROJECT/tests/fixtures/ssis-shop/plan-of-0.2.6.json.gz" > plan.json
 callboard apply plan.json | labelled Verdict Next Exit
 callboard plan plan.json | labelled Verdict
 callboard plan plan.json --format checklist | grep -o -m 1 'NODE2 and D:.Packages on NODE1'
-#> STALE  this plan is from version 0.2.6, and callboard 0.3.0 would run other commands
+#> STALE  this plan is from version 0.2.6, and callboard 0.4.0 would run other commands
 #> Next     plan again from the estates in the plan file:
 #>            callboard plan plan.json -o new-plan.json
 #> [exit 3]
@@ -61,7 +61,7 @@ gunzip < "$PROJECT/tests/fixtures/ssis-shop/start-of-0.2.5.json.gz" > plan.json
 callboard apply plan.json | labelled Verdict Exit
 callboard plan plan.json -o new-plan.json > /dev/null
 grep -o '"title": ".*checkpoint.*"' new-plan.json
-#> STALE  this plan is from version 0.2.5, and callboard 0.3.0 would run other commands
+#> STALE  this plan is from version 0.2.5, and callboard 0.4.0 would run other commands
 #> [exit 3]
 #> "title": "Remove the registry checkpoint of SSIS"
 #> "title": "Add a registry checkpoint to SSIS"

@@ -261,5 +261,5 @@ callboard gate plan.json --current stopped.toml --approved "$(sed -n 's/^  "hash
 
 ## A plan of 0.2.6 that counts on a stopped primary is stale
 callboard apply "$PROJECT/tests/fixtures/plan-with-stopped-primary.json" | labelled Verdict Exit
-#> STALE  this plan is from version 0.2.6, and callboard 0.3.0 would run other commands
+#> STALE  this plan is from version 0.2.6, and callboard 0.4.0 would run other commands
 #> [exit 3]
