@@ -7,10 +7,11 @@ export CALLBOARD_EXTRAS
 
 here() { command -v "$1" >/dev/null; }
 
-# Begins the list to which this script, the scripts that it calls and the tests add what they skip.
+# Begins the list to which this script, the scripts that it calls and the tests add what they skip. From here on, a test
+# fails without its tool, unless `unavailable` has named that tool.
 begin_skips() {
     mkdir -p target
-    export CALLBOARD_SKIPS=$PWD/target/skipped-${0##*/}.txt
+    export CALLBOARD_SKIPS=$PWD/target/skipped-${0##*/}.txt CALLBOARD_UNAVAILABLE=''
     : >"$CALLBOARD_SKIPS"
 }
 
@@ -20,6 +21,12 @@ skip() {
         exit 1
     fi
     echo "skipped: $*" | tee -a "${CALLBOARD_SKIPS:-/dev/null}"
+}
+
+# unavailable TOOL WHAT: lets the tests be ignored that need a tool of tests/src/tools.rs, which this machine cannot get.
+unavailable() {
+    skip "$2"
+    CALLBOARD_UNAVAILABLE+=" $1"
 }
 
 skip_script() {
@@ -43,6 +50,8 @@ apt_install() {
         echo "note: could not install $*, which needs root on Debian 12"
 }
 
+can_apt_install() { [ "$(id -u)" = 0 ] && here apt-get; }
+
 has_pester() { here pwsh && pwsh -NoProfile -Command 'Import-Module Pester -MinimumVersion 5.0 -ErrorAction Stop' >/dev/null 2>&1; }
 
 # The packed PowerShell compiles itself at each start; Microsoft's usual build, which conda-forge has, does not. What is
@@ -57,7 +66,7 @@ install_precompiled_powershell() {
     export DOTNET_EnableDiagnostics=0 POWERSHELL_TELEMETRY_OPTOUT=1 POWERSHELL_UPDATECHECK=Off
 }
 
-# Puts PowerShell on the PATH if it can be had. The tests that need Pester as well skip themselves without it.
+# Puts PowerShell on the PATH if it can be had.
 find_powershell() {
     local packed=$CALLBOARD_EXTRAS/pwsh/pwsh-linux-x64.tar.xz
     # As in tests/src/powershell.rs, which says why.
@@ -70,7 +79,42 @@ find_powershell() {
         install_precompiled_powershell
     fi
     here pwsh || install_precompiled_powershell
-    here pwsh || skip "the checks that need PowerShell 7. Install it (https://aka.ms/install-powershell), or micromamba, which fetches it"
+    if here pwsh; then
+        has_pester || [ -e "$packed" ] || unavailable pester "the checks that need Pester 5"
+    elif here micromamba || [ -e "$packed" ]; then
+        echo "error: the installation of PowerShell failed" >&2
+        exit 1
+    else
+        unavailable powershell "the checks that need PowerShell 7. Install it (https://aka.ms/install-powershell), or micromamba, which fetches it"
+    fi
+}
+
+find_python() {
+    here python3 || apt_install python3
+    here python3 || can_apt_install || unavailable python "the checks that need Python"
+}
+
+find_browser() {
+    if here npm; then
+        npm ci --prefix tests/browser --ignore-scripts --no-audit --no-fund
+        node tests/browser/find-chromium.js || apt_install chromium fonts-liberation
+        node tests/browser/find-chromium.js >/dev/null || can_apt_install || unavailable browser "the checks that need Chromium"
+    else
+        unavailable browser "the scripts of the pages, which need Node.js 26"
+    fi
+}
+
+find_samples() {
+    [ -d "$CALLBOARD_EXTRAS/samples" ] || unavailable samples "the checks on the sample files that tests/README.md lists"
+}
+
+# Installs what the suites need besides Rust.
+find_test_tools() {
+    find_python
+    find_powershell
+    find_browser
+    find_samples
+    .ci/tsql-parser
 }
 
 # Like `find_powershell`, for a script that can do nothing without it.

@@ -180,7 +180,7 @@ impl Shape {
 }
 
 #[test]
-#[cfg_attr(not(thorough), ignore = "in .ci/run")]
+#[cfg_attr(not(thorough), ignore = "in cargo thorough")]
 fn every_shape_is_checked_in_proportion_to_its_size() {
     // Allocations are counted for each thread.
     std::thread::scope(|scope| {
@@ -191,7 +191,7 @@ fn every_shape_is_checked_in_proportion_to_its_size() {
 }
 
 #[test]
-#[ignore = "long: .ci/full"]
+#[ignore = "long: in .ci/full"]
 fn every_large_shape_is_too() {
     assert_in_proportion(SHAPES, [128 * 1024, 512 * 1024, 2 * 1024 * 1024]);
 }

@@ -155,7 +155,7 @@ impl Drop for ProgressLine {
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
 
     fn shown_at(clock: &ProgressClock, milliseconds: u64) -> String {

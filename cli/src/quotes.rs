@@ -45,7 +45,7 @@ fn garbled_folder(argument: &str) -> Option<(&str, &str)> {
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
 
     #[test]

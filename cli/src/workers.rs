@@ -173,7 +173,7 @@ impl Files for BorrowedFiles<'_> {
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use callboard_validator::files::MemoryFiles;
 
     use super::*;

@@ -2,19 +2,20 @@
 
 use std::process::Command;
 
-use crate::skips::skip;
+use crate::tools::Tool;
 use crate::workspace;
 
-/// Runs a test script on some pages, given as file name and content. Without a browser it says so and does nothing.
+/// Runs a test script on some pages, given as file name and content. Without a browser, the test is ignored.
 ///
 /// # Panics
 ///
-/// If the script fails; or if there is no browser and `CALLBOARD_NEEDS_BROWSER` is set.
+/// If the script fails.
 pub fn run(script: &str, pages: &[(&str, String)]) {
-    if let Err(why) = availability() {
-        assert!(std::env::var_os("CALLBOARD_NEEDS_BROWSER").is_none(), "{why}");
-        return skip(&format!("tests/browser/{script}"), why);
+    let finds_chromium = node().arg("find-chromium.js").output().is_ok_and(|found| found.status.success());
+    if !finds_chromium || !workspace().join("tests/browser/node_modules").exists() {
+        Tool::Browser.abandon_test();
     }
+
     let folder = crate::scratch::folder();
     for (name, page) in pages {
         std::fs::write(folder.path().join(name), page).expect("the folder is writable");
@@ -28,17 +29,4 @@ fn node() -> Command {
     let mut command = Command::new("node");
     command.current_dir(workspace().join("tests/browser"));
     command
-}
-
-fn availability() -> Result<(), &'static str> {
-    match node().arg("find-chromium.js").output() {
-        Err(_) => Err("Node.js is not on PATH"),
-        Ok(found) if !found.status.success() => {
-            Err("Chromium is not on PATH, and CALLBOARD_CHROMIUM does not name it")
-        }
-        Ok(_) if !workspace().join("tests/browser/node_modules").exists() => {
-            Err("run `npm ci` in tests/browser first")
-        }
-        Ok(_) => Ok(()),
-    }
 }

@@ -5,7 +5,7 @@ use std::fs;
 use crate::changes::TestFolder;
 use crate::saved_results;
 use crate::saved_results::{Format, run_query};
-use crate::served::run_script_or_skip;
+use crate::served::run_script;
 
 /// The results of the query on an instance, as `sqlcmd -W` prints them.
 pub fn query_output(change: &TestFolder, server: &str, faults: &str) -> String {
@@ -25,7 +25,7 @@ pub fn collector_script(change: &TestFolder, folder: &str, before: &str) -> Stri
 pub fn run_jobs(change: &TestFolder, script: &str) {
     change.run("import --weekly -o @weekly.ps1");
     change.run("import --collector -o @collect.ps1");
-    run_script_or_skip(change, &format!(". $env:TESTS/weekly/job.ps1; {script}"));
+    run_script(change, &format!(". $env:TESTS/weekly/job.ps1; {script}"));
 }
 
 /// Saves the query results of some servers into a folder, as they were on `day`.

@@ -9,17 +9,14 @@ pub use std::os::windows::fs::symlink_file as symlink;
 use std::process::Command;
 use std::sync::LazyLock;
 
-use crate::skips::skip_test;
+use crate::tools::Tool;
 
-/// A command that starts Python 3.11 or later. Where there is none, it prints that the test is skipped.
-pub fn python_or_skip() -> Option<Command> {
+/// A command that starts Python 3.11 or later. Where there is none, the test is ignored.
+pub fn python() -> Command {
     // The installer for Windows provides no `python3`.
     static PROGRAM: LazyLock<Option<String>> =
         LazyLock::new(|| ["python3", "python"].into_iter().find_map(find_interpreter));
-    if PROGRAM.is_none() {
-        skip_test("it needs Python 3.11 or later");
-    }
-    PROGRAM.as_ref().map(Command::new)
+    Command::new(PROGRAM.as_ref().unwrap_or_else(|| Tool::Python.abandon_test()))
 }
 
 /// Returns the file of the interpreter that a command starts. The script of a version manager in front of it can take

@@ -4,30 +4,23 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::sync::LazyLock;
 
-use crate::skips::skip;
+use crate::tools::Tool;
 use crate::workspace;
 
-/// A command that starts it, or why there is none.
-pub fn command() -> Result<Command, &'static str> {
-    static PROGRAM: LazyLock<Result<PathBuf, &str>> = LazyLock::new(find);
-    PROGRAM.clone().map(|program| quiet(&program))
+/// Returns a command that starts it. Where there is none, the test is ignored.
+pub fn command() -> Command {
+    static PROGRAM: LazyLock<Option<PathBuf>> = LazyLock::new(find);
+    quiet(PROGRAM.as_ref().unwrap_or_else(|| Tool::PowerShell.abandon_test()))
 }
 
-/// Like [`command`], but prints that the test is skipped where there is no PowerShell.
-pub fn or_skip(test: &str) -> Option<Command> {
-    command().inspect_err(|why| skip(test, why)).ok()
-}
-
-/// Like [`or_skip`], for a test that also needs Pester.
-pub fn with_pester_or_skip(test: &str) -> Option<Command> {
-    let import = or_skip(test)?
-        .args(["-Command", "Import-Module Pester -MinimumVersion 5.0 -ErrorAction Stop"])
-        .output();
+/// Like [`command`], for a test that also needs Pester.
+pub fn with_pester() -> Command {
+    let import =
+        command().args(["-Command", "Import-Module Pester -MinimumVersion 5.0 -ErrorAction Stop"]).output();
     if !import.is_ok_and(|output| output.status.success()) {
-        skip(test, "it needs Pester 5: pwsh -Command 'Install-Module Pester -Scope CurrentUser -Force'");
-        return None;
+        Tool::Pester.abandon_test();
     }
-    or_skip(test)
+    command()
 }
 
 /// The path of a file below `tests/powershell`.
@@ -46,25 +39,23 @@ fn quiet(program: &Path) -> Command {
     command
 }
 
-fn find() -> Result<PathBuf, &'static str> {
+fn find() -> Option<PathBuf> {
     let succeeds = |command: &mut Command| command.output().is_ok_and(|output| output.status.success());
     let starts = |program: &PathBuf| succeeds(quiet(program).args(["-Command", "exit 0"]));
     // The packed one is a program for Linux.
     if !cfg!(target_os = "linux") {
-        return Some("pwsh".into()).filter(starts).ok_or("pwsh is not on PATH");
+        return Some("pwsh".into()).filter(starts);
     }
     let folder = workspace().join("target/tmp");
     let unpacked = folder.join("pwsh/pwsh");
     if let Some(program) = ["pwsh".into(), unpacked.clone()].into_iter().find(starts) {
-        return Ok(program);
+        return Some(program);
     }
-    let packed = crate::extra("pwsh/pwsh-linux-x64.tar.xz").ok_or("pwsh is not on PATH")?;
+    let packed = crate::extra("pwsh/pwsh-linux-x64.tar.xz")?;
     if std::fs::create_dir_all(&folder).is_err()
         || !succeeds(Command::new("tar").arg("-xJf").arg(packed).current_dir(&folder))
     {
-        return Err("pwsh is not on PATH, and no packed one can be unpacked");
+        return None;
     }
-    Some(unpacked)
-        .filter(starts)
-        .ok_or("the packed pwsh does not start; .ci/run names the libraries that it needs")
+    Some(unpacked).filter(starts)
 }

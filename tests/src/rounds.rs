@@ -67,7 +67,7 @@ impl Rounds {
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
 
     #[test]

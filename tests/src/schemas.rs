@@ -3,17 +3,17 @@
 
 use std::io::{BufRead, BufReader, Write};
 use std::process::{Child, Command, Stdio};
-use std::sync::{LazyLock, Mutex, Once};
+use std::sync::{LazyLock, Mutex};
 
 use serde_json::Value;
 
-use crate::{build_executable, callboard, skips};
+use crate::{build_executable, callboard};
 
 static CHECKER: LazyLock<String> =
     LazyLock::new(|| build_executable(&["--example", "check-schema", "--features", "schemas"]));
 
-/// A JSON Schema, ready to check values. It checks nothing unless the tests are thorough.
-pub struct Schema(Option<Mutex<Checker>>);
+/// A JSON Schema, ready to check values. Only thorough tests should make one.
+pub struct Schema(Mutex<Checker>);
 
 impl Schema {
     /// Returns the schema that `callboard schema NAME` prints.
@@ -23,18 +23,13 @@ impl Schema {
 
     /// Compiles a schema.
     pub fn new(schema: &Value) -> Schema {
-        static NOTICE: Once = Once::new();
-        if !cfg!(thorough) {
-            NOTICE.call_once(|| skips::skip("the JSON Schemas", "they need `cargo thorough`"));
-        }
-        Schema(cfg!(thorough).then(|| Mutex::new(Checker::start(schema))))
+        Schema(Mutex::new(Checker::start(schema)))
     }
 
     /// Fails with every place at which `value` breaks the schema.
     #[track_caller]
     pub fn assert_valid(&self, value: &Value) {
-        let Some(checker) = &self.0 else { return };
-        let errors = checker.lock().expect("the checker has not failed before").list_errors(value);
+        let errors = self.0.lock().expect("the checker has not failed before").list_errors(value);
         assert_eq!(errors, [""; 0]);
     }
 }

@@ -5,17 +5,16 @@ use std::process::Command;
 use serde_json::Value;
 
 use crate::changes::TestFolder;
-use crate::skips::skip_test;
+use crate::tools::Tool;
 use crate::{powershell, workspace};
 
 /// Returns a command that starts PowerShell in the folder, with `current.toml` as its cluster.
-/// Without PowerShell, it reports the test as skipped.
-pub fn session_or_skip(change: &TestFolder) -> Option<Command> {
+/// Without PowerShell, the test is ignored.
+pub fn session(change: &TestFolder) -> Command {
     if cfg!(windows) {
-        skip_test("the PowerShell module of `serve` does not run on Windows");
-        return None;
+        Tool::Unix.abandon_test();
     }
-    let mut command = powershell::command().inspect_err(|why| skip_test(why)).ok()?;
+    let mut command = powershell::command();
     assert_eq!(change.run("serve --module @modules").code, 0);
     let program = command.get_program().to_owned();
     command.env("PWSH", program).current_dir(change.0.path()).env_remove("COMPUTERNAME").envs([
@@ -27,12 +26,12 @@ pub fn session_or_skip(change: &TestFolder) -> Option<Command> {
         ("TESTS", powershell::file("").to_str().unwrap()),
         ("NO_COLOR", "1"),
     ]);
-    Some(command)
+    command
 }
 
-/// Runs a script that must not fail, with `harness.ps1`. Returns `false` if it was skipped for want of PowerShell.
-pub fn run_script_or_skip(change: &TestFolder, script: &str) -> bool {
-    let Some(mut command) = session_or_skip(change) else { return false };
+/// Runs a script that must not fail, with `harness.ps1`.
+pub fn run_script(change: &TestFolder, script: &str) {
+    let mut command = session(change);
     change.write("test.ps1", &format!(". $env:HARNESS; $null = . {{ {script}\n}}"));
     let output =
         command.env("HARNESS", powershell::file("harness.ps1")).args(["-File", "test.ps1"]).output().unwrap();
@@ -42,7 +41,6 @@ pub fn run_script_or_skip(change: &TestFolder, script: &str) -> bool {
         String::from_utf8_lossy(&output.stderr),
         String::from_utf8_lossy(&output.stdout)
     );
-    true
 }
 
 /// Returns the answers of a cluster to requests of the protocol.

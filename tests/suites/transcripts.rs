@@ -1,20 +1,19 @@
 //! Sessions at a terminal: each file below `transcripts/` is shell commands, with what they print in `#>` lines.
 //!
-//! A line `## SENTENCE` begins a case and says what it shows. `TRANSCRIPTS=WORD` runs the files whose path has that word.
-//! Without it, the quick tests run a share of the files.
+//! A line `## SENTENCE` begins a case and says what it shows. Each file is a test, such as `transcripts::plan/edits.sh`.
 
 use std::path::Path;
 use std::process::{Command, Stdio};
-use std::sync::Mutex;
 
 use callboard::disk::files_below;
+use callboard_tests::harness::Harness;
 use callboard_tests::{program, workspace};
 
 /// What all cases begin with. A folder may add its own `prelude.sh`.
 const PRELUDE: &str = include_str!("../transcripts/prelude.sh");
 const PRINTED: &str = "#>";
-/// The quick tests run one in so many files.
-const QUICK_SHARE_OF_FILES: u32 = 4;
+/// The first line of a file that the quick tests leave out, like `#[test(thorough)]`.
+const THOROUGH: &str = "# Tier: thorough\n";
 /// Printed in place of each block of `#>` lines, to tell whose output is whose.
 const MARK: &str = "<end of block>\n";
 
@@ -61,12 +60,13 @@ fn output_of(script: &str) -> String {
 fn differences(path: &Path) -> Vec<String> {
     let text = std::fs::read_to_string(path).unwrap();
     let prelude = std::fs::read_to_string(path.with_file_name("prelude.sh")).unwrap_or_default();
-    let lines: Vec<&str> = text.split_inclusive('\n').collect();
+    let tier = if text.starts_with(THOROUGH) { THOROUGH } else { "" };
+    let lines: Vec<&str> = text[tier.len()..].split_inclusive('\n').collect();
     let cases = lines.chunk_by(|_, next| !next.starts_with("## "));
     let (written, today): (Vec<_>, Vec<_>) =
         cases.map(|case| (case.concat(), replayed(&prelude, case))).unzip();
     if std::env::var_os("UPDATE").is_some() {
-        std::fs::write(path, today.concat()).unwrap();
+        std::fs::write(path, tier.to_owned() + &today.concat()).unwrap();
         return Vec::new();
     }
     let differing = written.iter().zip(&today).filter(|(written, today)| written != today);
@@ -79,38 +79,21 @@ fn differences(path: &Path) -> Vec<String> {
         .collect()
 }
 
-#[test]
-#[cfg_attr(not(target_os = "linux"), ignore = "the transcripts need sh and the GNU tools")]
-fn commands_print_what_their_transcripts_say() {
-    let word = std::env::var("TRANSCRIPTS").unwrap_or_default();
-    let mut files = files_below(&workspace().join("tests/transcripts"), &["sh"]);
-    files.retain(|path| path.to_string_lossy().contains(&word) && !path.ends_with("prelude.sh"));
-    assert!(!files.is_empty(), "no transcript has `{word}` in its path");
-    if !cfg!(thorough) && word.is_empty() && std::env::var_os("UPDATE").is_none() {
-        // A file is chosen by its own name, so that a new one does not change which others run.
-        files.retain(|path| {
-            path.file_name()
-                .unwrap()
-                .to_string_lossy()
-                .bytes()
-                .map(u32::from)
-                .sum::<u32>()
-                .is_multiple_of(QUICK_SHARE_OF_FILES)
+/// Adds a test for each file.
+pub(crate) fn add_to(harness: &mut Harness) {
+    let folder = workspace().join("tests/transcripts");
+    let ignored_because = (!cfg!(target_os = "linux")).then_some("the transcripts need sh and the GNU tools");
+
+    for path in files_below(&folder, &["sh"]).into_iter().filter(|path| !path.ends_with("prelude.sh")) {
+        let name =
+            format!("transcripts::{}", path.strip_prefix(&folder).unwrap().display()).replace('\\', "/");
+        let is_thorough = std::fs::read_to_string(&path).unwrap().starts_with(THOROUGH);
+
+        harness.add(name, is_thorough, ignored_because, move || {
+            let found = differences(&path);
+            assert!(found.is_empty(), "{}", found.join("\n"));
         });
     }
-    let (waiting, found) = (Mutex::new(files), Mutex::new(Vec::new()));
-    let next = || waiting.lock().unwrap().pop();
-    std::thread::scope(|scope| {
-        for _ in 0..std::thread::available_parallelism().map_or(1, usize::from) {
-            scope.spawn(|| {
-                while let Some(differences) = next().map(|path| differences(&path)) {
-                    found.lock().unwrap().extend(differences);
-                }
-            });
-        }
-    });
-    let found = found.into_inner().unwrap();
-    assert!(found.is_empty(), "{}", found.join("\n"));
 }
 
 #[test]

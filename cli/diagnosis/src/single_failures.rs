@@ -315,7 +315,7 @@ fn single_faults(downtime: &AvailabilityGroupDowntime) -> impl Iterator<Item = &
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
 
     #[test]

@@ -387,7 +387,7 @@ fn merge(groups: &mut Vec<Group>, new: Group) {
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::is_named_after;
 
     #[test]

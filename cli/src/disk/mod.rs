@@ -207,7 +207,7 @@ fn is_dangling_link(path: &Path) -> bool {
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::is_windows_device;
 
     #[test]

@@ -90,7 +90,7 @@ impl fmt::Display for KebabCaseDisplay<'_> {
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
 
     #[test]

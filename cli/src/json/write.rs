@@ -86,7 +86,7 @@ fn write_escaped_line(line: &str, out: &mut impl Write) -> io::Result<()> {
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
 
     #[test]

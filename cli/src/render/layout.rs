@@ -159,7 +159,7 @@ fn wrap_to_width(text: &str, width: Option<usize>) -> Vec<String> {
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
 
     #[test]

@@ -226,7 +226,7 @@ pub(crate) fn print_source_ids(entries: &[&Entry], out: &mut dyn Write) -> io::R
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
 
     #[test]

@@ -68,7 +68,7 @@ impl TimeAxisV1 {
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
 
     #[test]

@@ -155,7 +155,7 @@ fn csp_source_hash(source: &str) -> String {
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
 
     #[test]

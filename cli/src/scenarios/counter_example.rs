@@ -93,7 +93,7 @@ pub(crate) fn save_all_files(paths: &[PathBuf], texts: &[String], force: bool) -
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
 
     #[test]

@@ -1,11 +1,11 @@
 //! A request that combines changes is as safe as a single one, up to a migration to new servers.
 
 use callboard_tests::changes::TestFolder;
-use callboard_tests::served::run_script_or_skip;
+use callboard_tests::served::run_script;
 use callboard_tests::tables::{assert_seeds_hold, long_seed_range};
 
 fn assert_passes(calls: &str) {
-    run_script_or_skip(&TestFolder::between("", ""), &format!(". $env:TESTS/migration.ps1; {calls}"));
+    run_script(&TestFolder::between("", ""), &format!(". $env:TESTS/migration.ps1; {calls}"));
 }
 
 #[test]
@@ -46,7 +46,7 @@ fn slow_clustered_instances_move_to_new_nodes() {
 }
 
 fn assert_disturbed_runs(calls: &str) {
-    run_script_or_skip(&TestFolder::between("", ""), &format!(". $env:TESTS/disturbed.ps1; {calls}"));
+    run_script(&TestFolder::between("", ""), &format!(". $env:TESTS/disturbed.ps1; {calls}"));
 }
 
 #[test]

@@ -4,15 +4,13 @@ use callboard_tests::changes::{SHARE_FOR_DISK, TestFolder, clustering_ssis, esta
 use callboard_tests::drawn_changes::drawn_change;
 use callboard_tests::plans::assert_arrived;
 use callboard_tests::powershell;
-use callboard_tests::served::{run_script_or_skip, session_or_skip};
+use callboard_tests::served::{run_script, session};
 
 #[test]
 #[ignore = "long: in .ci/full"]
 fn killed_after_any_command_the_documented_procedure_finishes_or_goes_back() {
     let change = clustering_ssis().handed_over("");
-    if !run_script_or_skip(&change, "Test-EveryKill; Test-Checklist") {
-        return;
-    }
+    run_script(&change, "Test-EveryKill; Test-Checklist");
     assert_eq!(assert_arrived(&change), 2 * (17 + 12) + 3);
     // `diff` shares no code with `plan`.
     let differences = |state: &str, goal| -> Vec<String> {
@@ -36,11 +34,10 @@ fn everyday_changes_arrive_and_go_back_by_script_and_by_hand() {
     let script = changes.iter().map(|(name, change)| {
         format!("Write-Host '{name}'; Open-Folder '{}'; Test-ThereAndBack\n", change.0.path().display())
     });
-    if run_script_or_skip(&changes[0].1, &script.collect::<String>()) {
-        for (name, change) in &changes {
-            println!("{name}");
-            assert_eq!(assert_arrived(change), 4);
-        }
+    run_script(&changes[0].1, &script.collect::<String>());
+    for (name, change) in &changes {
+        println!("{name}");
+        assert_eq!(assert_arrived(change), 4);
     }
 }
 
@@ -52,7 +49,7 @@ fn the_script_gives_no_order_that_a_stricter_cluster_would_refuse() {
     let changes: Vec<TestFolder> = all.map(|change| change.handed_over("--override accepted")).collect();
     let each = changes.iter().map(|one| format!("Open-Folder '{}'; Test-Strictly\n", one.0.path().display()));
     let all_were_used = "Assert-Same $Seen.Count $Refusals.Count";
-    run_script_or_skip(
+    run_script(
         &changes[0],
         &format!(". $env:TESTS/strict-cluster.ps1\n{}{all_were_used}", each.collect::<String>()),
     );
@@ -61,7 +58,7 @@ fn the_script_gives_no_order_that_a_stricter_cluster_would_refuse() {
 #[test]
 #[ignore = "slow: in .ci/run"]
 fn slow_killed_before_the_new_witness_has_its_name_the_script_finishes() {
-    run_script_or_skip(
+    run_script(
         &TestFolder::of("ssis-same-role", "", SHARE_FOR_DISK).handed_over(""),
         r"
         Open-Cluster
@@ -79,9 +76,8 @@ fn slow_killed_before_the_new_witness_has_its_name_the_script_finishes() {
 fn killed_after_any_command_every_everyday_change_finishes_or_goes_back() {
     for (name, change) in everyday() {
         let change = change.handed_over("");
-        if run_script_or_skip(&change, "Test-EveryKill") {
-            println!("{name}: {} kills", assert_arrived(&change) / 2);
-        }
+        run_script(&change, "Test-EveryKill");
+        println!("{name}: {} kills", assert_arrived(&change) / 2);
     }
 }
 
@@ -89,7 +85,7 @@ fn killed_after_any_command_every_everyday_change_finishes_or_goes_back() {
 #[ignore = "slow: in .ci/run"]
 fn slow_a_process_that_is_really_killed_is_followed_by_another() {
     let change = clustering_ssis().handed_over("");
-    let Some(mut first) = session_or_skip(&change) else { return };
+    let mut first = session(&change);
     let dies =
         "function Add-ClusterCheckpoint { [Diagnostics.Process]::GetCurrentProcess().Kill() }; ./apply.ps1";
     assert_eq!(
@@ -102,7 +98,7 @@ fn slow_a_process_that_is_really_killed_is_followed_by_another() {
             .code(),
         None
     );
-    run_script_or_skip(
+    run_script(
         &change,
         "Open-Cluster on-killed.state; Assert-Same (Invoke-Apply 0 '^DONE').steps[7, 8].outcome 'already done'",
     );
@@ -112,7 +108,7 @@ fn slow_a_process_that_is_really_killed_is_followed_by_another() {
 #[test]
 #[ignore = "slow: in .ci/run"]
 fn slow_the_script_refuses_previews_stops_and_says_why() {
-    run_script_or_skip(
+    run_script(
         &clustering_ssis().handed_over("--override CHG4711"),
         include_str!("../../powershell/refusals.ps1"),
     );
@@ -121,7 +117,7 @@ fn slow_the_script_refuses_previews_stops_and_says_why() {
 #[test]
 #[ignore = "slow: in .ci/run"]
 fn slow_nodes_are_patched_in_turns_with_a_person() {
-    run_script_or_skip(
+    run_script(
         &TestFolder::of("ssis-same-role", "", "").handed_over("--change patch --since 2020-01-01T00:00Z"),
         "
         Open-Cluster
@@ -143,7 +139,7 @@ fn slow_nodes_are_patched_in_turns_with_a_person() {
         Invoke-Apply 3010 'installed on N2.*make a new plan' -Done
         Invoke-Apply 3010 'installed on N1.*make a new plan' -Done",
     );
-    run_script_or_skip(
+    run_script(
         &TestFolder::of("ssis-same-role", "", "").handed_over("--change patch --update kb5031989"),
         "
         Open-Cluster
@@ -160,7 +156,7 @@ fn slow_nodes_are_patched_in_turns_with_a_person() {
 fn slow_a_person_adds_a_disk_and_confirms_what_nobody_can_read() {
     let desired =
         estate("ssis-own-role", &[r"node = [{ name = 'N2', dcom-access = ['CONTOSO\OPS', 'CONTOSO\BI'] }]"]);
-    run_script_or_skip(&TestFolder::between(&estate("ssis-same-role", &[]), &desired).handed_over(""), "
+    run_script(&TestFolder::between(&estate("ssis-same-role", &[]), &desired).handed_over(""), "
         $env:CALLBOARD_SPARE = 'desired.toml'; Open-Cluster
         Invoke-Apply 3010 'dcom-access.*BI.*-Done'
         Invoke-Apply 3010 'Add the Physical Disk P: to the role ISG' -Done
@@ -202,21 +198,20 @@ fn assert_names_stay_data(names: &[String]) {
         Assert-Same $plan.Count 2
         Assert-Same $plan.Right.FindAll({ $args[0].GetType().Name -match '^(Expandable|SubExpr|Variable|Member|InvokeMember)' -and $args[0].Extent.Text -ne '$true' }, $true) ''
         Test-ThereAndBack";
-    assert!(!run_script_or_skip(&change, script) || assert_arrived(&change) == 4);
+    run_script(&change, script);
+    assert_eq!(assert_arrived(&change), 4);
 }
 
-#[test]
-#[cfg_attr(not(thorough), ignore = "in .ci/run")]
+#[test(thorough)]
 fn a_run_resumes_where_readings_and_marks_put_it() {
-    let Some(mut shell) = powershell::or_skip("position.ps1") else { return };
+    let mut shell = powershell::command();
     let output = shell.arg("-File").arg(powershell::file("position.ps1")).output().unwrap();
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
 }
 
-#[test]
-#[cfg_attr(not(thorough), ignore = "in .ci/run")]
+#[test(thorough)]
 fn every_stored_progress_file_gives_its_position_and_keeps_its_marks() {
-    let Some(mut shell) = powershell::or_skip("stored-progress.ps1") else { return };
+    let mut shell = powershell::command();
     let folder = tempfile::tempdir().unwrap();
     shell.arg("-File").arg(powershell::file("stored-progress.ps1")).arg(folder.path());
     let output = shell.output().unwrap();
@@ -243,9 +238,6 @@ fn no_name_is_code() {
 #[test]
 #[ignore = "long: in .ci/full"]
 fn no_name_of_the_reference_is_code() {
-    if powershell::or_skip("hostile names").is_none() {
-        return;
-    }
     let all: serde_json::Value =
         serde_json::from_slice(&std::fs::read(powershell::file("reference/hostile-names.json")).unwrap())
             .unwrap();
@@ -293,7 +285,7 @@ fn a_small_fix_without_sql_fits_configuration_manager() {
 fn holds_in_german(script: &str) {
     let functions =
         [include_str!("../../powershell/round-trip.ps1"), include_str!("../../powershell/everyday.ps1")];
-    run_script_or_skip(
+    run_script(
         &TestFolder::between(include_str!("../../powershell/german.toml"), ""),
         &(functions.concat() + script),
     );
@@ -305,7 +297,7 @@ fn slow_a_patch_with_fail_back_ends_with_each_instance_on_its_own_node() {
     let estate = include_str!("../../random/any-mistake/clusters/two-instances/estate.toml");
     let script =
         [include_str!("../../powershell/round-trip.ps1"), include_str!("../../powershell/fail-back.ps1")];
-    run_script_or_skip(&TestFolder::between(estate, ""), &script.concat());
+    run_script(&TestFolder::between(estate, ""), &script.concat());
 }
 
 #[test]
@@ -333,7 +325,7 @@ fn further_changes_go_from_the_collector_to_the_gate_and_back() {
 fn slow_the_script_has_nothing_that_powershell_4_lacks() {
     let change = TestFolder::of("replica-pair", "", "").handed_over("--change patch");
     // The lists have no aliases. Server 2012 has only this name of the parameter, and later releases keep it.
-    run_script_or_skip(
+    run_script(
         &change,
         r#"
         . "$env:TESTS/checker/compat.ps1"
@@ -346,7 +338,7 @@ fn slow_the_script_has_nothing_that_powershell_4_lacks() {
 #[ignore = "slow: in .ci/run"]
 fn slow_the_powershell_backend_asks_passes_switches_on_and_believes_only_the_result() {
     let change = clustering_ssis().handed_over("");
-    let Some(session) = session_or_skip(&change) else { return };
+    let session = session(&change);
     let apply = |powershell: &std::ffi::OsStr, switches: &str, code, says: &str| {
         let output = std::process::Command::new(callboard_tests::program())
             .current_dir(change.0.path())
@@ -378,6 +370,7 @@ fn the_script_reads_drawn_changes_as_they_were_rehearsed() {
         // Each run has to find its place again.
         let script =
             "Open-Cluster on-stepwise.state; while ((Invoke-Apply 0 -Step).message -cnotmatch '^DONE') { }";
-        assert!(!run_script_or_skip(&change, script) || assert_arrived(&change) == 1);
+        run_script(&change, script);
+        assert_eq!(assert_arrived(&change), 1);
     }
 }

@@ -165,7 +165,7 @@ fn slow_a_condition_that_is_false_from_the_start_changes_nothing() {
     for (options, more) in [("--change dr-test", "Test-StopHalfway"), ("--change patch --update KB1", "")] {
         let script =
             format!(". $env:TESTS/trips.ps1; . $env:TESTS/preconditions.ps1; Test-FalseFromStart; {more}");
-        callboard_tests::served::run_script_or_skip(
+        callboard_tests::served::run_script(
             &TestFolder::of("two-data-centers", "", "").handed_over(options),
             &script,
         );

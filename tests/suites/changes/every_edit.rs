@@ -1,7 +1,7 @@
 //! No edit of an estate meets silence in `plan`, `diff` or `what-if set`.
 
 use callboard_tests::changes::TestFolder;
-use callboard_tests::served::run_script_or_skip;
+use callboard_tests::served::run_script;
 use callboard_tests::tables::assert_holds;
 
 #[test]
@@ -24,6 +24,6 @@ fn every_edit_is_accounted_for() {
 #[ignore = "long: in .ci/full"]
 fn after_the_script_a_new_export_differs_only_as_planned() {
     for function in ["Test-RetiredReplica", "Test-NewServiceAccount"] {
-        run_script_or_skip(&TestFolder::between("", ""), &format!(". $env:TESTS/edits.ps1; {function}"));
+        run_script(&TestFolder::between("", ""), &format!(". $env:TESTS/edits.ps1; {function}"));
     }
 }

@@ -135,8 +135,7 @@ fn with_one_change_undone(current: &Json, desired: &Json) -> Vec<Json> {
     undone.collect()
 }
 
-#[test]
-#[cfg_attr(not(thorough), ignore = "in .ci/run")]
+#[test(thorough)]
 fn mistakes_are_cured_or_named_and_each_change_is_needed() {
     let mut seen = BTreeSet::new();
     for seed in 0..ROUNDS {

@@ -8,7 +8,7 @@ use callboard_tests::drawn::sample;
 use callboard_tests::faults::Fault;
 use callboard_tests::json::step_titles;
 use callboard_tests::layouts::Layout::{self, GroupOnInstance, TwoGroups};
-use callboard_tests::served::session_or_skip;
+use callboard_tests::served::session;
 use serde_json::Value as Json;
 
 /// A cluster with the faults that it can have.
@@ -61,7 +61,7 @@ impl Catalogue {
 }
 
 fn assert_laws(clusters: &[TestFolder], max_repairs: usize) {
-    let Some(mut command) = session_or_skip(&clusters[0]) else { return };
+    let mut command = session(&clusters[0]);
     let folders =
         Vec::from_iter(clusters.iter().map(|one| format!("'{}'", one.0.path().display()))).join(", ");
     let script = format!(

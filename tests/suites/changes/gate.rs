@@ -125,8 +125,7 @@ fn halfway_only_the_remaining_steps_count_and_keep_their_numbers() {
     assert!(said.code == 0 && said.out.contains("next is step 1 of 5"), "{said:?}");
 }
 
-#[test]
-#[cfg_attr(not(thorough), ignore = "in .ci/run")]
+#[test(thorough)]
 fn a_patch_stops_if_the_instance_would_no_longer_start_on_its_other_node() {
     let change = TestFolder::between(&flaws::instance(1, ""), "");
     for flaw in flaws::of_instances().into_iter().filter(|flaw| flaw.verdict != "yes") {

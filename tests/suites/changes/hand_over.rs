@@ -2,7 +2,7 @@
 
 use callboard_tests::callboard;
 use callboard_tests::changes::TestFolder;
-use callboard_tests::served::run_script_or_skip;
+use callboard_tests::served::run_script;
 use callboard_validator::import::{COLLECTOR_PARTS, EXPORT_SCRIPT_TEXT};
 
 const SIGNATURE: &str = "\r\n# SIG # Begin signature block\r\n# MIIF+g==\r\n# SIG # End signature block\r\n";
@@ -116,18 +116,16 @@ fn changing_a_password() -> TestFolder {
     TestFolder::of("m2w", job, desired).handed_over("")
 }
 
-#[test]
-#[cfg_attr(not(thorough), ignore = "in .ci/run")]
+#[test(thorough)]
 fn no_output_of_the_script_shows_a_command_line() {
-    run_script_or_skip(&changing_a_password(), ". $env:TESTS/secrets.ps1");
+    run_script(&changing_a_password(), ". $env:TESTS/secrets.ps1");
 }
 
-#[test]
-#[cfg_attr(not(thorough), ignore = "in .ci/run")]
+#[test(thorough)]
 fn each_run_is_logged_without_secrets_and_needs_no_log() {
     let change = changing_a_password();
     assert!(!header(&change.read("apply.ps1")).contains("hunter"));
-    run_script_or_skip(
+    run_script(
         &change,
         r#"
         Assert-Same ((Get-Content -Raw checklist.md) -match (Get-FileHash apply.ps1).Hash) True

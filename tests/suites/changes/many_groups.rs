@@ -8,7 +8,7 @@ use callboard_tests::drawn;
 use callboard_tests::many_groups::{
     ODDITIES, PATCH, assert_shortcuts_change_no_plan, assert_shortcuts_change_nothing, estate_with_groups,
 };
-use callboard_tests::served::run_script_or_skip;
+use callboard_tests::served::run_script;
 use callboard_validator::check;
 use callboard_validator::files::MemoryFiles;
 
@@ -158,7 +158,7 @@ fn like_steps_are_shown_as_one_and_an_odd_group_stands_out() {
 #[ignore = "slow: in .ci/run"]
 fn slow_a_block_of_the_checklist_changes_all_groups_or_none() {
     let change = TestFolder::between(&estate_with_groups(6, &[]), "").handed_over("--change dr-test --to N3");
-    run_script_or_skip(
+    run_script(
         &change,
         r#". $env:TESTS/trips.ps1; Open-Trip blocks.state
         $blocks = [regex]::Matches((Get-Content -Raw checklist.md), '(?s)On (N\d), in master:\n```sql\n(.*?)```')
@@ -269,7 +269,7 @@ fn what_a_server_lacks_in_every_group_is_one_problem_and_one_step() {
 fn slow_the_script_makes_and_takes_back_a_grant_that_several_groups_need() {
     let estate = estate_with_groups(3, &[]).replace(ODDITIES[6].0, ODDITIES[6].1);
     let change = TestFolder::between(&estate, "").handed_over("--change fix");
-    run_script_or_skip(&change, ". $env:TESTS/trips.ps1; Test-Trip grant -RunSql");
+    run_script(&change, ". $env:TESTS/trips.ps1; Test-Trip grant -RunSql");
 }
 
 #[test]

@@ -1,18 +1,17 @@
 //! A change script runs once at a time in its folder, and says in its log how it was started.
 
 use callboard_tests::changes::{TestFolder, clustering_ssis};
-use callboard_tests::served::run_script_or_skip;
+use callboard_tests::served::run_script;
 
 #[test]
 #[ignore = "slow: in .ci/run"]
 fn slow_a_second_start_is_refused_and_changes_nothing() {
-    run_script_or_skip(&clustering_ssis().handed_over(""), ". $env:TESTS/second-start.ps1");
+    run_script(&clustering_ssis().handed_over(""), ". $env:TESTS/second-start.ps1");
 }
 
-#[test]
-#[cfg_attr(not(thorough), ignore = "in .ci/run")]
+#[test(thorough)]
 fn an_unchecked_run_says_so_on_the_console_and_in_its_log() {
-    run_script_or_skip(
+    run_script(
         &TestFolder::of("m2w", "", "resource = [{ name = 'App', restart-delay = 100 }]").handed_over(""),
         "
         Open-Cluster

@@ -148,8 +148,7 @@ fn assert_ways(seeds: std::ops::Range<u64>) {
     assert!(planned * 2 > count, "only {planned} of {count} changes have a plan");
 }
 
-#[test]
-#[cfg_attr(not(thorough), ignore = "in .ci/run")]
+#[test(thorough)]
 fn no_step_there_or_back_breaks_a_limit_and_the_undo_restores_what_the_query_reads() {
     assert_ways(0..8);
 }

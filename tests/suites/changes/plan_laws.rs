@@ -25,8 +25,7 @@ fn assert_ways(seeds: std::ops::Range<u64>) {
     assert_eq!(flaws.collect::<Vec<_>>().join("\n"), "");
 }
 
-#[test]
-#[cfg_attr(not(thorough), ignore = "in .ci/run")]
+#[test(thorough)]
 fn there_is_a_way_between_healthy_clusters_and_back() {
     assert_ways(0..25);
 }
@@ -37,8 +36,7 @@ fn there_is_a_way_between_many_healthy_clusters_and_back() {
     assert_ways(25..300);
 }
 
-#[test]
-#[cfg_attr(not(thorough), ignore = "in .ci/run")]
+#[test(thorough)]
 fn untidy_estates_get_a_plan_or_a_reason() {
     for seed in 0..25 {
         let [current, desired] =

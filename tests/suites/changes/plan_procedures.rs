@@ -25,8 +25,7 @@ fn plan(both: &str, desired: &str) -> Value {
     TestFolder::of(FCI, both, desired).plan("").1
 }
 
-#[test]
-#[cfg_attr(not(thorough), ignore = "in .ci/run")]
+#[test(thorough)]
 fn procedures_with_a_person_are_ready_and_name_their_source() {
     let mut text = String::new();
     for (name, change) in with_a_person() {

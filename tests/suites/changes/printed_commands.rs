@@ -7,7 +7,6 @@ use std::path::Path;
 
 use callboard::messages::entries;
 use callboard_tests::powershell;
-use callboard_tests::skips::skip;
 use callboard_tests::{callboard, chains, workspace};
 use callboard_validator::rules::RULES;
 use serde_json::{Value, json};
@@ -170,21 +169,21 @@ fn variants(snippet: &Snippet) -> Vec<Value> {
     BTreeSet::from(texts).into_iter().map(variant).collect()
 }
 
-/// What the checker finds, or why it cannot run here.
-fn check(snippets: &[Snippet]) -> Result<Vec<Value>, &'static str> {
+/// Returns what the checker finds.
+fn check(snippets: &[Snippet]) -> Vec<Value> {
     let checker = powershell::file("checker/check-commands.ps1");
     let scratch = callboard_tests::scratch::folder_in(env!("CARGO_TARGET_TMPDIR"));
 
     let input = scratch.path().join("snippets.json");
     fs::write(&input, snippets.iter().flat_map(variants).collect::<Value>().to_string()).unwrap();
-    let output = powershell::command()?.arg("-File").arg(checker).arg(input).arg("-Json").output().unwrap();
+    let output = powershell::command().arg("-File").arg(checker).arg(input).arg("-Json").output().unwrap();
     assert!(matches!(output.status.code(), Some(0 | 1)), "{}", String::from_utf8_lossy(&output.stderr));
     let mut findings: Vec<Value> = serde_json::from_slice(&output.stdout).unwrap();
     findings.retain(|finding| {
         let program = finding["command"].as_str().unwrap().split(' ').next().unwrap();
         finding["rule"] != "command" || !ACCEPTED.contains(&program.trim_end_matches(".exe"))
     });
-    Ok(findings)
+    findings
 }
 
 #[test]
@@ -203,15 +202,10 @@ fn the_checker_finds_nothing() {
     // The control shows that the check can fail: its name lacks quotes. Its second line is accepted.
     let text = "Start-ClusterGroup SQLG\nwinrm quickconfig".to_owned();
     snippets.push(Snippet { id: "control".to_owned(), caption: String::new(), text });
-    match check(&snippets) {
-        Ok(findings) => {
-            let (control, real): (Vec<_>, Vec<_>) =
-                findings.iter().partition(|found| found["id"] == "control");
-            assert!(real.is_empty(), "{real:#?}");
-            assert!(!control.is_empty() && control.iter().all(|found| found["line"] == 1), "{control:#?}");
-        }
-        Err(why) => skip("the check of printed commands", why),
-    }
+    let findings = check(&snippets);
+    let (control, real): (Vec<_>, Vec<_>) = findings.iter().partition(|found| found["id"] == "control");
+    assert!(real.is_empty(), "{real:#?}");
+    assert!(!control.is_empty() && control.iter().all(|found| found["line"] == 1), "{control:#?}");
 }
 
 #[test]

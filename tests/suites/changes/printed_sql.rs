@@ -9,7 +9,7 @@ use callboard::messages::entries;
 use callboard_tests::changes::TestFolder;
 use callboard_tests::groups::{between, resource, with_keys};
 use callboard_tests::many_groups::estate_with_groups;
-use callboard_tests::skips::skip;
+use callboard_tests::tools::Tool;
 use callboard_tests::{callboard, groups, powershell, workspace};
 use callboard_validator::rules::RULES;
 use serde_json::{Value, json};
@@ -167,20 +167,19 @@ fn with_dynamic_sql(batch: &str) -> Vec<String> {
     inner.map(|text| text.replace("''", "'")).chain([batch.to_owned()]).collect()
 }
 
-/// Returns the error that a script finds in each text; `None` if it cannot run here.
-fn find_errors(script: PathBuf, texts: &[String]) -> Option<Vec<String>> {
+/// Returns the error that a script finds in each text.
+fn find_errors(script: PathBuf, texts: &[String]) -> Vec<String> {
     let parser = workspace().join("target/tools/Microsoft.SqlServer.SqlParser.dll");
-    let mut shell = powershell::or_skip("printed_sql")?;
+    let mut shell = powershell::command();
     if !parser.exists() {
-        skip("printed_sql", "run .ci/tsql-parser first");
-        return None;
+        Tool::TsqlParser.abandon_test();
     }
     let folder = callboard_tests::scratch::folder();
     let input = folder.path().join("texts.json");
     fs::write(&input, json!(texts).to_string()).unwrap();
     let output = shell.arg("-File").args([script, parser, input]).output().unwrap();
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
-    Some(serde_json::from_slice(&output.stdout).unwrap())
+    serde_json::from_slice(&output.stdout).unwrap()
 }
 
 /// The statements that print for an account with a hostile name.
@@ -211,7 +210,7 @@ fn compiled_batches(query: &str) -> Vec<String> {
 }
 
 #[test]
-#[ignore = "slow: starts PowerShell"]
+#[ignore = "slow: in .ci/run"]
 fn slow_the_binder_of_microsoft_knows_every_column_of_the_query() {
     let script = callboard(&["import", "--weekly"]).out;
     let session = script.split_once("$SessionQuery = @'").unwrap().1.split_once("\n'@").unwrap().0;
@@ -245,7 +244,7 @@ fn slow_the_binder_of_microsoft_knows_every_column_of_the_query() {
         let is_inner = |text: &&String| text.contains(column) && !text.contains("sp_executesql");
         texts.push(texts.iter().find(is_inner).unwrap().replace(column, &format!("{column}s")));
     }
-    let Some(errors) = find_errors(workspace().join("tests/sql-server/bind.ps1"), &texts) else { return };
+    let errors = find_errors(workspace().join("tests/sql-server/bind.ps1"), &texts);
     assert_eq!(errors.len(), texts.len());
     for (text, error) in texts.iter().zip(&errors).take(sound) {
         assert!(error.is_empty(), "{error}: {text}");
@@ -256,7 +255,7 @@ fn slow_the_binder_of_microsoft_knows_every_column_of_the_query() {
 }
 
 #[test]
-#[ignore = "slow: starts PowerShell"]
+#[ignore = "slow: in .ci/run"]
 fn slow_the_parser_of_microsoft_accepts_every_text() {
     let sources = [(of_plans(), 90), (of_advice(), 7), (fixed_texts(), 25), (of_refused_login(), 9)];
     let mut texts = BTreeSet::new();
@@ -272,7 +271,7 @@ fn slow_the_parser_of_microsoft_accepts_every_text() {
     let unquoted = format!("ALTER AVAILABILITY GROUP [{}] FAILOVER", HOSTILE_NAMES[0].1);
     let texts: Vec<String> = texts.into_iter().chain([unquoted.clone()]).collect();
 
-    let Some(errors) = find_errors(powershell::file("check-tsql.ps1"), &texts) else { return };
+    let errors = find_errors(powershell::file("check-tsql.ps1"), &texts);
     let refused: Vec<_> = texts.iter().zip(&errors).filter(|(_, error)| !error.is_empty()).collect();
     assert!(errors.len() == texts.len() && refused.len() == 1 && *refused[0].0 == unquoted, "{refused:#?}");
     println!("{} texts parse", texts.len() - 1);

@@ -3,7 +3,7 @@
 use std::fs;
 
 use callboard_tests::changes::{TestFolder, erp};
-use callboard_tests::served::run_script_or_skip;
+use callboard_tests::served::run_script;
 use callboard_tests::ssis_layouts::{SAME, TWO_FOLDERS};
 use callboard_validator::import::EXPORT_SCRIPT_TEXT;
 use callboard_validator::source::text::{Encoding, encode};
@@ -11,7 +11,7 @@ use callboard_validator::source::text::{Encoding, encode};
 /// Runs a function of `real-files.ps1`.
 fn run(change: &TestFolder, script: &str) {
     change.write("collect.ps1", EXPORT_SCRIPT_TEXT);
-    run_script_or_skip(change, &format!(". $env:TESTS/ssis-trip.ps1; . $env:TESTS/real-files.ps1; {script}"));
+    run_script(change, &format!(". $env:TESTS/ssis-trip.ps1; . $env:TESTS/real-files.ps1; {script}"));
 }
 
 fn run_table(kind_of_node: &str) {
@@ -21,7 +21,7 @@ fn run_table(kind_of_node: &str) {
     );
     let script =
         format!("$ErrorActionPreference = 'Continue'; & $env:TESTS/nodes/run-table.ps1 {kind_of_node}");
-    run_script_or_skip(&change, &script);
+    run_script(&change, &script);
 }
 
 #[test]

@@ -3,7 +3,7 @@
 
 use callboard_tests::changes::{FCI, TestFolder, estate};
 use callboard_tests::plans::assert_arrived;
-use callboard_tests::served::run_script_or_skip;
+use callboard_tests::served::run_script;
 use callboard_tests::{drawn, groups};
 use serde_json::Value;
 
@@ -104,8 +104,8 @@ fn travel_along(
         format!("Write-Host '{name}'; Open-Folder '{}'; {script}\n", change.0.path().display())
     });
     let all = format!(". $env:TESTS/trips.ps1\n{}", each.collect::<String>());
-    if !changes.first().is_some_and(|first| run_script_or_skip(first, &all)) {
-        return Vec::new();
+    if let Some(first) = changes.first() {
+        run_script(first, &all);
     }
     for (name, change) in names.iter().zip(&changes) {
         println!("{name}: {} states", assert_arrived(change));
@@ -167,9 +167,8 @@ fn a_person_who_takes_no_time_causes_no_outage_that_the_plan_does_not_name() {
         let folder = change.0.path().display();
         format!("Open-Folder '{folder}'; Open-Trip on.state; Assert-End (Invoke-Trip) 0 '^DONE'\n")
     });
-    if run_script_or_skip(&changes[0], &format!(". $env:TESTS/trips.ps1\n{}", each.collect::<String>())) {
-        changes.iter().for_each(|change| assert_outages_are_named(change, "on.state"));
-    }
+    run_script(&changes[0], &format!(". $env:TESTS/trips.ps1\n{}", each.collect::<String>()));
+    changes.iter().for_each(|change| assert_outages_are_named(change, "on.state"));
 }
 
 #[test]
@@ -226,7 +225,7 @@ fn test_dr(is_chosen: impl Fn(&str) -> bool, script: &str) {
     let wanted = std::env::var("TRIP").unwrap_or_default();
     for (_, current, options) in all.iter().filter(|(name, ..)| is_chosen(name) && name.contains(&wanted)) {
         let change = TestFolder::between(current, current).handed_over(options);
-        run_script_or_skip(&change, &format!(". $env:TESTS/trips.ps1; . $env:TESTS/dr-test.ps1; {script}"));
+        run_script(&change, &format!(". $env:TESTS/trips.ps1; . $env:TESTS/dr-test.ps1; {script}"));
     }
 }
 
@@ -251,7 +250,7 @@ fn a_dr_test_survives_a_kill_in_each_step() {
 /// Runs one function of `failover-checks.ps1`.
 fn check(change: TestFolder, options: &str, function: &str) {
     let script = format!(". $env:TESTS/trips.ps1; . $env:TESTS/failover-checks.ps1; {function}");
-    run_script_or_skip(&change.handed_over(options), &script);
+    run_script(&change.handed_over(options), &script);
 }
 
 #[test]
@@ -283,7 +282,7 @@ fn an_old_seeding_failure_stops_nothing_and_a_copy_is_joined_with_the_documented
         sales(&[&modes, &modes], &[&groups::resource("Sales AG", &format!("databases = [{databases}]"))])
     };
     let change = TestFolder::between(&with("'Sales'"), &with("'Sales', 'Stock'")).handed_over("");
-    run_script_or_skip(&change, ". $env:TESTS/trips.ps1; . $env:TESTS/sql-waits.ps1; Test-OldSeedingFailure");
+    run_script(&change, ". $env:TESTS/trips.ps1; . $env:TESTS/sql-waits.ps1; Test-OldSeedingFailure");
     travel(|name| name == "removed replica", ". $env:TESTS/sql-waits.ps1; Test-JoinRights");
 }
 

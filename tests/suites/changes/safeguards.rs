@@ -3,7 +3,7 @@
 use callboard_tests::changes::{TestFolder, clustering_ssis};
 use callboard_tests::faults::{Fault, cluster};
 use callboard_tests::layouts::Layout::{self, Group, Instance, TwoGroups};
-use callboard_tests::served::run_script_or_skip;
+use callboard_tests::served::run_script;
 use serde_json::{Value as Json, json};
 
 const PATCH: &str = "--change patch --update KB5040001";
@@ -82,7 +82,7 @@ impl Subject {
 
     fn assert_law(&self, trials: &[Json]) {
         self.change.write("trials.json", &json!(trials).to_string());
-        run_script_or_skip(&self.change, &format!("{FUNCTIONS}; Test-Law"));
+        run_script(&self.change, &format!("{FUNCTIONS}; Test-Law"));
     }
 }
 
@@ -161,11 +161,10 @@ fn slow_no_check_strands_anybody_and_the_last_lines_are_true() {
         ("Test-HarmlessRollback", fix_of(&["disabled Agent", "missing login"])),
     ];
     let calls = cases.iter().map(|(test, one)| format!("Open-Folder '{}'; {test}\n", one.0.path().display()));
-    run_script_or_skip(&cases[0].1, &format!("{FUNCTIONS}\n{}", String::from_iter(calls)));
+    run_script(&cases[0].1, &format!("{FUNCTIONS}\n{}", String::from_iter(calls)));
 }
 
-#[test]
-#[cfg_attr(not(thorough), ignore = "in .ci/run")]
+#[test(thorough)]
 fn the_checklist_has_the_checks_of_the_script() {
     let patch = planned(Instance, &[], PATCH).read("checklist.md");
     let (start, steps) = patch.split_once("## Steps").unwrap();

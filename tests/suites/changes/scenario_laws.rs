@@ -5,7 +5,7 @@ use std::ops::Range;
 
 use callboard_tests::changes::{TestFolder, clustering_ssis, estate};
 use callboard_tests::drawn_changes::drawn_change;
-use callboard_tests::served::run_script_or_skip;
+use callboard_tests::served::run_script;
 use callboard_tests::{callboard, sql_estates};
 use serde_json::Value;
 
@@ -159,9 +159,7 @@ fn assert_plans_agree_with_serve(changes: Vec<(TestFolder, &str)>) {
         );
         planned.push((change, blocking, plan["scenarios"].as_array().unwrap().len()));
     }
-    if !run_script_or_skip(&planned[0].0, &script) {
-        return;
-    }
+    run_script(&planned[0].0, &script);
     let mut blocked = 0;
     let mut total = 0;
     for (number, (change, blocking, count)) in planned.iter().enumerate() {

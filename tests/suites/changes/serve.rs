@@ -2,7 +2,7 @@
 
 use callboard_tests::changes::TestFolder;
 use callboard_tests::powershell;
-use callboard_tests::served::{run_script_or_skip, serve_requests};
+use callboard_tests::served::{run_script, serve_requests};
 
 use serde_json::json;
 
@@ -17,10 +17,8 @@ fn a_property_that_is_not_simulated_reads_as_it_was_set() {
 #[test]
 #[ignore = "long: in .ci/full"]
 fn the_module_behaves_like_the_real_one() {
-    if powershell::with_pester_or_skip("FailoverClusters.Tests.ps1").is_none() {
-        return;
-    }
-    run_script_or_skip(
+    powershell::with_pester();
+    run_script(
         &TestFolder::between("", ""),
         r#"
         $ErrorActionPreference = 'Continue'; $env:STANDIN_MODULE = "$PWD/modules/FailoverClusters"
@@ -32,7 +30,7 @@ fn the_module_behaves_like_the_real_one() {
 /// github.com/knandu/control-plane-experiment, docs/day-05.6.md.
 #[test]
 fn checkpoints_do_what_was_measured_on_a_live_cluster() {
-    run_script_or_skip(
+    run_script(
         &TestFolder::of("m3", "windows-server = '2025'", ""),
         include_str!("../../powershell/checkpoints.ps1"),
     );
@@ -41,12 +39,12 @@ fn checkpoints_do_what_was_measured_on_a_live_cluster() {
 #[test]
 #[ignore = "slow: in .ci/run"]
 fn slow_a_node_has_drives_a_registry_services_and_a_log() {
-    run_script_or_skip(&TestFolder::of("ssis-same-role", "", ""), include_str!("../../powershell/node.ps1"));
+    run_script(&TestFolder::of("ssis-same-role", "", ""), include_str!("../../powershell/node.ps1"));
 }
 
 #[test]
 fn microsofts_order_ends_online_with_the_old_configuration() {
-    run_script_or_skip(
+    run_script(
         &TestFolder::of("ssis-before", "", ""),
         r"
         Open-Cluster
@@ -81,7 +79,7 @@ fn a_state_file_belongs_to_one_estate_and_nothing_else_is_written_to() {
 fn slow_a_shared_volume_comes_online_without_a_role() {
     let estate = include_str!("../../fixtures/shared-volume.toml")
         .replace("group = 'Volume1'", "group = 'Volume1'\nstate = 'Offline'");
-    run_script_or_skip(
+    run_script(
         &TestFolder::between(&estate, ""),
         r"
         Open-Cluster

@@ -5,7 +5,7 @@ use std::process::Command;
 use callboard_tests::cases::share_of;
 use callboard_tests::changes::TestFolder;
 use callboard_tests::drawn;
-use callboard_tests::served::run_script_or_skip;
+use callboard_tests::served::run_script;
 use serde_json::{Value, json};
 
 /// N1 is the primary of `Orders AG`, N2 its synchronous partner, and N3 is asynchronous.
@@ -442,13 +442,13 @@ fn views_failovers_and_the_state_file_agree_after_any_statements() {
 #[test]
 #[ignore = "slow: in .ci/run"]
 fn slow_scripts_reach_sql_server_through_sql_client_and_invoke_sqlcmd() {
-    run_script_or_skip(&TestFolder::of(THREE, "", ""), include_str!("../../powershell/sql.ps1"));
+    run_script(&TestFolder::of(THREE, "", ""), include_str!("../../powershell/sql.ps1"));
 }
 
 #[test]
 #[ignore = "slow: in .ci/run"]
 fn slow_the_check_for_a_real_sql_server_runs_every_query_and_fails_where_one_does() {
-    run_script_or_skip(&TestFolder::of(THREE, "", ""), include_str!("../../powershell/sql-server-check.ps1"));
+    run_script(&TestFolder::of(THREE, "", ""), include_str!("../../powershell/sql-server-check.ps1"));
 }
 
 #[test]

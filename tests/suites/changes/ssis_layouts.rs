@@ -40,8 +40,7 @@ fn the_procedure_is_planned_from_an_export_and_copies_the_packages_before_ssis_s
     );
 }
 
-#[test]
-#[cfg_attr(not(thorough), ignore = "in .ci/run")]
+#[test(thorough)]
 fn each_layout_leads_to_each_other_and_needs_no_steps_itself() {
     for first in [SAME, OWN, OUTSIDE] {
         let change = erp(&[]);
@@ -93,8 +92,7 @@ fn what_the_cluster_leaves_open_is_listed_with_its_option() {
     }
 }
 
-#[test]
-#[cfg_attr(not(thorough), ignore = "in .ci/run")]
+#[test(thorough)]
 fn of_two_instances_ssis_follows_the_one_to_which_its_users_connect() {
     let client = r"client = [{ name = 'PC', user = 'CORP\anna', connects-to = 'FINSQL' }]";
     let change = erp(&[SECOND_INSTANCE, client]);
@@ -106,8 +104,7 @@ fn of_two_instances_ssis_follows_the_one_to_which_its_users_connect() {
     assert!(plan["steps"].to_string().contains(r">F:\\Packages<"), "{:#?}", step_titles(&plan));
 }
 
-#[test]
-#[cfg_attr(not(thorough), ignore = "in .ci/run")]
+#[test(thorough)]
 fn other_folders_stay_and_a_node_without_ssis_gets_it_first() {
     let change = erp(&[SECOND_INSTANCE, "node = [{ name = 'ERPDB03' }]"]);
     let other = "<!-- ours --><Folder xsi:type=\"SqlServerFolder\"><Name>Erp</Name><ServerName>ERPSQL</ServerName></Folder></TopLevelFolders>";
@@ -121,8 +118,7 @@ fn other_folders_stay_and_a_node_without_ssis_gets_it_first() {
     }
 }
 
-#[test]
-#[cfg_attr(not(thorough), ignore = "in .ci/run")]
+#[test(thorough)]
 fn compare_assumes_what_a_layout_lacks_and_ends_with_a_plan_that_is_ready() {
     let change = erp(&["resource = [{ name = 'Cluster Disk 4', remove = true }]"]);
     let out = change.run("compare @current.toml").out;
@@ -134,8 +130,7 @@ fn compare_assumes_what_a_layout_lacks_and_ends_with_a_plan_that_is_ready() {
     assert!(!step_titles(&plan(&change, &command)).is_empty());
 }
 
-#[test]
-#[cfg_attr(not(thorough), ignore = "in .ci/run")]
+#[test(thorough)]
 fn a_registry_value_that_was_not_collected_is_left_to_a_person() {
     let change = erp(&[]);
     let value = "\n[HKEY_LOCAL_MACHINE\\SOFTWARE\\Microsoft\\Microsoft SQL Server\\150\\SSIS\\Setup\\DTSPath]\n@=\"D:\"\n";
@@ -210,8 +205,7 @@ fn each_folder_moves_with_its_rights_and_the_plan_says_what_others_must_do() {
     assert_eq!(script.matches("{ Copy-Package ").count(), 2);
 }
 
-#[test]
-#[cfg_attr(not(thorough), ignore = "in .ci/run")]
+#[test(thorough)]
 fn a_cluster_without_sql_server_gets_a_role_whose_packages_everybody_reaches() {
     let change = erp(&[WITHOUT_SQL]);
     keep_desired(&change, &plan(&change, &format!("@current.toml {OWN}")), "after");

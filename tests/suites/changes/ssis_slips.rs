@@ -3,7 +3,7 @@
 use callboard_tests::changes::TestFolder;
 use callboard_tests::fresh;
 use callboard_tests::manual::Manual;
-use callboard_tests::served::run_script_or_skip;
+use callboard_tests::served::run_script;
 use callboard_tests::tables::assert_holds;
 use serde_json::Value as Json;
 
@@ -212,7 +212,7 @@ fn slow_the_guide_ends_with_a_passing_scenario() {
 
     let commands =
         guide().blocks.into_iter().find(|block| block.text.contains("--backend powershell")).unwrap();
-    run_script_or_skip(&files, &format!("{CALLBOARD}\n{}", commands.text));
+    run_script(&files, &format!("{CALLBOARD}\n{}", commands.text));
 }
 
 /// Ends the procedure with some commands, runs the fix plan of an export, and collects SSIS on each node.
@@ -236,7 +236,7 @@ fn assert_repaired_from_export(files: &TestFolder, last_steps: &str) {
          }}
          callboard run failback.toml --estate N1"
     );
-    run_script_or_skip(files, &script);
+    run_script(files, &script);
 }
 
 #[test]

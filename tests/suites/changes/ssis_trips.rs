@@ -1,7 +1,7 @@
 //! From one export to each SSIS layout and back, against the simulated cluster.
 
 use callboard_tests::changes::{TestFolder, erp};
-use callboard_tests::served::run_script_or_skip;
+use callboard_tests::served::run_script;
 use callboard_tests::ssis_layouts::{OUTSIDE, OWN, SAME, SECOND_INSTANCE, SHARED_VOLUMES, TWO_FOLDERS};
 use callboard_validator::import::EXPORT_SCRIPT_TEXT;
 
@@ -16,11 +16,11 @@ const WITH_PACKAGES: &str = r"node = [{ name = 'ERPDB02', folder = [{ path = 'C:
 
 fn run(change: &TestFolder, script: &str) {
     change.write("collect.ps1", EXPORT_SCRIPT_TEXT);
-    run_script_or_skip(change, &format!(". $env:TESTS/ssis-trip.ps1; Open-Cluster; {script}"));
+    run_script(change, &format!(". $env:TESTS/ssis-trip.ps1; Open-Cluster; {script}"));
 }
 
 #[test]
-#[ignore = "in .ci/run"]
+#[ignore = "slow: in .ci/run"]
 fn slow_ssis_is_clustered_from_an_export_and_rolled_back() {
     run(&erp(&[WITH_PACKAGES]), &format!("Test-Trip '{SAME}' -Packages 1"));
 }
@@ -88,19 +88,19 @@ fn the_copy_survives_an_interruption_and_touches_no_file_of_a_user() {
 }
 
 #[test]
-#[ignore = "in .ci/run"]
+#[ignore = "slow: in .ci/run"]
 fn slow_a_begun_run_of_a_stale_plan_is_finished_by_its_script() {
     run(&erp(&[WITH_PACKAGES]), ". $env:TESTS/stale-run.ps1; Test-StaleRunToEnd");
 }
 
 #[test]
-#[ignore = "in .ci/run"]
+#[ignore = "slow: in .ci/run"]
 fn slow_a_begun_run_of_a_stale_plan_is_rolled_back_by_its_script() {
     run(&erp(&[WITH_PACKAGES]), ". $env:TESTS/stale-run.ps1; Test-StaleRunBack");
 }
 
 #[test]
-#[ignore = "in .ci/run"]
+#[ignore = "slow: in .ci/run"]
 fn slow_a_begun_run_of_a_stale_plan_is_finished_and_rolled_back_without_its_script() {
     run(&erp(&[WITH_PACKAGES]), ". $env:TESTS/stale-run.ps1; Test-StaleRunWithoutScript");
 }

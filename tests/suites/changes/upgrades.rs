@@ -214,5 +214,5 @@ fn slow_the_gate_and_the_script_check_the_upgraded_node_before_setup_moves_the_r
     let change = TestFolder::between(include_str!("../../fixtures/instance-to-upgrade.toml"), "");
     let scripts =
         [include_str!("../../powershell/round-trip.ps1"), include_str!("../../powershell/upgrade-trip.ps1")];
-    callboard_tests::served::run_script_or_skip(&change, &scripts.concat());
+    callboard_tests::served::run_script(&change, &scripts.concat());
 }

@@ -2,7 +2,7 @@
 
 use callboard_tests::changes::TestFolder;
 use callboard_tests::fresh::read;
-use callboard_tests::served::run_script_or_skip;
+use callboard_tests::served::run_script;
 
 const PATCH: &str = "--change patch";
 const NAMED_PATCH: &str = "--change patch --update KB5040001";
@@ -47,7 +47,7 @@ fn upgrade() -> TestFolder {
 /// Runs functions of `way-back.ps1`, each in the folder of its change.
 fn assert_cases(cases: &[(&str, &TestFolder)]) {
     let calls = cases.iter().map(|(test, one)| format!("Open-Folder '{}'; {test}\n", one.0.path().display()));
-    run_script_or_skip(cases[0].1, &format!("{FUNCTIONS}\n{}", String::from_iter(calls)));
+    run_script(cases[0].1, &format!("{FUNCTIONS}\n{}", String::from_iter(calls)));
 }
 
 /// Only a patch that names its update can be rolled back completely. The other one leaves the rest to a printed list.

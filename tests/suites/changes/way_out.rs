@@ -4,7 +4,7 @@ use callboard_tests::changes::{TestFolder, estate};
 use callboard_tests::drawn::sample;
 use callboard_tests::faults::{Fault, cluster};
 use callboard_tests::layouts::Layout::{self, Group, Instance};
-use callboard_tests::served::run_script_or_skip;
+use callboard_tests::served::run_script;
 use serde_json::{Value as Json, json};
 
 const PATCH: &str = "--change patch --update KB5040001";
@@ -29,9 +29,8 @@ fn step_titles(change: &TestFolder) -> Vec<String> {
 
 fn assert_trials(change: &TestFolder, trials: &[Json]) {
     change.write("trials.json", &json!(trials).to_string());
-    if run_script_or_skip(change, &format!("{FUNCTIONS}; Test-WayOutLaw")) {
-        println!("{} trials passed", change.read("passed.txt").trim());
-    }
+    run_script(change, &format!("{FUNCTIONS}; Test-WayOutLaw"));
+    println!("{} trials passed", change.read("passed.txt").trim());
 }
 
 /// Tries each event before each step. A stop leads on to the rollback, so only every third stage also starts with one.
@@ -50,7 +49,7 @@ fn assert_way_out_everywhere(change: &TestFolder) {
 /// Runs functions of `way-out.ps1`, each in the folder of its change.
 fn assert_cases(cases: &[(&str, &TestFolder)]) {
     let calls = cases.iter().map(|(test, one)| format!("Open-Folder '{}'; {test}\n", one.0.path().display()));
-    run_script_or_skip(cases[0].1, &format!("{FUNCTIONS}\n{}", String::from_iter(calls)));
+    run_script(cases[0].1, &format!("{FUNCTIONS}\n{}", String::from_iter(calls)));
 }
 
 #[test]
@@ -141,7 +140,7 @@ fn no_script_refuses_a_fault_that_its_patch_has_accepted() {
         plan["travels"] = json!(true);
     }
     changes[0].write("plans.json", &json!(plans).to_string());
-    run_script_or_skip(&changes[0], &format!("{FUNCTIONS}; Test-AcceptedFaultLaw"));
+    run_script(&changes[0], &format!("{FUNCTIONS}; Test-AcceptedFaultLaw"));
 }
 
 #[test]
@@ -199,8 +198,7 @@ fn harmless_differences_in_logins_and_jobs_stop_no_dr_test() {
     assert_cases(&all.map(|change| ("Test-HarmlessDifference", change)));
 }
 
-#[test]
-#[cfg_attr(not(thorough), ignore = "in .ci/run")]
+#[test(thorough)]
 fn another_spelling_of_an_account_and_an_unused_sid_are_no_faults() {
     assert_cases(&[("Test-AccountRow", &TestFolder::between("", ""))]);
 }

@@ -44,8 +44,7 @@ fn admits_stuck_proxy(estate: &Value) -> bool {
         && ask("hop", estate, &[]).out.contains("found no change")
 }
 
-#[test]
-#[cfg_attr(not(thorough), ignore = "in .ci/run")]
+#[test(thorough)]
 fn every_broken_chain_has_fixes_that_work_in_the_file_and_the_safe_ones_come_first() {
     let (mut tried, mut wrong) = (0, Vec::new());
     for estate in estates() {
@@ -158,8 +157,7 @@ fn no_fix_has_a_step_that_can_be_dropped() {
     assert!(tried > 300, "{tried}");
 }
 
-#[test]
-#[cfg_attr(not(thorough), ignore = "in .ci/run")]
+#[test(thorough)]
 fn the_order_of_tables_and_a_redaction_change_no_result() {
     for estate in estates().step_by(3) {
         let expected = behavior(&chains(&estate));

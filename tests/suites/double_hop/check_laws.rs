@@ -93,13 +93,13 @@ fn a_bad_result_is_the_first_cause_and_a_good_one_rules_out_what_it_measures() {
 }
 
 #[test]
-#[ignore = "in .ci/run"]
+#[ignore = "slow: in .ci/run"]
 fn slow_that_holds_for_every_check() {
     check_every(1);
 }
 
 #[test]
-#[ignore = "in .ci/run"]
+#[ignore = "slow: in .ci/run"]
 fn slow_each_printed_check_has_outputs_or_is_listed_as_unreadable() {
     let sheet = sheet();
     let checks = items(&sheet["check"]);

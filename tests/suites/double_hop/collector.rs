@@ -23,9 +23,9 @@ call = [
 "#;
 
 #[test]
-#[ignore = "it starts PowerShell; .ci/run runs it"]
+#[ignore = "slow: in .ci/run"]
 fn slow_the_script_reads_a_client_and_two_servers_and_no_secret() {
-    let Some(mut shell) = powershell::or_skip("collect-chain.ps1") else { return };
+    let mut shell = powershell::command();
     let scratch = callboard_tests::scratch::folder_in(env!("CARGO_TARGET_TMPDIR"));
     let path = |name: &str| scratch.path().join(name).to_str().unwrap().to_owned();
     fs::write(path("my.toml"), CHAIN).unwrap();

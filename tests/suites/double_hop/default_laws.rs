@@ -63,8 +63,7 @@ fn hide_each_fact(step: usize) -> usize {
     decided
 }
 
-#[test]
-#[cfg_attr(not(thorough), ignore = "in .ci/run")]
+#[test(thorough)]
 fn a_hidden_fact_that_changes_the_verdict_is_named() {
     assert!(hide_each_fact(4) > 15);
 }

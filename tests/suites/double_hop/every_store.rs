@@ -20,7 +20,7 @@ fn each_form_of_server_name_and_store_path_gets_a_true_answer() {
 #[test]
 #[ignore = "long: in .ci/full"]
 fn an_export_gets_the_same_answers_about_its_folders_as_the_typed_estate() {
-    let Some(pwsh) = powershell::or_skip("exports of SSIS configurations") else { return };
+    let pwsh = powershell::command();
     assert_holds("every-store/exports.py", &[pwsh.get_program().to_str().unwrap()]);
 }
 

@@ -177,7 +177,7 @@ fn a_fact_overrules_the_reason_in_a_message() {
 }
 
 #[test]
-#[ignore = "in .ci/run"]
+#[ignore = "slow: in .ci/run"]
 fn slow_hop_puts_first_the_reason_that_explain_reads() {
     let mut faults = Vec::new();
     let mut count = 0;

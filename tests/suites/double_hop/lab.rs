@@ -197,13 +197,13 @@ fn the_plan_for_trainers_has_the_results_of_the_lab() {
 }
 
 #[test]
-#[ignore = "it opens every state in a browser; .ci/run runs it"]
+#[ignore = "slow: in .ci/run"]
 fn slow_clicks_and_keys_work_in_a_browser() {
     browser::run("lab.test.js", &[("lab.html", PAGE.clone())]);
 }
 
 #[test]
-#[ignore = "axe-core takes seconds for each page; .ci/run runs it"]
+#[ignore = "slow: in .ci/run"]
 fn slow_the_lab_is_accessible() {
     browser::run("lab-accessibility.test.js", &[("lab.html", PAGE.clone())]);
 }

@@ -176,8 +176,7 @@ fn check_law(chains: usize, per_kind: usize) -> usize {
     tally.share(1, true)
 }
 
-#[test]
-#[cfg_attr(not(thorough), ignore = "in .ci/run")]
+#[test(thorough)]
 fn three_answers_lead_to_a_hidden_fault() {
     check_law(16, 3);
 }

@@ -107,7 +107,7 @@ fn a_message_keeps_each_cause_that_can_produce_it() {
 }
 
 #[test]
-#[ignore = "it starts PowerShell; .ci/run runs it"]
+#[ignore = "slow: in .ci/run"]
 fn slow_the_blocks_for_the_client_and_the_server_print_what_is_read() {
     // An alias has precedence over the function that a block defines, so no connection is opened.
     const MOCKS: &str = r"
@@ -121,7 +121,7 @@ fn slow_the_blocks_for_the_client_and_the_server_print_what_is_read() {
     for (skipped, pointer, expected) in
         [(1, "/hops/0/protocol", "ntlm"), (2, "/error/causes/0/id", "login-mapping")]
     {
-        let Some(mut shell) = powershell::or_skip("the questions of hop") else { return };
+        let mut shell = powershell::command();
         let asked = after_answers(&file, ANONYMOUS, &vec![String::new(); skipped]);
         let block = asked["next_question"]["command"].as_str().unwrap();
         let printed = shell.args(["-Command", &format!("{MOCKS}\n{block}")]).output().unwrap();
@@ -136,7 +136,7 @@ fn slow_the_blocks_for_the_client_and_the_server_print_what_is_read() {
 }
 
 #[test]
-#[ignore = "it starts PowerShell; .ci/run runs it"]
+#[ignore = "slow: in .ci/run"]
 fn slow_the_block_for_iis_finds_a_site_without_kerberos() {
     const MOCKS: &str = r"
         function Read-Host { 'localhost' }
@@ -146,7 +146,7 @@ fn slow_the_block_for_iis_finds_a_site_without_kerberos() {
             providers = @{ Collection = @(@{ value = 'NTLM' }) } } }
         function Get-Row { @{ port = 1433 } }
         Set-Alias Query Get-Row";
-    let Some(mut shell) = powershell::or_skip("the questions of hop") else { return };
+    let mut shell = powershell::command();
     let asked = after_answers(&chain_through("iis"), ANONYMOUS, &[String::new(), String::new()]);
     let block = asked["next_question"]["command"].as_str().unwrap();
     let printed = shell.args(["-Command", &format!("{MOCKS}\n{block}")]).output().unwrap();
@@ -159,7 +159,7 @@ fn slow_the_block_for_iis_finds_a_site_without_kerberos() {
 }
 
 #[test]
-#[ignore = "it starts PowerShell; .ci/run runs it"]
+#[ignore = "slow: in .ci/run"]
 fn slow_the_block_for_a_server_measures_its_connection_to_the_domain() {
     const MOCKS: &str = r"
         $env:COMPUTERNAME = 'C1'
@@ -167,7 +167,7 @@ fn slow_the_block_for_a_server_measures_its_connection_to_the_domain() {
         function Test-NetConnection($Name, $Port) { @{ TcpTestSucceeded = $Port -ne 88 } }
         function nltest { 'Flags: 0', 'Trusted DC Connection Status Status = 1311 0x51f ERROR_NO_LOGON_SERVERS' }
         function w32tm { 'Collecting 1 samples.', '09:00:00, -412.0312000s' }";
-    let Some(mut shell) = powershell::or_skip("the questions of hop") else { return };
+    let mut shell = powershell::command();
     let file = estate(&json!({ "chain": [{ "kind": "sql-server" }] }));
     let asked = after_answers(&file, "18452", &[String::new(), String::new()]);
     let block = asked["next_question"]["command"].as_str().unwrap();

@@ -113,7 +113,7 @@ fn a_plan_outside_the_cluster_names_its_restart_and_its_script_refuses_placehold
     let stop = steps.iter().find(|step| step["interruption"] == "SSIS on A").unwrap().to_string();
     assert!(stop.contains("SSIS on A is offline.") && !stop.contains("nothing is interrupted"), "{stop}");
     assert!(steps.last().unwrap()["now"].as_str().unwrap().starts_with("Nothing is offline."));
-    let Some(mut shell) = powershell::or_skip("the refusal of placeholders") else { return };
+    let mut shell = powershell::command();
     let done = shell.args(["-File", &change.path("out/apply.ps1")]).output().unwrap();
     let said = String::from_utf8([done.stdout, done.stderr].concat()).unwrap();
     assert!(!done.status.success() && said.contains("placeholders"), "{said}");

@@ -72,8 +72,7 @@ fn assert_agreement((column, layout): (&str, &str), account: &str, users: &[&str
     );
 }
 
-#[test]
-#[cfg_attr(not(thorough), ignore = "in .ci/run")]
+#[test(thorough)]
 fn a_domain_account_changes_no_answer() {
     for layout in [LAYOUTS[0], LAYOUTS[2]] {
         assert_agreement(layout, ACCOUNTS[0], &[], "allowed");

@@ -157,8 +157,7 @@ fn every_scenario_meets_its_expectations_and_runs_as_its_golden() {
     }
 }
 
-#[test]
-#[cfg_attr(not(thorough), ignore = "in .ci/run")]
+#[test(thorough)]
 fn every_scenario_has_a_report_and_some_read_as_their_golden() {
     let reports: BTreeMap<String, String> = shipped_scenarios()
         .iter()
@@ -190,8 +189,7 @@ fn the_sentences_of_timelines_read_as_their_golden() {
     assert_golden("text-timeline", &text);
 }
 
-#[test]
-#[cfg_attr(not(thorough), ignore = "in .ci/run")]
+#[test(thorough)]
 fn a_library_full_of_harm_is_a_passed_library() {
     let said = callboard(&["run", "scenarios"]);
     assert_eq!(said.code, 0, "{}", said.out);

@@ -1,6 +1,7 @@
 //! The same question to callboard and to Pacemaker: which groups go where when a node is lost. The answers of
 //! `crm_simulate` are recorded in `tests/peers/`; `callboard_tests::peers` says what both can be asked.
 
+use callboard_tests::tools::Tool;
 use std::collections::BTreeSet;
 
 use callboard_tests::peers::{RECORDED, cib, crm_simulate, estate, table};
@@ -31,13 +32,7 @@ fn each_group_moves_at_the_loss_of_its_owner_only() {
 #[test]
 #[ignore = "needs crm_simulate: cargo test -p callboard-tests peers:: -- --ignored"]
 fn crm_simulate_still_says_what_is_recorded() {
-    let Some(release) = crm_simulate::release() else {
-        callboard_tests::skips::skip(
-            "the comparison with Pacemaker",
-            "crm_simulate is not installed (apt-get install pacemaker-cli-utils)",
-        );
-        return;
-    };
+    let release = crm_simulate::release().unwrap_or_else(|| Tool::Pacemaker.abandon_test());
     let file = std::env::temp_dir().join(format!("callboard-peers-{}.xml", std::process::id()));
     let asked = RECORDED.map(|problem| {
         std::fs::write(&file, cib::text(&problem)).expect("it can be written");

@@ -64,8 +64,7 @@ impl Traces {
     }
 }
 
-#[test]
-#[cfg_attr(not(thorough), ignore = "in .ci/run")]
+#[test(thorough)]
 fn drawn_clusters_run_as_their_golden() {
     let mut traces = Traces::default();
     for seed in 0..1_200 {
@@ -82,8 +81,7 @@ fn drawn_clusters_run_as_their_golden() {
 }
 
 /// Each shipped scenario is disturbed, just when something happens in it, by a fault or by one of its own lines.
-#[test]
-#[cfg_attr(not(thorough), ignore = "in .ci/run")]
+#[test(thorough)]
 fn disturbed_scenarios_run_as_their_golden() {
     let mut traces = Traces::default();
     for name in shipped_scenarios() {

@@ -8,7 +8,7 @@ use callboard_tests::collecting::collector_script;
 use callboard_tests::faults::{Fault, cluster, has_words};
 use callboard_tests::fresh;
 use callboard_tests::layouts::Layout;
-use callboard_tests::served::run_script_or_skip;
+use callboard_tests::served::run_script;
 use callboard_validator::import::EXPORT_SCRIPT_TEXT;
 use serde::Deserialize;
 use serde_json::{Value as Json, json};
@@ -17,18 +17,18 @@ fn with_fault(fault: &Fault) -> TestFolder {
     TestFolder::between(&cluster(&[fault], &[&fault.patch]), "")
 }
 
-/// Runs a script on each cluster, all in one PowerShell. Returns whether there is one.
-fn on_each(clusters: &[TestFolder], script: impl Fn(&TestFolder) -> String) -> bool {
+/// Runs a script on each cluster, all in one PowerShell.
+fn on_each(clusters: &[TestFolder], script: impl Fn(&TestFolder) -> String) {
     let scripts =
         clusters.iter().map(|one| format!("Open-Folder '{}'\n{}\n", one.0.path().display(), script(one)));
-    run_script_or_skip(&clusters[0], &String::from_iter(scripts))
+    run_script(&clusters[0], &String::from_iter(scripts));
 }
 
-fn export_each(clusters: &[TestFolder]) -> bool {
+fn export_each(clusters: &[TestFolder]) {
     on_each(clusters, |one| {
         one.write("collect.ps1", EXPORT_SCRIPT_TEXT);
         collector_script(one, "export", "")
-    })
+    });
 }
 
 fn labelled<'a>(answer: &'a str, labels: &'a [&str]) -> impl Iterator<Item = &'a str> {
@@ -79,8 +79,8 @@ fn check_advice(files: &TestFolder, input: &str, fault: &Fault) -> Vec<String> {
 
 fn assert_advice(faults: &[Fault], is_exported: bool) {
     let clusters = Vec::from_iter(faults.iter().map(with_fault));
-    if is_exported && !export_each(&clusters) {
-        return;
+    if is_exported {
+        export_each(&clusters);
     }
     let input = if is_exported { "export" } else { "current.toml" };
     let wrong = Vec::from_iter(
@@ -164,9 +164,7 @@ fn a_fix_plan_from_an_export_makes_no_decision() {
     let rows: Vec<Decision> = file["decision"].clone().try_into().unwrap();
     let clusters =
         Vec::from_iter(rows.iter().map(|row| TestFolder::between(&row.layout.with(&[&row.patch]), "")));
-    if !export_each(&clusters) {
-        return;
-    }
+    export_each(&clusters);
     let wrong = Vec::from_iter(rows.iter().zip(&clusters).filter_map(|(row, files)| {
         let plan = files.run("plan @export --change fix -v").out;
         let is_left = plan.contains("nothing can be scripted") && has_words(&plan, &row.words);

@@ -183,8 +183,7 @@ fn assert_same_steps(seeds: Range<u64>) {
     }
 }
 
-#[test]
-#[cfg_attr(not(thorough), ignore = "in .ci/run")]
+#[test(thorough)]
 fn a_healthy_cluster_and_its_import_get_the_same_steps() {
     assert_same_steps(0..2);
 }

@@ -6,7 +6,7 @@ use callboard_tests::answers::what_if_lost;
 use callboard_tests::changes::{TestFolder, estate};
 use callboard_tests::collecting::{collector_script, query_output};
 use callboard_tests::drawn;
-use callboard_tests::served::run_script_or_skip;
+use callboard_tests::served::run_script;
 use callboard_validator::import::{EXPORT_SCRIPT_TEXT, REPLICA_QUERY};
 use serde_json::Value;
 
@@ -132,8 +132,7 @@ fn assert_query_suffices(seeds: std::ops::Range<u64>) {
     assert_eq!(Vec::from_iter(verdicts), ["no", "yes"]);
 }
 
-#[test]
-#[cfg_attr(not(thorough), ignore = "in .ci/run")]
+#[test(thorough)]
 fn the_query_alone_tells_whether_each_group_survives_the_loss_of_each_node() {
     assert_query_suffices(0..16);
 }
@@ -158,9 +157,7 @@ fn one_run_of_the_collector_gives_the_verdicts_of_the_cluster() {
     {
         let change = TestFolder::between(&estate(shipped, &[]), "");
         change.write("collect.ps1", EXPORT_SCRIPT_TEXT);
-        if !run_script_or_skip(&change, &collector_script(&change, "all", "")) {
-            return;
-        }
+        run_script(&change, &collector_script(&change, "all", ""));
         assert!(change.read("all.said").contains("Everything could be read."), "{}", change.read("all.said"));
         for node in nodes.split(' ') {
             let [whole, read] = ["current.toml", "all"].map(|file| what_if_lost(&change, file, node));
@@ -179,9 +176,7 @@ fn slow_a_replica_with_the_name_of_a_clustered_instance_is_read_while_that_is_do
     let change = TestFolder::between(&estate("clustered-replica", &[]), "");
     change.write("collect.ps1", EXPORT_SCRIPT_TEXT);
     let outage = "Stop-Computer N2 -Force; Start-Sleep 120; Stop-Computer N1 -Force; Start-Sleep 120; $env:COMPUTERNAME = 'N3'";
-    if !run_script_or_skip(&change, &collector_script(&change, "outage", outage)) {
-        return;
-    }
+    run_script(&change, &collector_script(&change, "outage", outage));
 
     let said = change.read("outage.said");
     assert!(said.contains("The instance SQLV1") && !said.contains("No instance showed"), "{said}");
@@ -204,9 +199,7 @@ fn the_collector_lists_what_it_cannot_reach_and_goes_on() {
             "off",
             "$env:CALLBOARD_SQL_FAULTS = ''; Stop-Computer N2 -Force; Start-Sleep 60",
         );
-    if !run_script_or_skip(&change, &script) {
-        return;
-    }
+    run_script(&change, &script);
     assert!(
         change.read("refused.said").contains("sql_server: The instance N1"),
         "{}",

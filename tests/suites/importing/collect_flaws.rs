@@ -5,14 +5,15 @@ use callboard_tests::changes::TestFolder;
 use callboard_tests::collecting::{collector_script, query_output};
 use callboard_tests::flaws;
 use callboard_tests::flaws::conditions;
-use callboard_tests::served::run_script_or_skip;
+use callboard_tests::served::run_script;
 use callboard_validator::import::EXPORT_SCRIPT_TEXT;
 
-/// Collects an estate into the folder `all`, after these commands; `None` without PowerShell.
-fn collected(text: &str, before: &str) -> Option<TestFolder> {
+/// Collects an estate into the folder `all`, after these commands.
+fn collected(text: &str, before: &str) -> TestFolder {
     let change = TestFolder::between(text, "");
     change.write("collect.ps1", EXPORT_SCRIPT_TEXT);
-    run_script_or_skip(&change, &collector_script(&change, "all", before)).then_some(change)
+    run_script(&change, &collector_script(&change, "all", before));
+    change
 }
 
 #[test]
@@ -20,7 +21,7 @@ fn collected(text: &str, before: &str) -> Option<TestFolder> {
 fn each_flaw_of_an_instance_comes_back_with_its_verdict() {
     let mut wrong = Vec::new();
     for (seed, flaw) in (200..).zip(flaws::of_instances()) {
-        let Some(change) = collected(&flaws::instance(seed, &flaw.patch), "") else { return };
+        let change = collected(&flaws::instance(seed, &flaw.patch), "");
         let [whole, read] = ["current.toml", "all"].map(|file| what_if_lost(&change, file, "SQL1"));
         let said = change.run("what-if @all lose SQL1").out;
         if read["verdict"] != whole["verdict"] || !said.contains(flaw.words) {
@@ -34,11 +35,11 @@ fn each_flaw_of_an_instance_comes_back_with_its_verdict() {
 #[ignore = "long: in .ci/full"]
 fn a_start_passes_only_on_a_node_that_was_read() {
     let text = flaws::instance(0, "");
-    let Some(sound) = collected(&text, "") else { return };
+    let sound = collected(&text, "");
     let said = sound.run("report @all -o @page.html").out;
     assert!(!said.contains("\nProblem") && !said.contains("\nWarning"), "{said}");
     assert_eq!(conditions(&sound, "all")[1], "passed");
-    let Some(unread) = collected(&text, "Stop-Computer SQL2 -Force; Start-Sleep 60") else { return };
+    let unread = collected(&text, "Stop-Computer SQL2 -Force; Start-Sleep 60");
     assert_eq!(conditions(&unread, "all")[1], "unknown");
 }
 

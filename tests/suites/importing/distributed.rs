@@ -55,8 +55,7 @@ fn only_a_link_that_was_seen_to_be_healthy_is_sound() {
     }
 }
 
-#[test]
-#[cfg_attr(not(thorough), ignore = "in .ci/run")]
+#[test(thorough)]
 fn the_health_of_a_link_is_read_in_every_format() {
     for (name, format) in FORMATS {
         let said = output_on_one_line(&collect("healthy", format), "report @results -o @page.html");
@@ -64,8 +63,7 @@ fn the_health_of_a_link_is_read_in_every_format() {
     }
 }
 
-#[test]
-#[cfg_attr(not(thorough), ignore = "in .ci/run")]
+#[test(thorough)]
 fn every_command_follows_a_link_that_breaks_and_is_repaired() {
     let change = TestFolder::between("", "");
     let weeks = [

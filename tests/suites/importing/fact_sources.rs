@@ -4,7 +4,7 @@ use callboard_tests::changes::TestFolder;
 use callboard_tests::collecting::collector_script;
 use callboard_tests::fresh::assert_fresh;
 use callboard_tests::pages::{as_estate, examples};
-use callboard_tests::served::run_script_or_skip;
+use callboard_tests::served::run_script;
 use callboard_validator::import::{COLLECTOR_PARTS, EXPORT_SCRIPT_TEXT, Relevance};
 use callboard_validator::rule::Rule;
 use callboard_validator::rules::RULES;
@@ -135,9 +135,7 @@ fn assert_exports_agree(is_chosen: impl Fn(&Rule) -> bool, count: usize) {
                 continue;
             }
             change.write("collect.ps1", EXPORT_SCRIPT_TEXT);
-            if !run_script_or_skip(&change, &collector_script(&change, "all", "")) {
-                return;
-            }
+            run_script(&change, &collector_script(&change, "all", ""));
             tried += 1;
             let [typed, collected] = ["current.toml", "all"].map(|file| verdict(&change, file));
             if typed != collected {
@@ -149,7 +147,7 @@ fn assert_exports_agree(is_chosen: impl Fn(&Rule) -> bool, count: usize) {
 }
 
 #[test]
-#[ignore = "in .ci/run"]
+#[ignore = "slow: in .ci/run"]
 fn slow_some_examples_keep_their_verdict_in_an_export() {
     assert_exports_agree(|rule| ["CLU043", "CLU045", "CLU075", "CLU077"].contains(&rule.code), 1);
 }

@@ -7,7 +7,7 @@ use callboard_tests::changes::TestFolder;
 use callboard_tests::collecting::collector_script;
 use callboard_tests::flaws::ask;
 use callboard_tests::replica_results::{REVOKED, Results, cluster_with_replicas};
-use callboard_tests::served::run_script_or_skip;
+use callboard_tests::served::run_script;
 use callboard_validator::import::{COLLECTOR_PARTS, EXPORT_SCRIPT_TEXT};
 use serde_json::{Value, json};
 
@@ -45,8 +45,7 @@ fn assert_never_better(before: &str, afterwards: Vec<(String, String)>) {
     }
 }
 
-#[test]
-#[cfg_attr(not(thorough), ignore = "in .ci/run")]
+#[test(thorough)]
 fn a_failed_part_of_the_query_is_named_with_its_error() {
     let change = TestFolder::between("", "");
     for (part, text) in with_each_part_failed(&Results::of("", 0)) {
@@ -56,8 +55,7 @@ fn a_failed_part_of_the_query_is_named_with_its_error() {
     }
 }
 
-#[test]
-#[cfg_attr(not(thorough), ignore = "in .ci/run")]
+#[test(thorough)]
 fn a_failed_part_of_the_query_restores_no_permission() {
     assert_never_better(&Results::of(REVOKED, 0).to_json(), with_each_part_failed(&Results::of(REVOKED, 7)));
 }
@@ -77,13 +75,14 @@ fn a_failed_part_of_the_query_fixes_nothing() {
     }
 }
 
-/// Returns the collector's file for a pair; `None` without PowerShell.
-fn collected(keys: &str) -> Option<String> {
+/// Returns the collector's file for a pair.
+fn collected(keys: &str) -> String {
     let change = TestFolder::between(&cluster_with_replicas(2, "kind = 'job'", keys), "");
     change.write("collect.ps1", EXPORT_SCRIPT_TEXT);
     let script =
         collector_script(&change, "all", "") + "Get-ChildItem all | Copy-Item -Destination all.json\n";
-    run_script_or_skip(&change, &script).then(|| change.read("all.json"))
+    run_script(&change, &script);
+    change.read("all.json")
 }
 
 fn with_each_block_failed(file: &str) -> Vec<(String, String)> {
@@ -102,7 +101,8 @@ fn with_each_block_failed(file: &str) -> Vec<(String, String)> {
 #[test]
 #[ignore = "long: in .ci/full"]
 fn a_failed_part_of_the_collector_costs_only_what_it_could_decide() {
-    let Some((sound, faulty)) = collected("").zip(collected(REVOKED)) else { return };
+    let sound = collected("");
+    let faulty = collected(REVOKED);
     let change = TestFolder::between("", "");
     let mut harmless = Vec::new();
     for (part, text) in with_each_block_failed(&sound) {

@@ -316,8 +316,7 @@ fn importing_again_keeps_what_people_wrote_and_follows_the_cluster() {
     );
 }
 
-#[test]
-#[cfg_attr(not(thorough), ignore = "in .ci/run")]
+#[test(thorough)]
 fn import_write_import_gives_the_same_estate() {
     let all = samples("");
     for seed in 0..120 {
@@ -402,7 +401,7 @@ fn a_configuration_file_among_exports_is_checked_whether_or_not_they_make_a_clus
 #[test]
 #[ignore = "long: in .ci/full"]
 fn the_collector_only_reads_and_reports_what_it_cannot() {
-    let Some(mut shell) = powershell::with_pester_or_skip("collect.Tests.ps1") else { return };
+    let mut shell = powershell::with_pester();
     let script = "$run = Invoke-Pester $env:SUITE -PassThru; exit [int]($run.Result -ne 'Passed' -or $run.PassedCount -lt 50)";
     let suite = powershell::file("collector/collect.Tests.ps1");
     let scratch = callboard_tests::scratch::folder_in(env!("CARGO_TARGET_TMPDIR"));
@@ -419,7 +418,7 @@ fn the_collector_only_reads_and_reports_what_it_cannot() {
     ignore = "the collector refuses PowerShell 7 on Windows; .ci/run-collectors.ps1 runs it there"
 )]
 fn the_collector_runs_in_powershell_and_its_file_is_imported_and_redacted() {
-    let Some(mut shell) = powershell::or_skip("collect.ps1") else { return };
+    let mut shell = powershell::command();
     let scratch = callboard_tests::scratch::folder_in(env!("CARGO_TARGET_TMPDIR"));
     let path = |name: &str| scratch.path().join(name).to_str().unwrap().to_owned();
     assert_eq!(callboard(&["import", "--collector", "-o", &path("collect.ps1")]).code, 0);

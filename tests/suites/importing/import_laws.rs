@@ -87,8 +87,7 @@ fn names(bytes: &[u8]) -> Option<BTreeSet<(&'static str, String)>> {
     Some(names)
 }
 
-#[test]
-#[cfg_attr(not(thorough), ignore = "in .ci/run")]
+#[test(thorough)]
 fn text_between_the_listings_changes_no_name() {
     let clean = names(LISTINGS.join("\n").as_bytes()).unwrap();
     let count = |kind| clean.iter().filter(|(of, _)| *of == kind).count();
@@ -126,8 +125,7 @@ fn assert_cuts_invent_nothing(text: &str, step: usize) {
     }
 }
 
-#[test]
-#[cfg_attr(not(thorough), ignore = "in .ci/run")]
+#[test(thorough)]
 fn a_file_cut_at_any_byte_has_no_new_name() {
     for listing in LISTINGS {
         assert_cuts_invent_nothing(listing, 1);

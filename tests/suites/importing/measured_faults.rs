@@ -6,8 +6,7 @@ use callboard_tests::replica_results::{REVOKED, Results};
 use callboard_validator::words::accounts::LOCAL_SYSTEM_SID;
 use serde_json::json;
 
-#[test]
-#[cfg_attr(not(thorough), ignore = "in .ci/run")]
+#[test(thorough)]
 fn each_fault_of_a_secondary_comes_back_with_its_cause_or_fix() {
     for (keys, verdict, words) in [
         (REVOKED, "FIX NEEDED", "GRANT ALTER ANY AVAILABILITY GROUP, VIEW SERVER STATE"),

@@ -101,8 +101,7 @@ fn the_examples_of_the_format_have_the_same_findings_and_runs() {
     }
 }
 
-#[test]
-#[cfg_attr(not(thorough), ignore = "in .ci/run")]
+#[test(thorough)]
 fn the_examples_of_rules_keep_their_findings() {
     let mut differing = Vec::new();
     // A file that can't be decoded, or is too large, is not copied. A pseudonym has neither the length nor the
@@ -256,7 +255,7 @@ fn hostile_names_leak_nothing() {
 }
 
 #[test]
-#[ignore = "for .ci/full"]
+#[ignore = "long: in .ci/full"]
 fn a_hundred_thousand_hostile_names_leak_nothing() {
     assert_nothing_leaks(100_000);
 }

@@ -5,7 +5,7 @@ use callboard_tests::collecting::collector_script;
 use callboard_tests::drawn::sample;
 use callboard_tests::faults::{Fault, cluster};
 use callboard_tests::layouts::Layout;
-use callboard_tests::served::run_script_or_skip;
+use callboard_tests::served::run_script;
 use callboard_tests::weeks::Week;
 use callboard_validator::import::EXPORT_SCRIPT_TEXT;
 
@@ -25,9 +25,7 @@ fn check(seed: u64, layout: Layout, count: usize) -> Vec<String> {
             collector_script(&files, &format!("set{set}"), "")
         );
     }
-    if !run_script_or_skip(&files, &script) {
-        return Vec::new();
-    }
+    run_script(&files, &script);
     let mut wrong = Vec::new();
     for set in 1..1 << count {
         let before = format!("set{set}");
@@ -55,7 +53,7 @@ fn check(seed: u64, layout: Layout, count: usize) -> Vec<String> {
 }
 
 #[test]
-#[ignore = "in .ci/run"]
+#[ignore = "slow: in .ci/run"]
 fn slow_two_collected_faults_can_be_repaired_in_any_order() {
     let wrong = check(0, Layout::Group, 2);
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));

@@ -110,8 +110,7 @@ fn assert_missing_rights_invent_nothing(seeds: std::ops::Range<u64>) {
     }
 }
 
-#[test]
-#[cfg_attr(not(thorough), ignore = "in .ci/run")]
+#[test(thorough)]
 fn differences_come_back_with_the_same_verdicts() {
     assert_differences_come_back(0..6);
 }

@@ -5,7 +5,7 @@ use callboard_tests::collecting::{collector_script, query_output};
 use callboard_tests::faults::{Fault, cluster};
 use callboard_tests::layouts::Layout;
 use callboard_tests::plans::approve;
-use callboard_tests::served::run_script_or_skip;
+use callboard_tests::served::run_script;
 use callboard_validator::import::EXPORT_SCRIPT_TEXT;
 
 /// `names` has a fault that every source shows and a fix plan repairs.
@@ -17,9 +17,7 @@ fn assert_unchanged(layout: Layout, names: &[&str]) {
         "",
     );
     files.write("collect.ps1", EXPORT_SCRIPT_TEXT);
-    if !run_script_or_skip(&files, &collector_script(&files, "collected", "")) {
-        return;
-    }
+    run_script(&files, &collector_script(&files, "collected", ""));
     std::fs::create_dir(files.path("queried")).unwrap();
     for server in if layout == Layout::TwoGroups { ["N1", "N2"] } else { ["SQLV1", "N3"] } {
         files.write(&format!("queried/{server}.txt"), &query_output(&files, server, ""));

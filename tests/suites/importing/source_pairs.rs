@@ -3,16 +3,17 @@
 use callboard_tests::changes::{TestFolder, estate};
 use callboard_tests::collecting::collector_script;
 use callboard_tests::saved_results;
-use callboard_tests::served::run_script_or_skip;
+use callboard_tests::served::run_script;
 use callboard_validator::import::EXPORT_SCRIPT_TEXT;
 use serde_json::Value;
 
-/// Returns the cluster as typed, as queried and, if wanted and possible, as collected.
+/// Returns the cluster as typed, as queried and, if wanted, as collected.
 fn sources(text: &str, servers: &str, collects: bool) -> (TestFolder, Vec<String>) {
     let change = TestFolder::between(text, "");
     let mut names = vec!["current.toml"];
     change.write("collect.ps1", EXPORT_SCRIPT_TEXT);
-    if collects && run_script_or_skip(&change, &collector_script(&change, "all", "")) {
+    if collects {
+        run_script(&change, &collector_script(&change, "all", ""));
         names.push("all");
     }
     // An export must be newer than the source of its plan.
@@ -66,8 +67,7 @@ fn assert_each_pair_agrees(clusters: &[(&str, &str)], collects: bool) {
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
-#[test]
-#[cfg_attr(not(thorough), ignore = "in .ci/run")]
+#[test(thorough)]
 fn a_typed_estate_and_the_query_pass_each_others_gate_until_a_mode_changes() {
     assert_each_pair_agrees(&[("two-data-centers", "N1 N2 N3")], false);
 }

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use callboard_tests::changes::TestFolder;
 use callboard_tests::collecting::collector_script;
 use callboard_tests::pages::{as_estate, examples};
-use callboard_tests::served::run_script_or_skip;
+use callboard_tests::served::run_script;
 use callboard_validator::change::{ClusterDescription, ESTATE_FILE};
 use callboard_validator::import::EXPORT_SCRIPT_TEXT;
 use callboard_validator::rules::RULES;
@@ -116,9 +116,7 @@ fn assert_sources_agree(is_chosen: impl Fn(&str) -> bool) {
         script += &format!("Open-Folder '{}'; {}", change.path(&label), collector_script(&change, "all", ""));
         labels.push(label);
     }
-    if !run_script_or_skip(&change, &script) {
-        return;
-    }
+    run_script(&change, &script);
     let mut wrong = Vec::new();
     for label in &labels {
         let [typed, collected] =
@@ -143,7 +141,7 @@ fn assert_sources_agree(is_chosen: impl Fn(&str) -> bool) {
 }
 
 #[test]
-#[ignore = "in .ci/run"]
+#[ignore = "slow: in .ci/run"]
 fn slow_a_healthy_layout_and_a_relative_store_path_keep_their_answers_in_an_export() {
     assert_sources_agree(|label| ["ssis-own-role", "SSIS016-1"].contains(&label));
 }

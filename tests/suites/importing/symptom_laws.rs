@@ -5,7 +5,7 @@ use callboard_tests::collecting::{collector_script, query_output};
 use callboard_tests::faults::Fault;
 use callboard_tests::fresh;
 use callboard_tests::layouts::Layout;
-use callboard_tests::served::run_script_or_skip;
+use callboard_tests::served::run_script;
 use callboard_validator::import::EXPORT_SCRIPT_TEXT;
 use serde_json::Value as Json;
 use toml::{Table, Value};
@@ -166,10 +166,11 @@ fn assert_rows(is_wanted: impl Fn(&Value) -> bool) {
             files.write(&format!("{folder}/{node}.txt"), &query_output(&files, node, ""));
         }
     }
-    if script.is_empty() || run_script_or_skip(&files, &script) {
-        let wrong = Vec::from_iter(rows.into_iter().flat_map(|(at, row)| judge(&files, at, row, &fixture)));
-        assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+    if !script.is_empty() {
+        run_script(&files, &script);
     }
+    let wrong = Vec::from_iter(rows.into_iter().flat_map(|(at, row)| judge(&files, at, row, &fixture)));
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
 #[test]
@@ -197,7 +198,7 @@ fn each_cause_with_a_fact_has_a_row_or_a_reason() {
 }
 
 #[test]
-#[ignore = "in .ci/run"]
+#[ignore = "slow: in .ci/run"]
 fn slow_a_collected_fact_that_is_no_fault_is_found() {
     assert_rows(|row| lists(row, "holds", "log-reader"));
 }

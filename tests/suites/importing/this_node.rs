@@ -4,11 +4,11 @@ use callboard_tests::answers::output_on_one_line;
 use callboard_tests::changes::{TestFolder, estate};
 use callboard_tests::collecting::query_output;
 use callboard_tests::replica_results::cluster_with_replicas;
-use callboard_tests::served::run_script_or_skip;
+use callboard_tests::served::run_script;
 use callboard_validator::import::EXPORT_SCRIPT_TEXT;
 
 /// Collects into `all` without a switch, and with `-ThisNode` into `one` on the first node and into `each` on all.
-fn collected(text: &str) -> Option<TestFolder> {
+fn collected(text: &str) -> TestFolder {
     let change = TestFolder::between(text, "");
     change.write("collect.ps1", EXPORT_SCRIPT_TEXT);
     let script = "
@@ -16,7 +16,8 @@ fn collected(text: &str) -> Option<TestFolder> {
         ./collect.ps1 -Folder all | Set-Content all.said
         ./collect.ps1 -ThisNode -Folder one | Set-Content one.said
         foreach ($node in (Get-ClusterNode).Name) { $env:COMPUTERNAME = $node; ./collect.ps1 -ThisNode -Folder each }";
-    run_script_or_skip(&change, script).then_some(change)
+    run_script(&change, script);
+    change
 }
 
 fn assert_report(change: &TestFolder, folder: &str, verdict: &str, skipped: Option<&str>) {
@@ -29,7 +30,7 @@ fn assert_report(change: &TestFolder, folder: &str, verdict: &str, skipped: Opti
 #[test]
 #[ignore = "slow: in .ci/run"]
 fn slow_a_broken_node_shows_by_default_and_a_skipped_one_is_unknown() {
-    let Some(change) = collected(&estate("second-node", &[])) else { return };
+    let change = collected(&estate("second-node", &[]));
     assert!(change.read("all.said").contains("Everything could be read."));
     let said = change.read("one.said");
     assert!(said.contains("-ThisNode: the node SQL2, SQL Server.") && !said.contains("Everything"), "{said}");
@@ -49,7 +50,7 @@ fn slow_a_broken_node_shows_by_default_and_a_skipped_one_is_unknown() {
 #[test]
 #[ignore = "slow: in .ci/run"]
 fn slow_the_release_of_ssis_is_no_answer_of_sql_server() {
-    let Some(change) = collected(&estate("ssis-same-role", &[])) else { return };
+    let change = collected(&estate("ssis-same-role", &[]));
     assert_report(&change, "each", "UNKNOWN", Some("SQL Server"));
     assert!(!output_on_one_line(&change, "report @all -o @page.html").contains("skipped"));
 }
@@ -57,7 +58,7 @@ fn slow_the_release_of_ssis_is_no_answer_of_sql_server() {
 #[test]
 #[ignore = "slow: in .ci/run"]
 fn slow_the_results_of_the_query_stand_in_for_what_was_skipped() {
-    let Some(change) = collected(&cluster_with_replicas(2, "kind = 'job'", "")) else { return };
+    let change = collected(&cluster_with_replicas(2, "kind = 'job'", ""));
     assert_report(&change, "all", "NOTHING TO FIX", None);
     assert_report(&change, "one", "UNKNOWN", Some("N2 and SQL Server"));
 
@@ -73,7 +74,7 @@ fn slow_the_results_of_the_query_stand_in_for_what_was_skipped() {
 #[test]
 #[ignore = "slow: in .ci/run"]
 fn slow_a_cluster_without_sql_server_needs_only_the_file_of_each_node() {
-    let Some(change) = collected(&estate("m2w", &[])) else { return };
+    let change = collected(&estate("m2w", &[]));
     assert_report(&change, "one", "UNKNOWN", Some("N2"));
     assert_report(&change, "each", "NOTHING TO FIX", None);
 }
@@ -87,9 +88,8 @@ fn slow_a_replica_that_hides_its_group_is_named_as_unread() {
         $env:CALLBOARD_SQL_FAULTS = 'N1=no-view-any-definition'
         Open-Cluster; $ProgressPreference = 'SilentlyContinue'; New-Item -ItemType Directory all
         ./collect.ps1 -Folder all | Set-Content all.said";
-    if run_script_or_skip(&change, script) {
-        assert!(!change.read("all.said").contains("Everything could be read"));
-        let said = output_on_one_line(&change, "report @all -o @page.html");
-        assert!(!said.starts_with("NOTHING TO FIX") && said.contains("VIEW ANY DEFINITION"), "{said}");
-    }
+    run_script(&change, script);
+    assert!(!change.read("all.said").contains("Everything could be read"));
+    let said = output_on_one_line(&change, "report @all -o @page.html");
+    assert!(!said.starts_with("NOTHING TO FIX") && said.contains("VIEW ANY DEFINITION"), "{said}");
 }

@@ -78,16 +78,14 @@ fn shipped_files_hold() {
     }
 }
 
-#[test]
-#[cfg_attr(not(thorough), ignore = "in .ci/run")]
+#[test(thorough)]
 fn no_text_of_a_file_commands_anything_in_any_command_or_format() {
     let all = command_sequences::hold_every_command();
     let answered = all.iter().filter(|said| said.code < 2 && said.out.contains("stop-commands")).count();
     assert!(answered >= 30, "only {answered} of {} calls showed a hostile name", all.len());
 }
 
-#[test]
-#[cfg_attr(not(thorough), ignore = "in .ci/run")]
+#[test(thorough)]
 fn drawn_sequences_of_commands_hold() {
     let all: Vec<_> = (0..120).flat_map(|seed| command_sequences::hold(&drawn::bytes(seed, 200))).collect();
     let answered = all.iter().filter(|said| said.code < 2).count();

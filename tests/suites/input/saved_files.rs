@@ -104,9 +104,7 @@ fn the_advised_powershell_command_converts_a_file() {
         (Conversion::FromCodePage, &encode("Škoda", Encoding::CodePage)[..]),
         (Conversion::FromUtf16Le, &encode("Škoda", Encoding::Utf16Le)[2..]),
     ] {
-        let Some(mut shell) = callboard_tests::powershell::or_skip("the conversion of a file") else {
-            return;
-        };
+        let mut shell = callboard_tests::powershell::command();
         std::fs::write(folder.path().join(name), bytes).unwrap();
         let advice = conversion.advice(name, Shell::PowerShell);
         let command = advice.split('`').nth(1).unwrap();

@@ -4,7 +4,7 @@ use callboard::io::Io;
 use callboard_tests::changes::TestFolder;
 use callboard_tests::fresh::read;
 use callboard_tests::manual::Manual;
-use callboard_tests::served::run_script_or_skip;
+use callboard_tests::served::run_script;
 use callboard_tests::{Overlay, callboard, callboard_on};
 use serde_json::Value;
 
@@ -186,12 +186,7 @@ fn slow_the_script_of_the_tutorial_leads_to_its_second_export() {
         assert_eq!(change.run(line).code, 0, "{line}");
     }
     let rehearsal = block_with("docs/serve.md", "./apply.ps1 -Undo");
-    if !run_script_or_skip(
-        &change,
-        &format!("Set-Alias callboard '{}'\n{rehearsal}", callboard_tests::program()),
-    ) {
-        return;
-    }
+    run_script(&change, &format!("Set-Alias callboard '{}'\n{rehearsal}", callboard_tests::program()));
     assert_eq!(change.run("run @failover.toml --estate @after").code, 0);
     assert_eq!(change.run("serve @sales --state @mock.state --export @undone").code, 0);
     let steps = |from: &str| {

@@ -103,7 +103,7 @@ fn each_mistake_of_the_ssis_procedure_is_a_cause() {
 }
 
 #[test]
-#[ignore = "in .ci/run"]
+#[ignore = "slow: in .ci/run"]
 fn slow_the_bad_example_of_a_rule_confirms_the_cause_that_names_it() {
     let symptoms: Table = fresh::read("cli/diagnosis/messages/symptoms.toml").parse().unwrap();
     let causes: Table = fresh::read("cli/diagnosis/messages/causes.toml").parse().unwrap();

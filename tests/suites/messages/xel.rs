@@ -4,7 +4,8 @@ use std::collections::BTreeMap;
 use std::fs;
 
 use callboard_tests::fuzzing::Target;
-use callboard_tests::{drawn, skips, workspace};
+use callboard_tests::tools::Tool;
+use callboard_tests::{drawn, workspace};
 use callboard_validator::source::xel::{self, Summary};
 use serde_json::{Value, json};
 
@@ -31,18 +32,11 @@ fn assert_values<'a>(listed: &Value, read: impl Fn(&str) -> Option<xel::Value<'a
 fn real_files_have_the_listed_events() {
     for name in ["TestXel_0", "Automatic_Seeding_XEvents"] {
         let path = callboard_tests::extra("samples/xel").unwrap_or_default().join(name);
-        let Ok(bytes) = fs::read(path.with_extension("xel")) else {
-            return skips::skip(
-                "real .xel files",
-                "tests/README.md says where to get them for CALLBOARD_EXTRAS",
-            );
-        };
+        let read = |extension| fs::read(path.with_extension(extension));
+        let bytes = read("xel").unwrap_or_else(|_| Tool::Samples.abandon_test());
         let (times, summary) = times(&bytes);
         assert!(!times.is_empty(), "{name}");
-        let Ok(listed) = fs::read(path.with_extension("json")) else {
-            skips::skip(name, "it was read, but no list of its events lies beside it");
-            continue;
-        };
+        let listed = read("json").unwrap_or_else(|_| Tool::Samples.abandon_test());
         let listed: Value = serde_json::from_slice(&listed).unwrap();
         let mut counts: BTreeMap<String, usize> = BTreeMap::new();
         xel::read(&mut bytes.as_slice(), &mut |event| {

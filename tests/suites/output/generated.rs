@@ -5,6 +5,7 @@ use std::fs;
 use std::path::Path;
 
 use callboard_tests::sql_estates::{self, Pair};
+use callboard_tests::tools::Tool;
 use callboard_tests::{Said, callboard};
 use serde_json::Value;
 
@@ -72,8 +73,7 @@ fn assert_whole(said: &Said, format: &str, call: &[&str]) {
 }
 
 /// Each estate takes the next format of each command, and so all are made several times at a fraction of the cost.
-#[test]
-#[cfg_attr(not(thorough), ignore = "in .ci/run")]
+#[test(thorough)]
 fn each_command_makes_each_of_its_formats() {
     const ESTATES: u64 = 36;
     let folder = callboard_tests::scratch::folder();
@@ -147,11 +147,11 @@ fn the_generator_makes_each_kind_of_estate_and_most_can_be_simulated() {
 
 /// `ESTATES=FIRST..END` chooses other seeds. The files of a call that fails are kept.
 #[test]
-#[ignore = "long: .ci/full"]
+#[ignore = "long: in .ci/full"]
 fn thousands_of_estates_get_their_report_plan_and_script_in_time() {
     const CPU_SECONDS: u32 = 5;
     if cfg!(windows) {
-        return callboard_tests::skips::skip_test("it needs sh");
+        Tool::Unix.abandon_test();
     }
     let seeds = std::env::var("ESTATES").unwrap_or_else(|_| "0..2000".to_owned());
     let (first, end) = seeds.split_once("..").expect("ESTATES is FIRST..END");

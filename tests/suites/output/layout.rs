@@ -119,8 +119,7 @@ fn assert_verbose_says_everything_once(case: &Case) {
     assert!(!verbose.contains("(-v)"), "{verbose}");
 }
 
-#[test]
-#[cfg_attr(not(thorough), ignore = "in .ci/run")]
+#[test(thorough)]
 fn an_answer_has_a_verdict_whole_commands_and_one_next_step_and_loses_nothing() {
     for question in QUESTIONS {
         let case = ask_case(question).expect(question);
@@ -155,7 +154,7 @@ fn the_answer_about_logs_or_a_message_has_the_same_form() {
 }
 
 #[test]
-#[ignore = "asks each shipped estate several questions"]
+#[ignore = "long: in .ci/full"]
 fn every_shipped_estate_gets_answers_that_fit_a_console() {
     let root = workspace();
     for path in files_below(&root.join("scenarios/estates"), &["toml"]) {

@@ -312,8 +312,7 @@ fn slow_plans_are_handed_over_as_their_golden() {
 }
 
 /// Whole, with some lines lost, and cut off: each over what the one before has left.
-#[test]
-#[cfg_attr(not(thorough), ignore = "in .ci/run")]
+#[test(thorough)]
 fn exports_are_imported_as_their_golden() {
     let mut answers = Answers::default();
     for path in files_below(
@@ -346,8 +345,7 @@ fn exports_are_imported_as_their_golden() {
     answers.assert_golden("outcomes-imports");
 }
 
-#[test]
-#[cfg_attr(not(thorough), ignore = "in .ci/run")]
+#[test(thorough)]
 fn wrong_estates_are_redacted_as_their_golden() {
     let mut answers = Answers::default();
     for rule in RULES {

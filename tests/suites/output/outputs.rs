@@ -34,12 +34,10 @@ fn assert_valid(name: &str, json: &str) {
     Schema::new(&schema(name)).assert_valid(&serde_json::from_str(json).unwrap());
 }
 
-#[test]
+#[test(thorough)]
 fn every_json_output_obeys_its_schema() {
-    // Only the thorough tests check schemas. In the others, a few scenarios show that the output is JSON.
-    let scenarios = if cfg!(thorough) { "scenarios" } else { "scenarios/ssis/registry-key" };
-    assert_valid("runs", &callboard(&["run", scenarios, "--format", "json"]).out);
-    assert_valid("findings", &callboard(&["validate", scenarios, "--format", "json"]).out);
+    assert_valid("runs", &callboard(&["run", "scenarios", "--format", "json"]).out);
+    assert_valid("findings", &callboard(&["validate", "scenarios", "--format", "json"]).out);
     assert_valid("rules", &callboard(&["rules", "--format", "json"]).out);
     assert_valid(
         "verify",

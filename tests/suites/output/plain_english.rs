@@ -39,7 +39,9 @@ fn complaints(place: &str, line: &str) -> Vec<String> {
 
 /// The strings of a source file, without its comments and unit tests.
 fn strings(source: &str) -> String {
-    let code = source.split("#[cfg(test)]\nmod tests {").next().unwrap().split_inclusive('\n');
+    let unit_tests = ["tests", "thorough_tests"].map(|name| format!("#[cfg(test)]\nmod {name} {{"));
+    let end = unit_tests.iter().find_map(|start| source.find(start)).unwrap_or(source.len());
+    let code = source[..end].split_inclusive('\n');
     let code: String = code.filter(|line| !line.trim_start().starts_with("//")).collect();
     code.replace("\\\\", "")
         .replace("'\"'", "")

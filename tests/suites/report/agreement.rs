@@ -257,7 +257,7 @@ fn assert_lanes_show_outages(replay: &Value) {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn a_report_obeys_its_schema_and_is_the_same_every_time() {
     let arguments = ["report", "shipped:dr3", "shipped:iis-to-sql-server"];
     let report = run_json(&arguments);

@@ -116,8 +116,7 @@ fn demands_of_what_if(result: &Json) -> Vec<Demand> {
     ]
 }
 
-#[test]
-#[cfg_attr(not(thorough), ignore = "in .ci/run")]
+#[test(thorough)]
 fn each_problem_data_loss_and_deciding_unknown_is_shown_or_counted() {
     let mut omissions = Vec::new();
     let mut kinds = BTreeSet::new();

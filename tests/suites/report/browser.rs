@@ -80,7 +80,7 @@ fn pages_tell_the_story_of_the_terminal() {
 }
 
 #[test]
-#[ignore = "axe-core takes seconds for each page; .ci/run runs it"]
+#[ignore = "slow: in .ci/run"]
 fn slow_every_page_is_accessible_and_prints() {
     let folder = callboard_tests::scratch::folder();
     let pages = [

@@ -97,8 +97,7 @@ fn a_flaw_is_a_problem_in_every_command_and_hides_no_loss() {
     }
 }
 
-#[test]
-#[cfg_attr(not(thorough), ignore = "in .ci/run")]
+#[test(thorough)]
 fn a_patch_night_has_one_verdict() {
     let sound = (0..8).map(Shape::drawn).map(|shape| (format!("{shape:?}"), shape, shape.estate()));
     let mut gates = BTreeSet::new();

@@ -44,7 +44,7 @@ fn name(path: &Path) -> &str {
 
 #[test]
 fn a_log_backup_job_that_is_disabled_on_the_backup_replica_is_named() {
-    let Some(history) = History::new("erp", &[&[]]) else { return };
+    let history = History::new("erp", &[&[]]);
     history.edit("week", 0, |export| {
         let job = [("fact_name", LOG_BACKUP_JOB), ("read_on", "ERP2")];
         set_rows(&mut export["sql_server"], &job, &[("fact_state", "disabled")]);
@@ -56,7 +56,7 @@ fn a_log_backup_job_that_is_disabled_on_the_backup_replica_is_named() {
 
 #[test]
 fn a_log_that_waits_for_a_disabled_capture_job_is_named() {
-    let Some(history) = History::new("dwh", &[&[]]) else { return };
+    let history = History::new("dwh", &[&[]]);
     assert!(!history.ask(0, "validate").contains("CLU085"));
 
     history.edit("week", 0, |export| {
@@ -74,7 +74,7 @@ fn a_log_that_waits_for_a_disabled_capture_job_is_named() {
 
 #[test]
 fn the_fix_of_a_stopped_agent_outlasts_the_next_boot() {
-    let Some(history) = History::new("erp", &[&[]]) else { return };
+    let history = History::new("erp", &[&[]]);
     history.edit("week", 0, |export| {
         let agent = [("Name", "SQLSERVERAGENT")];
         set_rows(&mut export["services"], &agent, &[("State", "Stopped"), ("StartMode", "Manual")]);
@@ -89,7 +89,7 @@ fn the_fix_of_a_stopped_agent_outlasts_the_next_boot() {
 
 #[test]
 fn an_empty_export_is_unread_unless_it_is_named_like_an_answer() {
-    let Some(history) = History::new("erp", &[&[]]) else { return };
+    let history = History::new("erp", &[&[]]);
     let folder = folder_of_week(&history, 0);
     let is_named =
         |file: &str| run_json(&["validate", name(folder.path())])["findings"].to_string().contains(file);
@@ -109,7 +109,7 @@ fn an_empty_export_is_unread_unless_it_is_named_like_an_answer() {
 
 #[test]
 fn gate_refuses_an_estate_beside_an_export_that_was_not_imported() {
-    let Some(history) = History::new("erp", &[&[], &[]]) else { return };
+    let history = History::new("erp", &[&[], &[]]);
     let folder = folder_of_week(&history, 1);
     let path = name(folder.path());
     callboard(&["import", &history.path("week", 0), "-o", path]);
@@ -123,7 +123,7 @@ fn gate_refuses_an_estate_beside_an_export_that_was_not_imported() {
 
 #[test]
 fn gate_does_not_advise_updating_the_primary_in_the_middle_of_a_patch() {
-    let Some(history) = History::new("erp", &[&[], &[]]) else { return };
+    let history = History::new("erp", &[&[], &[]]);
     history.edit("week", 1, |export| {
         set_rows(
             &mut export["sql_server"],

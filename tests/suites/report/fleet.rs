@@ -5,8 +5,9 @@ use std::path::PathBuf;
 use std::process::{Command, Output};
 use std::time::Duration;
 
-use callboard_tests::platform::{python_or_skip, symlink};
-use callboard_tests::{fresh, program, skips, workspace};
+use callboard_tests::platform::{python, symlink};
+use callboard_tests::tools::Tool;
+use callboard_tests::{fresh, program, workspace};
 use serde_json::Value;
 
 use super::{items, string, text};
@@ -17,8 +18,8 @@ const LOGIN_FAILED: &str =
 struct Folder(tempfile::TempDir);
 
 impl Folder {
-    fn new() -> Option<Folder> {
-        python_or_skip().map(|_| Folder(callboard_tests::scratch::folder()))
+    fn new() -> Folder {
+        Folder(callboard_tests::scratch::folder())
     }
 
     fn path(&self, name: &str) -> PathBuf {
@@ -27,7 +28,7 @@ impl Folder {
 
     /// Returns the truth that the generator prints.
     fn generate(&self, line: &str) -> Value {
-        let mut command = python_or_skip().unwrap();
+        let mut command = python();
         command
             .arg(workspace().join("benches/fleet.py"))
             .args(line.split(' '))
@@ -81,7 +82,7 @@ fn without_lines(text: &str, word: &str) -> String {
 
 #[test]
 fn two_weeks_agree_with_the_truth_and_with_the_manual() {
-    let Some(folder) = Folder::new() else { return };
+    let folder = Folder::new();
     folder.generate("8 week1 --layout merged");
     let truth = folder.generate("8 week2 --week 2 --layout flat");
     assert_eq!(folder.run("report week1").status.code(), Some(0));
@@ -114,7 +115,7 @@ fn two_weeks_agree_with_the_truth_and_with_the_manual() {
 #[test]
 #[ignore = "slow: in .ci/run"]
 fn slow_each_cluster_has_its_own_verdict_in_any_layout_and_order_and_on_any_threads() {
-    let Some(folder) = Folder::new() else { return };
+    let folder = Folder::new();
     for layout in ["folders", "flat", "merged"] {
         folder.generate(&format!("7 {layout} --seed 5 --layout {layout}"));
     }
@@ -145,7 +146,7 @@ fn slow_each_cluster_has_its_own_verdict_in_any_layout_and_order_and_on_any_thre
 #[test]
 #[ignore = "slow: in .ci/run"]
 fn slow_what_is_not_read_again_is_unknown_and_never_fixed() {
-    let Some(folder) = Folder::new() else { return };
+    let folder = Folder::new();
     folder.generate("2 first");
     folder.report("first", "first.json");
     let damages: [fn(&str) -> String; 5] = [
@@ -180,7 +181,7 @@ fn slow_what_is_not_read_again_is_unknown_and_never_fixed() {
 
 #[test]
 fn a_stale_result_is_unknown_and_no_input_is_overwritten() {
-    let Some(folder) = Folder::new() else { return };
+    let folder = Folder::new();
     folder.generate("2 week");
     for server in ["A", "B"] {
         folder.edit(&format!("week/CLU01/SQL01{server}.txt"), 3, str::to_owned);
@@ -198,7 +199,7 @@ fn a_stale_result_is_unknown_and_no_input_is_overwritten() {
 
 #[test]
 fn namesakes_differ_by_their_nodes_and_one_more_login_is_new() {
-    let Some(folder) = Folder::new() else { return };
+    let folder = Folder::new();
     for week in [1, 2] {
         folder.generate(&format!("2 {week} --week {week} --layout merged"));
         folder.edit(&format!("{week}/all.rpt"), 0, |text| {
@@ -248,10 +249,10 @@ fn estates_are_never_stale_and_a_shared_witness_is_named() {
 #[ignore = "slow: in .ci/run"]
 fn slow_the_weekly_job_with_sqlcmd_fails_only_for_what_is_new() {
     if cfg!(windows) {
-        return skips::skip_test("symbolic links need a privilege on Windows");
+        Tool::Unix.abandon_test();
     }
-    let Some(folder) = Folder::new() else { return };
-    let Some(mut shell) = callboard_tests::powershell::or_skip("the weekly job") else { return };
+    let folder = Folder::new();
+    let mut shell = callboard_tests::powershell::command();
     fs::copy(callboard_tests::powershell::file("weekly-with-sqlcmd.ps1"), folder.path("weekly.ps1")).unwrap();
     fs::write(folder.path("servers.txt"), "SQL01A\r\nSQL01B \r\n\r\nSQL02A\r\nSQL02B\r\n").unwrap();
     symlink(program(), folder.path("callboard.exe")).unwrap();
@@ -272,7 +273,7 @@ fn slow_the_weekly_job_with_sqlcmd_fails_only_for_what_is_new() {
 
 #[test]
 fn results_named_one_by_one_are_compared_and_a_series_of_logins_is_fixed_whole() {
-    let Some(folder) = Folder::new() else { return };
+    let folder = Folder::new();
     folder.generate("1 all --layout flat");
     folder.run("import all -o sound");
     folder.edit("all/SQL01B.txt", 0, |text| without_lines(text, " app1"));
@@ -287,13 +288,13 @@ fn results_named_one_by_one_are_compared_and_a_series_of_logins_is_fixed_whole()
 
 #[test]
 fn results_count_in_archives_and_as_out_or_log_and_other_types_are_named() {
-    let Some(folder) = Folder::new() else { return };
+    let folder = Folder::new();
     folder.generate("3 first");
     folder.report("first", "first.json");
     folder.generate("3 all --week 2 --layout flat");
     let date = fs::metadata(folder.path("all/SQL02A.txt")).unwrap().modified().unwrap();
     let packed = ["SQL02A.txt", "SQL02B.txt", "SQL03A.txt", "SQL03B.txt"];
-    let mut zip = python_or_skip().unwrap();
+    let mut zip = python();
     zip.args(["-m", "zipfile", "-c", "some.zip"]).args(packed).current_dir(folder.path("all"));
     assert!(zip.output().unwrap().status.success());
     fs::File::options().write(true).open(folder.path("all/some.zip")).unwrap().set_modified(date).unwrap();
@@ -312,7 +313,7 @@ fn results_count_in_archives_and_as_out_or_log_and_other_types_are_named() {
 
 #[test]
 fn an_unreadable_result_or_archive_is_unknown_for_one_cluster_too() {
-    let Some(folder) = Folder::new() else { return };
+    let folder = Folder::new();
     folder.generate("1 week --layout flat");
     fs::write(folder.path("week/._SQL01A.txt"), "\0\x05\x16\x07").unwrap();
     assert_eq!(word(&folder.report("week", "out.json")), "NOTHING TO FIX");
@@ -334,7 +335,7 @@ fn an_unreadable_result_or_archive_is_unknown_for_one_cluster_too() {
 
 #[test]
 fn results_without_their_cluster_are_not_added_to_the_only_other_one() {
-    let Some(folder) = Folder::new() else { return };
+    let folder = Folder::new();
     folder.generate("2 week --layout folders");
     for lost in [&["cluster_name", "member_name"][..], &["replica_server", "group_name", "instance_name"]] {
         for file in ["week/CLU02/SQL02A.txt", "week/CLU02/SQL02B.txt"] {
@@ -351,7 +352,7 @@ fn results_without_their_cluster_are_not_added_to_the_only_other_one() {
 
 #[test]
 fn one_cluster_can_be_compared_and_its_estate_hides_no_other_result() {
-    let Some(folder) = Folder::new() else { return };
+    let folder = Folder::new();
     folder.generate("1 prod --layout flat");
     assert!(folder.run("report prod --fail-on new").status.success());
     assert_eq!(word(&folder.read_json("prod.json")), "NOTHING TO FIX");
@@ -382,7 +383,7 @@ fn the_group_of_a_replica_is_found_under_its_usual_aliases_and_is_never_its_node
 
 /// Damages, empties, duplicates and renames one result, in a folder of one cluster and in one of two.
 fn assert_mishaps_show(name: &str) {
-    let Some(folder) = Folder::new() else { return };
+    let folder = Folder::new();
     folder.generate("2 source --layout flat");
     let whole = fs::read(folder.path(&format!("source/{name}"))).unwrap();
     let outcome = |files: &[(&str, &[u8])]| {

@@ -3,7 +3,7 @@
 use std::fs;
 
 use callboard_tests::json::{items, run_json};
-use callboard_tests::platform::python_or_skip;
+use callboard_tests::platform::python;
 use callboard_tests::{callboard, workspace};
 use serde_json::{Value, json};
 
@@ -18,10 +18,10 @@ const STALL: &[(&str, &str)] = &[("synchronization_state_desc", "NOT SYNCHRONIZI
 pub(super) struct History(tempfile::TempDir);
 
 impl History {
-    /// Writes an export for the facts of each week; `None` without Python.
-    pub(super) fn new(cluster: &str, weeks: &[&[&str]]) -> Option<History> {
+    /// Writes an export for the facts of each week.
+    pub(super) fn new(cluster: &str, weeks: &[&[&str]]) -> History {
         let folder = tempfile::tempdir().unwrap();
-        let mut python = python_or_skip()?;
+        let mut python = python();
         python
             .arg(workspace().join("tests/random/any-week/write.py"))
             .args([cluster, "0"])
@@ -30,7 +30,7 @@ impl History {
         // Under Wine, Python cannot start with the streams of the test runner.
         let ran = python.current_dir(folder.path()).output().unwrap();
         assert!(ran.status.success(), "{}", String::from_utf8_lossy(&ran.stderr));
-        Some(History(folder))
+        History(folder)
     }
 
     pub(super) fn path(&self, kind: &str, week: usize) -> String {
@@ -125,11 +125,7 @@ fn summarize(row: &Value) -> String {
 
 #[test]
 fn a_lag_comes_and_goes_beside_a_suspended_database() {
-    let Some(history) =
-        History::new("shop", &[&[SUSPENDED, "paused::SHOP2"], &[SUSPENDED, LAG], &[SUSPENDED]])
-    else {
-        return;
-    };
+    let history = History::new("shop", &[&[SUSPENDED, "paused::SHOP2"], &[SUSPENDED, LAG], &[SUSPENDED]]);
     history.assert_weeks(&[
         "new not-synchronizing, new node-paused",
         "new lag, same not-synchronizing, fixed node-paused",
@@ -144,7 +140,7 @@ fn an_instance_that_stops_after_an_outage_of_its_group_is_new() {
     let histories: [&[&[&str]]; 2] =
         [&[&["address:Shop::Shop_192.0.2.50"], stop], &[stop, &["disk:Shop::Shop"], stop]];
     for weeks in histories {
-        let Some(history) = History::new("shop", weeks) else { return };
+        let history = History::new("shop", weeks);
         let row = (0..weeks.len()).map(|week| history.report(week)).reduce(|_, later| later).unwrap();
 
         let stop =
@@ -159,7 +155,7 @@ fn an_instance_that_stops_after_an_outage_of_its_group_is_new() {
 fn a_suspended_database_does_not_hide_the_state_of_another() {
     for (state, kind) in [("NOT SYNCHRONIZING", "not-synchronizing"), ("SYNCHRONIZING", "lag")] {
         let suspended: &[&str] = &["suspended:Shop:SHOP2:Catalog"];
-        let Some(history) = History::new("shop", &[suspended; 2]) else { return };
+        let history = History::new("shop", &[suspended; 2]);
         history.set_database(1, "SHOP2", "Orders", &[("synchronization_state_desc", state)]);
         history.assert_weeks(&["new not-synchronizing", &format!("new {kind}, same not-synchronizing")]);
     }
@@ -167,14 +163,14 @@ fn a_suspended_database_does_not_hide_the_state_of_another() {
 
 #[test]
 fn a_reconnection_counts_although_a_database_stays_suspended() {
-    let Some(history) = History::new("shop", &[&["disconnected::SHOPRPT"], &[SUSPENDED]]) else { return };
+    let history = History::new("shop", &[&["disconnected::SHOPRPT"], &[SUSPENDED]]);
     history.assert_weeks(&["new not-synchronizing", "same not-synchronizing, fixed not-synchronizing"]);
 }
 
 #[test]
 fn a_suspect_database_on_the_primary_does_not_hide_a_disconnection() {
     let weeks: [&[&str]; 2] = [&["suspect-primary:Erp::ErpMain"], &["disconnected::ERP2"]];
-    let Some(history) = History::new("erp", &weeks) else { return };
+    let history = History::new("erp", &weeks);
     // The users of a suspect database cannot be read.
     history.assert_weeks(&[
         "new database-suspect, new undecided",
@@ -185,7 +181,7 @@ fn a_suspect_database_on_the_primary_does_not_hide_a_disconnection() {
 #[test]
 fn a_fix_plan_leaves_a_failed_role_alone() {
     let faults: &[&str] = &["address:Helpdesk::Helpdesk_192.0.2.52", "paused::STD2"];
-    let Some(history) = History::new("std", &[faults]) else { return };
+    let history = History::new("std", &[faults]);
     let plan = run_json(&["plan", &history.path("week", 0), "--change", "fix"]);
     let titles = Vec::from_iter(items(&plan["steps"]).iter().map(|step| string(&step["title"])));
     assert_eq!(titles, ["Resume node STD2"]);
@@ -194,7 +190,7 @@ fn a_fix_plan_leaves_a_failed_role_alone() {
 #[test]
 fn an_unread_server_is_recorded_beside_a_problem_and_hides_no_repair() {
     let both: &[&str] = &["witness", "unread::ERP2", "no-remoting::ERP2"];
-    let Some(history) = History::new("erp", &[&["witness"], &both[1..], both]) else { return };
+    let history = History::new("erp", &[&["witness"], &both[1..], both]);
     history.assert_weeks(&[
         "new witness-offline",
         "fixed witness-offline, new missing/result/erp2",
@@ -205,7 +201,7 @@ fn an_unread_server_is_recorded_beside_a_problem_and_hides_no_repair() {
 #[test]
 fn a_fault_returns_as_new_while_another_instance_stays_unread() {
     let both: &[&str] = &["no-tempdb:SQL Server (SAP):NODE1", r"unread::SQLFIN\FIN"];
-    let Some(history) = History::new("fci", &[both, &both[1..], both]) else { return };
+    let history = History::new("fci", &[both, &both[1..], both]);
     history.assert_weeks(&[
         r"new tempdb-folder-missing, new undecided/sqlfin\fin",
         r"not-checked tempdb-folder-missing, same undecided/sqlfin\fin",
@@ -216,7 +212,7 @@ fn a_fault_returns_as_new_while_another_instance_stays_unread() {
 #[test]
 fn a_login_is_not_fixed_by_a_second_week_that_cannot_tell_whether_it_is_needed() {
     let offline: &[&str] = &["other-sid:Crm:AZ1:crm_app", "address:Crm::Crm_192.0.2.50"];
-    let Some(history) = History::new("az", &[&offline[..1], offline, offline, &[]]) else { return };
+    let history = History::new("az", &[&offline[..1], offline, offline, &[]]);
 
     let states = (0..4).map(|week| {
         let row = history.report(week);
@@ -228,7 +224,7 @@ fn a_login_is_not_fixed_by_a_second_week_that_cannot_tell_whether_it_is_needed()
 #[test]
 fn only_a_server_that_an_older_version_had_read_is_newly_unread() {
     let facts = ["witness", r"unread::SQLFIN\FIN", r"unread::SQLSAP\SAP"];
-    let Some(history) = History::new("fci", &[&facts[..2], &facts]) else { return };
+    let history = History::new("fci", &[&facts[..2], &facts]);
     history.report(0);
     history.edit("report", 0, |report| {
         report["version"] = "0.2.6".into();
@@ -244,14 +240,14 @@ fn only_a_server_that_an_older_version_had_read_is_newly_unread() {
 
 #[test]
 fn a_complete_export_heals_a_week_without_sql_server() {
-    let Some(history) = History::new("erp", &[&["unread::ERP1", "unread::ERP2"], &[]]) else { return };
+    let history = History::new("erp", &[&["unread::ERP1", "unread::ERP2"], &[]]);
     history.assert_weeks(&["new undecided/erp1, new undecided/erp2", ""]);
 }
 
 #[test]
 fn a_job_that_a_failover_has_stopped_stays_open_until_it_is_copied() {
     let lost: &[&str] = &[NO_JOB, "moved:Oltp"];
-    let Some(history) = History::new("dwh", &[&[], lost, lost, &lost[1..]]) else { return };
+    let history = History::new("dwh", &[&[], lost, lost, &lost[1..]]);
     history.assert_weeks(&["", "new job", "same job", "fixed job"]);
     assert!(history.diff(1).contains("no longer runs"));
 
@@ -262,7 +258,7 @@ fn a_job_that_a_failover_has_stopped_stays_open_until_it_is_copied() {
 #[test]
 fn such_a_job_can_be_accepted_and_its_entry_outlasts_an_unread_week() {
     let facts = [NO_JOB, "moved:Oltp", r"unread::DW1\OLTP"];
-    let Some(history) = History::new("dwh", &[&facts[..1], &facts[..2], &facts]) else { return };
+    let history = History::new("dwh", &[&facts[..1], &facts[..2], &facts]);
     history.report(0);
     assert_eq!(history.report(1)["word"], "FIX NEEDED");
 
@@ -275,14 +271,14 @@ fn such_a_job_can_be_accepted_and_its_entry_outlasts_an_unread_week() {
 
 #[test]
 fn an_outage_does_not_make_the_jobs_of_a_reporting_replica_needed() {
-    let Some(history) = History::new("shop", &[&["address:Shop::Shop_192.0.2.50"]]) else { return };
+    let history = History::new("shop", &[&["address:Shop::Shop_192.0.2.50"]]);
     let states = summarize(&history.report(0));
     assert!(states.contains("offline") && !states.contains("job"), "{states}");
 }
 
 #[test]
 fn a_repair_and_a_failover_to_prove_it_are_better() {
-    let Some(history) = History::new("az", &[&["no-login:Crm:AZ2:crm_app"], &["moved:Crm"]]) else { return };
+    let history = History::new("az", &[&["no-login:Crm:AZ2:crm_app"], &["moved:Crm"]]);
     let answer = history.diff(1);
     assert!(answer.starts_with("BETTER"), "{answer}");
 }
@@ -290,7 +286,7 @@ fn a_repair_and_a_failover_to_prove_it_are_better() {
 #[test]
 fn an_accepted_database_hides_no_other_that_stops_in_the_same_way() {
     for (replica, columns) in [("ERP1", SUSPEND), ("ERP2", STALL)] {
-        let Some(history) = History::new("erp", &[&[], &[]]) else { return };
+        let history = History::new("erp", &[&[], &[]]);
         for (week, database) in [(0, "ErpDocs"), (1, "ErpDocs"), (1, "ErpMain")] {
             history.set_database(week, replica, database, columns);
         }
@@ -310,7 +306,7 @@ fn an_accepted_database_hides_no_other_that_stops_in_the_same_way() {
 
 #[test]
 fn an_older_cause_of_a_whole_replica_stands_for_the_databases_that_it_names() {
-    let Some(history) = History::new("erp", &[&[], &[]]) else { return };
+    let history = History::new("erp", &[&[], &[]]);
     for (week, database) in [(0, "ErpDocs"), (1, "ErpDocs"), (1, "ErpMain")] {
         history.set_database(week, "ERP1", database, SUSPEND);
     }
@@ -333,9 +329,7 @@ fn an_older_cause_of_a_whole_replica_stands_for_the_databases_that_it_names() {
 fn a_stopped_partner_shows_although_no_instance_answers() {
     let unread: &[&str] = &["unread::ERP1", "unread::ERP2"];
     let stopped: &[&str] = &["unread::ERP1", "stopped::ERP2"];
-    let Some(history) = History::new("erp", &[unread, stopped, &stopped[1..], stopped, unread, &[]]) else {
-        return;
-    };
+    let history = History::new("erp", &[unread, stopped, &stopped[1..], stopped, unread, &[]]);
     let causes =
         (0..6).map(|week| summarize(&json!({ "causes": history.report(week)["causes"], "unknown": [] })));
     let expected =
@@ -346,10 +340,7 @@ fn a_stopped_partner_shows_although_no_instance_answers() {
 
 #[test]
 fn a_stopped_instance_that_is_not_known_to_have_a_replica_is_only_unread() {
-    let Some(history) = History::new("shop", &[&["unread::SHOP1", "unread::SHOP2", "stopped::SHOPRPT"]])
-    else {
-        return;
-    };
+    let history = History::new("shop", &[&["unread::SHOP1", "unread::SHOP2", "stopped::SHOPRPT"]]);
     assert_eq!(history.report(0)["word"], "UNKNOWN");
 }
 
@@ -360,7 +351,7 @@ fn a_patch_is_unknown_if_it_replaces_the_partner_by_an_uncompared_replica() {
         &["disconnected::SHOP2", "no-job-list::SHOPRPT"],
         &["no-job-list::SHOPRPT"],
     ];
-    let Some(history) = History::new("shop", &weeks) else { return };
+    let history = History::new("shop", &weeks);
     for line in ["what-if patch SHOP1", "plan --change patch"] {
         for week in [0, 1] {
             let answer = history.ask(week, line);
@@ -372,9 +363,7 @@ fn a_patch_is_unknown_if_it_replaces_the_partner_by_an_uncompared_replica() {
 
 #[test]
 fn a_group_that_is_offline_is_not_said_to_survive_the_loss_of_its_owner() {
-    let Some(history) = History::new("shop", &[&["address:Shop::Shop_192.0.2.50", "paused::SHOP2"]]) else {
-        return;
-    };
+    let history = History::new("shop", &[&["address:Shop::Shop_192.0.2.50", "paused::SHOP2"]]);
     let answer = history.ask(0, "what-if lose SHOP1");
     assert!(answer.starts_with("NO") && answer.contains("still offline"), "{answer}");
     assert!(history.ask(0, "what-if lose SHOPRPT").starts_with("YES"));
@@ -383,7 +372,7 @@ fn a_group_that_is_offline_is_not_said_to_survive_the_loss_of_its_owner() {
 #[test]
 fn a_job_that_an_older_version_has_called_fixed_is_open_again() {
     let lost: &[&str] = &[NO_JOB, "moved:Oltp"];
-    let Some(history) = History::new("dwh", &[&lost[..1], lost, lost]) else { return };
+    let history = History::new("dwh", &[&lost[..1], lost, lost]);
     history.report(0);
     history.edit("report", 0, |report| {
         report["version"] = "0.2.6".into();
@@ -395,7 +384,7 @@ fn a_job_that_an_older_version_has_called_fixed_is_open_again() {
 
 #[test]
 fn a_job_that_is_still_disabled_on_the_new_primary_is_named_and_not_fixed() {
-    let Some(history) = History::new("dwh", &[&[], &["moved:Oltp"]]) else { return };
+    let history = History::new("dwh", &[&[], &["moved:Oltp"]]);
     history.report(0);
     history.set_job(1, r"DW1\OLTP", "disabled");
     for (state, is_named) in [("enabled", true), ("disabled", false)] {
@@ -412,10 +401,7 @@ fn a_missing_job_is_new_once_when_its_replica_becomes_the_primary() {
     for (cluster, fault, moved) in
         [("dwh", NO_JOB, "moved:Oltp"), ("az", "no-job:Crm:AZ2:CRM - Purge", "moved:Crm")]
     {
-        let Some(history) = History::new(cluster, &[&[fault], &[fault, moved], &[fault, moved], &[fault]])
-        else {
-            return;
-        };
+        let history = History::new(cluster, &[&[fault], &[fault, moved], &[fault, moved], &[fault]]);
         history.assert_weeks(&["new job", "new job", "same job", "same job"]);
         let answer = history.diff(1);
         assert!(answer.contains("no longer runs") || answer.contains("does not run now"), "{answer}");
@@ -425,7 +411,7 @@ fn a_missing_job_is_new_once_when_its_replica_becomes_the_primary() {
 #[test]
 fn the_fix_enables_a_job_that_it_copies_to_the_primary() {
     let facts = ["no-job:Erp:ERP2:ERP - Close the day", "moved:Erp"];
-    let Some(history) = History::new("erp", &[&facts[..1], &facts]) else { return };
+    let history = History::new("erp", &[&facts[..1], &facts]);
     for (week, is_enabled) in [(0, false), (1, true)] {
         let plan = history.ask(week, "plan --change fix");
         assert!(plan.starts_with("READY") && plan.contains("Copy job"), "{plan}");
@@ -437,10 +423,7 @@ fn the_fix_enables_a_job_that_it_copies_to_the_primary() {
 #[test]
 fn unconfirmed_and_fixed_causes_are_named_beside_a_new_problem() {
     let login = "no-login:Erp:ERP2:erp_app";
-    let Some(history) = History::new("erp", &[&[login, "witness"], &[login, "moved:Erp", "down::ERP1"]])
-    else {
-        return;
-    };
+    let history = History::new("erp", &[&[login, "witness"], &[login, "moved:Erp", "down::ERP1"]]);
     history.report(0);
     let text = history.text(1, &[]);
     assert!(
@@ -453,7 +436,7 @@ fn unconfirmed_and_fixed_causes_are_named_beside_a_new_problem() {
 #[test]
 fn a_history_can_go_on_without_the_collector() {
     let manual: &[&str] = &["manual:Erp"];
-    let Some(history) = History::new("erp", &[manual; 4]) else { return };
+    let history = History::new("erp", &[manual; 4]);
     history.report(0);
     for week in 1..4 {
         history.edit("week", week, |export| *export = export["sql_server"].take());
@@ -466,12 +449,10 @@ fn a_history_can_go_on_without_the_collector() {
 
 #[test]
 fn diff_calls_nothing_fixed_in_a_group_that_was_not_read() {
-    let Some(history) = History::new(
+    let history = History::new(
         "dwh",
         &[&[r"no-login:Oltp:DW1\OLTP:policy_app"], &[r"unread::DW1\OLTP", r"unread::DW2\OLTP"]],
-    ) else {
-        return;
-    };
+    );
     for week in [0, 1] {
         history.edit("week", week, |export| *export = export["sql_server"].take());
     }
@@ -481,10 +462,7 @@ fn diff_calls_nothing_fixed_in_a_group_that_was_not_read() {
 
 #[test]
 fn diff_calls_a_cause_new_whose_entry_has_expired_although_another_is_fixed() {
-    let Some(history) = History::new("erp", &[&["manual:Erp", "no-login:Erp:ERP2:erp_app"], &["manual:Erp"]])
-    else {
-        return;
-    };
+    let history = History::new("erp", &[&["manual:Erp", "no-login:Erp:ERP2:erp_app"], &["manual:Erp"]]);
     let entry = "[[accept]]\ncluster = 'ERPCLU'\nreason = 'change 4711'\nuntil = '2026-06-03'\n\
                  fact = { kind = 'manual-failover', object = 'erp', server = 'erp2' }\n";
     fs::write(history.0.path().join("callboard-accepted.toml"), entry).unwrap();
@@ -495,7 +473,7 @@ fn diff_calls_a_cause_new_whose_entry_has_expired_although_another_is_fixed() {
 #[test]
 fn a_repair_is_not_worse_because_a_spare_disk_comes_back_later() {
     let facts = ["witness", "no-tempdb:SQL Server (SAP):NODE1"];
-    let Some(history) = History::new("fci", &[&facts, &facts[..1]]) else { return };
+    let history = History::new("fci", &[&facts, &facts[..1]]);
     let answer = history.diff(1);
     assert!(answer.starts_with("BETTER"), "{answer}");
 }
@@ -503,7 +481,7 @@ fn a_repair_is_not_worse_because_a_spare_disk_comes_back_later() {
 #[test]
 fn an_outage_is_no_worse_once_its_last_primary_is_read() {
     const FAILED: &str = "address:Erp::Erp_192.0.2.50";
-    let Some(history) = History::new("erp", &[&[], &[FAILED, "unread::ERP1"], &[FAILED]]) else { return };
+    let history = History::new("erp", &[&[], &[FAILED, "unread::ERP1"], &[FAILED]]);
 
     assert!(history.diff(1).starts_with("WORSE"), "{}", history.diff(1));
     let diff = history.diff(2);

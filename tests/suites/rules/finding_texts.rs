@@ -149,8 +149,7 @@ fn with_one_mistake(path: &str, value: &Value, seen: &mut BTreeSet<String>) -> V
     all
 }
 
-#[test]
-#[cfg_attr(not(thorough), ignore = "in .ci/run")]
+#[test(thorough)]
 fn one_mistake_in_each_key_reads_as_its_golden() {
     let page = Manual::with_rare_keys();
     let k2 = read(K2).replace("\"k2/", "\"estates/k2/");

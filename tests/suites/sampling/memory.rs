@@ -42,8 +42,7 @@ fn assert_same(name: &str, estate: &Estate, days: u64, lives: u32) {
     }
 }
 
-#[test]
-#[cfg_attr(not(thorough), ignore = "in .ci/run")]
+#[test(thorough)]
 fn remembering_changes_no_life_of_the_models() {
     let mut names: Vec<String> = std::fs::read_dir(workspace().join("tests/oracle"))
         .unwrap()
@@ -134,8 +133,7 @@ mttf = \"3h\"
 
 /// Several things come at moments that were drawn, whatever else happens meanwhile: groups that wait for somebody's
 /// help, resources that take long to come online, nodes that boot.
-#[test]
-#[cfg_attr(not(thorough), ignore = "in .ci/run")]
+#[test(thorough)]
 fn remembering_changes_no_life_while_much_is_under_way() {
     let group = |number: usize, online: &str| {
         format!(

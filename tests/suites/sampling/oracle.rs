@@ -80,7 +80,7 @@ fn they_lie_in_the_intervals_of_hastened_cycles() {
 }
 
 #[test]
-#[ignore = "takes minutes: cargo test --release -p callboard-tests oracle:: -- --ignored"]
+#[ignore = "long: in .ci/full"]
 fn they_lie_in_narrow_intervals_too() {
     assert_exact(|model| model.heavy_runs);
 }

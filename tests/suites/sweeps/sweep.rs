@@ -43,7 +43,7 @@ fn a_promise_is_held_or_broken_to_the_millisecond() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn a_sweep_obeys_its_schema_and_keeps_the_names_of_its_contract() {
     let files = k2(&format!("{}{}", promise("30s", "any-one-loss"), promise("1h", "any-two-faults")));
     let said = sweep(files, &["--format", "json", "--only", "nodes,services", "--assumptions"]);

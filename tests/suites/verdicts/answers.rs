@@ -132,8 +132,7 @@ fn the_verdict_says_whether_it_is_safe_and_fail_on_follows_it() {
     assert_golden("verdicts", &all);
 }
 
-#[test]
-#[cfg_attr(not(thorough), ignore = "in .ci/run")]
+#[test(thorough)]
 fn it_is_never_yes_where_a_role_stays_offline() {
     let mut lost_roles = 0;
     for seed in 0..400 {

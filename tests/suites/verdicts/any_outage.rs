@@ -16,7 +16,7 @@ fn many_bad_nights_are_told_as_they_happened() {
 }
 
 fn assert_ways_back_hold(seeds: &str) {
-    let Some(pwsh) = powershell::or_skip("the way back from a bad night") else { return };
+    let pwsh = powershell::command();
     let environment = [("PWSH", pwsh.get_program())];
     assert_succeeds_with("tests/random/any-way-back/check.py", &["--seeds", seeds], &environment);
 }

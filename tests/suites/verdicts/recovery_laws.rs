@@ -249,22 +249,19 @@ fn replay_recoveries(seeds: std::ops::Range<u64>, names: &Names) -> (usize, usiz
     counts
 }
 
-#[test]
-#[cfg_attr(not(thorough), ignore = "in .ci/run")]
+#[test(thorough)]
 fn the_actions_of_a_recovery_bring_its_roles_online() {
     let (ways, ways_back) = replay_recoveries(0..120, &PLAIN);
     assert!(ways > 60 && ways_back > 10, "{ways} recoveries, {ways_back} with a way back");
 }
 
-#[test]
-#[cfg_attr(not(thorough), ignore = "in .ci/run")]
+#[test(thorough)]
 fn the_actions_of_a_recovery_keep_hostile_names_apart() {
     let (ways, ways_back) = replay_recoveries(0..50, &HOSTILE);
     assert!(ways > 20 && ways_back > 3, "{ways} recoveries, {ways_back} with a way back");
 }
 
-#[test]
-#[cfg_attr(not(thorough), ignore = "in .ci/run")]
+#[test(thorough)]
 fn a_way_that_loses_nothing_is_offered_first_wherever_there_is_one() {
     let mut witnessed = 0;
     for seed in 0..200 {
@@ -287,8 +284,7 @@ fn a_way_that_loses_nothing_is_offered_first_wherever_there_is_one() {
     assert_eq!(witnessed, 12);
 }
 
-#[test]
-#[cfg_attr(not(thorough), ignore = "in .ci/run")]
+#[test(thorough)]
 fn a_recovery_needs_each_of_its_steps() {
     for seed in 0..60 {
         let case = case(seed, &PLAIN);

@@ -57,8 +57,7 @@ fn check(title: &str, name: &str, files: &Overlay, wrong: &mut Vec<String>) -> u
     count
 }
 
-#[test]
-#[cfg_attr(not(thorough), ignore = "in .ci/run")]
+#[test(thorough)]
 fn no_failing_example_of_a_rule_page_is_approved() {
     let mut wrong = Vec::new();
     let mut count = 0;

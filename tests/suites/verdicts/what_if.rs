@@ -85,8 +85,7 @@ fn estate_of(name: &str, scenario: &toml::Table, files: &mut Overlay) -> Option<
     Some(changed)
 }
 
-#[test]
-#[cfg_attr(not(thorough), ignore = "in .ci/run")]
+#[test(thorough)]
 fn every_verb_gives_the_history_of_the_script_with_that_line() {
     // A few scenarios for each verb with each set of keys: more of them repeat these.
     let mut shown = BTreeMap::new();

@@ -184,7 +184,7 @@ fn of_group_task(GroupTask { availability_group: group, operation }: &GroupTask)
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use callboard_sim::model::availability_group::{FailoverMode, ModeChange};
     use serde_json::{Value as Json, json};
 

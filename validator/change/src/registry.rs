@@ -187,7 +187,7 @@ impl Registry {
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
 
     #[test]

@@ -366,7 +366,7 @@ pub(super) fn remove_resource(next: &mut ClusterDescription, name: &str) -> Clus
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
     use callboard_check::source::files::MemoryFiles;
 

@@ -272,7 +272,7 @@ impl Files for UnpackedFile<'_> {
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use std::io::Write;
 
     use zip::write::SimpleFileOptions;

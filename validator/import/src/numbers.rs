@@ -78,7 +78,7 @@ fn parse_grouped(text: &str) -> Option<i64> {
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
 
     #[test]

@@ -77,7 +77,7 @@ impl Ages {
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
 
     fn with_commits(commits: &[(&str, i64)]) -> Origin {

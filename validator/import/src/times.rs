@@ -232,7 +232,7 @@ fn find_month(word: &str) -> Option<&'static str> {
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
 
     fn read(text: &str, others: &[&str], read_at: &str) -> Result<String, TimeError> {

@@ -130,7 +130,7 @@ impl Cause {
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
 
     /// Otherwise two causes could each be the other's consequence, and an incident would have no root.

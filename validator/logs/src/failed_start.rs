@@ -193,7 +193,7 @@ fn contains_any(text: &str, words: &[&str]) -> bool {
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use crate::LogSet;
 
     /// Returns the line of the first error, if a log with these lines after its head shows a failed start.

@@ -100,7 +100,7 @@ fn parse_spn_host(text: &str) -> Option<String> {
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
 
     #[test]

@@ -446,7 +446,7 @@ fn is_expected_later_cause(first: Cause, later: Cause) -> bool {
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
     use crate::signs::CauseEvidence;
     use crate::{LogKind, LogTimeZone, MentionedNames};

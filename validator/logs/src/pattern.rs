@@ -267,7 +267,7 @@ pub(super) fn clean_name(text: &str) -> Option<String> {
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
 
     #[test]

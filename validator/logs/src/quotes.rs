@@ -59,7 +59,7 @@ pub(super) fn leading_quoted_text(text: &str) -> Option<&str> {
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
 
     #[test]

@@ -254,7 +254,7 @@ impl<'a> TimestampParser<'a> {
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
 
     #[test]

@@ -12,7 +12,7 @@ mod reason;
 pub mod refresh;
 pub mod suspects;
 #[cfg(test)]
-mod tests;
+mod thorough_tests;
 pub mod warnings;
 
 use callboard_sim::call_chain::{CallChainOutcome, CallRoute, ChainAnswer, CheckedCall, FailureCause};

@@ -269,7 +269,7 @@ pub fn starts_at_iis(route: &CallRoute) -> bool {
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::ChainQuestion::*;
     use super::*;
 

@@ -55,7 +55,7 @@ pub(super) fn select(count: usize, mut prove: impl FnMut(&[usize]) -> Outcome) -
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
 
     fn proved(count: usize, works: impl Fn(&[usize]) -> bool) -> Vec<usize> {

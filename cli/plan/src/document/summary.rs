@@ -137,7 +137,7 @@ Some(first) => lines.insert(0, format!("Before step {first}, {extent}: {UNDO}. A
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::describe_steps;
 
     #[test]

@@ -580,7 +580,7 @@ fn effect_entries(change: &ScriptChange) -> Vec<String> {
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
 
     #[test]

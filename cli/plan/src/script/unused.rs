@@ -123,7 +123,7 @@ fn required_entry(line: &str) -> Option<&str> {
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
 
     const TEMPLATE: &str = "\

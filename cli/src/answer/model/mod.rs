@@ -14,7 +14,7 @@ mod sentence;
 mod statement;
 mod table;
 #[cfg(test)]
-mod tests;
+mod thorough_tests;
 mod unknown;
 
 use std::collections::BTreeSet;

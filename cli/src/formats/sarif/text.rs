@@ -31,7 +31,7 @@ fn percent_encode(path: &str) -> String {
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
 
     #[test]

@@ -172,7 +172,7 @@ pub(super) fn add_backup_jobs(group: &Group<'_>, inventory: &mut Inventory) {
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
 
     #[test]

@@ -76,7 +76,7 @@ impl<'a> Cells<'a> {
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
 
     #[test]

@@ -117,7 +117,7 @@ fn unquote(cell: &str) -> String {
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
 
     #[test]

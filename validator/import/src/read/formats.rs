@@ -400,7 +400,7 @@ fn skip(_: SourceId, _: &str, export: &mut ParsedExport) -> Result<(), String> {
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
 
     #[test]

@@ -114,7 +114,7 @@ pub(super) fn with_logon_state(mut account: ExportRecord, time: Option<jiff::Tim
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
 
     fn node(thumbprint: &str, store: &str) -> ExportRecord {

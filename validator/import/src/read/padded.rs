@@ -39,7 +39,7 @@ pub(super) fn read_without_padding(text: impl BufRead) -> io::Result<Option<Vec<
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
 
     #[test]

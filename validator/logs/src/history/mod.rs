@@ -16,7 +16,7 @@ mod starts;
 mod stops;
 mod tenure;
 #[cfg(test)]
-mod tests;
+mod thorough_tests;
 mod vacancy;
 
 use std::collections::{BTreeMap, BTreeSet};

@@ -336,7 +336,7 @@ fn parse_reporting_resource_name(text: &str) -> Option<String> {
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
 
     fn assert_name_is_returned(pattern: &str, name: &str, quote: &str) {

@@ -262,7 +262,7 @@ impl Times<'_> {
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
     use CauseKind::{Lag, ManualFailover, NotSynchronizing, Outage, Quorum};
 

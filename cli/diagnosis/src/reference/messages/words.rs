@@ -159,7 +159,7 @@ fn is_word_byte(bytes: &[u8], at: usize) -> bool {
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
 
     fn lowercase_words(text: &str) -> Vec<String> {

@@ -191,7 +191,7 @@ impl LogonCause {
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use callboard_sim::model::service_type::SERVICE_TYPES;
 
     use super::*;

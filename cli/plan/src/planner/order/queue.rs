@@ -90,7 +90,7 @@ impl<'a> Queue<'a> {
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
     use crate::planner::tasks::Milestone::{ResourceConfigured, ResourceStopped};
 
