@@ -233,6 +233,7 @@ fn assert_in_proportion(shapes: &[Shape], sizes: [usize; 3]) {
 }
 
 #[test]
+#[cfg_attr(not(thorough), ignore = "in cargo thorough")]
 fn an_estate_of_many_lines_is_read_in_proportion_or_refused() {
     let lines = |text: &str| text.lines().count();
     let measured = [250, 1_000, 4_000].map(|groups| {

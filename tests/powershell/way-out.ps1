@@ -116,7 +116,6 @@ function Test-WayOutLaw {
         catch { "$($trial | ConvertTo-Json -Compress)`n$_`n" }
     }
     if ($failures -or 3 * $made -lt $trials.Count) { $failures | Write-Host; throw "$(@($failures).Count) trials failed, and $made passed." }
-    Set-Content passed.txt $made
 }
 
 # Previews the plan of each folder in plans.json on its unchanged cluster, and takes some of them to the end and back.

@@ -218,7 +218,7 @@ fn every_stored_progress_file_gives_its_position_and_keeps_its_marks() {
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
 }
 
-#[test]
+#[test(thorough)]
 fn no_name_is_code() {
     let long = "x".repeat(260);
     let names = [
@@ -251,7 +251,7 @@ fn no_name_of_the_reference_is_code() {
     names.chunks(12).for_each(assert_names_stay_data);
 }
 
-#[test]
+#[test(thorough)]
 fn a_function_is_the_same_in_every_script_and_names_are_legible() {
     let witness = r"resource = [{ name = 'File Share Witness', share-path = '\\WIT2\share$' }]";
     let role = r#"group = [{ name = "Ops' role" }]"#;
@@ -272,7 +272,7 @@ fn a_function_is_the_same_in_every_script_and_names_are_legible() {
     assert!(scripts[..2].iter().all(|script| script.len() < 50_000));
 }
 
-#[test]
+#[test(thorough)]
 fn a_small_fix_without_sql_fits_configuration_manager() {
     for fault in ["node = [{ name = 'N2', state = 'Paused' }]", "group = [{ name = 'SQLG', priority = 0 }]"] {
         let script =

@@ -26,7 +26,7 @@ fn shipped(name: &str) -> TestFolder {
     TestFolder::between(&estate(name, &[]), "")
 }
 
-#[test]
+#[test(thorough)]
 fn it_goes_to_the_dr_site_without_data_loss_and_restores_the_modes() {
     let change = groups::between(&[], &[]).handed_over("--change dr-test");
     let (said, plan) = change.plan("--change dr-test");
@@ -47,7 +47,7 @@ fn it_goes_to_the_dr_site_without_data_loss_and_restores_the_modes() {
     assert!(!checklist.contains("Roll back step 4"), "rolling the failback back would fail over again");
 }
 
-#[test]
+#[test(thorough)]
 fn the_wait_for_dns_follows_the_listener() {
     let cases = [
         ("register-all-providers-ip = 1", "without MultiSubnetFailover=True can wait 21 s"),
@@ -121,7 +121,7 @@ fn a_broken_dr_replica_blocks_the_test_and_does_not_turn_it_into_a_local_one() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn another_replica_makes_room_if_the_version_allows_no_more_synchronous_ones() {
     let nodes = "windows-server = '2016'\nsql-server = '2016'\nnode = [{ name = 'N4', site = 'Main', subnet = '192.0.2.0/24' }]
         network = [{ name = 'Main network', nodes = ['N1', 'N2', 'N4'] }]";
@@ -148,7 +148,7 @@ fn a_replica_can_be_removed_from_a_copy_that_still_lists_what_it_lacked() {
     assert_eq!(step_titles(&plan), ["Remove the replica N3 from Orders AG"], "{}", said.out);
 }
 
-#[test]
+#[test(thorough)]
 fn a_pending_restart_is_checked_at_the_start_unless_a_step_restarts_the_node_first() {
     for (change, expected) in [("dr-test", &["N3", "N1"][..]), ("patch", &[])] {
         let (_, plan) = groups::between(&[], &[]).plan(&format!("--change {change}"));

@@ -4,12 +4,12 @@ use callboard_tests::changes::TestFolder;
 use callboard_tests::served::run_script;
 use callboard_tests::tables::assert_holds;
 
-#[test]
+#[test(thorough)]
 fn a_sample_of_the_edits_is_accounted_for() {
     assert_holds("every-edit/check.py", &["--every", if cfg!(thorough) { "11" } else { "73" }]);
 }
 
-#[test]
+#[test(thorough)]
 fn a_file_of_setup_that_the_desired_estate_leaves_out_is_named() {
     assert_holds("every-edit/check.py", &["--only", "delete node.file"]);
 }

@@ -29,7 +29,7 @@ fn faulty(count: usize, kinds: &[&[Fault]]) -> String {
     parts.join(START)
 }
 
-#[test]
+#[test(thorough)]
 fn cures_that_are_tried_together_are_those_of_each_group() {
     assert_shortcuts_change_nothing(&faulty(4, &[&[MANUAL], &[FAULTS[3], FAULTS[4]]]), "validate", "");
 }
@@ -95,7 +95,7 @@ fn assert_names_change_no_length(count: usize, faults: &[Fault], plans: &[&str])
     }
 }
 
-#[test]
+#[test(thorough)]
 fn other_names_change_the_length_of_no_answer() {
     assert_names_change_no_length(3, &[MANUAL], &["--change dr-test --to N3"]);
 }

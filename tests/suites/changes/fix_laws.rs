@@ -88,7 +88,7 @@ fn only_decisions_remain_and_no_repair_by_hand_makes_a_plan_stale() {
     assert_laws(&Vec::from_iter(seeds.map(|seed| layouts[seed as usize % 2].draw(seed))), 4);
 }
 
-#[test]
+#[test(thorough)]
 fn an_instance_gets_one_step_for_all_groups_and_the_plan_says_what_it_turns_on() {
     let faults = ["permissions of SYSTEM", "disabled login", "missing login", "paused node"];
     let (said, plan) = Catalogue::of(TwoGroups).cluster(&faults).plan("--change fix");

@@ -36,7 +36,7 @@ fn assert_no_go(said: &Said, words: &str) {
     );
 }
 
-#[test]
+#[test(thorough)]
 fn a_new_problem_of_the_target_stops_the_plan_and_is_named() {
     let change = failover("", "");
     let cases = [
@@ -51,7 +51,7 @@ fn a_new_problem_of_the_target_stops_the_plan_and_is_named() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn what_does_not_affect_the_plan_lets_it_go() {
     let change = failover("", "");
     let said = gate(&change, "", &flaws::group("redo-time = 20", ""));
@@ -69,7 +69,7 @@ fn a_new_warning_is_shown_with_the_go_and_a_fact_that_the_export_lacks_is_refuse
     assert!(said.code == 2 && said.err.contains("whether Orders still works on N2"), "{said:?}");
 }
 
-#[test]
+#[test(thorough)]
 fn only_an_import_warning_that_the_approver_has_not_seen_is_shown() {
     let warning =
         |source: &str, text: &str| format!("import-warning = [{{ source = '{source}', text = '{text}' }}]");
@@ -108,7 +108,7 @@ fn a_replica_that_the_script_would_wait_for_in_vain_stops_the_plan() {
     assert_no_go(&gate(&change, "", &today), "Replica N3 of Orders AG is suspended");
 }
 
-#[test]
+#[test(thorough)]
 fn halfway_only_the_remaining_steps_count_and_keep_their_numbers() {
     let change = groups::between(&[], &[]);
     let at_dr_site = [replicas(&[("N1", AUTOMATIC), ("N2", AUTOMATIC), ("N3", MANUAL)]), primary("N3")];

@@ -23,7 +23,7 @@ fn release() -> String {
     callboard(&["--version"]).out.trim().to_owned()
 }
 
-#[test]
+#[test(thorough)]
 fn the_header_the_checklist_and_the_page_show_the_same_fix() {
     let change = written(FIX);
     let script = change.read("apply.ps1");
@@ -45,7 +45,7 @@ fn the_header_the_checklist_and_the_page_show_the_same_fix() {
     assert_eq!(change.run(&format!("plan {FIX} --format checklist")).out, change.read("checklist.md"));
 }
 
-#[test]
+#[test(thorough)]
 fn the_checklist_of_a_patch_names_the_update_and_has_each_step_in_order() {
     let list = written("shipped:tutorial/after.json --change patch --update KB5031989").read("checklist.md");
     let row =
@@ -207,7 +207,7 @@ fn the_header_of_the_collector_names_all_that_it_reads() {
     );
 }
 
-#[test]
+#[test(thorough)]
 fn each_document_of_the_ssis_plan_says_once_between_which_steps_not_to_stop() {
     let change = callboard_tests::changes::clustering_ssis().handed_over("");
     assert_eq!(change.run("report @plan.json -o @page.html").code, 0);
@@ -219,7 +219,7 @@ fn each_document_of_the_ssis_plan_says_once_between_which_steps_not_to_stop() {
     assert!(!change.read("checklist.md").contains("Error SSIS"));
 }
 
-#[test]
+#[test(thorough)]
 fn an_ssis_resource_that_still_has_its_local_configuration_needs_no_override() {
     let estate = "tests/fixtures/half-clustered-ssis/cluster.toml";
     for layout in ["same-role", "not-clustered"] {
@@ -228,7 +228,7 @@ fn an_ssis_resource_that_still_has_its_local_configuration_needs_no_override() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn apply_says_when_a_script_without_sql_is_too_long_for_configuration_manager() {
     for (new_roles, is_too_long) in [(1, false), (30, true)] {
         let roles: String =

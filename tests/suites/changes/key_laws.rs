@@ -320,7 +320,7 @@ fn a_new_service_account_stops_a_live_instance() {
     assert_eq!(cluster.read(&state), Value::OFFLINE);
 }
 
-#[test]
+#[test(thorough)]
 fn stating_a_default_changes_nothing_in_the_model() {
     let model = |estate: &Json| {
         format!("{:?}", check::estate(&files(&[("a.toml", estate)]), "a.toml").estate.unwrap())

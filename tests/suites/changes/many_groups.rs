@@ -29,7 +29,7 @@ fn assert_for_drawn_cluster(seed: usize) {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn the_shortcuts_change_no_plan() {
     assert_shortcuts_change_nothing(&estate_with_groups(6, &[(3, 3)]), "plan", PATCH);
     assert_shortcuts_change_nothing(&estate_with_groups(4, &[(3, 3)]), "sweep", "");
@@ -43,7 +43,7 @@ fn the_shortcuts_change_no_plan() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn the_shortcuts_change_no_migration() {
     let current = estate_with_groups(7, &[(4, 3)]);
     let desired = current.replace("N1", "N4").replace("N2", "N5");
@@ -62,7 +62,7 @@ fn the_shortcuts_change_nothing_with_any_odd_group() {
     (1..2 * ODDITIES.len()).for_each(assert_for_drawn_cluster);
 }
 
-#[test]
+#[test(thorough)]
 fn the_shortcuts_hide_no_late_recovery_and_no_doubt_about_quorum() {
     // G1 has nowhere to go, or spends its failover threshold on a partner that cannot take over.
     for oddity in [1, 6] {
@@ -235,7 +235,7 @@ fn slow_a_group_that_the_grant_cannot_save_keeps_its_risk_among_many() {
     assert!(shown.contains("if N1 loses power: a failover to N3 can lose data in G9\n"), "{shown}");
 }
 
-#[test]
+#[test(thorough)]
 fn what_a_server_lacks_in_every_group_is_one_problem_and_one_step() {
     let change = TestFolder::between(&estate_with_groups(5, &[]).replace(ODDITIES[6].0, ODDITIES[6].1), "");
     let (plan, file) = change.plan("--change fix");
@@ -272,7 +272,7 @@ fn slow_the_script_makes_and_takes_back_a_grant_that_several_groups_need() {
     run_script(&change, ". $env:TESTS/trips.ps1; Test-Trip grant -RunSql");
 }
 
-#[test]
+#[test(thorough)]
 fn a_replica_that_gets_no_data_is_a_problem_and_not_a_warning_too() {
     let shown = TestFolder::between(&estate_with_groups(1, &[(1, 5)]), "")
         .run("report @current.toml -o @report.html")

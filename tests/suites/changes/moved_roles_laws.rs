@@ -61,8 +61,7 @@ fn assert_equal_nodes_change_nothing(seeds: Range<u64>, tests: usize) {
             counts[usize::from(test["today"] == "pass")] += 1;
         }
     }
-    println!("failing and passing tests: {counts:?}");
-    assert!(!counts.contains(&0));
+    assert!(!counts.contains(&0), "failing and passing tests: {counts:?}");
 }
 
 #[test]

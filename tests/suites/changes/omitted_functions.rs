@@ -112,7 +112,7 @@ fn is_listed(caller: &str, callee: &str, earlier_code: &str) -> bool {
         || CALLS_FOR_GROUPS.iter().any(|(own, callees)| is_meant(own, callees))
 }
 
-#[test]
+#[test(thorough)]
 fn no_script_can_call_a_function_that_it_lacks() {
     let paused = "node = [{ name = 'N2', state = 'Paused' }]";
     let procedures = [

@@ -28,7 +28,7 @@ fn assert_plan(change: &TestFolder, code: u8, words: &str) {
     assert_says(change, "plan @current.toml @desired.toml -o @plan.json --show gate,steps", code, words);
 }
 
-#[test]
+#[test(thorough)]
 fn everyday_changes_are_ready_and_have_a_way_back() {
     let schema = cfg!(thorough).then(|| Schema::of("plan"));
     let mut text = String::new();
@@ -52,7 +52,7 @@ fn everyday_changes_are_ready_and_have_a_way_back() {
     assert_golden("everyday-plans", &text);
 }
 
-#[test]
+#[test(thorough)]
 fn the_check_list_of_the_documented_procedure() {
     let checklist = clustering_ssis().handed_over("").read("checklist.md");
     // The checksum changes with every line of the runner.
@@ -60,7 +60,7 @@ fn the_check_list_of_the_documented_procedure() {
     assert_golden("checklist", &checklist.replace(checksum, "SHA-256"));
 }
 
-#[test]
+#[test(thorough)]
 fn every_shipped_estate_is_as_it_should_be() {
     for file in std::fs::read_dir(callboard_tests::workspace().join("scenarios/estates"))
         .unwrap()
@@ -74,13 +74,13 @@ fn every_shipped_estate_is_as_it_should_be() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn another_spelling_or_a_default_is_no_change() {
     let respelled = "resource = [{ name = 'SSIS', restart-action = 'RestartNoNotify', restart-period = '15min', possible-owners = 'n2, N1', depends-on = '[disk s] and [SQL Server]' }]";
     assert_plan(&TestFolder::of("ssis-same-role", "", respelled), 0, "NOTHING TO DO  ");
 }
 
-#[test]
+#[test(thorough)]
 fn a_new_error_closes_the_gate_and_an_older_one_does_not() {
     let flaw = "resource = [{ name = 'SSIS', depends-on = ['SQL Server'] }]\ncheckpoint = false";
     let change = TestFolder::of("ssis-same-role", "", flaw);
@@ -150,7 +150,7 @@ fn what_works_here_and_not_on_the_next_node_closes_the_gate() {
     );
 }
 
-#[test]
+#[test(thorough)]
 fn an_override_is_in_every_output() {
     let change = TestFolder::of("ssis-same-role", "", NO_WITNESS).handed_over("--override CHG4711");
     let (_, plan) = change.plan("--override CHG4711");
@@ -170,7 +170,7 @@ fn an_override_is_in_every_output() {
     assert_says(&change, "plan @current.toml @desired.toml --override=", 2, "say why");
 }
 
-#[test]
+#[test(thorough)]
 fn an_old_value_that_was_not_read_keeps_the_gate_closed() {
     for (unread, desired, command) in [
         (
@@ -213,7 +213,7 @@ fn an_old_value_that_was_not_read_keeps_the_gate_closed() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn the_gate_wants_the_hash_and_an_export_that_fits_some_point() {
     let (first, second) =
         ("cluster.cross-subnet-threshold = 20", "group = [{ name = 'SQLG', priority = 3000 }]");
@@ -243,7 +243,7 @@ fn the_gate_wants_the_hash_and_an_export_that_fits_some_point() {
     assert!(said.code == 2 && said.out.is_empty() && !said.err.to_uppercase().contains(&hash));
 }
 
-#[test]
+#[test(thorough)]
 fn an_edited_plan_is_refused_and_one_in_another_encoding_is_not() {
     let change = clustering_ssis();
     let (_, plan) = change.plan("");
@@ -294,7 +294,7 @@ fn a_plan_of_an_earlier_version_keeps_its_hash() {
     assert_says(&stored("reworded").0, "apply @plan.json", 0, "READY  ");
 }
 
-#[test]
+#[test(thorough)]
 fn a_plan_without_a_version_that_copies_no_packages_is_stale() {
     let (change, _) = stored("cluster-ssis");
     assert_says(&change, "apply @plan.json", 3, "Copy the packages");
@@ -311,7 +311,7 @@ fn a_stored_patch_plan_keeps_its_hash_and_its_time_and_now_asks_for_a_confirmati
     assert!(script.contains("Signoff = 'Check that the updates are installed on N2"));
 }
 
-#[test]
+#[test(thorough)]
 fn a_plan_from_before_run_sql_keeps_its_hash_and_runs_no_statement() {
     let (change, hash) = stored("patch-replicas");
     assert_says(
@@ -335,7 +335,7 @@ fn a_plan_that_makes_a_listener_with_cmdlets_is_stale() {
     assert_says(&change, "plan @plan.json -o @again.json", 0, "READY  ");
 }
 
-#[test]
+#[test(thorough)]
 fn a_plan_is_made_again_from_the_estates_that_it_carries() {
     let change = clustering_ssis();
     let (_, plan) = change.plan("");
@@ -347,7 +347,7 @@ fn a_plan_is_made_again_from_the_estates_that_it_carries() {
     assert_says(&accepted, "plan @plan.json", 1, "blocked by a safety check");
 }
 
-#[test]
+#[test(thorough)]
 fn a_role_that_has_moved_to_a_node_that_goes_makes_the_plan_stale() {
     let anywhere = "group = [{ name = 'G', preferred-owners = false }]";
     let evict = "node = [{ name = 'N4', remove = true }]\ncluster.cross-subnet-threshold = 30";
@@ -367,7 +367,7 @@ fn a_role_that_has_moved_to_a_node_that_goes_makes_the_plan_stale() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn neither_an_export_nor_the_script_of_another_plan_is_replaced() {
     let change = clustering_ssis().handed_over("");
     let signed = change.read("apply.ps1") + "\r\n# SIG # Begin signature block\r\n";
@@ -399,7 +399,7 @@ fn a_plan_carries_no_secret_that_it_does_not_need() {
     );
 }
 
-#[test]
+#[test(thorough)]
 fn a_second_address_of_one_subnet_comes_and_goes_without_an_outage() {
     let second = "resource = [{ name = 'IP 2', type = 'IP Address', group = 'SQLG', address = '192.0.2.11' }, { name = 'SQLV1', depends-on = '[SQL IP] or [IP 2]' }]";
     let (one, two) = (estate("ssis-same-role", &[]), estate("ssis-same-role", &[second]));
@@ -413,7 +413,7 @@ fn a_second_address_of_one_subnet_comes_and_goes_without_an_outage() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn nothing_goes_offline_for_good_unless_the_desired_estate_says_so() {
     assert_plan(
         &TestFolder::of("m2w", ONLY_N1, "group = [{ name = 'G', owner-node = 'N2' }]"),
@@ -462,7 +462,7 @@ fn a_role_without_a_stated_owner_moves_only_if_it_must() {
     );
 }
 
-#[test]
+#[test(thorough)]
 fn nothing_stops_before_it_is_known_what_depends_on_it() {
     let unread = "resource = [{ name = 'SQLV1', depends-on = false, unknown = ['depends-on'] }]";
     let change =
@@ -475,7 +475,7 @@ fn nothing_stops_before_it_is_known_what_depends_on_it() {
     );
 }
 
-#[test]
+#[test(thorough)]
 fn an_address_must_be_able_to_come_online() {
     let both = "network = [{ name = 'LAN', address = '192.0.2.0', address-mask = '255.255.255.0' }]
         resource = [{ name = 'A', type = 'IP Address', group = 'G', network = 'LAN', address = '192.0.2.10', subnet-mask = '255.255.255.0' },
@@ -538,7 +538,7 @@ fn a_title_names_all_that_changes_its_role() {
     assert_plan(&TestFolder::of("m2w", both, moved), 0, "Move Data into the role H, and with it Log");
 }
 
-#[test]
+#[test(thorough)]
 fn a_plan_is_a_plain_yes_only_if_nobody_must_act_and_nothing_stays_offline() {
     let verdict = |shipped, desired, goal| {
         let said =

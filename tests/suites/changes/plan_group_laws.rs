@@ -148,6 +148,11 @@ fn assert_ways(seeds: std::ops::Range<u64>) {
     assert!(planned * 2 > count, "only {planned} of {count} changes have a plan");
 }
 
+#[test]
+fn no_step_of_one_change_breaks_a_limit() {
+    assert_ways(0..1);
+}
+
 #[test(thorough)]
 fn no_step_there_or_back_breaks_a_limit_and_the_undo_restores_what_the_query_reads() {
     assert_ways(0..8);

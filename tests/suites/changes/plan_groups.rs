@@ -112,7 +112,7 @@ fn a_database_moves_to_a_new_group_only_on_its_primary() {
     assert!(said.code == 1 && said.out.contains("Billing is RESTORING on N2"), "{}", said.out);
 }
 
-#[test]
+#[test(thorough)]
 fn what_cannot_work_is_not_ready() {
     let group = |keys| resource("Orders AG", keys);
     let [of_2014, of_2016] = ["sql-server = '2014'", "sql-server = '2016'"];
@@ -171,7 +171,7 @@ fn what_cannot_work_is_not_ready() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn the_first_warning_says_what_is_lost() {
     let all_synchronous = replicas(&[("N1", AUTOMATIC), ("N2", AUTOMATIC), ("N3", MANUAL)]);
     let cases = [
@@ -195,7 +195,7 @@ fn the_first_warning_says_what_is_lost() {
     assert_eq!(kinds(&between(&[], &[&all_synchronous]).plan("").1["warnings"]), ["remote-commits"]);
 }
 
-#[test]
+#[test(thorough)]
 fn a_plan_names_what_a_server_would_refuse_or_clients_would_notice() {
     let required = resource("Orders AG", "required-synchronized-secondaries-to-commit = 1");
     let (old, dtc) = ("sql-server = '2016'", resource("Orders AG", "dtc-support = 'PER_DB'"));
@@ -215,7 +215,7 @@ fn a_plan_names_what_a_server_would_refuse_or_clients_would_notice() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn a_plan_names_the_clients_that_it_locks_out() {
     let replicas = |group: &str| {
         let modes = "availability-mode = 'SYNCHRONOUS_COMMIT', failover-mode = 'MANUAL'";
@@ -313,7 +313,7 @@ fn the_site_of_a_new_witness_is_no_step() {
     assert_eq!(plan["gate"]["open"], true);
 }
 
-#[test]
+#[test(thorough)]
 fn each_statement_of_the_check_list_is_a_block_of_its_own() {
     let change = between(&[], &[STOCK, &primary("N2")]).handed_over("");
     let (list, plan) =
@@ -328,7 +328,7 @@ fn each_statement_of_the_check_list_is_a_block_of_its_own() {
     assert!(!prose.contains("ALTER AVAILABILITY GROUP "), "{prose}");
 }
 
-#[test]
+#[test(thorough)]
 fn the_page_of_a_patch_plan_serves_a_change_board() {
     let change = between(&[], &[]);
     change.plan("--change patch");
@@ -403,7 +403,7 @@ fn standard_edition_gets_only_what_it_has() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn secondaries_get_a_new_account_first_in_any_order_of_the_tables() {
     for order in [["N1", "N2", "N3"], ["N3", "N1", "N2"], ["N2", "N3", "N1"]] {
         let estate = |account: &str| {

@@ -25,9 +25,14 @@ fn assert_ways(seeds: std::ops::Range<u64>) {
     assert_eq!(flaws.collect::<Vec<_>>().join("\n"), "");
 }
 
+#[test]
+fn there_is_a_way_between_two_healthy_clusters_and_back() {
+    assert_ways(0..1);
+}
+
 #[test(thorough)]
 fn there_is_a_way_between_healthy_clusters_and_back() {
-    assert_ways(0..25);
+    assert_ways(1..25);
 }
 
 #[test]

@@ -47,7 +47,7 @@ fn procedures_with_a_person_are_ready_and_name_their_source() {
     assert_golden("procedure-plans", &text);
 }
 
-#[test]
+#[test(thorough)]
 fn files_move_while_their_user_is_offline_and_before_their_disk_goes() {
     let app = "resource = [{ name = 'SQL Server', type = 'Generic Application', command-line = 'app' }, { name = 'SQL Server Agent', remove = true }]";
     for (both, letter) in [("", "L:"), ("", "N:"), (app, "L:"), (app, "N:")] {
@@ -89,7 +89,7 @@ fn a_stored_plan_that_rebuilds_a_name_is_opened_and_made_again() {
     assert!(again.starts_with("READY  1 step") && again.contains("Rename the resource SQL Name"), "{again}");
 }
 
-#[test]
+#[test(thorough)]
 fn a_new_subnet_is_one_call_and_a_mask_of_the_old_one_closes_the_gate() {
     let moved = "resource = [{ name = 'SQL IP', address = '198.51.100.20', network = 'New' }]";
     let changes = plan("", moved)["steps"][4]["changes"].take();
@@ -105,7 +105,7 @@ fn a_new_subnet_is_one_call_and_a_mask_of_the_old_one_closes_the_gate() {
     assert!(each(&plan(stated, moved)["gate"]["reasons"], "kind").contains(&json!("mask-differs")));
 }
 
-#[test]
+#[test(thorough)]
 fn sql_server_restarts_when_another_resource_takes_the_place_of_its_address_or_name() {
     let current = estate(FCI, &[]);
     for [name, value, new] in [["SQL IP", "192.0.2.20", "192.0.2.21"], ["SQL Name", "ASHSQL", "ASHDB"]] {
@@ -135,7 +135,7 @@ fn a_network_comes_and_goes_with_its_only_node() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn no_step_stops_the_cluster_service_or_a_clustered_instance() {
     for service in ["ClusSvc", "MSSQLSERVER", "SQLSERVERAGENT"] {
         let listed = CLUSTER_SERVICE.replace("ClusSvc", service);
@@ -145,7 +145,7 @@ fn no_step_stops_the_cluster_service_or_a_clustered_instance() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn a_change_without_a_known_effect_is_unknown_and_for_a_person() {
     let foreign = CLUSTER_SERVICE.replace("ClusSvc", "LanmanServer");
     for (both, desired) in [
@@ -176,7 +176,7 @@ fn a_change_without_a_known_effect_is_unknown_and_for_a_person() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn the_agent_and_the_name_of_the_cluster_count_as_interrupted() {
     for (desired, name) in [
         ("resource = [{ name = 'SQL Server Agent', separate-monitor = 1 }]", "SQL Server Agent"),
@@ -189,7 +189,7 @@ fn the_agent_and_the_name_of_the_cluster_count_as_interrupted() {
     assert!(each(&moved["interruptions"], "of").is_empty(), "a move of the name is no outage");
 }
 
-#[test]
+#[test(thorough)]
 fn separate_outages_are_told_apart_and_wait_for_nobody() {
     let apart = "group = [{ name = 'Files', owner-node = 'A2' }]\nresource = [{ name = 'Share Disk', type = 'Physical Disk', group = 'Files' }]";
     let (_, plan) = TestFolder::of(FCI, apart, "").plan("--change patch");
@@ -201,7 +201,7 @@ fn separate_outages_are_told_apart_and_wait_for_nobody() {
     assert!(each(&plan["interruptions"], "waits_for_person").iter().all(|waits| *waits == false));
 }
 
-#[test]
+#[test(thorough)]
 fn an_overload_and_a_wrong_configuration_are_found_in_the_step_that_brings_them() {
     let loaded = "node = [{ name = 'A1', capacity = { memory = 64 } }, { name = 'A2', capacity = { memory = 64 } }]
         group = [{ name = 'App', owner-node = 'A2' }]
@@ -222,7 +222,7 @@ fn an_overload_and_a_wrong_configuration_are_found_in_the_step_that_brings_them(
     }
 }
 
-#[test]
+#[test(thorough)]
 fn a_patch_plan_has_the_risks_and_the_doubts_of_what_if() {
     let picky = "node = [{ name = 'N1', service = [{ name = 'Web' }] }, { name = 'N2', service = [{ name = 'Web' }] }, { name = 'N3' }]";
     for (shipped, both) in [(FCI, ""), ("m2", ""), ("m2w", ""), ("m4w", ""), ("m2w", picky)] {

@@ -48,7 +48,7 @@ fn task(plan: &Value, step: usize, way: &str) -> String {
     plan["steps"][step - 1]["changes"][0][way]["parameters"]["Task"].as_str().unwrap().to_owned()
 }
 
-#[test]
+#[test(thorough)]
 fn patching_follows_the_rolling_upgrade() {
     let plan = patch(&estate("two-data-centers", &[]));
     assert_eq!(
@@ -88,7 +88,7 @@ fn awaited(step: &Value, list: &str) -> Vec<String> {
     texts.map(|both| both.join(" ")).collect()
 }
 
-#[test]
+#[test(thorough)]
 fn each_replica_is_healthy_again_before_the_next_goes_down() {
     let plan = patch(&estate("two-data-centers", &[]));
     let step =
@@ -104,7 +104,7 @@ fn each_replica_is_healthy_again_before_the_next_goes_down() {
     assert_eq!(awaited(&plan["steps"][0], "results"), [""; 0]);
 }
 
-#[test]
+#[test(thorough)]
 fn the_rehearsal_waits_for_a_replica_only_in_a_step_that_waits_for_it() {
     let slow = |modes: &str| format!("{modes}, catch-up-time = 7200");
     let (near, far) = (slow(AUTOMATIC), slow(ASYNCHRONOUS));
@@ -142,7 +142,7 @@ fn an_outage_that_lasts_as_long_as_an_update_has_no_figure() {
     assert!(!each(&plan["warnings"], "kind").contains(&"commits-wait"));
 }
 
-#[test]
+#[test(thorough)]
 fn a_failover_past_the_partner_says_why() {
     for (state, why) in [
         ("NOT SYNCHRONIZING", Some("gets no data")),
@@ -169,7 +169,7 @@ fn a_person_looks_at_unlisted_replicas_before_an_eviction_and_after_an_update() 
     assert!(patch(&unlisted(""))["steps"][4]["results"].to_string().contains("SQL Server runs on N1"));
 }
 
-#[test]
+#[test(thorough)]
 fn what_if_and_the_plan_patch_alike() {
     for name in [
         "ssis-same-role",
@@ -192,7 +192,7 @@ fn what_if_and_the_plan_patch_alike() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn an_asynchronous_secondary_is_synchronous_only_for_the_night() {
     let imported = format!("{ASYNCHRONOUS}, synchronization-state = 'SYNCHRONIZING'");
     assert_eq!(
@@ -221,7 +221,7 @@ fn the_cluster_moves_a_clustered_primary() {
     );
 }
 
-#[test]
+#[test(thorough)]
 fn the_gate_closes_only_if_no_target_gets_ready() {
     for (state, cause) in
         [("SYNCHRONIZING", "N2 is not synchronized"), ("NOT SYNCHRONIZING", "N2 is NOT SYNCHRONIZING")]
@@ -238,7 +238,7 @@ fn the_gate_closes_only_if_no_target_gets_ready() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn patching_warns_of_ssisdb() {
     for (database, warns) in [("SSISDB", true), ("Sales", false)] {
         let databases = format!("resource = [{{ name = 'Sales AG', databases = ['{database}'] }}]");
@@ -247,7 +247,7 @@ fn patching_warns_of_ssisdb() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn names_stay_names_in_statements() {
     let text = sales(&[AUTOMATIC, AUTOMATIC], "").replace("Sales AG", "A]; DROP 'x");
     let plan = patch(&text);
@@ -255,7 +255,7 @@ fn names_stay_names_in_statements() {
     assert!(plan["sql"]["groups"][0]["query"].as_str().unwrap().ends_with("g.name = N'A]; DROP ''x'"));
 }
 
-#[test]
+#[test(thorough)]
 fn modes_change_in_an_order_that_sql_server_accepts() {
     let (near, far) = (sales(&[AUTOMATIC, AUTOMATIC], ""), sales(&[AUTOMATIC, ASYNCHRONOUS], ""));
     assert_eq!(steps(&plan(&near, &far)), ["Set N2 to manual failover", "Set N2 to asynchronous commit"]);
@@ -265,7 +265,7 @@ fn modes_change_in_an_order_that_sql_server_accepts() {
     assert!(back["steps"].as_array().unwrap().iter().all(|step| step["no_way_back"].is_null()));
 }
 
-#[test]
+#[test(thorough)]
 fn a_synchronous_replica_makes_room_only_at_the_limit() {
     for (release, expected) in [
         ("2016", ["Set N3 to asynchronous commit", "Set N4 to synchronous commit"]),
@@ -326,7 +326,7 @@ fn no_difference_of_a_replica_is_ignored() {
     assert!(plan["gate"]["open"] == false && said.out.contains("--query"), "{}", said.out);
 }
 
-#[test]
+#[test(thorough)]
 fn a_stored_plan_is_stale_only_if_replicas_that_it_knows_have_changed() {
     let gate = |change: &TestFolder, plan: &Value, export: &str| {
         change.write("export.toml", export);

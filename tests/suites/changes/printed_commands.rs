@@ -186,7 +186,7 @@ fn check(snippets: &[Snippet]) -> Vec<Value> {
     findings
 }
 
-#[test]
+#[test(thorough)]
 fn the_checker_finds_nothing() {
     let mut snippets = blocks();
     let sources = callboard_tests::SOURCE_FOLDERS.into_iter().chain(["scenarios"]);
@@ -229,7 +229,7 @@ fn no_check_rebuilds_a_secure_channel() {
     assert!(entries().all(|entry| !entry.check.contains("sc_verify") && !entry.check.contains("sc_reset")));
 }
 
-#[test]
+#[test(thorough)]
 fn every_block_says_where_it_runs_and_is_printed_whole() {
     for page in blocks().chunk_by(|one, next| one.id == next.id) {
         let id = &page[0].id;

@@ -110,7 +110,7 @@ fn planned_copies(change: &TestFolder, options: &str) -> Vec<String> {
     calls.filter(|call| call["command"] == "Copy-Package").map(describe).collect()
 }
 
-#[test]
+#[test(thorough)]
 fn a_folder_with_another_display_name_on_each_node_is_copied_to_one_place() {
     let (first_node, second_node) = TWO_FOLDERS.rsplit_once("two-folders.ini.xml").unwrap();
     let change = erp(&[&format!("{first_node}renamed.ini.xml{second_node}")]);
@@ -125,7 +125,7 @@ fn a_folder_with_another_display_name_on_each_node_is_copied_to_one_place() {
 /// A plan as 0.2.4 made it, for clustered SSIS that uses `D:\ETL` on each node. It copies only the folder of N1.
 const PLAN_WITHOUT_PASSIVE_NODE: &str = "tests/fixtures/plan-without-passive-node.json";
 
-#[test]
+#[test(thorough)]
 fn a_stored_plan_that_omits_the_passive_node_is_stale_and_a_new_plan_copies_from_it() {
     let change = TestFolder::between("", "");
     let copy_command =
@@ -145,7 +145,7 @@ fn a_rollback_leaves_ssis_running_while_a_node_that_it_needs_is_down() {
     run(&erp(&[TWO_FOLDERS]), &format!("Test-RollbackWithoutNode '{SAME}'"));
 }
 
-#[test]
+#[test(thorough)]
 fn a_folder_that_only_the_passive_node_serves_is_copied_too() {
     let estate = "tests/fixtures/ssis-shared-on-one-node/estate.toml";
     let said = callboard_tests::callboard(&[

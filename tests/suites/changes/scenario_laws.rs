@@ -101,8 +101,7 @@ fn assert_drawn_what_ifs_agree(seeds: Range<u64>) {
         assert_saved_what_ifs_agree(&change, &pair.questions, &format!("seed {seed}"))
     }));
     let [yes, broken] = [0, 1].map(|at| counts.iter().map(|one| one[at]).sum::<usize>());
-    println!("{yes} saved answers were a yes, and {broken} of them a no on the other estate");
-    assert!(broken > 0, "the estates are too alike");
+    assert!(broken > 0, "the estates are too alike: each of {yes} saved answers is a yes on both");
 }
 
 #[test]

@@ -28,7 +28,7 @@ fn the_module_behaves_like_the_real_one() {
 }
 
 /// github.com/knandu/control-plane-experiment, docs/day-05.6.md.
-#[test]
+#[test(thorough)]
 fn checkpoints_do_what_was_measured_on_a_live_cluster() {
     run_script(
         &TestFolder::of("m3", "windows-server = '2025'", ""),
@@ -42,7 +42,7 @@ fn slow_a_node_has_drives_a_registry_services_and_a_log() {
     run_script(&TestFolder::of("ssis-same-role", "", ""), include_str!("../../powershell/node.ps1"));
 }
 
-#[test]
+#[test(thorough)]
 fn microsofts_order_ends_online_with_the_old_configuration() {
     run_script(
         &TestFolder::of("ssis-before", "", ""),

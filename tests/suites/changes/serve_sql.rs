@@ -178,7 +178,7 @@ fn a_listener_leads_to_the_primary_and_a_clustered_instance_has_only_its_own_nam
     );
 }
 
-#[test]
+#[test(thorough)]
 fn a_replica_is_no_failover_target_until_it_has_caught_up() {
     let restore = "RESTORE DATABASE Orders FROM DISK = 'x' WITH NORECOVERY";
     let causes = [
@@ -238,7 +238,7 @@ fn a_database_reaches_a_secondary_by_seeding_or_by_a_restore() {
     assert_eq!(group.unwrap().to_string(), r#"["Orders", "Stock"]"#);
 }
 
-#[test]
+#[test(thorough)]
 fn a_missing_database_is_read_from_an_estate_and_written_to_an_export() {
     let first = dialog(THREE, "", "N2> ALTER DATABASE Billing SET HADR OFF");
     talk(
@@ -336,7 +336,7 @@ fn a_replica_connects_and_a_database_recovers_only_after_a_while() {
     talk(&TestFolder::of(THREE, "", ""), &json!({ "delay": "" }), dialog);
 }
 
-#[test]
+#[test(thorough)]
 fn each_statement_needs_its_rights() {
     let faults = json!({ "faults": "N1=no-alter-any-database,N2=no-create-any-database,N3=no-db-owner" });
     let dialog = "N1> SELECT HAS_PERMS_BY_NAME(NULL, NULL, 'ALTER ANY DATABASE'), HAS_PERMS_BY_NAME(NULL, NULL, 'VIEW SERVER STATE'), IS_SRVROLEMEMBER('sysadmin') => 0,1,0

@@ -142,7 +142,7 @@ fn a_registry_value_that_was_not_collected_is_left_to_a_person() {
     );
 }
 
-#[test]
+#[test(thorough)]
 fn local_packages_are_lost_by_a_move_unless_the_folder_is_setups_and_not_known_to_hold_any() {
     for (count, is_lost) in [("", false), (", package-count = 0", false), (", package-count = 3", true)] {
         let folder = r"C:\Program Files\Microsoft SQL Server\150\DTS\Packages";
@@ -176,7 +176,7 @@ fn the_double_hop_of_the_assumed_workstation_fails_a_check_only_if_it_is_named()
     );
 }
 
-#[test]
+#[test(thorough)]
 fn each_folder_moves_with_its_rights_and_the_plan_says_what_others_must_do() {
     let change = erp(&[TWO_FOLDERS]);
     let said = change.run(&format!(r"plan @current.toml {OWN} --ssis-group CORP\Ops -o @plan.json")).out;
@@ -213,7 +213,7 @@ fn a_cluster_without_sql_server_gets_a_role_whose_packages_everybody_reaches() {
     assert!(said.starts_with("WORKS"), "{said}");
 }
 
-#[test]
+#[test(thorough)]
 fn a_service_that_may_not_read_its_file_gets_the_right_and_a_restart() {
     let change = erp(&[]);
     keep_desired(&change, &plan(&change, &format!("@current.toml {SAME}")), "closed");
@@ -254,7 +254,7 @@ fn a_layout_plan_keeps_a_share_and_removes_the_dead_folder_of_setup() {
     assert!(shared.contains(r"\\FS1\etl") && !shared.contains(">.<"), "{shared}");
 }
 
-#[test]
+#[test(thorough)]
 fn compare_measures_the_instance_of_the_cluster_although_another_server_is_listed_first() {
     let said = with_second_server("HRBOX", "ERPSQL").run("compare @current.toml").out;
     assert!(said.starts_with("TRADE-OFF") && !said.contains("unavailable"), "{said}");
@@ -266,7 +266,7 @@ fn hop_names_a_port_that_the_estate_does_not_confirm() {
     assert!(said.contains("listens on port 1533"), "{said}");
 }
 
-#[test]
+#[test(thorough)]
 fn a_plan_that_lacks_the_group_of_its_users_offers_the_option_that_makes_it_ready() {
     let folder = TestFolder::between("", "");
     let plan = "plan shipped:ssis-before --change ssis --ssis same-role";

@@ -7,7 +7,7 @@ use callboard_tests::served::run_script;
 use callboard_tests::tables::assert_holds;
 use serde_json::Value as Json;
 
-#[test]
+#[test(thorough)]
 fn the_page_followed_to_the_letter_is_repaired() {
     assert_holds("every-slip/check.py", &["--only", "export, same-role: the page to the letter"]);
 }
@@ -119,7 +119,7 @@ fn an_empty_leftover_folder_is_not_the_intended_store() {
     assert_eq!(said.code, 0, "{}", said.out);
 }
 
-#[test]
+#[test(thorough)]
 fn a_file_that_was_saved_as_text_keeps_its_stores() {
     let files = offline_cluster(&[ONLINE, (".xml', from", ".xml.txt', from")]);
     files.write("MsDtsSrvr.ini.xml", &files.read("MsDtsSrvr.ini.xml").replace("SALESSQL", "DWHOST"));
@@ -129,7 +129,7 @@ fn a_file_that_was_saved_as_text_keeps_its_stores() {
     assert!(texts.any(|text| text.contains(">SALESSQL<") && text.contains(">DWHOST<")));
 }
 
-#[test]
+#[test(thorough)]
 fn no_node_is_pointed_to_a_file_that_ssis_rejects() {
     let files = files_of_guide(str::to_owned);
     files.write("MsDtsSrvr.ini.xml", &files.read("MsDtsSrvr.ini.xml").replace("File System", "R&D"));
@@ -138,7 +138,7 @@ fn no_node_is_pointed_to_a_file_that_ssis_rejects() {
     assert!(!first_words_of_steps(&plan).contains(&"Point"), "{:?}", first_words_of_steps(&plan));
 }
 
-#[test]
+#[test(thorough)]
 fn a_wrong_service_name_is_one_entry_in_the_text() {
     let files = offline_cluster(&[("service-name = \"MsDtsServer130", "service-name = \"MsDtsServer")]);
     let said = files.run("validate @current.toml --only SSIS009,SSIS019,SSIS022").out;
@@ -149,7 +149,7 @@ fn a_wrong_service_name_is_one_entry_in_the_text() {
     assert_eq!(json["summary"]["error"], 3);
 }
 
-#[test]
+#[test(thorough)]
 fn a_plan_keeps_the_stores_of_each_file_that_it_replaces() {
     let own_file = r"registry = 'ssis.reg', file = [{ from = 'local.xml', path = 'C:\Program Files\Microsoft SQL Server\130\DTS\Binn\MsDtsSrvr.ini.xml' }]";
     let files =

@@ -91,7 +91,7 @@ fn a_patch_finds_one_odd_node_among_ten() {
 }
 
 /// The capacity of N7 limits no role, but it makes callboard try each role on each node.
-#[test]
+#[test(thorough)]
 fn one_outcome_among_identical_nodes_gives_the_answer_of_all() {
     for rest in [
         "type = 'Generic Application'",
@@ -110,7 +110,7 @@ fn one_outcome_among_identical_nodes_gives_the_answer_of_all() {
 }
 
 /// The idle resources make the plan so large that its halves are checked on two threads.
-#[test]
+#[test(thorough)]
 fn a_broken_promise_is_found_in_both_halves_of_a_small_and_a_large_plan() {
     let rest = "type = 'Generic Application'\npossible-owners = ['N1', 'N2']\n\
                 [[promise]]\ngroup = 'App'\nis = 'Online'\nafter = 'any-one-loss'\n\

@@ -48,7 +48,7 @@ fn final_steps(plan: &Value) -> Vec<&str> {
 
 const WORK: [&str; 4] = ["Install", "Fail", "Raise", "Give"];
 
-#[test]
+#[test(thorough)]
 fn windows_goes_node_by_node_and_the_level_rises_last() {
     let plan = plan(PAIR, &[], &[&releases("2022", "2019")]);
     let raise = "Raise the functional level of the cluster to Windows Server 2022";

@@ -30,7 +30,6 @@ fn step_titles(change: &TestFolder) -> Vec<String> {
 fn assert_trials(change: &TestFolder, trials: &[Json]) {
     change.write("trials.json", &json!(trials).to_string());
     run_script(change, &format!("{FUNCTIONS}; Test-WayOutLaw"));
-    println!("{} trials passed", change.read("passed.txt").trim());
 }
 
 /// Tries each event before each step. A stop leads on to the rollback, so only every third stage also starts with one.
@@ -50,6 +49,11 @@ fn assert_way_out_everywhere(change: &TestFolder) {
 fn assert_cases(cases: &[(&str, &TestFolder)]) {
     let calls = cases.iter().map(|(test, one)| format!("Open-Folder '{}'; {test}\n", one.0.path().display()));
     run_script(cases[0].1, &format!("{FUNCTIONS}\n{}", String::from_iter(calls)));
+}
+
+#[test]
+fn a_patch_whose_witness_fails_after_the_first_step_has_a_way_out() {
+    assert_trials(&instance_patch(), &[json!({ "done": 1, "undo": false, "event": "witness" })]);
 }
 
 #[test]
@@ -203,7 +207,7 @@ fn another_spelling_of_an_account_and_an_unused_sid_are_no_faults() {
     assert_cases(&[("Test-AccountRow", &TestFolder::between("", ""))]);
 }
 
-#[test]
+#[test(thorough)]
 fn the_answer_announces_a_wait_for_redo() {
     let answer = |redo: &str| {
         let queue = format!("replica = [{{ name = 'N2', redo-time = '{redo}' }}]");

@@ -48,7 +48,7 @@ fn the_spn_of_an_alias_goes_to_the_pool_account_whoever_has_it_now() {
     assert!(chain(&portal(&json!({})))["assumed"].to_string().contains("without useAppPoolCredentials"));
 }
 
-#[test]
+#[test(thorough)]
 fn the_assumptions_include_what_the_first_fix_relies_on() {
     let assumed = |edits: &[(&str, &str)]| {
         let example = callboard(&["explain", "shipped:iis-to-sql-server"]).out;
@@ -143,7 +143,7 @@ fn the_answer_and_the_list_of_fixes_say_how_to_impersonate() {
     );
 }
 
-#[test]
+#[test(thorough)]
 fn the_msdb_of_a_replica_is_no_package_store() {
     let said = callboard(&["hop", "shipped:contoso", "--as-stated", "--fail-on", "broken"]);
     // SQL2 loads another file (SSIS010).

@@ -133,7 +133,7 @@ fn needless_steps<'a>(
         .collect()
 }
 
-#[test]
+#[test(thorough)]
 fn no_fix_has_a_step_that_can_be_dropped() {
     let (mut tried, mut wrong) = (0, Vec::new());
     for written in estates() {
@@ -280,7 +280,7 @@ fn lattice(layers: usize, width: usize) -> Value {
     json!({ "client": [{ "name": "Anna" }], "service": services, "call": calls })
 }
 
-#[test]
+#[test(thorough)]
 fn long_chains_are_followed_and_too_many_are_refused_without_listing_them() {
     let long = chains(&lattice(12, 1));
     // For each service that passes the user on, one step asks for its account, and one lets that delegate.

@@ -49,7 +49,7 @@ fn never(_: &Setting, _: KdcMode) -> bool {
     false
 }
 
-#[test]
+#[test(thorough)]
 fn every_combination_ends_and_every_step_cites_a_rule() {
     let mut cited = std::collections::BTreeSet::new();
     for (position, setting) in thinned(Setting::all().enumerate()) {
@@ -73,7 +73,7 @@ fn every_combination_ends_and_every_step_cites_a_rule() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn nobody_arrives_whom_no_right_lets_through() {
     for setting in Setting::all() {
         for mode in KdcMode::ALL.into_iter().filter(|mode| allowed(&setting, *mode)) {
@@ -89,32 +89,32 @@ fn nobody_arrives_whom_no_right_lets_through() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn d_04_trust_for_delegation_takes_nothing_away() {
     monotone(|setting| Setting { trusted_for_delegation: true, ..setting }, never);
 }
 
-#[test]
+#[test(thorough)]
 fn d_25_protocol_transition_takes_nothing_away() {
     monotone(|setting| Setting { trusted_to_auth: true, ..setting }, never);
 }
 
-#[test]
+#[test(thorough)]
 fn d_22_letting_an_account_act_takes_nothing_away() {
     monotone(|setting| Setting { may_act: List::Right, ..setting }, never);
 }
 
-#[test]
+#[test(thorough)]
 fn d_24_announcing_resource_based_delegation_takes_nothing_away() {
     monotone(|setting| Setting { resource_based: true, ..setting }, never);
 }
 
-#[test]
+#[test(thorough)]
 fn d_05_asking_for_a_forwardable_tgt_takes_nothing_away() {
     monotone(|setting| Setting { forwardable: true, ..setting }, never);
 }
 
-#[test]
+#[test(thorough)]
 fn d_05_d_15_a_user_without_marks_can_do_what_a_marked_one_can() {
     let marked = |user| user == User::Sensitive || user == User::Protected;
     let plain = |setting: Setting| match setting.user {
@@ -127,7 +127,7 @@ fn d_05_d_15_a_user_without_marks_can_do_what_a_marked_one_can() {
     monotone(plain, never);
 }
 
-#[test]
+#[test(thorough)]
 fn d_15_the_first_entry_of_a_list_takes_users_without_a_ticket_from_resource_based_delegation() {
     let exceptions = monotone(
         |setting| match setting.list {
@@ -146,7 +146,7 @@ fn d_15_the_first_entry_of_a_list_takes_users_without_a_ticket_from_resource_bas
     assert!(exceptions > 0, "Windows' empty list is worth something");
 }
 
-#[test]
+#[test(thorough)]
 fn d_20_listing_the_right_spn_beside_others_takes_nothing_away() {
     let right_instead = |setting: Setting| match setting.list {
         List::Other => Setting { list: List::Right, ..setting },
@@ -155,12 +155,12 @@ fn d_20_listing_the_right_spn_beside_others_takes_nothing_away() {
     monotone(right_instead, never);
 }
 
-#[test]
+#[test(thorough)]
 fn d_30_d_33_registering_the_back_spn_where_it_belongs_takes_nothing_away() {
     monotone(|setting| Setting { back_spn: Placement::Right, ..setting }, never);
 }
 
-#[test]
+#[test(thorough)]
 fn d_25_registering_the_front_spn_hurts_only_users_who_bring_a_ticket_that_is_not_forwardable() {
     let exceptions = monotone(
         |setting| Setting { front_spn: Placement::Right, ..setting },
@@ -175,7 +175,7 @@ fn d_25_registering_the_front_spn_hurts_only_users_who_bring_a_ticket_that_is_no
     assert!(exceptions > 0);
 }
 
-#[test]
+#[test(thorough)]
 fn d_30_a_missing_name_is_told_before_a_missing_right() {
     for setting in thinned(Setting::all()).filter(|setting| setting.back_spn == Placement::Missing) {
         for mode in KdcMode::ALL {
@@ -215,7 +215,7 @@ fn evidence(played: &HopTrace) -> bool {
 }
 
 /// The table of D-15, read a second time.
-#[test]
+#[test(thorough)]
 fn d_15_d_16_when_the_ticket_to_oneself_is_forwardable() {
     let mut seen = 0;
     for setting in thinned(Setting::all()) {

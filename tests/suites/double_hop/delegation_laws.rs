@@ -109,7 +109,7 @@ fn every_step_and_every_refusal_cites_a_rule_that_decides() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn the_user_never_arrives_as_somebody_else() {
     for (case, _) in CASES.iter() {
         let played = case.played();
@@ -134,7 +134,7 @@ fn d_28_trust_for_delegation_beside_a_list_takes_nothing_away() {
 }
 
 /// `delegation:D-28`: both ways are open to these, and the TGT is the one that is taken.
-#[test]
+#[test(thorough)]
 fn d_28_where_a_tgt_was_sent_the_list_is_not_asked() {
     let mut seen = 0;
     for (case, _) in CASES.iter().filter(|(case, _)| case.setting.list == List::Right && case.impersonates) {
@@ -211,7 +211,7 @@ fn d_15_only_the_first_entry_of_a_list_takes_anything_away() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn d_05_d_15_a_user_who_is_no_longer_sensitive_is_denied_nothing() {
     let user = |setting: &mut Setting| {
         if setting.user == User::Sensitive {
@@ -245,7 +245,7 @@ fn d_50_to_d_52_a_client_that_lets_the_service_do_more_is_denied_nothing() {
 }
 
 /// `delegation:D-62`: the guard takes away what only a forwarded TGT gives, nothing else.
-#[test]
+#[test(thorough)]
 fn d_62_credential_guard_denies_only_what_no_list_allows() {
     let lost = lost(|case| Case { credential_guard: true, ..case });
     assert!(!lost.is_empty());
@@ -259,7 +259,7 @@ fn d_62_credential_guard_denies_only_what_no_list_allows() {
 }
 
 /// `delegation:D-42`: a service that goes on in its own name needs no right, and the user's marks do not stop it once the user is in.
-#[test]
+#[test(thorough)]
 fn d_42_rights_mean_nothing_to_a_service_that_does_not_impersonate() {
     let bare = |case: &Case| {
         with(*case, |setting| {

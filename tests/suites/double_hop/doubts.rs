@@ -24,7 +24,7 @@ fn extend(case: &mut Value, more: &Value) {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn no_doubt_hides_a_certain_failure() {
     let mut wrong = Vec::new();
     for mut case in cases("doubt") {

@@ -77,8 +77,7 @@ fn a_hidden_fault_is_among_the_causes_of_its_message() {
 fn a_hidden_fault_is_among_the_causes_of_its_message_in_every_chain() {
     let places = places_of_hidden_faults(1);
     let early = places.iter().filter(|place| **place < 3).count();
-    println!("among the first three: {early} of {}", places.len());
-    assert!(early * 3 > places.len());
+    assert!(early * 3 > places.len(), "among the first three: {early} of {}", places.len());
 }
 
 /// Gives each service of an estate a neighbor on its computer, which Ben calls, and lets the first call a share.
@@ -137,7 +136,7 @@ fn run_commands(fix: &CallChainFix, mut route: CallRoute) -> CallRoute {
     route
 }
 
-#[test]
+#[test(thorough)]
 fn no_fix_breaks_a_chain_outside_the_file_without_saying_so() {
     let mut harmful = 0;
     let mut silent = Vec::new();

@@ -3,7 +3,7 @@
 use callboard_tests::powershell;
 use callboard_tests::tables::assert_holds;
 
-#[test]
+#[test(thorough)]
 fn a_server_outside_the_estate_gets_a_true_answer_in_each_layout() {
     assert_holds(
         "every-store/check.py",

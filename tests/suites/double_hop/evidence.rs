@@ -32,7 +32,7 @@ fn assert_answer(file: &Value, verdict: &str, words: &str) {
     );
 }
 
-#[test]
+#[test(thorough)]
 fn no_state_of_an_account_leaves_a_plain_works_and_its_fix_cures_it() {
     for (key, value, words) in [
         ("locked-out", json!(true), "is locked out"),

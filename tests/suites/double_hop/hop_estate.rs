@@ -367,7 +367,7 @@ fn a_table_beyond_all_bounds_is_refused_with_the_way_to_choose() {
 }
 
 /// An expectation of the KDC that does not come true fails the scenario.
-#[test]
+#[test(thorough)]
 fn what_is_expected_of_the_kdc_is_judged() {
     let second_hop = "title = \"t\"\nestate = \"estates/ssis-own-role.toml\"\n[[script]]\nat = \"0s\"\ndo = \"client-list\"\n\
         target = \"C1\"\nstore = \"msdb\"\n[expect]\nvalidate = [\"SSIS001:warning\", \"DEL001:warning\"]\n\

@@ -32,7 +32,7 @@ fn directories() -> [Directory; 3] {
     [everything, lists, nothing].map(|setting| setting.build().0)
 }
 
-#[test]
+#[test(thorough)]
 fn every_program_ends_and_every_step_cites_a_rule() {
     for (hop, directory) in programs().flat_map(|hop| directories().map(|directory| (hop.clone(), directory)))
     {
@@ -49,7 +49,7 @@ fn every_program_ends_and_every_step_cites_a_rule() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn d_50_to_d_54_and_d_62_a_program_that_allows_more_is_denied_nothing() {
     let more: [fn(&mut Hop); 3] = [
         |hop| hop.client.level = ImpersonationLevel::Delegate,

@@ -94,7 +94,7 @@ fn a_mismatch_says_what_was_expected_what_came_and_by_which_rules() {
 }
 
 /// Every recorded fact that is compared, bent in turn.
-#[test]
+#[test(thorough)]
 fn whatever_is_bent_in_a_record_is_seen() {
     let bend = |pointer: &str, value: Value| {
         let mut table = table();

@@ -44,7 +44,7 @@ fn hop(experiment: &Value, state: &Value) -> Value {
     serde_json::from_str(&said.out).unwrap()
 }
 
-#[test]
+#[test(thorough)]
 fn every_reachable_state_has_the_answer_of_the_command_line() {
     for experiment in items(&DATA["experiments"]) {
         for key in thinned(reachable(experiment).into_iter()) {

@@ -104,6 +104,12 @@ fn fix_once(seed: u64) -> Option<Round> {
 }
 
 #[test]
+fn the_mistakes_of_a_few_chains_take_one_fix() {
+    let rounds = Vec::from_iter((0..80).filter_map(fix_once).take(2));
+    assert_eq!(Vec::from_iter(rounds.iter().map(|round| round.breach.as_deref())), [None, None]);
+}
+
+#[test]
 #[ignore = "slow: in .ci/run"]
 fn slow_two_or_three_mistakes_take_one_fix() {
     let rounds = Vec::from_iter((0..80).filter_map(fix_once));
@@ -163,7 +169,7 @@ fn a_named_instance_gets_no_spn_before_its_port_is_known() {
     );
 }
 
-#[test]
+#[test(thorough)]
 fn no_guessed_name_reaches_a_command() {
     let sql = json!({ "kind": "sql-server", "account": r"CONTOSO\sql" });
     for (chain, guess, variable) in [

@@ -43,7 +43,7 @@ fn wrap(text: &str, width: usize, breaks: &[char]) -> String {
     lines.join("\n")
 }
 
-#[test]
+#[test(thorough)]
 fn a_wrapped_answer_gives_the_same_causes_or_is_refused() {
     let (file, text) = (chain_through("sql-server"), both_answers().concat());
     let expected = after_answers(&file, ANONYMOUS, &both_answers());
@@ -60,8 +60,7 @@ fn a_wrapped_answer_gives_the_same_causes_or_is_refused() {
             read += 1;
         }
     }
-    println!("{read} read, {refused} refused");
-    assert!(read > 3 * refused);
+    assert!(read > 3 * refused, "{read} read, {refused} refused");
 }
 
 #[test]

@@ -157,8 +157,8 @@ fn hide_other_causes(sound: &Value, message: &str, per_kind: usize, tally: &mut 
     }
 }
 
-/// Returns the percentage of the observable faults that come first.
-fn check_law(chains: usize, per_kind: usize) -> usize {
+/// Hides faults in some chains, and asserts that the questions lose none of them.
+fn find_hidden_faults(chains: usize, per_kind: usize) -> Tally {
     let mut tally = Tally::default();
     let random = random_estates().filter(|estate| estate["directory"]["trust"].is_null());
     let mixed = (0..).map(usual_estate).zip(random).flat_map(<[Value; 2]>::from);
@@ -168,12 +168,23 @@ fn check_law(chains: usize, per_kind: usize) -> usize {
             hide_other_causes(&sound, &message, per_kind, &mut tally);
         }
     }
+    assert!(tally.lost.is_empty(), "{} lost:\n{}", tally.lost.len(), tally.lost.join("\n"));
+    tally
+}
+
+/// Returns the percentage of the observable faults that come first.
+fn check_law(chains: usize, per_kind: usize) -> usize {
+    let tally = find_hidden_faults(chains, per_kind);
     println!("{:?}", tally.places);
     println!("observable: {} % first, {} % among three", tally.share(1, true), tally.share(3, true));
     println!("overall: {} % first, {} % among three", tally.share(1, false), tally.share(3, false));
-    assert!(tally.lost.is_empty(), "{} lost:\n{}", tally.lost.len(), tally.lost.join("\n"));
     assert!(tally.share(1, true) >= 80 && tally.share(3, true) >= 95);
     tally.share(1, true)
+}
+
+#[test]
+fn the_questions_lose_no_hidden_fault_of_one_chain() {
+    assert!(!find_hidden_faults(1, 1).places.is_empty());
 }
 
 #[test(thorough)]

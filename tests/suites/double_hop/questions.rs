@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 
 const SPN: &str = "MSSQLSvc/C2.contoso.example:1433";
 
-#[test]
+#[test(thorough)]
 fn empty_answers_skip_to_the_checks_and_each_step_fits_a_console() {
     for kind in ["sql-server", "iis"] {
         for (count, expected) in
@@ -30,7 +30,7 @@ fn half_an_output_is_refused() {
     assert_eq!(run_with_answers(&chain_through("sql-server"), ANONYMOUS, &[half.to_owned()], "text").code, 2);
 }
 
-#[test]
+#[test(thorough)]
 fn a_failed_query_of_the_directory_is_accepted_and_decides_nothing() {
     let file = chain_through("sql-server");
     let before = after_answers(&file, ANONYMOUS, &[]);

@@ -163,7 +163,7 @@ fn a_hop_and_its_chain_end_alike() {
     assert_eq!((mechanisms.len(), verdicts.len()), (3, 4), "every way through, and every end, was drawn");
 }
 
-#[test]
+#[test(thorough)]
 fn they_also_end_alike_across_a_trust_wherever_a_source_settles_it() {
     let can_be_stated =
         |one: &Setting| one.resource_based && one.ticket_forwardable.is_none() && one.user != User::Missing;

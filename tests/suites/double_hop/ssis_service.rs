@@ -44,7 +44,7 @@ fn a_message_overrules_a_layout_that_works() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn a_double_hop_that_fails_is_a_warning() {
     for layout in ["shipped:ssis-own-role", "shipped:ssis-not-clustered"] {
         assert!(callboard(&["hop", layout]).out.lines().next().unwrap().contains("double hop"));
@@ -61,7 +61,7 @@ fn no_letter_passes_the_lesson() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn setups_own_empty_folder_is_reached_on_each_node() {
     let scratch = callboard_tests::scratch::folder_in(env!("CARGO_TARGET_TMPDIR"));
     let file = scratch.path().join("copy.toml");
@@ -85,7 +85,7 @@ fn a_service_outside_the_cluster_does_not_move() {
     assert!(row.ends_with("does not move"), "{shown}");
 }
 
-#[test]
+#[test(thorough)]
 fn an_error_in_a_shipped_file_says_how_to_copy_it() {
     let scratch = callboard_tests::scratch::folder_in(env!("CARGO_TARGET_TMPDIR"));
     let file = scratch.path().join("copy.toml");
@@ -97,7 +97,7 @@ fn an_error_in_a_shipped_file_says_how_to_copy_it() {
     assert!(callboard(&["example", command, "-o", "-"]).out.contains("<ServerName>SQLV1<"));
 }
 
-#[test]
+#[test(thorough)]
 fn a_plan_outside_the_cluster_names_its_restart_and_its_script_refuses_placeholders() {
     let change = TestFolder::between("", "");
     change.run("new cluster --servers A,B --name PAYSQL --witness disk --ssis not-clustered -o @c.toml");
@@ -119,7 +119,7 @@ fn a_plan_outside_the_cluster_names_its_restart_and_its_script_refuses_placehold
     assert!(!done.status.success() && said.contains("placeholders"), "{said}");
 }
 
-#[test]
+#[test(thorough)]
 fn the_report_of_a_layout_is_headed_by_its_listed_name() {
     let shown = TestFolder::between("", "").run("report shipped:ssis-same-role -o @report.html").out;
     assert!(shown.lines().next().unwrap().contains("ssis-same-role") && !shown.contains("K2"), "{shown}");
@@ -131,7 +131,7 @@ fn the_lesson_can_start_at_ssis() {
     assert!(lesson.contains("\n1. The same two hops in a cluster: SSIS"), "{lesson}");
 }
 
-#[test]
+#[test(thorough)]
 fn a_known_message_that_is_no_logon_error_is_unexplained() {
     for (message, is_known) in [("Msg 9002, Level 17", true), ("the widget is sad", false)] {
         let said = callboard(&["hop", "shipped:iis-to-sql-server", "--error", message]).out;

@@ -66,7 +66,7 @@ const TABLE: [([&str; 3], &str, &str); 18] = [
     (["contoso", "contoso", "west"], "west>contoso:external", "y?nn?n?"),
 ];
 
-#[test]
+#[test(thorough)]
 fn each_kind_of_delegation_ends_as_documented_across_each_kind_of_trust() {
     for (domains, trusts, expected) in TABLE {
         let letter = |setting: &&str| match chains(&chain_across(domains, trusts, setting))[0]["verdict"]

@@ -316,7 +316,7 @@ fn scripted(is_clustered: bool, lines: &[(String, u64)]) -> Scenario {
 }
 
 proptest! {
-    #[test]
+    #[test(thorough)]
     fn only_a_forced_failover_loses_data(is_clustered: bool, lines in prop::collection::vec(any_line(), 1..9)) {
         let scenario = scripted(is_clustered, &lines);
         let (estate, encoding) = (&scenario.estate, StateEncoder::of(&scenario.estate));
@@ -366,7 +366,7 @@ fn several_groups() -> String {
 
 proptest! {
     /// A run with every health check also updates every group after each step.
-    #[test]
+    #[test(thorough)]
     fn skipping_idle_groups_changes_nothing(lines in prop::collection::vec((any_line(), 0..3), 1..9)) {
         let mut now = 0;
         let mut asked = Vec::new();

@@ -18,7 +18,7 @@ fn after(meanwhile: &str, at: u32) -> String {
 }
 
 /// The move takes a second offline and a second online.
-#[test]
+#[test(thorough)]
 fn a_group_that_is_moving_arrives_where_it_was_sent() {
     for meanwhile in [
         "do = \"drain\"\ntarget = \"N1\"",

@@ -144,7 +144,7 @@ fn as_data(path: &str) -> Vec<String> {
 }
 
 /// A golden for each folder. Only the names of scenarios are not indented, so `git diff` shows them in the head of each hunk.
-#[test]
+#[test(thorough)]
 fn every_scenario_meets_its_expectations_and_runs_as_its_golden() {
     let mut folders = BTreeMap::<String, String>::new();
     for path in shipped_scenarios() {

@@ -29,7 +29,7 @@ fn run_line_json(arguments: &str) -> Value {
         .unwrap()
 }
 
-#[test]
+#[test(thorough)]
 fn the_page_lists_every_observation() {
     let mut rows: Vec<(String, String)> = WITHOUT_SCENARIO
         .map(|[id, seen, source, result, note]| {
@@ -89,7 +89,7 @@ fn a_run_says_how_long_both_sides_had_a_role() {
     );
 }
 
-#[test]
+#[test(thorough)]
 fn a_survival_by_coin_toss_is_no_yes() {
     for (question, verdict, by_coin_toss) in [
         ("ag2 lose N1", "unknown", true),

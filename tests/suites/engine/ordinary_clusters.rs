@@ -94,7 +94,7 @@ fn export(keys: &str) -> String {
     )
 }
 
-#[test]
+#[test(thorough)]
 fn two_subnets_are_healthy_and_every_role_has_its_outage() {
     let estate = Changed::of("two-subnets");
     assert_eq!(
@@ -127,7 +127,7 @@ fn two_subnets_are_healthy_and_every_role_has_its_outage() {
     );
 }
 
-#[test]
+#[test(thorough)]
 fn a_helper_that_is_switched_off_is_no_outage_and_a_database_is() {
     let promised = Changed::of("two-subnets").with(
         "",
@@ -160,7 +160,7 @@ fn no_command_refuses_a_name_that_a_role_and_a_resource_share() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn a_disk_that_lists_nothing_is_unknown_and_an_empty_one_is_wrong() {
     let unlisted = Changed::of("ssis-own-role").with("resource", "Disk P", "-file; -folder").with(
         "",
@@ -185,7 +185,7 @@ fn a_checkpoint_carries_the_ignorance_of_the_node_that_it_was_taken_from() {
     assert_eq!([without("N2"), without("N1")], ["unknown", "yes"]);
 }
 
-#[test]
+#[test(thorough)]
 fn a_key_that_was_not_read_gives_no_finding_and_no_verdict() {
     let none = Changed::of("two-subnets").with("resource", "DBFS", "-depends-on");
     assert_eq!(none.codes("error"), ["CLU016"]);
@@ -212,7 +212,7 @@ fn a_key_that_was_not_read_gives_no_finding_and_no_verdict() {
     assert_eq!(witness.verdict("node-power-off|N1"), "unknown");
 }
 
-#[test]
+#[test(thorough)]
 fn answers_name_the_errors_of_their_roles() {
     let estate = Changed::of("two-subnets").with("resource", "MSDTC-DBDTC", "depends-on = ['DBDTC']");
     estate.says("what-if|move|DBDTC", "no Physical Disk");
@@ -223,7 +223,7 @@ fn answers_name_the_errors_of_their_roles() {
     assert!(["CLU016", "no Physical Disk"].iter().all(|words| !shown(&other).contains(words)));
 }
 
-#[test]
+#[test(thorough)]
 fn disks_that_stay_behind_keep_a_move_from_ending_green() {
     let estate = Changed::of("two-subnets")
         .with("group", "Available Storage", "owner-node = 'DB1'")
@@ -365,7 +365,7 @@ fn a_resume_does_not_fetch_back_a_drained_role_that_was_moved_by_hand() {
     assert_eq!([outages(""), outages("move|A|to=N3|then|")], [2, 2]);
 }
 
-#[test]
+#[test(thorough)]
 fn local_service_has_no_identity_in_the_domain() {
     let has_none = |account: &str| {
         Changed::of("ssis-own-role")
@@ -387,7 +387,7 @@ fn local_service_has_no_identity_in_the_domain() {
     );
 }
 
-#[test]
+#[test(thorough)]
 fn a_release_has_only_its_own_properties_and_size() {
     let later = |estate: Changed| {
         estate
@@ -437,14 +437,14 @@ fn a_name_that_changes_its_subnet_needs_dns() {
     );
 }
 
-#[test]
+#[test(thorough)]
 fn a_paused_partner_is_named_as_the_cause() {
     let estate = Changed::of("two-subnets").with("node", "DB2", "state = 'Paused'");
     estate.says("what-if|node-power-off|DB1", "Resume-ClusterNode -Name 'DB2'");
     estate.says("what-if|patch|DB1", "resume node DB2");
 }
 
-#[test]
+#[test(thorough)]
 fn a_risk_ends_when_a_node_that_was_paused_from_the_start_is_resumed() {
     let estate = Changed::of("ag2w").with("node", "N1", "state = 'Paused'");
     estate.says("what-if|patch|N1", "while N1 is unavailable, the whole cluster would stop if N2");
@@ -461,7 +461,7 @@ fn a_risk_ends_when_a_node_that_was_paused_from_the_start_is_resumed() {
     );
 }
 
-#[test]
+#[test(thorough)]
 fn only_a_role_that_served_comes_back_and_only_unaided_by_itself() {
     let estate = Changed::of("two-subnets");
     let outage = |line: &str| shown_under(&estate.ask(line)["answer"], &["outage"]);
@@ -484,7 +484,7 @@ fn without_ssis_no_hop_is_blocked() {
     Changed::of("two-subnets").says("hop", "no SSIS service");
 }
 
-#[test]
+#[test(thorough)]
 fn a_configuration_that_only_the_checkpoint_names_is_checked() {
     let saved = export("[\\Microsoft SQL Server\\130\\SSIS\\ServiceConfigFile]\n@=\"S:\\\\saved.xml\"");
     let estate = Changed::of("ssis-same-role")

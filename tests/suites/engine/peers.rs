@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 
 use callboard_tests::peers::{RECORDED, cib, crm_simulate, estate, table};
 
-#[test]
+#[test(thorough)]
 fn every_loss_of_a_node_moves_the_groups_that_pacemaker_moves_to_the_owners_that_pacemaker_takes() {
     let text = std::fs::read_to_string(table::path()).expect("it is committed");
     for (problem, answers) in table::read(&text, &RECORDED) {

@@ -147,7 +147,7 @@ fn assert_explained(estate: &Estate, world: &World, chosen: &Placement, case: Ca
     }
 }
 
-#[test]
+#[test(thorough)]
 fn every_small_case_goes_where_the_sheet_says() {
     let (mut estate, mut world) = start();
     let causes = [MoveCause::NodeDown, MoveCause::ResourceFailure, MoveCause::Operator, MoveCause::Drain];

@@ -27,7 +27,7 @@ fn assert_judged(promise: &str, script: &str, kept: bool) {
 }
 
 /// SSIS comes online 46.6 s after the loss: detection 5.0, regroup 0.6, and so on as S01 reckons.
-#[test]
+#[test(thorough)]
 fn a_limit_is_kept_to_the_millisecond_and_counts_from_the_last_fault() {
     for (within, kept) in [("46.599s", false), ("46.6s", true), ("120s", true), ("0s", false)] {
         assert_judged(&format!("{BOTH}within = \"{within}\"\n"), LOSS, kept);

@@ -153,7 +153,7 @@ fn what_follows_from_a_setting_gives_way_to_what_is_stated() {
     assert_eq!(waited("disk-challenge-wait = 1000"), Some(1_000));
 }
 
-#[test]
+#[test(thorough)]
 fn a_regroup_timeout_has_two_spellings_and_takes_one_at_a_time() {
     for stage in ["opening", "stage", "pruning"] {
         let key = |ending: &str| format!("clus-svc-regroup-{stage}-timeout{ending} = 9\n");

@@ -56,7 +56,7 @@ fn status(world: &World) -> Status {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn a_stated_state_equals_the_reached_one() {
     let nodes = proptest::collection::vec(select(&["Up", "Up", "Down", "Down", "Paused"][..]), 2..=5);
     let cluster = (select(RELEASES), any::<bool>(), select(WITNESSES), nodes);

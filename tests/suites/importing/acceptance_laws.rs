@@ -252,7 +252,7 @@ fn check_each_fault(count: usize) {
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
-#[test]
+#[test(thorough)]
 fn some_accepted_faults_show_in_every_format_and_get_no_fix() {
     check_each_fault(2);
 }
@@ -283,7 +283,7 @@ fn check_sources(count: usize) {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn a_raw_export_its_import_and_a_folder_accept_the_same() {
     check_sources(1);
 }

@@ -78,7 +78,7 @@ fn assert_says(said: &Said, code: u8, words: &[&str]) {
     );
 }
 
-#[test]
+#[test(thorough)]
 fn a_problem_is_new_again_on_another_group_and_after_its_entry_ends() {
     let files = TestFolder::between("", "");
     let week = |number: i64, manual: &[&str]| {
@@ -130,7 +130,7 @@ fn a_mistake_in_the_file_is_named_with_its_line_and_accepts_nothing() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn the_file_is_read_as_windows_saves_it_and_only_within_the_allowed_folder() {
     let files = TestFolder::between("", "");
     collect(&files, "week", 0, &pair(&["Archive"], &[]));
@@ -201,7 +201,7 @@ fn a_fix_plan_opens_no_automatic_failover_to_a_replica_with_an_accepted_fault() 
     assert_says(&said, 0, &["1 accepted", "needs a manual fix", "an accepted cause breaks it"]);
 }
 
-#[test]
+#[test(thorough)]
 fn the_fix_for_a_new_fault_does_not_undo_an_accepted_manual_failover() {
     let estate = pair(&["Archive"], &[]).replace(
         "'SYNCHRONOUS_COMMIT', failover-mode = 'MANUAL'",
@@ -219,7 +219,7 @@ fn the_fix_for_a_new_fault_does_not_undo_an_accepted_manual_failover() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn clusters_of_one_name_need_a_node_in_their_entries() {
     let estate = pair(&["Archive"], &[]);
     let files = TestFolder::between(&estate, &estate.replace("'N1'", "'T1'").replace("'N2'", "'T2'"));
@@ -252,7 +252,7 @@ fn a_scenario_tolerates_an_accepted_finding_but_not_its_outage() {
     assert_says(&files.run("run @primary.toml --fail-on warning"), 1, &["Archive"]);
 }
 
-#[test]
+#[test(thorough)]
 fn gate_keeps_the_owners_decisions_but_no_guess_of_the_import_and_no_later_entry() {
     let job = "kind = 'job', name = 'Migration', missing-on = ['N2']";
     let login = "kind = 'login', name = 'shop', missing-on = ['N2']";
@@ -297,7 +297,7 @@ fn an_acknowledged_rule_is_named_and_excuses_no_other_cause() {
     assert_eq!(kinds(), ["manual-failover"]);
 }
 
-#[test]
+#[test(thorough)]
 fn a_further_cause_under_an_acknowledged_rule_is_new_once() {
     let files = TestFolder::between("", "");
     let week = |estate: &str, since: &str, result: &str| {

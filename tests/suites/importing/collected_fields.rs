@@ -61,7 +61,7 @@ impl Sample {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn each_field_of_the_collector_is_used() {
     let file =
         decode(fs::read(workspace().join("tests/fixtures/exports/alma.collected.json")).unwrap()).unwrap();

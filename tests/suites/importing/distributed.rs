@@ -38,7 +38,7 @@ fn collect(state: &str, format: Format) -> TestFolder {
     change
 }
 
-#[test]
+#[test(thorough)]
 fn only_a_link_that_was_seen_to_be_healthy_is_sound() {
     for (state, format, verdict, words) in [
         ("healthy", SQLCMD, "NOTHING TO FIX", "Far, the other side of the distributed AG Wide"),

@@ -21,7 +21,7 @@ fn assert_rows_hold(step: usize) {
     assert_holds("every-value/check.py", &["--every", &step.to_string()]);
 }
 
-#[test]
+#[test(thorough)]
 fn a_sample_of_the_rows_holds() {
     assert_rows_hold(if cfg!(thorough) { 15 } else { 90 });
 }

@@ -168,7 +168,7 @@ fn no_fault_is_lost_or_invented() {
     assert_laws(5..7);
 }
 
-#[test]
+#[test(thorough)]
 fn an_old_result_without_log_backups_is_no_fault() {
     assert_eq!(check(58, false), None);
 }
@@ -179,7 +179,7 @@ fn no_fault_is_lost_or_invented_with_any_mishap_in_any_format() {
     assert_laws(0..FORMATS.len() * MISHAPS.len());
 }
 
-#[test]
+#[test(thorough)]
 fn the_results_of_two_clusters_are_split_although_their_groups_have_one_name() {
     let sound = results(&cluster_with_replicas(2, "kind = 'login'", ""), 2, TODAY);
     let mut faulty = results(&cluster_with_replicas(2, FAULTS[0][1], ""), 2, TODAY);

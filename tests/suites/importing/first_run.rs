@@ -60,7 +60,7 @@ fn an_error_that_is_not_about_rights_or_the_network_is_ours() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn what_a_real_cluster_adds_to_an_estate_makes_no_plan_stale() {
     let typed = cluster_with_replicas(2, "kind = 'job'", "");
     let change = TestFolder::between(&typed, "");

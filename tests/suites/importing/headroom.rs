@@ -150,7 +150,7 @@ fn uneven(free: u64) -> Export {
 /// (40 + 165) / 10, and the same / 40.
 const TWENTY_HOURS: &str = "about 20 h (5 h at peak load)";
 
-#[test]
+#[test(thorough)]
 fn every_answer_gives_the_time_the_limit_and_the_basis() {
     let texts = [TWENTY_HOURS, r"the logs fill L:\", "(estimate)"];
     usual().reports(&[], &texts);
@@ -183,7 +183,7 @@ fn maxsize_comes_before_the_disk() {
     assert_eq!(labelled(&plan, &["Warning"]).matches(limit).count(), 1, "{plan}");
 }
 
-#[test]
+#[test(thorough)]
 fn the_spare_room_in_one_log_does_not_help_another() {
     let both = Export::of(&pair(false).replace(r#"["Orders"]"#, r#"["A", "B"]"#));
     let both = both.log("A", 110, 10).log("B", 12, 10).hourly("B", 10, 10).volume(&SERVERS, 200, 33);
@@ -191,7 +191,7 @@ fn the_spare_room_in_one_log_does_not_help_another() {
     both.hourly("A", 1, 1).reports(&[r"the logs fill L:\"], &["after about 3 h"]);
 }
 
-#[test]
+#[test(thorough)]
 fn a_large_fixed_log_on_a_full_disk_is_sound() {
     let fixed = orders(10).volume(&SERVERS, 500, 5).set(
         "HAS_FILE",
@@ -201,7 +201,7 @@ fn a_large_fixed_log_on_a_full_disk_is_sound() {
     fixed.reports(&[], &["after about 2 days (", "its fixed size of 495 GB"]);
 }
 
-#[test]
+#[test(thorough)]
 fn after_a_failover_the_disk_of_the_new_primary_counts() {
     let times = [
         "with N1 down, writes on N2 stop after about 4 h",
@@ -212,7 +212,7 @@ fn after_a_failover_the_disk_of_the_new_primary_counts() {
     uneven(8).says("what-if @all.json lose N2", &["with N2 down, writes on N1 stop after about 20 h"]);
 }
 
-#[test]
+#[test(thorough)]
 fn without_backups_a_day_of_uptime_gives_an_upper_bound() {
     let refused = usual().failing("log-rate", 229);
     assert!(!refused.reports(&[], &["room for 205 GB", "the time was not checked"]).contains("stop after"));
@@ -250,7 +250,7 @@ fn steps_second_files_and_shared_backups_count() {
     orders(1).volume(&SERVERS, 250, 165).says("what-if @all.json lose N2 -v", &["more than a week"]);
 }
 
-#[test]
+#[test(thorough)]
 fn only_the_log_of_a_suspended_database_is_growing_already() {
     let suspended = "replica-server-name = 'N2'\nsynchronization-state = 'NOT SYNCHRONIZING'\nsuspended-databases = ['A']";
     let estate = pair(false)
@@ -301,7 +301,7 @@ fn assert_damage_is_not_checked(stride: usize) {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn some_damaged_values_are_not_checked_and_give_no_warning() {
     assert_damage_is_not_checked(23);
 }
@@ -312,7 +312,7 @@ fn each_damaged_value_is_not_checked_and_gives_no_warning() {
     assert_damage_is_not_checked(1);
 }
 
-#[test]
+#[test(thorough)]
 fn more_free_space_or_a_lower_rate_never_gives_a_shorter_time() {
     let time = |logs: &GroupLogs, disks: &[DiskSpace]| {
         Headroom::estimate(&[GrowingLogs { logs, disks, only: None }]).unwrap().time().unwrap()
@@ -355,7 +355,7 @@ fn more_free_space_or_a_lower_rate_never_gives_a_shorter_time() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn other_figures_and_failed_statements_change_no_verdict() {
     let change = capped(20).save();
     says(&change, "report @all.json -o @week1.json", &[]);
@@ -382,7 +382,7 @@ fn other_figures_and_failed_statements_change_no_verdict() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn without_figures_a_note_says_that_the_log_grows() {
     let mut earlier = Export::one_database();
     earlier.0.retain(|row| row["fact_name"] != "space" && row["fact_name"] != "log-rate");

@@ -143,7 +143,7 @@ fn all_formats_agree_and_none_has_a_finding_of_its_own() {
     assert_golden("imported-formats", &table);
 }
 
-#[test]
+#[test(thorough)]
 fn what_people_paste_is_read_like_the_clean_output() {
     let [(_, tables), (_, lists), (_, csv)] =
         ["-tables.txt", "-lists", "Resource.csv"].map(|part| samples(part).remove(0));
@@ -362,7 +362,7 @@ fn a_run_says_where_the_record_and_the_simulation_first_differ() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn every_command_takes_an_export_or_a_folder_of_them() {
     let [collected, registry] = [COLLECTED, "cluster.reg"].map(|name| format!("{FOLDER}/{name}"));
     for line in [
@@ -412,7 +412,7 @@ fn the_collector_only_reads_and_reports_what_it_cannot() {
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stdout));
 }
 
-#[test]
+#[test(thorough)]
 #[cfg_attr(
     windows,
     ignore = "the collector refuses PowerShell 7 on Windows; .ci/run-collectors.ps1 runs it there"

@@ -86,7 +86,7 @@ fn has_finding(imported: &Imported, words: &str) -> bool {
     imported.notes.findings.iter().any(|note| note.text.contains(words))
 }
 
-#[test]
+#[test(thorough)]
 fn every_form_of_the_primarys_result_gives_the_same_replicas() {
     let files = [
         "sqlcmd.txt",
@@ -112,7 +112,7 @@ fn every_form_of_the_primarys_result_gives_the_same_replicas() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn a_state_that_no_file_tells_is_unknown() {
     for (file, expected) in [
         ("ssms-grid-secondary.txt", ["10 SYNCHRONIZED -", "10 SYNCHRONIZED -", "20 ? -"]),
@@ -130,7 +130,7 @@ fn a_state_that_no_file_tells_is_unknown() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn the_primary_wins_over_a_secondary_in_any_order() {
     let (primary, secondary) = (result("ssms-grid.txt"), result("ssms-grid-secondary.txt"));
     for imported in
@@ -194,7 +194,7 @@ fn owners_that_lack_a_ready_partner_were_set_by_hand() {
     ));
 }
 
-#[test]
+#[test(thorough)]
 fn importing_again_replaces_the_replicas_and_keeps_what_people_added() {
     let text = result("ssms-grid.txt");
     let mut folder = import_into(&beside_alma(&[]).files, &[&text]).files;

@@ -36,7 +36,7 @@ fn each_fault_of_a_secondary_comes_back_with_its_cause_or_fix() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn the_databases_of_the_primary_are_judged() {
     let sound = Results::of("", 0);
     sound
@@ -48,7 +48,7 @@ fn the_databases_of_the_primary_are_judged() {
     assert!(plan.starts_with("READY") && plan.contains("long transaction was open"), "{plan}");
 }
 
-#[test]
+#[test(thorough)]
 fn permissions_count_however_they_are_given() {
     let revoked = Results::of(REVOKED, 0);
     for row in [
@@ -71,7 +71,7 @@ fn permissions_count_however_they_are_given() {
         .assert_reported("FIX NEEDED", "VIEW SERVER STATE");
 }
 
-#[test]
+#[test(thorough)]
 fn replicas_under_one_account_need_no_connect() {
     let mut results = Results::of("lacks-connect = ['N1'],", 0);
     for row in results.0.iter_mut().filter(|row| row["fact"] == "HAS_SERVICE_ACCOUNT") {
@@ -80,7 +80,7 @@ fn replicas_under_one_account_need_no_connect() {
     results.assert_reported("NOTHING TO FIX", "");
 }
 
-#[test]
+#[test(thorough)]
 fn a_contained_group_has_a_backup_history_of_its_own() {
     let mut results = Results::of("log-backups = [],", 0);
     for cell in results.0.iter_mut().filter_map(|row| row.get_mut("is_contained")) {
@@ -89,7 +89,7 @@ fn a_contained_group_has_a_backup_history_of_its_own() {
     results.assert_reported("NOTHING TO FIX", "");
 }
 
-#[test]
+#[test(thorough)]
 fn a_group_through_which_a_sysadmin_may_enter_is_not_taken_for_unused() {
     let sound = Results::of("", 0);
     let group = sound.0[0]["group_id"].as_str().unwrap().to_owned();
@@ -107,7 +107,7 @@ fn no_advice_leads_to_a_replica_that_would_not_come_back() {
     assert!(said.starts_with("NOT READY") && said.contains("endpoint certificate"), "{said}");
 }
 
-#[test]
+#[test(thorough)]
 fn a_failed_adapter_counts_only_where_a_role_needs_it() {
     for (public, spare, report, loss) in
         [("['N2']", "[]", "FIX NEEDED", "NO"), ("[]", "['N2']", "NOTHING TO FIX", "YES")]

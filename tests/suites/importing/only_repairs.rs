@@ -30,7 +30,7 @@ fn acknowledgment(rule: &str) -> String {
     format!("[[acknowledge]]\nrule = '{rule}'\nreason = 'a lab'\nuntil = '2026-06-30'\n")
 }
 
-#[test]
+#[test(thorough)]
 fn an_expired_acknowledgment_counts_as_none() {
     for (rule, estate) in clusters_with_an_outage() {
         let ask = |text: &str, today: &str| {

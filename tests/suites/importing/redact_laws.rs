@@ -54,7 +54,7 @@ fn assert_alike(files: &dyn Files, name: &str) -> Redaction {
     redaction
 }
 
-#[test]
+#[test(thorough)]
 fn shipped_estates_have_the_same_findings_runs_and_answers() {
     let paths = callboard::disk::files_below(&workspace().join("scenarios/estates"), &["toml"]);
     assert!(paths.len() > 20);
@@ -80,7 +80,7 @@ fn shipped_estates_have_the_same_findings_runs_and_answers() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn drawn_estates_have_the_same_findings_and_runs() {
     for seed in 0..40 {
         let name = "scenarios/estates/estate.toml";
@@ -90,7 +90,7 @@ fn drawn_estates_have_the_same_findings_and_runs() {
 }
 
 /// The examples use the keys of the format, so a new key whose value must stay fails here.
-#[test]
+#[test(thorough)]
 fn the_examples_of_the_format_have_the_same_findings_and_runs() {
     let page = Manual::with_rare_keys();
     let base = std::fs::read_to_string(workspace().join(K2)).unwrap().replace("\"k2/", "\"estates/k2/");
@@ -260,7 +260,7 @@ fn a_hundred_thousand_hostile_names_leak_nothing() {
     assert_nothing_leaks(100_000);
 }
 
-#[test]
+#[test(thorough)]
 fn an_estate_with_hostile_names_has_the_same_runs() {
     let base = std::fs::read_to_string(workspace().join("scenarios/estates/ssis-own-role.toml")).unwrap();
     let mut names = HostileNames::default();

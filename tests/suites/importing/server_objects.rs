@@ -115,7 +115,7 @@ fn differences_come_back_with_the_same_verdicts() {
     assert_differences_come_back(0..6);
 }
 
-#[test]
+#[test(thorough)]
 fn a_missing_right_invents_no_difference() {
     assert_missing_rights_invent_nothing(0..1);
 }
@@ -127,7 +127,7 @@ fn both_laws_hold_for_many_groups() {
     assert_missing_rights_invent_nothing(1..15);
 }
 
-#[test]
+#[test(thorough)]
 fn a_login_counts_by_the_way_in_that_it_gives() {
     const SYSTEM: &str = "HAS_LOGIN|enabled|0x010100000000000512000000|NT AUTHORITY\\SYSTEM";
     const ADMINISTRATORS: &str =
@@ -197,7 +197,7 @@ fn row_of_app(fact_and_state: &str, sid: u8) -> String {
     format!("{fact_and_state}|0x{sid:032}|app\n")
 }
 
-#[test]
+#[test(thorough)]
 fn a_login_that_only_reporting_replicas_have_is_not_needed() {
     let user = row_of_app("HAS_USER|@", 7);
     let [enabled, disabled, connected] =
@@ -219,7 +219,7 @@ fn a_login_that_only_reporting_replicas_have_is_not_needed() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn a_different_sid_counts_only_if_a_user_or_an_owner_may_have_it() {
     let [login, other] = [7, 8].map(|sid| row_of_app("HAS_LOGIN|enabled", sid));
     let admin = row_of_app("HAS_ADMIN_SESSION|@", 7);

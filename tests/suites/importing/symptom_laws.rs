@@ -198,6 +198,11 @@ fn each_cause_with_a_fact_has_a_row_or_a_reason() {
 }
 
 #[test]
+fn a_suspended_database_confirms_its_causes_and_no_other() {
+    assert_rows(|row| row.get("is-queried").is_some() && text(row, "fault") == "suspended database");
+}
+
+#[test]
 #[ignore = "slow: in .ci/run"]
 fn slow_a_collected_fact_that_is_no_fault_is_found() {
     assert_rows(|row| lists(row, "holds", "log-reader"));

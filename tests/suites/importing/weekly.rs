@@ -160,7 +160,7 @@ fn slow_no_run_loses_the_results_of_another() {
     );
 }
 
-#[test]
+#[test(thorough)]
 fn a_server_without_a_result_counts_as_unread_every_week() {
     let change = TestFolder::between(&sound_pair(), "");
     let report = |week: i64, servers: &[&str], options: &str| {
@@ -174,7 +174,7 @@ fn a_server_without_a_result_counts_as_unread_every_week() {
     assert_eq!(report(4, &["N1"], "--since @3.json --fail-on unread"), 1);
 }
 
-#[test]
+#[test(thorough)]
 fn a_report_names_the_instances_without_a_result_in_every_format() {
     let change =
         TestFolder::between(&Layout(SECOND_INSTANCE).estate().replace(", missing-on = ['N2']", ""), "");
@@ -192,7 +192,7 @@ fn a_report_names_the_instances_without_a_result_in_every_format() {
     assert!(said.contains("Pay_app") && !said.contains("has a replica"), "{said}");
 }
 
-#[test]
+#[test(thorough)]
 fn an_unread_instance_is_new_beside_a_known_problem_and_a_removed_one_is_not_missed() {
     let change = TestFolder::between("", "");
     let all = ["N1", "N2", r"N1\HR", r"N2\HR"];

@@ -68,7 +68,7 @@ fn a_folder_where_a_file_is_needed_is_named() {
     says(&validate(&folder.file("e.toml", text)), 1, "it is a folder");
 }
 
-#[test]
+#[test(thorough)]
 fn fifty_megabytes_of_brackets_are_refused_at_once() {
     let folder = Folder::new("brackets");
     says(
@@ -212,7 +212,7 @@ fn a_group_that_is_thrown_to_and_fro_without_end_counts_as_failed() {
     assert!(said.out.contains("keeps-failing") && said.out.contains(r#""verdict": "pass""#), "{}", said.out);
 }
 
-#[test]
+#[test(thorough)]
 fn zero_is_no_interval_and_no_timeout_and_every_least_value_is_taken() {
     let folder = Folder::new("least-values");
     let with = |key: &str, value: u64| {

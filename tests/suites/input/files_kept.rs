@@ -50,7 +50,7 @@ fn names(folder: &Path) -> Vec<String> {
     names
 }
 
-#[test]
+#[test(thorough)]
 fn a_change_leaves_nothing_beside_the_files() {
     let folder = estate();
     let before = names(folder.path());
@@ -60,7 +60,7 @@ fn a_change_leaves_nothing_beside_the_files() {
     assert_eq!(names(folder.path()), before);
 }
 
-#[test]
+#[test(thorough)]
 #[cfg_attr(not(unix), ignore = "symbolic links need a privilege on Windows")]
 fn a_link_stays_and_the_file_behind_it_is_changed() {
     let folder = estate();
@@ -105,7 +105,7 @@ fn a_new_file_has_the_permissions_of_any_new_file() {
     assert_eq!(fs::metadata(ours).unwrap().permissions(), fs::metadata(other).unwrap().permissions());
 }
 
-#[test]
+#[test(thorough)]
 fn a_read_only_file_is_not_changed_and_neither_are_the_others() {
     let folder = estate();
     let (file, export) = (folder.path().join("ssis-same-role.toml"), folder.path().join("k2/n2.reg"));
@@ -121,7 +121,7 @@ fn a_read_only_file_is_not_changed_and_neither_are_the_others() {
 }
 
 /// The system decides who may write to the file that the user names: an administrator may, as with an editor.
-#[test]
+#[test(thorough)]
 fn a_read_only_file_that_is_named_is_changed_by_who_may_write_to_it() {
     let folder = estate();
     let file = folder.path().join("ssis-same-role.toml");
@@ -135,7 +135,7 @@ fn a_read_only_file_that_is_named_is_changed_by_who_may_write_to_it() {
     assert_eq!(fs::metadata(&file).unwrap().permissions(), permissions);
 }
 
-#[test]
+#[test(thorough)]
 fn a_file_with_two_names_does_not_become_two_files() {
     let folder = estate();
     let (file, other) = (folder.path().join("ssis-same-role.toml"), folder.path().join("other.toml"));
@@ -146,7 +146,7 @@ fn a_file_with_two_names_does_not_become_two_files() {
     assert!(!is_corrected(&file));
 }
 
-#[test]
+#[test(thorough)]
 #[cfg_attr(not(unix), ignore = "symbolic links need a privilege on Windows")]
 fn what_somebody_has_beside_the_file_is_left_alone() {
     let folder = estate();
@@ -164,7 +164,7 @@ fn what_somebody_has_beside_the_file_is_left_alone() {
     assert_eq!(names(folder.path()), before);
 }
 
-#[test]
+#[test(thorough)]
 fn what_an_interrupted_run_left_is_removed_and_told() {
     let folder = estate();
     fs::write(folder.path().join(".ssis-same-role.toml.AbCdEfGh.callboard-new"), "half").unwrap();
@@ -175,7 +175,7 @@ fn what_an_interrupted_run_left_is_removed_and_told() {
     assert!(names(folder.path()).iter().all(|name| !name.contains(".callboard-")));
 }
 
-#[test]
+#[test(thorough)]
 fn encoding_and_line_endings_stay() {
     let folder = estate();
     let (file, export) = (folder.path().join("ssis-same-role.toml"), folder.path().join("k2/n2.reg"));
@@ -201,7 +201,7 @@ impl Files for Earlier {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn what_somebody_saved_meanwhile_is_not_overwritten() {
     let folder = estate();
     let file = folder.path().join("ssis-same-role.toml");

@@ -38,7 +38,7 @@ fn said(is_meant: impl Fn(&str) -> bool) -> String {
     asked.map(|arguments| callboard_on(files.clone(), arguments).out.to_lowercase()).concat()
 }
 
-#[test]
+#[test(thorough)]
 fn names_and_paths_in_capitals_change_nothing() {
     let typed = said(|_| false);
     assert!(typed.contains("wrong-values"), "{typed}");

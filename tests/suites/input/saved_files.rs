@@ -29,7 +29,7 @@ fn effective(name: &str, bytes: &[u8]) -> Value {
     parse_output(&with(name, bytes, &["what-if", K2, "restart", "SSIS", "--format=json"]))["after"]["resources"]["SSIS"]["effective"].take()
 }
 
-#[test]
+#[test(thorough)]
 fn a_configuration_file_is_read_as_dotnet_reads_it() {
     for (declared, name, saved, cause) in [
         ("utf-8", "Büro", Encoding::Utf8Bom, ""),
@@ -58,7 +58,7 @@ fn a_configuration_file_is_read_as_dotnet_reads_it() {
     assert!(with(XML, laid_out, &["validate", XML]).out.contains("line break"));
 }
 
-#[test]
+#[test(thorough)]
 fn an_export_is_read_as_an_import_reads_it() {
     let export = text(REG);
     let old_format = export.replace("Windows Registry Editor Version 5.00", "REGEDIT4");
@@ -96,7 +96,7 @@ fn what_cannot_be_read_is_refused_with_its_cause() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn the_advised_powershell_command_converts_a_file() {
     let folder = tempfile::tempdir().unwrap();
     let name = "N1's [1].txt";
@@ -114,7 +114,7 @@ fn the_advised_powershell_command_converts_a_file() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn no_line_of_a_file_that_is_something_else_is_shown() {
     let scenario = "scenarios/ssis/registry-key/s10-steps-to-the-letter.toml";
     for secret in

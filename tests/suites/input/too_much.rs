@@ -37,7 +37,7 @@ fn resource(name: &str, kind: &str, rest: &str) -> String {
 
 const SSIS: &str = "service-name = \"MsDtsServer130\"\n";
 
-#[test]
+#[test(thorough)]
 fn more_registry_values_than_have_ids_are_refused() {
     let mut export = "Windows Registry Editor Version 5.00\n[HKEY_LOCAL_MACHINE\\SOFTWARE\\K]\n".to_owned();
     for value in 0..70_000 {
@@ -48,7 +48,7 @@ fn more_registry_values_than_have_ids_are_refused() {
     refused(&[("e.toml", estate), ("r.reg", export)]);
 }
 
-#[test]
+#[test(thorough)]
 fn more_packages_or_files_than_have_ids_are_refused() {
     let packages: Vec<String> = (0..70_000).map(|package| format!("\"{package}\"")).collect();
     let list = format!("packages = [{}]\n", packages.join(","));
@@ -68,14 +68,14 @@ fn more_packages_or_files_than_have_ids_are_refused() {
     refused(&[("e.toml", estate), ("x.xml", configuration)]);
 }
 
-#[test]
+#[test(thorough)]
 fn more_services_than_a_cluster_has_nodes_are_refused() {
     let many: String = (0..2_000).map(|one| resource(&format!("R{one}"), "Generic Service", SSIS)).collect();
     refused(&[("e.toml", format!("{}{many}", head(2)))]);
 }
 
 /// The stack is small for the chain: whatever calls itself for every link ends here.
-#[test]
+#[test(thorough)]
 fn a_chain_of_dependencies_is_followed_to_its_end_however_long() {
     const STACK: usize = 512 * 1024;
     let followed = std::thread::Builder::new().stack_size(STACK).spawn(follow_a_chain).expect("a thread");

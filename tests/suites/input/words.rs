@@ -70,7 +70,7 @@ fn patched(patch: &str) -> Report {
     check::check_with_overrides(&Overlay([(PATCH.to_owned(), patch.into())].into()), K2D, PATCH)
 }
 
-#[test]
+#[test(thorough)]
 fn every_spelling_gives_the_estate_and_the_findings_of_the_plain_one() {
     for (table, key, values) in SPELLINGS {
         let meaning = |value: &str| {
@@ -185,7 +185,7 @@ fn one_mistake_is_one_error_with_its_own_cause() {
     assert_eq!((said.code, said.err.lines().count()), (2, 1), "{}", said.err);
 }
 
-#[test]
+#[test(thorough)]
 fn what_is_doubtful_is_said_by_every_command() {
     for (plain, typed, warning) in [
         (r"'CONTOSO\dba'", r#""CONTOSO\bob""#, "control character U+0008"),
@@ -209,7 +209,7 @@ fn what_is_doubtful_is_said_by_every_command() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn command_lines_are_understood_as_shells_and_people_write_them() {
     let edit = |key: &str| format!("registry-edit|N2|key={key}|data=X:\\a.xml|--then|restart|SSIS");
     let verbs = [
@@ -259,7 +259,7 @@ fn command_lines_are_understood_as_shells_and_people_write_them() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn letter_case_makes_no_difference_between_estates() {
     let other = "scenarios/estates/other.toml";
     let text =

@@ -17,7 +17,7 @@ fn ids_in(text: &str) -> Vec<&str> {
     text.split(|c: char| !c.is_ascii_alphanumeric() && !":-".contains(c)).filter(is_id).collect()
 }
 
-#[test]
+#[test(thorough)]
 fn every_cited_id_is_in_the_table() {
     let engine = ["sim/src", "scenarios/lessons"]
         .map(|folder| files_below(&workspace().join(folder), &["rs", "toml"]));
@@ -72,7 +72,7 @@ fn a_citation_has_title_place_and_address() {
     assert_eq!(citations::pages_for_source_id("seed:999"), None);
 }
 
-#[test]
+#[test(thorough)]
 fn the_fixes_in_a_report_name_no_id() {
     let report = callboard(&["report", "shipped:k2d", "--format", "json"]).out;
     let effects: Vec<&str> = report.lines().filter(|line| line.contains("\"effect\": \"Allowed")).collect();

@@ -159,11 +159,10 @@ fn a_wrong_command_in_the_prose_is_noticed() {
     assert_eq!(failures_of_other_commands(page, &working_folder(page)).len(), 3);
 }
 
-#[test]
-#[cfg_attr(not(unix), ignore = "it needs sh")]
-fn every_command_prints_what_its_page_shows() {
+/// Runs the commands of some pages, and returns how many of them show their output.
+fn assert_commands_work(pages: impl IntoIterator<Item = String>) -> usize {
     let (mut differences, mut total) = (String::new(), 0);
-    for name in all_pages().into_iter().chain(["README.md", "scenarios/README.md"].map(str::to_owned)) {
+    for name in pages {
         let page = read(&name);
         let folder = working_folder(&page);
         let (fresh, commands) = with_real_output(&page, &folder);
@@ -182,6 +181,19 @@ fn every_command_prints_what_its_page_shows() {
         }
     }
     assert!(differences.is_empty(), "{differences}\nIf the new output is right, run the tests with UPDATE=1");
+    total
+}
+
+#[test]
+#[cfg_attr(not(unix), ignore = "it needs sh")]
+fn every_command_prints_what_the_readme_shows() {
+    assert_ne!(assert_commands_work(["README.md".to_owned()]), 0);
+}
+
+#[test(thorough)]
+#[cfg_attr(not(unix), ignore = "it needs sh")]
+fn every_command_prints_what_its_page_shows() {
+    let total = assert_commands_work(all_pages().into_iter().chain(["scenarios/README.md".to_owned()]));
     assert!(total >= 20, "only {total} commands were found");
 }
 

@@ -2,7 +2,7 @@
 
 use callboard_tests::tables::assert_holds;
 
-#[test]
+#[test(thorough)]
 fn each_change_gets_the_answer_that_the_manual_promises() {
     assert_holds("everyday-changes/check.py", &[]);
 }

@@ -34,7 +34,7 @@ fn every_estate_is_free_of_errors_and_can_be_run() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn every_scenario_does_what_it_expects() {
     for (text, files) in Manual::with_rare_keys().scenario_files() {
         let (mut out, mut err) = (Vec::new(), Vec::new());
@@ -48,7 +48,7 @@ fn every_scenario_does_what_it_expects() {
 
 /// No expectation can see `package-run` or `dns-loss`, so these only must not be refused. Nor can an upper limit such
 /// as `downtime` miss a fault, so a scenario with one is not examined.
-#[test]
+#[test(thorough)]
 fn no_line_of_a_script_could_be_left_out() {
     for scenario in Manual::with_rare_keys().scenarios() {
         let is_refused = |record: &Record| matches!(record.what, RecordKind::Refused { .. });

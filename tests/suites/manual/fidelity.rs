@@ -59,7 +59,7 @@ fn every_rule_has_one_row_with_its_grade_in_their_order() {
     assert_eq!(rows.lines().collect::<Vec<_>>(), read(RULES).lines().collect::<Vec<_>>());
 }
 
-#[test]
+#[test(thorough)]
 fn conformance_scenarios_are_named_by_the_rows_of_the_ids_in_their_titles() {
     let shown = conformance();
     let expected: String = shown.iter().map(|(id, name)| format!("{id} {name}\n")).collect();
@@ -71,7 +71,7 @@ fn conformance_scenarios_are_named_by_the_rows_of_the_ids_in_their_titles() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn every_scenario_and_test_that_a_row_names_exists() {
     for claim in clustering_rules() {
         for evidence in claim.evidence() {

@@ -19,7 +19,7 @@ fn ask(answers: &str, command: &[&str]) -> Value {
     serde_json::from_str(&said.out).unwrap_or_else(|_| panic!("{answers}: {}", said.err))
 }
 
-#[test]
+#[test(thorough)]
 fn the_answers_decide_whether_the_loss_of_the_active_server_is_survived() {
     for role in ["availability-group", "clustered-instance", "file-server"] {
         for (witness, verdict) in [
@@ -63,7 +63,7 @@ fn a_server_is_read_as_people_write_it() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn a_cause_in_an_account_says_if_that_account_is_a_guess() {
     let hop = ["hop", "--error", r"Login failed for user 'NT AUTHORITY\ANONYMOUS LOGON'."];
     for (middle, is_guess) in [
@@ -197,7 +197,7 @@ fn slow_the_script_of_the_tutorial_leads_to_its_second_export() {
     assert_eq!([steps("@sales"), steps("@after"), steps("@undone")], [1, 0, 1]);
 }
 
-#[test]
+#[test(thorough)]
 fn the_steps_for_ssis_use_the_names_that_were_given() {
     for (layout, role) in [
         ("same-role", "'Payroll'"),
@@ -222,7 +222,7 @@ fn a_name_for_ssis_outside_the_cluster_is_refused_and_not_ignored() {
     assert!(said.code == 2 && said.err.contains("go with own-role"), "{said:?}");
 }
 
-#[test]
+#[test(thorough)]
 fn each_layout_of_ssis_can_be_planned_and_its_files_warn_of_placeholders() {
     for layout in ["same-role", "own-role", "not-clustered"] {
         let change = TestFolder::between("", "");
@@ -239,7 +239,7 @@ fn each_layout_of_ssis_can_be_planned_and_its_files_warn_of_placeholders() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn the_first_examples_say_not_checked_only_where_no_fact_can_be_added() {
     let folder = TestFolder::between("", "");
     for name in [

@@ -69,7 +69,7 @@ fn the_lessons_are_those_of_the_folder() {
     );
 }
 
-#[test]
+#[test(thorough)]
 fn every_lesson_plays_and_every_answer_agrees_with_its_run() {
     for (name, lesson) in all() {
         let said = callboard(&["lesson", name, "--answers"]);
@@ -87,7 +87,7 @@ fn every_lesson_plays_and_every_answer_agrees_with_its_run() {
 }
 
 /// A second reading of the results, by `run` as a user sees it.
-#[test]
+#[test(thorough)]
 fn what_a_client_was_told_is_what_run_says() {
     for (name, lesson) in all() {
         for question in questions(&lesson) {
@@ -152,7 +152,7 @@ fn a_lesson_fits_a_terminal_of_80_by_24() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn a_lesson_that_the_engine_does_not_bear_out_teaches_nothing() {
     let lesson = lessons::load_lesson("double-hop").unwrap().unwrap();
     for question in questions(&lesson) {
@@ -208,7 +208,7 @@ fn what_is_asked_for_must_be_there() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn without_answers_nothing_tells_them() {
     for (name, lesson) in all() {
         let text = callboard(&["lesson", name]);
@@ -232,7 +232,7 @@ fn without_answers_nothing_tells_them() {
 }
 
 /// The strongest form: whatever came, the page without answers has the same bytes.
-#[test]
+#[test(thorough)]
 fn the_page_does_not_depend_on_what_came() {
     for (name, lesson) in all() {
         let truth = answers(&lesson);
@@ -297,7 +297,7 @@ fn a_lesson_that_does_not_exist_is_exit_2_and_the_nearest_is_named() {
     assert_eq!(callboard(&["lesson", "../lessons/quorum"]).code, 2);
 }
 
-#[test]
+#[test(thorough)]
 fn on_a_terminal_it_waits_and_tells_right_from_wrong() {
     let lesson = lessons::load_lesson("double-hop").unwrap().unwrap();
     let right: String = answers(&lesson)
@@ -328,7 +328,7 @@ fn an_explanation_comes_after_its_prediction_and_not_before() {
     assert!(said.out.is_ascii());
 }
 
-#[test]
+#[test(thorough)]
 fn what_is_no_letter_is_asked_again_and_the_end_of_input_ends_the_lesson() {
     let long = [b"x".repeat(100_000), b"\n A) \n".to_vec()].concat();
     for (input, hints) in [

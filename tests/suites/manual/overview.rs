@@ -1,10 +1,69 @@
 //! The help lists the commands in groups, with examples that work.
 
+use std::collections::BTreeSet;
 use std::sync::LazyLock;
 
+use callboard_tests::changes::TestFolder;
 use callboard_tests::fresh::read;
 use callboard_tests::manual::hand_written_pages;
 use callboard_tests::{callboard, workspace};
+use serde_json::Value;
+
+/// Lists the commands of the man page, in alphabetical order.
+fn all_commands() -> Vec<String> {
+    let man = callboard(&["man"]).out.replace("\\-", "-");
+    let names = man.lines().filter_map(|line| line.strip_prefix("callboard-")?.strip_suffix("(1)"));
+    let mut all = Vec::from_iter(names.map(str::to_owned));
+    all.sort_unstable();
+    all
+}
+
+/// A new command fails here until the quick tests run it.
+#[test]
+fn every_command_runs() {
+    // Each call has the start of its output. Later calls read the files of earlier ones.
+    const CALLS: [(&str, &str); 25] = [
+        ("help", "Validates"),
+        ("example", "CLUSTERS"),
+        ("new cluster --servers SQL1,SQL2 --witness file-share --windows-server 2019 -o @new.toml", ""),
+        ("import tests/fixtures/exports/alma.collected.json -o @imported", "IMPORTED"),
+        ("report @current.toml -o @page.html", "NOTHING TO FIX"),
+        ("what-if @current.toml lose N1", "YES"),
+        ("validate @new.toml", "NO ERRORS"),
+        ("hop shipped:ssis-same-role", "WORKS"),
+        ("explain CLU009", "# CLU009"),
+        ("lesson quorum --answers", "Quorum"),
+        ("compare shipped:k2 shipped:k2d", "TRADE-OFF"),
+        ("diff @current.toml @desired.toml", "SAME"),
+        ("run shipped:s02-different-group-failover", "PASS"),
+        ("plan @current.toml --change patch -o @plan.json", "READY"),
+        ("apply @plan.json", "READY"),
+        ("gate @plan.json --approved HASH --current @current.toml", "GO"),
+        ("sample shipped:k2d-rates --runs 2 --years 1 --shard 0/1 -o @part.json", ""),
+        ("merge @part.json", "SAMPLED"),
+        ("sweep @current.toml --faults 1 --only nodes", "SWEPT"),
+        ("serve --module @modules", ""),
+        ("redact @current.toml -o @redacted", "REDACTED"),
+        ("rules", "SSIS001"),
+        ("schema estate", "{"),
+        ("completions bash", "_callboard"),
+        ("man", ".ie"),
+    ];
+    let folder = TestFolder::of("replica-pair", "", "");
+
+    for (call, start) in CALLS {
+        let said = if call.contains("HASH") {
+            let plan: Value = folder.read("plan.json").parse().unwrap();
+            folder.run(&call.replace("HASH", plan["hash"].as_str().unwrap()))
+        } else {
+            folder.run(call)
+        };
+        assert!(said.code == 0 && said.out.starts_with(start), "{call}: {said:?}");
+    }
+
+    let called = BTreeSet::from_iter(CALLS.iter().filter_map(|(call, _)| call.split(' ').next()));
+    assert_eq!(Vec::from_iter(called), all_commands());
+}
 
 #[test]
 fn the_help_lists_every_command_of_the_man_page_once() {
@@ -20,11 +79,7 @@ fn the_help_lists_every_command_of_the_man_page_once() {
     listed.push("help");
     listed.sort_unstable();
 
-    let man = callboard(&["man"]).out.replace("\\-", "-");
-    let mut all: Vec<&str> =
-        man.lines().filter_map(|line| line.strip_prefix("callboard-")?.strip_suffix("(1)")).collect();
-    all.sort_unstable();
-    assert_eq!(listed, all);
+    assert_eq!(listed, all_commands());
     assert!(commands.lines().all(|line| line.len() <= 100), "{commands}");
 
     let completions = callboard(&["completions", "fish"]).out;
@@ -87,7 +142,7 @@ fn the_manual_calls_examples_by_their_listed_names() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn every_listed_example_can_be_copied_and_read() {
     assert!(!callboard(&["example"]).out.contains("m4w"));
     let list = callboard(&["example", "--all"]).out;

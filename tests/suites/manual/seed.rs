@@ -44,7 +44,7 @@ fn seed_061_the_page_on_the_order_of_start_names_the_companion_topic() {
     assert!(said(&["explain", "SSIS006"]).contains("Add Dependencies to a SQL Server Resource"));
 }
 
-#[test]
+#[test(thorough)]
 fn seed_046_without_sql_server_nothing_about_it_is_judged_and_nothing_is_passed() {
     let said = callboard(&["validate", "scenarios/estates/bare.toml", "--format", "json"]);
     assert_eq!(said.code, 0, "a cluster without SQL Server is a cluster");
@@ -127,14 +127,14 @@ fn documented(change: &TestFolder) -> (String, Vec<String>) {
     (steps.concat().join(" "), serde_json::from_value(each("phases", "state").into()).unwrap())
 }
 
-#[test]
+#[test(thorough)]
 fn seed_007_045_046_049_067_068_the_plan_has_four_tasks_and_each_documented_step_once() {
     let (steps, phases) = documented(&clustering_ssis());
     assert_eq!(steps, "B1 B2 B3 B4 B5 B6 B7 B8 C2 C1 C3 C4 C5 C5 B9 B10 D1", "C5 is done on each node");
     assert_eq!(phases, ["done before", "steps 1 and 9", "steps 2, 3, 5 and 8", "step 10"]);
 }
 
-#[test]
+#[test(thorough)]
 fn seed_008_010_047_the_plan_installs_ssis_on_each_node_first() {
     let bare = "node = [{ name = 'N1', service = false, registry = false, file = false }, { name = 'N2', service = false, registry = false, file = false }]";
     let change = TestFolder::between(
@@ -145,7 +145,7 @@ fn seed_008_010_047_the_plan_installs_ssis_on_each_node_first() {
     assert_eq!(change.plan("").0.code, 0, "{}", change.plan("").0.out);
 }
 
-#[test]
+#[test(thorough)]
 fn seed_029_034_035_the_plan_is_stopped_in_the_wrong_role_or_without_bringing_ssis_online() {
     for (flaw, code, last_task) in [
         ("ssis.placement = 'different-group'", "SSIS003", "step 10"),

@@ -90,7 +90,7 @@ proptest! {
         }
     }
 
-    #[test]
+    #[test(thorough)]
     fn the_options_settle_every_doubt(day in days(), logs in folders()) {
         let mut set = read(&day, &logs);
         for (index, log) in logs.iter().enumerate() {
@@ -106,7 +106,7 @@ proptest! {
 }
 
 /// A reader that doubts everything would keep the laws above.
-#[test]
+#[test(thorough)]
 fn most_days_are_settled_without_an_option() {
     let mut runner = TestRunner::deterministic();
     let cases = std::iter::repeat_with(|| (days(), folders()).new_tree(&mut runner).unwrap().current());

@@ -76,7 +76,7 @@ fn is_shared(entry: &Entry, has: impl Fn(&Entry) -> bool) -> bool {
 }
 
 /// Each text is tried in one of the forms, in turn.
-#[test]
+#[test(thorough)]
 fn every_text_is_found_first_alone_or_in_context() {
     let texts = entries().flat_map(|entry| entry.texts.iter().map(move |text| (entry, text)));
     let mut wrong = Vec::new();
@@ -106,7 +106,7 @@ fn every_text_is_found_first_alone_or_in_context() {
 }
 
 /// Each code is tried in one of its spellings, in turn.
-#[test]
+#[test(thorough)]
 fn every_code_is_found_however_it_is_written() {
     let codes = entries().flat_map(|entry| entry.codes.iter().map(move |code| (entry, code)));
     let mut wrong = Vec::new();
@@ -168,7 +168,7 @@ fn a_guess_is_not_a_match() {
     );
 }
 
-#[test]
+#[test(thorough)]
 fn every_rehearsal_runs() {
     let commands: BTreeSet<&str> =
         entries().filter_map(|entry| entry.rehearse.strip_prefix("callboard ")).collect();
@@ -178,7 +178,7 @@ fn every_rehearsal_runs() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn every_entry_is_found_by_its_name_and_says_what_to_do() {
     let mut seen = BTreeSet::new();
     for entry in entries() {

@@ -23,7 +23,7 @@ fn a_rule_starts_with_its_meaning_and_its_fix() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn a_message_starts_with_its_cause_and_its_fix() {
     for entry in entries() {
         let mut out = Vec::new();

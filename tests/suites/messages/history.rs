@@ -273,7 +273,7 @@ impl std::fmt::Debug for Pair {
 proptest! {
     #![proptest_config(callboard_tests::cases::cases(48))]
 
-    #[test]
+    #[test(thorough)]
     fn the_logs_of_both_servers_give_every_change(pair in pairs()) {
         let written = Vec::from_iter(pair.changes.iter().map(|&(from, to, cause)| (from.to_owned(), to.to_owned(), cause)));
         prop_assert_eq!(&pair.history(&[0, 1]), &written);

@@ -85,7 +85,7 @@ fn wrappers() -> impl Iterator<Item = &'static Entry> {
 }
 
 /// Each pair is tried in one of the surroundings, in turn.
-#[test]
+#[test(thorough)]
 fn the_fix_belongs_to_the_pair_or_to_the_inner_error() {
     let mut wrong = Vec::new();
     assert!(wrappers().count() > 40);
@@ -163,7 +163,7 @@ fn destructive_advice_is_marked() {
 }
 
 /// A query can only lead to an entry with which it shares a word, so the other topics are not tried.
-#[test]
+#[test(thorough)]
 fn no_topic_yields_destructive_advice() {
     let destructive = entries().filter(|entry| entry.traits.destructive.is_some());
     let own_words = |entry: &Entry| {
@@ -199,7 +199,7 @@ fn destructive_advice_follows_its_check_and_says_what_is_lost() {
     assert!(!cut.to_string().contains("ALLOW_DATA_LOSS"), "{cut}");
 }
 
-#[test]
+#[test(thorough)]
 fn explain_and_hop_agree_on_every_phrase_of_a_logon_error() {
     let mut wrong = Vec::new();
     for entry in entries().filter(|entry| !entry.traits.symptoms.is_empty()) {
@@ -220,7 +220,7 @@ fn explain_and_hop_agree_on_every_phrase_of_a_logon_error() {
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
-#[test]
+#[test(thorough)]
 fn its_own_text_finds_an_entry_with_each_inner_error_that_it_covers() {
     let mut wrong = Vec::new();
     let mut count = 0;
@@ -246,8 +246,7 @@ fn its_own_text_finds_an_entry_with_each_inner_error_that_it_covers() {
             }
         }
     }
-    println!("{count} texts");
-    assert!(wrong.is_empty() && count > 20, "{}", wrong.join("\n"));
+    assert!(wrong.is_empty() && count > 20, "{count} texts:\n{}", wrong.join("\n"));
 }
 
 #[test]

@@ -77,7 +77,7 @@ fn a_recovery_changes_neither_the_cause_nor_the_fix_of_any_failure() {
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
-#[test]
+#[test(thorough)]
 fn the_downtime_counts_from_the_first_sign_in_any_log() {
     let signs = [
         (

@@ -95,7 +95,7 @@ fn a_fix_never_displaces_the_warning_about_data_loss() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn the_worst_of_many_incidents_comes_first_and_their_node_is_named() {
     let mut folder = Folder::of_pair("N1", "N2");
     for number in 0..18 {
@@ -144,7 +144,7 @@ fn past_the_limit_the_oldest_records_go() {
     );
 }
 
-#[test]
+#[test(thorough)]
 fn a_question_logs_and_an_estate_go_together_in_any_order() {
     let words = ["why did the group fail over last night", "shipped:logs", "shipped:replica-pair"];
     let expected = callboard(&["explain", words[1], words[2]]).out;

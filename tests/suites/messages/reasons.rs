@@ -61,7 +61,7 @@ fn each_kind_of_evidence_gives_its_reason() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn evidence_elsewhere_earlier_later_or_before_a_request_gives_no_reason() {
     for (entry, ..) in EVIDENCE {
         let mut timeout = Folder::of_failover(LEASE);

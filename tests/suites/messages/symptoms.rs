@@ -50,7 +50,7 @@ fn no_example_is_lost_to_a_message_that_only_resembles_it() {
     assert!(lost.is_empty(), "{}", lost.join("\n"));
 }
 
-#[test]
+#[test(thorough)]
 fn a_guess_is_a_choice_whatever_the_files_show() {
     let text = "dropping the availability group fails";
     assert_eq!(callboard(&["explain", text]).code, 0);
@@ -127,7 +127,7 @@ fn a_fault_is_the_cause_of_its_own_symptoms_only() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn two_messages_give_the_same_answer_in_either_order() {
     let ids = [
         "anonymous logon",
@@ -221,7 +221,7 @@ fn the_queue_of_a_replica_proves_nothing_for_one_of_several_databases() {
     );
 }
 
-#[test]
+#[test(thorough)]
 fn what_an_unknown_product_owns_is_never_sure() {
     for text in [
         "the Acme cluster is down",

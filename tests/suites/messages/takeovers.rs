@@ -18,7 +18,7 @@ fn odbc(error: &str) -> String {
     format!("[RES] SQL Server Availability Group <Sales>: [hadrag] ODBC Error: {error}")
 }
 
-#[test]
+#[test(thorough)]
 fn line_1_has_the_first_real_error() {
     #[rustfmt::skip]
     let errors = [

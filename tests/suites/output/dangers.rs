@@ -54,7 +54,7 @@ fn every_format_has_each_fault_beside_a_healthy_cluster_and_under_a_filter() {
         .for_each(assert_every_format_has);
 }
 
-#[test]
+#[test(thorough)]
 fn the_failure_table_agrees_with_what_if_on_offline_roles_and_data_loss() {
     let names =
         callboard::disk::files_below(&callboard_tests::workspace().join("scenarios/estates"), &["toml"]);

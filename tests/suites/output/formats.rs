@@ -22,7 +22,7 @@ fn validate(format: &str) -> String {
 }
 
 proptest! {
-    #[test]
+    #[test(thorough)]
     fn any_text_survives_csv(texts in any_texts()) {
         let rows = rows(&exported(FindingsFormat::Csv, "f", &report(&texts)));
         let Texts { message, object, help, path, .. } = &texts;
@@ -33,7 +33,7 @@ proptest! {
         prop_assert_eq!(rows[1]["Status"].as_str(), "NotChecked");
     }
 
-    #[test]
+    #[test(thorough)]
     fn any_text_survives_github(texts in any_texts()) {
         let out = exported(FindingsFormat::Github, "f", &report(&texts));
         let commands: Vec<Command> = out.split_terminator('\n').map(command).collect();
@@ -51,7 +51,7 @@ proptest! {
         prop_assert!(commands[1].data.contains(&why));
     }
 
-    #[test]
+    #[test(thorough)]
     fn any_text_survives_junit(texts in any_texts()) {
         let xml = exported(FindingsFormat::Junit, &texts.path, &report(&texts));
         let Texts { message, object, help, label, path } = &texts;
@@ -123,7 +123,7 @@ fn junit_has_a_case_for_every_rule_that_was_judged() {
     assert_eq!(self::suites(&nothing).tests, 1, "a suite is never empty");
 }
 
-#[test]
+#[test(thorough)]
 fn the_same_input_gives_the_same_bytes_and_the_same_exit_code_in_every_format() {
     for format in ["text", "json", "sarif", "junit", "github", "csv"] {
         assert_eq!(validate(format), validate(format), "{format}");
@@ -136,7 +136,7 @@ fn the_same_input_gives_the_same_bytes_and_the_same_exit_code_in_every_format() 
     }
 }
 
-#[test]
+#[test(thorough)]
 fn junit_of_runs_has_a_suite_for_every_scenario_and_a_case_for_every_expectation() {
     let scenario = |title: &str, expect: &str| {
         format!(

@@ -129,7 +129,7 @@ fn an_answer_has_a_verdict_whole_commands_and_one_next_step_and_loses_nothing() 
     }
 }
 
-#[test]
+#[test(thorough)]
 fn a_cure_stands_once_with_all_of_its_harm() {
     for question in ["what-if shipped:other-side patch", "report shipped:other-side -o OUT/report.html"] {
         let text = ask(question, &[], None);
@@ -139,7 +139,7 @@ fn a_cure_stands_once_with_all_of_its_harm() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn the_answer_about_logs_or_a_message_has_the_same_form() {
     for question in
         ["explain shipped:logs", "explain scenarios/exports/quorum-loss/cluster.log", "explain event 1069"]

@@ -66,7 +66,7 @@ fn help(command: &[&str]) -> String {
     text + &below
 }
 
-#[test]
+#[test(thorough)]
 fn no_text_has_a_banned_word() {
     assert_eq!(complaints("", "The vendor's `seat` has a poll-interval").len(), 1);
     let mut texts = vec![("--help".to_owned(), help(&[]))];

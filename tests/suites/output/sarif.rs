@@ -79,7 +79,7 @@ fn path(location: &Value) -> String {
 }
 
 proptest! {
-    #[test]
+    #[test(thorough)]
     fn any_text_survives(texts in any_texts()) {
         let run = run_of(&exported(FindingsFormat::Sarif, "f", &report(&texts)));
         let Texts { message, object, help, label, path: file } = &texts;

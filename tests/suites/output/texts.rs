@@ -50,7 +50,7 @@ const CALLS: &[(&str, &[&str])] = &[
     ("rules-about", &["rules", "--about"]),
 ];
 
-#[test]
+#[test(thorough)]
 fn what_people_read_is_what_the_goldens_say() {
     let unordered = read(K2).replace("[\"SQL Server\", \"Disk S\"]", "[\"Disk S\"]");
     let files = [(UNORDERED, unordered), (FAILING, EXPECTS.to_owned())];

@@ -63,7 +63,7 @@ fn assert_lines_are_true(text: &str, question: &str) -> [usize; 2] {
     counts
 }
 
-#[test]
+#[test(thorough)]
 fn each_risk_is_true_of_its_run() {
     let mut total = [0, 0];
     for nodes in 2..=if cfg!(thorough) { 4 } else { 2 } {

@@ -17,27 +17,27 @@ struct Subject {
     sweep: Value,
 }
 
-#[test]
+#[test(thorough)]
 fn the_example_agrees() {
     assert_agrees("shipped:contoso");
 }
 
-#[test]
+#[test(thorough)]
 fn ssis_in_its_own_role_agrees() {
     assert_agrees("shipped:k2d");
 }
 
-#[test]
+#[test(thorough)]
 fn a_cluster_that_depends_on_a_coin_toss_agrees() {
     assert_agrees("shipped:m2");
 }
 
-#[test]
+#[test(thorough)]
 fn an_availability_group_in_two_sites_agrees() {
     assert_agrees("shipped:two-data-centers");
 }
 
-#[test]
+#[test(thorough)]
 fn a_partial_export_agrees() {
     let folder = callboard_tests::scratch::folder();
     let path = folder.path().display().to_string();

@@ -2,7 +2,7 @@
 
 use callboard_tests::tables::{assert_seeds_hold, long_seed_range};
 
-#[test]
+#[test(thorough)]
 fn the_report_holds_on_one_drawn_history() {
     assert_seeds_hold("any-week", "1");
 }

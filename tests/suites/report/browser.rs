@@ -25,7 +25,7 @@ fn hostile_page() -> String {
     page_on(files, &["scenarios/estates/ssis-same-role.toml", CONTOSO])
 }
 
-#[test]
+#[test(thorough)]
 fn names_from_files_are_never_markup() {
     let page = hostile_page();
     assert_eq!(page.matches("<script").count(), 1);
@@ -55,7 +55,7 @@ fn lines_of_logs_are_never_markup() {
     );
 }
 
-#[test]
+#[test(thorough)]
 fn clicks_and_keys_work_without_a_request_or_a_script_error() {
     let pages = [
         ("report.html", page(&[CONTOSO])),
@@ -65,7 +65,7 @@ fn clicks_and_keys_work_without_a_request_or_a_script_error() {
     browser::run("report.test.js", &pages);
 }
 
-#[test]
+#[test(thorough)]
 fn pages_tell_the_story_of_the_terminal() {
     let folder = callboard_tests::scratch::folder();
     let stopped = edited_example(&[("type = \"File Server\"", "type = \"File Server\"\nstate = \"Failed\"")]);

@@ -42,7 +42,7 @@ fn problems(list: &Json) -> Vec<(&str, &str)> {
     all.map(|one| (string(&one["text"]), string(&one["advice"]))).collect()
 }
 
-#[test]
+#[test(thorough)]
 fn a_well_built_cluster_has_nothing_to_fix_and_no_warning() {
     for shape in (0..12).map(Shape::drawn) {
         let report = Stated::new(&shape.estate()).report();
@@ -156,7 +156,7 @@ fn steps(stated: &Stated, change: &str) -> Vec<Vec<String>> {
     items(&plan["steps"]).iter().map(|step| words(&restore_names(string(&step["title"])))).collect()
 }
 
-#[test]
+#[test(thorough)]
 fn names_and_the_order_of_tables_change_no_diagnosis_and_no_order_of_steps() {
     let step = if cfg!(thorough) { 1 } else { 3 };
     for (context, _, mut estate) in flawed(1).step_by(step) {

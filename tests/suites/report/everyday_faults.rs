@@ -54,7 +54,7 @@ fn a_log_backup_job_that_is_disabled_on_the_backup_replica_is_named() {
     assert!(answer.contains("CLU070") && answer.contains("enable the job"), "{answer}");
 }
 
-#[test]
+#[test(thorough)]
 fn a_log_that_waits_for_a_disabled_capture_job_is_named() {
     let history = History::new("dwh", &[&[]]);
     assert!(!history.ask(0, "validate").contains("CLU085"));
@@ -87,7 +87,7 @@ fn the_fix_of_a_stopped_agent_outlasts_the_next_boot() {
     );
 }
 
-#[test]
+#[test(thorough)]
 fn an_empty_export_is_unread_unless_it_is_named_like_an_answer() {
     let history = History::new("erp", &[&[]]);
     let folder = folder_of_week(&history, 0);
@@ -107,7 +107,7 @@ fn an_empty_export_is_unread_unless_it_is_named_like_an_answer() {
     assert_eq!(report.code, 1, "{}", report.err);
 }
 
-#[test]
+#[test(thorough)]
 fn gate_refuses_an_estate_beside_an_export_that_was_not_imported() {
     let history = History::new("erp", &[&[], &[]]);
     let folder = folder_of_week(&history, 1);
@@ -121,7 +121,7 @@ fn gate_refuses_an_estate_beside_an_export_that_was_not_imported() {
     assert_eq!(gate_patch(&history, path).code, 0);
 }
 
-#[test]
+#[test(thorough)]
 fn gate_does_not_advise_updating_the_primary_in_the_middle_of_a_patch() {
     let history = History::new("erp", &[&[], &[]]);
     history.edit("week", 1, |export| {

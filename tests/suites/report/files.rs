@@ -6,7 +6,7 @@ use callboard_tests::callboard;
 
 use super::plan;
 
-#[test]
+#[test(thorough)]
 fn a_named_file_is_replaced_only_if_it_is_a_page_or_a_report() {
     let folder = callboard_tests::scratch::folder();
     let path = |name: &str| folder.path().join(name).display().to_string();

@@ -80,7 +80,7 @@ fn without_lines(text: &str, word: &str) -> String {
     text.split_inclusive('\n').filter(|line| !line.contains(word)).collect()
 }
 
-#[test]
+#[test(thorough)]
 fn two_weeks_agree_with_the_truth_and_with_the_manual() {
     let folder = Folder::new();
     folder.generate("8 week1 --layout merged");
@@ -179,7 +179,7 @@ fn slow_what_is_not_read_again_is_unknown_and_never_fixed() {
     assert!(string(&cause["first_seen"]).starts_with("2026-12-21"));
 }
 
-#[test]
+#[test(thorough)]
 fn a_stale_result_is_unknown_and_no_input_is_overwritten() {
     let folder = Folder::new();
     folder.generate("2 week");
@@ -197,7 +197,7 @@ fn a_stale_result_is_unknown_and_no_input_is_overwritten() {
     assert_eq!(folder.run("report week --since week.html").status.code(), Some(2));
 }
 
-#[test]
+#[test(thorough)]
 fn namesakes_differ_by_their_nodes_and_one_more_login_is_new() {
     let folder = Folder::new();
     for week in [1, 2] {
@@ -286,7 +286,7 @@ fn results_named_one_by_one_are_compared_and_a_series_of_logins_is_fixed_whole()
     assert!(page["plan"].to_string().contains("nothing-to-fix"));
 }
 
-#[test]
+#[test(thorough)]
 fn results_count_in_archives_and_as_out_or_log_and_other_types_are_named() {
     let folder = Folder::new();
     folder.generate("3 first");
@@ -311,7 +311,7 @@ fn results_count_in_archives_and_as_out_or_log_and_other_types_are_named() {
     assert_eq!(word(&own), "FIX NEEDED");
 }
 
-#[test]
+#[test(thorough)]
 fn an_unreadable_result_or_archive_is_unknown_for_one_cluster_too() {
     let folder = Folder::new();
     folder.generate("1 week --layout flat");
@@ -350,7 +350,7 @@ fn results_without_their_cluster_are_not_added_to_the_only_other_one() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn one_cluster_can_be_compared_and_its_estate_hides_no_other_result() {
     let folder = Folder::new();
     folder.generate("1 prod --layout flat");
@@ -422,7 +422,7 @@ fn assert_mishaps_show(name: &str) {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn a_mishap_with_a_result_is_named_or_changes_nothing() {
     assert_mishaps_show("SQL01B.txt");
     if cfg!(thorough) {

@@ -15,7 +15,7 @@ fn failure_table(page: &str) -> String {
     text(between(page, "class=\"lined failures\"", "</table>"))
 }
 
-#[test]
+#[test(thorough)]
 fn the_example_says_what_survives_what_does_not_and_what_comes_first() {
     let page = page(&[CONTOSO]);
     for expected in [
@@ -43,7 +43,7 @@ fn the_example_says_what_survives_what_does_not_and_what_comes_first() {
     assert!(page.len() < 300_000, "{} bytes", page.len());
 }
 
-#[test]
+#[test(thorough)]
 fn the_correction_in_the_example_makes_it_survive_any_server() {
     let corrected =
         edited_example(&[("# [[checkpoint]]\n# resource", "[[checkpoint]]\nresource"), ("# key =", "key =")]);
@@ -56,7 +56,7 @@ fn the_correction_in_the_example_makes_it_survive_any_server() {
     );
 }
 
-#[test]
+#[test(thorough)]
 fn unread_facts_are_on_the_first_screen_and_nothing_is_called_fine() {
     let page = page(&PARTIAL_EXPORT);
     let shown = first_screen(&page);
@@ -71,7 +71,7 @@ fn unread_facts_are_on_the_first_screen_and_nothing_is_called_fine() {
     );
 }
 
-#[test]
+#[test(thorough)]
 fn a_role_that_is_offline_today_goes_before_the_verdict() {
     let stopped =
         edited_example(&[("type = \"File Server\"", "type = \"File Server\"\nstate = \"Offline\"")]);
@@ -94,13 +94,13 @@ fn uniform_estate(nodes: usize, roles: usize) -> Overlay {
     Overlay([("e.toml".to_owned(), format!("windows-server = '2022'\n{tables}").into_bytes())].into())
 }
 
-#[test]
+#[test(thorough)]
 fn interchangeable_roles_are_all_named() {
     let shown = failure_table(&page_on(uniform_estate(3, 4), &["e.toml"]));
     assert!(shown.contains("one of 4 disks fails affects R0, R1, R2 and R3 manual"), "{shown}");
 }
 
-#[test]
+#[test(thorough)]
 fn a_large_estate_gets_a_bounded_page_that_says_what_it_leaves_out() {
     let page = page_on(uniform_estate(5, 70), &["e.toml"]);
     let shown = text(between(&page, "<main>", "</main>"));
@@ -137,7 +137,7 @@ fn chains_are_drawn_with_the_verdict_of_hop() {
     assert!(shown.contains("authentication breaks if N1 fails"), "{shown}");
 }
 
-#[test]
+#[test(thorough)]
 fn the_page_of_a_plan_has_what_a_board_decides_on_in_order() {
     let folder = callboard_tests::scratch::folder();
     let path = plan(&folder, &["shipped:k2-before", "shipped:k2"]);
@@ -182,7 +182,7 @@ fn the_page_of_a_plan_without_a_failover_has_its_statements() {
     assert!(shown.contains("ADD DATABASE [Stock]") && shown.contains("Data and recovery"), "{shown}");
 }
 
-#[test]
+#[test(thorough)]
 fn the_page_of_a_fix_says_what_it_cures_with_its_command_and_agrees_with_the_report() {
     let folder = callboard_tests::scratch::folder();
     let page = page(&[&plan(&folder, &["shipped:contoso", "--change", "fix"])]);
@@ -195,7 +195,7 @@ fn the_page_of_a_fix_says_what_it_cures_with_its_command_and_agrees_with_the_rep
     assert!(after.contains("Nothing to fix") && !after.contains("mark no"), "{}", text(after));
 }
 
-#[test]
+#[test(thorough)]
 fn a_closed_gate_offers_no_hash() {
     let folder = callboard_tests::scratch::folder();
     let desired = folder.path().join("desired.toml");
@@ -213,7 +213,7 @@ fn a_closed_gate_offers_no_hash() {
     );
 }
 
-#[test]
+#[test(thorough)]
 fn the_page_of_a_what_if_has_its_answer_and_its_exit_code() {
     let question = ["what-if", "shipped:contoso", "patch", "SQL1", "--seed", "7", "--fail-on", "wrong"];
     let (said, answer) =
@@ -225,7 +225,7 @@ fn the_page_of_a_what_if_has_its_answer_and_its_exit_code() {
     assert!(said.out.contains("data-state=\"wrong\" data-label=\"wrong configuration\" data-node=\"SQL2\""));
 }
 
-#[test]
+#[test(thorough)]
 fn an_answer_without_a_page_is_drawn_from_its_parts() {
     let folder = callboard_tests::scratch::folder();
     let file = folder.path().join("answer.html");

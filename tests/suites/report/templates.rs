@@ -38,7 +38,7 @@ fn fields_read(template: &str) -> BTreeSet<&str> {
     words.filter(|word| word.starts_with(|letter: char| letter.is_ascii_lowercase())).collect()
 }
 
-#[test]
+#[test(thorough)]
 fn each_field_that_a_template_reads_is_declared() {
     assert_eq!(fields_read("a.b {{ c.d|e(\"f.g\") }} {% if h.i.j > 0.5 %}"), ["d", "i", "j"].into());
     let templates = texts("report/templates", "html");

@@ -123,7 +123,7 @@ fn summarize(row: &Value) -> String {
     Vec::from_iter(states).join(", ")
 }
 
-#[test]
+#[test(thorough)]
 fn a_lag_comes_and_goes_beside_a_suspended_database() {
     let history = History::new("shop", &[&[SUSPENDED, "paused::SHOP2"], &[SUSPENDED, LAG], &[SUSPENDED]]);
     history.assert_weeks(&[
@@ -133,7 +133,7 @@ fn a_lag_comes_and_goes_beside_a_suspended_database() {
     ]);
 }
 
-#[test]
+#[test(thorough)]
 fn an_instance_that_stops_after_an_outage_of_its_group_is_new() {
     let stop: &[&str] = &["stopped::SHOP2"];
     // In the second history, the instance has answered in the week of the outage.
@@ -151,7 +151,7 @@ fn an_instance_that_stops_after_an_outage_of_its_group_is_new() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn a_suspended_database_does_not_hide_the_state_of_another() {
     for (state, kind) in [("NOT SYNCHRONIZING", "not-synchronizing"), ("SYNCHRONIZING", "lag")] {
         let suspended: &[&str] = &["suspended:Shop:SHOP2:Catalog"];
@@ -178,7 +178,7 @@ fn a_suspect_database_on_the_primary_does_not_hide_a_disconnection() {
     ]);
 }
 
-#[test]
+#[test(thorough)]
 fn a_fix_plan_leaves_a_failed_role_alone() {
     let faults: &[&str] = &["address:Helpdesk::Helpdesk_192.0.2.52", "paused::STD2"];
     let history = History::new("std", &[faults]);
@@ -187,7 +187,7 @@ fn a_fix_plan_leaves_a_failed_role_alone() {
     assert_eq!(titles, ["Resume node STD2"]);
 }
 
-#[test]
+#[test(thorough)]
 fn an_unread_server_is_recorded_beside_a_problem_and_hides_no_repair() {
     let both: &[&str] = &["witness", "unread::ERP2", "no-remoting::ERP2"];
     let history = History::new("erp", &[&["witness"], &both[1..], both]);
@@ -198,7 +198,7 @@ fn an_unread_server_is_recorded_beside_a_problem_and_hides_no_repair() {
     ]);
 }
 
-#[test]
+#[test(thorough)]
 fn a_fault_returns_as_new_while_another_instance_stays_unread() {
     let both: &[&str] = &["no-tempdb:SQL Server (SAP):NODE1", r"unread::SQLFIN\FIN"];
     let history = History::new("fci", &[both, &both[1..], both]);
@@ -209,7 +209,7 @@ fn a_fault_returns_as_new_while_another_instance_stays_unread() {
     ]);
 }
 
-#[test]
+#[test(thorough)]
 fn a_login_is_not_fixed_by_a_second_week_that_cannot_tell_whether_it_is_needed() {
     let offline: &[&str] = &["other-sid:Crm:AZ1:crm_app", "address:Crm::Crm_192.0.2.50"];
     let history = History::new("az", &[&offline[..1], offline, offline, &[]]);
@@ -221,7 +221,7 @@ fn a_login_is_not_fixed_by_a_second_week_that_cannot_tell_whether_it_is_needed()
     assert_eq!(Vec::from_iter(states), ["new", "not-checked", "not-checked", "fixed"]);
 }
 
-#[test]
+#[test(thorough)]
 fn only_a_server_that_an_older_version_had_read_is_newly_unread() {
     let facts = ["witness", r"unread::SQLFIN\FIN", r"unread::SQLSAP\SAP"];
     let history = History::new("fci", &[&facts[..2], &facts]);
@@ -244,7 +244,7 @@ fn a_complete_export_heals_a_week_without_sql_server() {
     history.assert_weeks(&["new undecided/erp1, new undecided/erp2", ""]);
 }
 
-#[test]
+#[test(thorough)]
 fn a_job_that_a_failover_has_stopped_stays_open_until_it_is_copied() {
     let lost: &[&str] = &[NO_JOB, "moved:Oltp"];
     let history = History::new("dwh", &[&[], lost, lost, &lost[1..]]);
@@ -255,7 +255,7 @@ fn a_job_that_a_failover_has_stopped_stays_open_until_it_is_copied() {
     assert!(alone.starts_with("Nothing to fix") && !alone.contains("Renewals"), "{alone}");
 }
 
-#[test]
+#[test(thorough)]
 fn such_a_job_can_be_accepted_and_its_entry_outlasts_an_unread_week() {
     let facts = [NO_JOB, "moved:Oltp", r"unread::DW1\OLTP"];
     let history = History::new("dwh", &[&facts[..1], &facts[..2], &facts]);
@@ -283,7 +283,7 @@ fn a_repair_and_a_failover_to_prove_it_are_better() {
     assert!(answer.starts_with("BETTER"), "{answer}");
 }
 
-#[test]
+#[test(thorough)]
 fn an_accepted_database_hides_no_other_that_stops_in_the_same_way() {
     for (replica, columns) in [("ERP1", SUSPEND), ("ERP2", STALL)] {
         let history = History::new("erp", &[&[], &[]]);
@@ -304,7 +304,7 @@ fn an_accepted_database_hides_no_other_that_stops_in_the_same_way() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn an_older_cause_of_a_whole_replica_stands_for_the_databases_that_it_names() {
     let history = History::new("erp", &[&[], &[]]);
     for (week, database) in [(0, "ErpDocs"), (1, "ErpDocs"), (1, "ErpMain")] {
@@ -325,7 +325,7 @@ fn an_older_cause_of_a_whole_replica_stands_for_the_databases_that_it_names() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn a_stopped_partner_shows_although_no_instance_answers() {
     let unread: &[&str] = &["unread::ERP1", "unread::ERP2"];
     let stopped: &[&str] = &["unread::ERP1", "stopped::ERP2"];
@@ -338,13 +338,13 @@ fn a_stopped_partner_shows_although_no_instance_answers() {
     assert!(history.diff(1).starts_with("WORSE"));
 }
 
-#[test]
+#[test(thorough)]
 fn a_stopped_instance_that_is_not_known_to_have_a_replica_is_only_unread() {
     let history = History::new("shop", &[&["unread::SHOP1", "unread::SHOP2", "stopped::SHOPRPT"]]);
     assert_eq!(history.report(0)["word"], "UNKNOWN");
 }
 
-#[test]
+#[test(thorough)]
 fn a_patch_is_unknown_if_it_replaces_the_partner_by_an_uncompared_replica() {
     let weeks: [&[&str]; 3] = [
         &["stopped::SHOP2", "unread::SHOPRPT"],
@@ -361,7 +361,7 @@ fn a_patch_is_unknown_if_it_replaces_the_partner_by_an_uncompared_replica() {
     assert!(history.ask(2, "what-if patch SHOP1").starts_with("YES"));
 }
 
-#[test]
+#[test(thorough)]
 fn a_group_that_is_offline_is_not_said_to_survive_the_loss_of_its_owner() {
     let history = History::new("shop", &[&["address:Shop::Shop_192.0.2.50", "paused::SHOP2"]]);
     let answer = history.ask(0, "what-if lose SHOP1");
@@ -369,7 +369,7 @@ fn a_group_that_is_offline_is_not_said_to_survive_the_loss_of_its_owner() {
     assert!(history.ask(0, "what-if lose SHOPRPT").starts_with("YES"));
 }
 
-#[test]
+#[test(thorough)]
 fn a_job_that_an_older_version_has_called_fixed_is_open_again() {
     let lost: &[&str] = &[NO_JOB, "moved:Oltp"];
     let history = History::new("dwh", &[&lost[..1], lost, lost]);
@@ -382,7 +382,7 @@ fn a_job_that_an_older_version_has_called_fixed_is_open_again() {
     assert_eq!([1, 2].map(|week| summarize(&history.report(week))), ["new job", "same job"]);
 }
 
-#[test]
+#[test(thorough)]
 fn a_job_that_is_still_disabled_on_the_new_primary_is_named_and_not_fixed() {
     let history = History::new("dwh", &[&[], &["moved:Oltp"]]);
     history.report(0);
@@ -396,7 +396,7 @@ fn a_job_that_is_still_disabled_on_the_new_primary_is_named_and_not_fixed() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn a_missing_job_is_new_once_when_its_replica_becomes_the_primary() {
     for (cluster, fault, moved) in
         [("dwh", NO_JOB, "moved:Oltp"), ("az", "no-job:Crm:AZ2:CRM - Purge", "moved:Crm")]
@@ -408,7 +408,7 @@ fn a_missing_job_is_new_once_when_its_replica_becomes_the_primary() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn the_fix_enables_a_job_that_it_copies_to_the_primary() {
     let facts = ["no-job:Erp:ERP2:ERP - Close the day", "moved:Erp"];
     let history = History::new("erp", &[&facts[..1], &facts]);
@@ -433,7 +433,7 @@ fn unconfirmed_and_fixed_causes_are_named_beside_a_new_problem() {
     assert!(text.contains("fixed in ERPCLU: the witness"), "{text}");
 }
 
-#[test]
+#[test(thorough)]
 fn a_history_can_go_on_without_the_collector() {
     let manual: &[&str] = &["manual:Erp"];
     let history = History::new("erp", &[manual; 4]);
@@ -460,7 +460,7 @@ fn diff_calls_nothing_fixed_in_a_group_that_was_not_read() {
     assert!(answer.starts_with("UNKNOWN") && !answer.contains("is fixed"), "{answer}");
 }
 
-#[test]
+#[test(thorough)]
 fn diff_calls_a_cause_new_whose_entry_has_expired_although_another_is_fixed() {
     let history = History::new("erp", &[&["manual:Erp", "no-login:Erp:ERP2:erp_app"], &["manual:Erp"]]);
     let entry = "[[accept]]\ncluster = 'ERPCLU'\nreason = 'change 4711'\nuntil = '2026-06-03'\n\
@@ -470,7 +470,7 @@ fn diff_calls_a_cause_new_whose_entry_has_expired_although_another_is_fixed() {
     assert!(answer.starts_with("PARTLY WORSE"), "{answer}");
 }
 
-#[test]
+#[test(thorough)]
 fn a_repair_is_not_worse_because_a_spare_disk_comes_back_later() {
     let facts = ["witness", "no-tempdb:SQL Server (SAP):NODE1"];
     let history = History::new("fci", &[&facts, &facts[..1]]);

@@ -30,7 +30,7 @@ const INFO: Option<Severity> = Some(Severity::Info);
 
 const SHARE: &str = "[quorum]\nquorum-type = \"NodeAndFileShareMajority\"\nquorum-resource = \"FSW\"\n[[resource]]\nname = \"FSW\"\ntype = \"File Share Witness\"\ngroup = \"Cluster Group\"\nshare-path = ";
 
-#[test]
+#[test(thorough)]
 fn each_way_in_which_a_witness_is_unfit() {
     let share = |path: &str| format!("{SHARE}'{path}'\n");
     let sites = "[[node]]\nname = \"N1\"\nsite = \"A\"\n[[node]]\nname = \"N2\"\nsite = \"B\"\n[[share]]\npath = '\\\\FS1\\w'\nsite = ";
@@ -165,7 +165,7 @@ fn what_is_typed_in_the_connect_box() {
     );
 }
 
-#[test]
+#[test(thorough)]
 fn retries_and_timeouts_are_compared_with_what_holds_by_default() {
     let ssis = |keys: &str| format!("[[resource]]\nname = \"SSIS\"\n{keys}\n");
     check_all(
@@ -194,7 +194,7 @@ fn retries_and_timeouts_are_compared_with_what_holds_by_default() {
     );
 }
 
-#[test]
+#[test(thorough)]
 fn heartbeats_are_compared_with_the_defaults_of_the_release() {
     let cluster = |release: &str, keys: &str| format!("windows-server = \"{release}\"\n[cluster]\n{keys}\n");
     check_all(
@@ -451,7 +451,7 @@ fn a_cluster_shared_volume_may_hold_the_files() {
     );
 }
 
-#[test]
+#[test(thorough)]
 fn a_witness_belongs_to_the_cluster_alone_and_its_type_says_so() {
     let witness = "[[resource]]\nname = \"Witness\"\n";
     check_all(

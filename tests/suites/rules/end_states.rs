@@ -108,7 +108,7 @@ fn no_finding_comes_from_a_key_that_was_not_read() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn a_redacted_copy_has_the_same_findings_about_addresses() {
     for mask in ["255.255.255.192", "255.255.255.0", "255.255.0.0"] {
         for address in 0..ADDRESSES.len() {

@@ -15,7 +15,7 @@ fn every_error_of_the_domain_has_a_scenario_in_which_it_hurts() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn the_scenarios_of_harm_have_the_finding_and_pass() {
     for rule in RULES {
         let HarmDemonstration::Scenario(path) = rule.harm else { continue };

@@ -60,7 +60,7 @@ fn with_share_on(server: &str) -> String {
         .replace("type = 'IP Address'", "type = 'IP Address', address = '192.0.2.7'")
 }
 
-#[test]
+#[test(thorough)]
 fn a_witness_share_goes_down_with_its_host_however_it_is_spelled() {
     for server in ["N1", "n1", "n1.Contoso.com", r"?\UNC\N1", "FILES", "files.contoso.com", "192.0.2.7"] {
         let estate = with_share_on(server);

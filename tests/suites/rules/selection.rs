@@ -32,7 +32,7 @@ fn every_code() -> Vec<&'static str> {
     RULES.iter().map(|rule| rule.code).collect()
 }
 
-#[test]
+#[test(thorough)]
 fn codes_and_beginnings_of_codes_select_in_any_case() {
     let (found, not_checked) = codes(&validate(&[K2D], &[]));
     assert!(found.contains("SSIS001") && found.contains("DEL001") && not_checked.contains("CLU004"));
@@ -53,7 +53,7 @@ fn what_is_left_out_does_not_fail_the_command() {
     assert_eq!(callboard(&["validate", K2D, "--fail-on", "warning", "--only", "CLU"]).code, 0);
 }
 
-#[test]
+#[test(thorough)]
 fn a_file_can_be_spared_a_rule_by_its_name_or_its_path() {
     let (found, _) = codes(&validate(&[LETTER], &[]));
     assert!(found.contains("SSIS018"), "{found:?}");
@@ -136,7 +136,7 @@ proptest! {
     #![proptest_config(cases(64))]
 
     /// Every rule is in exactly one of two runs that divide the rules, and together they say what one run says.
-    #[test]
+    #[test(thorough)]
     fn only_and_ignore_divide_what_is_found(chosen in prop::sample::subsequence(every_code(), 1..RULES.len())) {
         let list = chosen.join(",");
         let all = codes(&validate(&[LETTER], &[]));

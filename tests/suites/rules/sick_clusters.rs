@@ -32,7 +32,7 @@ fn alarms(files: &[(&str, &str)]) -> (u8, Vec<String>) {
     (said.code, findings.map(|one| one["rule"].as_str().unwrap().to_owned()).collect())
 }
 
-#[test]
+#[test(thorough)]
 fn each_sickness_of_an_export_is_a_warning() {
     assert_eq!(alarms(&[("c.txt", HEALTHY)]), (0, vec![]));
     for (healthy, sick, rule) in [
@@ -56,7 +56,7 @@ fn each_sickness_of_an_export_is_a_warning() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn every_cluster_of_a_folder_is_checked() {
     let sick = HEALTHY.replace("Disk,Online", "Disk,Failed");
     let other = HEALTHY.replace("N1", "M1").replace("N2", "M2");

@@ -64,7 +64,7 @@ const MORE: [&str; 3] = [
     "[[node]]\nname = \"N1\"\nregistry = \"k2/local.reg\"\n[[node]]\nname = \"N2\"\nregistry = \"k2/local.reg\"\n",
 ];
 
-#[test]
+#[test(thorough)]
 fn following_a_suggestion_takes_its_finding_away_and_adds_none() {
     let mut tried = BTreeSet::new();
     let mut wrong = Vec::new();

@@ -64,7 +64,7 @@ fn losses(trace: &[Record]) -> Vec<&Record> {
     trace.iter().filter(is_loss).collect()
 }
 
-#[test]
+#[test(thorough)]
 fn whatever_a_life_comes_to_a_sweep_has_seen() {
     let (compared, estates) = (Cell::new(0), Cell::new(0));
     proptest!(all_cases(60), |(genes in proptest::collection::vec(any::<u8>(), 20..120), seed in any::<u64>())| {

@@ -110,7 +110,7 @@ every = \"3h\"
 lasts = \"1h\"
 ";
 
-#[test]
+#[test(thorough)]
 fn packages_have_the_fate_that_the_engine_gives_them_when_it_plays_each() {
     for name in ["ssis-same-role", "k2a", "ssis-own-role"] {
         let estate = estate(&format!("scenarios/estates/{name}.toml"), RATES);
@@ -148,7 +148,7 @@ fn packages_have_the_fate_that_the_engine_gives_them_when_it_plays_each() {
 }
 
 /// Remembered courses change nothing for packages either, and packages change no life.
-#[test]
+#[test(thorough)]
 fn packages_change_no_life_and_what_is_remembered_changes_no_package() {
     let bare = RATES.split_once("[[rates.package-run]]").unwrap().0;
     for name in ["ssis-same-role", "k2a", "ssis-own-role"] {
@@ -202,7 +202,7 @@ fn sampled(rates: &str, more: &[&str]) -> Said {
 /// A process that ends once in a hundred hours, by itself; packages that start at random moments. What ends with it on
 /// average is the mean of the shorter of a package's length and the time since the process started, over the time from start
 /// to start.
-#[test]
+#[test(thorough)]
 fn as_much_is_lost_as_a_memoryless_service_loses() {
     let rates = "[[rates.failure]]
 do = \"service-kill\"
@@ -253,7 +253,7 @@ lasts = { exponential = \"20min\" }
 ";
 
 /// Two packages with one schedule are two packages, and two lives are two lives.
-#[test]
+#[test(thorough)]
 fn every_package_of_every_life_starts_at_its_own_moments() {
     let package = BUSY.split_once("[[rates").unwrap().1;
     let rates = format!("{BUSY}[[rates{package}");
@@ -267,7 +267,7 @@ fn every_package_of_every_life_starts_at_its_own_moments() {
     assert_eq!(all.len(), 6, "{all:?}");
 }
 
-#[test]
+#[test(thorough)]
 fn shards_lose_together_what_one_process_loses() {
     let arguments = ["--runs", "31", "--years", "1", "--seed", "4"];
     let whole = sampled(BUSY, &[&arguments[..], &["-v"]].concat());

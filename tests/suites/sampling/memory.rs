@@ -67,7 +67,7 @@ coverage = 0.9
 manual-restart = \"5min\"
 ";
 
-#[test]
+#[test(thorough)]
 fn remembering_changes_no_life_of_the_shipped_estates() {
     for name in ["ssis-same-role", "ssis-own-role", "n3"] {
         let path = format!("scenarios/estates/{name}.toml");
@@ -77,7 +77,7 @@ fn remembering_changes_no_life_of_the_shipped_estates() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn remembering_changes_no_life_with_spread_times() {
     for (name, spread) in [
         ("tests/oracle/two_node_coverage.toml", ""),
@@ -97,7 +97,7 @@ fn remembering_changes_no_life_with_spread_times() {
 }
 
 /// What a blow finds depends on when it comes: a health check sees it, and each has its own rhythm.
-#[test]
+#[test(thorough)]
 fn remembering_changes_no_life_where_health_checks_decide_when_something_is_seen() {
     let estate = lowered(
         "windows-server = \"2022\"

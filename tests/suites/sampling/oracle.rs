@@ -59,7 +59,7 @@ fn assert_exact(runs: impl Fn(&Model) -> i64) {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn exact_unavailabilities_lie_in_the_intervals_of_sampled_lives() {
     assert_exact(|model| model.runs);
 }

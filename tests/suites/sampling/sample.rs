@@ -15,7 +15,7 @@ fn parse_success(said: &Said) -> serde_json::Value {
     serde_json::from_str(&said.out).unwrap()
 }
 
-#[test]
+#[test(thorough)]
 fn the_same_lives_are_lived_on_any_number_of_threads() {
     let one = sample(&["--threads", "1"]);
     for threads in ["2", "3", "8"] {
@@ -25,7 +25,7 @@ fn the_same_lives_are_lived_on_any_number_of_threads() {
     assert_ne!(sample(&["--seed", "1"]).out, one.out);
 }
 
-#[test]
+#[test(thorough)]
 fn shards_merge_to_what_one_process_says_however_the_lives_are_cut() {
     let whole = sample(&[]);
     for of in [1, 2, 5, 40] {
@@ -95,7 +95,7 @@ fn one_life_is_told_as_it_was_lived_among_others() {
     );
 }
 
-#[test]
+#[test(thorough)]
 fn a_wanted_precision_ends_it() {
     let arguments =
         ["sample", PAIR, "--runs", "100000", "--of", "G", "--precision", "40", "--format", "json"];
@@ -232,7 +232,7 @@ fn what_is_mended_by_itself_does_not_break_twice() {
     assert_eq!(times, ["8 h", "14 h", "20 h", "35 h", "38 h", "44 h"], "{}", said.err);
 }
 
-#[test]
+#[test(thorough)]
 fn a_green_service_with_another_configuration_is_no_service() {
     let estate = std::fs::read_to_string(workspace().join("scenarios/estates/ssis-same-role.toml")).unwrap();
     // The second node was never told: its registry is as it was shipped, and no checkpoint carries the first one's over.
@@ -258,7 +258,7 @@ fn a_green_service_with_another_configuration_is_no_service() {
 
 /// Somebody comes to help while the owner of the group has just been lost and nobody knows yet, or is paused: whoever takes
 /// the group over brings it online, or its owner does once it is resumed, and it does not wait for another mishap.
-#[test]
+#[test(thorough)]
 fn help_that_is_refused_is_not_in_vain() {
     let text = std::fs::read_to_string(workspace().join(PAIR)).unwrap();
     let estate = text

@@ -148,7 +148,7 @@ fn is_shorter(scenario: &Scenario, settings: &Settings, text: &str) -> bool {
     found.courses < plain.courses
 }
 
-#[test]
+#[test(thorough)]
 fn single_faults_cost_what_plain_enumeration_finds_with_every_kind_of_coupling() {
     for kind in 0..8 {
         let shorter = Cell::new(0);
@@ -164,7 +164,7 @@ fn single_faults_cost_what_plain_enumeration_finds_with_every_kind_of_coupling()
     }
 }
 
-#[test]
+#[test(thorough)]
 fn two_faults_break_the_promises_that_plain_enumeration_finds() {
     let shorter = Cell::new(0);
     proptest!(all_cases(12), |(kind in 0..6usize, genes in proptest::collection::vec(any::<u8>(), 40))| {

@@ -35,7 +35,7 @@ promise = [{{ group = 'App', is = 'Online', after = '{after}' }}]
     )
 }
 
-#[test]
+#[test(thorough)]
 fn what_if_and_sweep_agree_that_a_site_takes_its_witness_share_with_it() {
     for (share_site, survives) in [(Some("Third"), Some(true)), (Some("NORTH"), Some(false)), (None, None)] {
         let estate = stretched(share_site, "site-loss");

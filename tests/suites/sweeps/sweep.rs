@@ -57,7 +57,7 @@ fn a_sweep_obeys_its_schema_and_keeps_the_names_of_its_contract() {
 }
 
 /// Judged as the issue does: one fact a line, a time, names of the estate, a rule; and `run` breaks the same promise.
-#[test]
+#[test(thorough)]
 fn a_counter_example_is_facts_with_rules_and_breaks_the_same_promise_when_it_is_run() {
     let folder = PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join("counter-example");
     std::fs::create_dir_all(&folder).unwrap();
@@ -154,7 +154,7 @@ fn a_promise_is_only_as_good_as_what_was_tried() {
     );
 }
 
-#[test]
+#[test(thorough)]
 fn the_number_of_threads_changes_no_byte() {
     let said = |threads| {
         let files = k2(&promise("60s", "any-two-faults"));
@@ -191,7 +191,7 @@ fn plain(text: &str, more: &[&str]) -> Said {
 }
 
 /// Of four nodes three vote. One after the other any two may go; two voters at once leave one vote of three.
-#[test]
+#[test(thorough)]
 fn two_losses_at_once_are_worse_than_one_after_the_other() {
     let estate = spooler(4, "[[promise]]\ngroup = \"A\"\nis = \"Online\"\nafter = \"any-two-losses\"\n");
     let held = |mode: &str| {
@@ -210,7 +210,7 @@ fn run_beside(estate: &str, scenario: &str) -> Said {
 
 /// Detection takes 20.0 s and the regroup 0.6 s; by the textbook the group then comes online on N2 at once. Chance may
 /// send it to N3, where the resource may not run at first go, or let it take the longest time that is stated.
-#[test]
+#[test(thorough)]
 fn chance_takes_every_course_and_a_counter_example_tells_which() {
     let promise =
         "[[promise]]\ngroup = \"A\"\nis = \"Online\"\nwithin = \"26.1s\"\nafter = \"any-one-loss\"\n";
@@ -361,7 +361,7 @@ group = "G3"
 }
 
 /// A twin of the nodes is two faults less, a lasting and a short one; so is that of the groups.
-#[test]
+#[test(thorough)]
 fn whatever_tells_twins_apart_keeps_them_from_being_folded() {
     assert_eq!(folded("", ""), 2 + 2);
     let nodes = [

@@ -107,7 +107,7 @@ fn count(which: usize) {
     COUNT.set(counts);
 }
 
-#[test]
+#[test(thorough)]
 fn a_canonical_world_has_the_same_future() {
     proptest!(cases(500), |(genes in genes(), seed in any::<u64>(), at in any::<usize>())| {
         let Some(scenario) = lowered(&made(&genes)) else { return Ok(()) };
@@ -167,14 +167,14 @@ fn assert_same_verdict(count_of_cases: u32, classes: &[FaultClass], change: impl
     });
 }
 
-#[test]
+#[test(thorough)]
 fn merging_states_never_changes_a_verdict() {
     assert_same_verdict(30, &SOME, |settings| settings.merge = false);
     let [compared, merged, _] = COUNT.get();
     assert!(compared > 15 && merged > 5, "{merged} of {compared} sweeps merged anything");
 }
 
-#[test]
+#[test(thorough)]
 fn asking_for_less_changes_nothing_of_the_rest() {
     COUNT.set([0; 3]);
     proptest!(all_cases(60), |(genes in genes(), limit in 0..90_000u64)| {
@@ -212,7 +212,7 @@ fn remembering_what_the_last_faults_came_to_changes_nothing() {
     });
 }
 
-#[test]
+#[test(thorough)]
 fn remembering_changes_nothing_among_health_checks_and_twins() {
     proptest!(cases(40), |(genes in genes(), limit in 0..90_000u64)| {
         let settings = Settings { faults: 2, mode: Mode::Settled, textbook: true, most_states: 300, ..Settings::default() };
@@ -226,7 +226,7 @@ fn remembering_changes_nothing_among_health_checks_and_twins() {
     });
 }
 
-#[test]
+#[test(thorough)]
 fn worlds_are_written_down_alike_exactly_when_their_canonical_forms_are() {
     COUNT.set([0; 3]);
     proptest!(all_cases(150), |(genes in genes(), seeds in any::<[u64; 2]>())| {
@@ -279,7 +279,7 @@ fn drawn(scenario: &Scenario, faults: [usize; 2], at: usize, seed: u64) -> Scena
     Scenario { script, ..one }
 }
 
-#[test]
+#[test(thorough)]
 fn whatever_chance_leads_to_a_sweep_has_visited() {
     COUNT.set([0; 3]);
     proptest!(all_cases(40), |(genes in genes(), faults in any::<[usize; 2]>(), at in any::<usize>(), seed in any::<u64>())| {
@@ -328,7 +328,7 @@ fn assert_breaks(estate: &str, promise: usize, example: &CounterExample) {
     assert_eq!((&read.choices, read.horizon), (&example.scenario.choices, example.scenario.horizon));
 }
 
-#[test]
+#[test(thorough)]
 fn every_counter_example_breaks_its_promise_when_it_is_run() {
     COUNT.set([0; 3]);
     proptest!(all_cases(if cfg!(thorough) { 88 } else { 22 }), |(genes in genes(), limit in 0..90_000u64, storm in any::<bool>())| {
@@ -398,7 +398,7 @@ fn with_twins(genes: &[u8]) -> String {
     text
 }
 
-#[test]
+#[test(thorough)]
 fn folding_twins_never_changes_a_verdict() {
     COUNT.set([0; 3]);
     proptest!(all_cases(60), |(genes in proptest::collection::vec(any::<u8>(), 90))| {

@@ -2,7 +2,7 @@
 
 use callboard_tests::tables::assert_holds;
 
-#[test]
+#[test(thorough)]
 #[cfg_attr(not(unix), ignore = "the stand-in for PowerShell is a shell script")]
 fn every_command_names_a_full_log() {
     assert_holds("already-broken/check.py", &["--only", "the log is full"]);

@@ -54,7 +54,7 @@ fn ask(line: &str) -> Said {
     )
 }
 
-#[test]
+#[test(thorough)]
 fn every_answer_fits_a_screen_and_is_the_same_in_every_format() {
     let mut all = String::new();
     for line in [
@@ -95,7 +95,7 @@ fn every_answer_fits_a_screen_and_is_the_same_in_every_format() {
     assert_golden("answers", &all);
 }
 
-#[test]
+#[test(thorough)]
 fn the_verdict_says_whether_it_is_safe_and_fail_on_follows_it() {
     let mut all = String::new();
     for (question, verdict, fails_on) in [
@@ -162,7 +162,7 @@ fn it_is_never_yes_where_a_role_stays_offline() {
     assert!(lost_roles > 20, "{lost_roles}");
 }
 
-#[test]
+#[test(thorough)]
 fn everyday_words_do_what_the_verbs_do() {
     for (everyday, verbs) in [
         ("patch N2", "drain N2 --then node-reboot N2 --then resume N2"),
@@ -190,7 +190,7 @@ fn everyday_words_do_what_the_verbs_do() {
     );
 }
 
-#[test]
+#[test(thorough)]
 fn show_adds_one_section() {
     let [short, one, all] =
         ["", " --show risks", " -v"].map(|more| ask(&format!("what-if SHOP lose N1{more}")).out);

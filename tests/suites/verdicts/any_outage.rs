@@ -21,7 +21,7 @@ fn assert_ways_back_hold(seeds: &str) {
     assert_succeeds_with("tests/random/any-way-back/check.py", &["--seeds", seeds], &environment);
 }
 
-#[test]
+#[test(thorough)]
 fn the_export_of_a_bad_night_leads_to_the_way_back() {
     assert_ways_back_hold(if cfg!(thorough) { "1-5" } else { "4" });
 }

@@ -54,7 +54,7 @@ fn has_reason(answer: &Value, kind: &str) -> bool {
     items(&answer["reasons"]).iter().any(|one| one["kind"] == kind)
 }
 
-#[test]
+#[test(thorough)]
 fn the_four_usual_questions_get_their_answers() {
     let (sites, manual) = (estate(SITES, &[]), estate(SITES, &[]).replace("\"AUTOMATIC\"", "\"MANUAL\""));
     let lost = what_if(&sites, "lose N1");
@@ -410,7 +410,7 @@ proptest! {
         prop_assert!(typical["verdict"] != "no" || typical["to_do"] != json!([]), "{typical:#}");
     }
 
-    #[test]
+    #[test(thorough)]
     fn the_loss_of_the_primary_has_one_outcome_in_every_command(group in groups()) {
         let estate = group.text(Read::Everything);
         let (answer, swept) = (what_if(&estate, "lose N1"), ask(&[&estate], "sweep a.toml --only nodes"));

@@ -129,7 +129,7 @@ fn different_nodes_last_until_the_first_loss() {
 }
 
 /// S28: what the estate states is used, and nothing is assumed beside it.
-#[test]
+#[test(thorough)]
 fn stated_loads_and_links_are_not_assumed() {
     let room = "\n[nodes.capacity]\ncpu = 16\n";
     let link = "\n[transfer]\npackage-size = \"1MB\"\nlink-speed = \"8Mbps\"\nround-trips = 4\nround-trip-time = \"50ms\"\n";
@@ -161,7 +161,7 @@ fn stated_loads_and_links_are_not_assumed() {
 }
 
 /// Row 4 rests on the dependency, not on the group (T6).
-#[test]
+#[test(thorough)]
 fn without_the_dependency_ssis_stays_up_and_the_table_says_why() {
     let without = changed(K2, &[("depends-on = [\"SQL Server\", \"Disk S\"]", "depends-on = [\"Disk S\"]")]);
     let table = table(&[&without, &read(K2D)]);
@@ -368,7 +368,7 @@ fn names_are_printed_and_not_obeyed() {
 }
 
 /// A loss of each node and a move to each other; the figures are those of one service among many groups.
-#[test]
+#[test(thorough)]
 fn many_nodes_and_groups_are_measured() {
     let size = Size { nodes: 12, groups: 40 };
     let said =

@@ -76,7 +76,7 @@ fn a_witness_that_is_missing_is_a_cluster_that_stops() {
     assert!(told["only_in_a"].as_array().unwrap().contains(&json!("witness-loss")), "{told}");
 }
 
-#[test]
+#[test(thorough)]
 fn a_run_and_what_was_written_of_it_are_the_same() {
     let scenario = "scenarios/ssis/failover/s02-different-group-failover.toml";
     let mut files = Overlay::default();

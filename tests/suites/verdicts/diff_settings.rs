@@ -34,7 +34,7 @@ fn of_role(setting: &str) -> String {
     format!("[[group]]\nname = 'ISG'\n{setting}")
 }
 
-#[test]
+#[test(thorough)]
 fn a_setting_that_no_single_fault_shows_is_in_the_answer() {
     let said = callboard_on(changed("", &of_role("failover-period = 2")), &["diff", A, B]);
     assert!(said.out.starts_with("DIFFERENT  "), "{}", said.out);
@@ -45,7 +45,7 @@ fn a_setting_that_no_single_fault_shows_is_in_the_answer() {
     );
 }
 
-#[test]
+#[test(thorough)]
 fn a_new_thing_is_one_line_and_preferred_owners_have_an_order() {
     let after = of_role("preferred-owners = ['N2', 'N1']\n[[group]]\nname = 'New'\npriority = 1000");
     assert_eq!(
@@ -57,7 +57,7 @@ fn a_new_thing_is_one_line_and_preferred_owners_have_an_order() {
     );
 }
 
-#[test]
+#[test(thorough)]
 fn files_are_compared_by_what_they_say() {
     let export = |name: &str| format!("[[node]]\nname = 'N1'\nregistry = '{name}'");
     assert_eq!(listed("", &export("k2d/n2.reg")), Value::Null);
@@ -67,7 +67,7 @@ fn files_are_compared_by_what_they_say() {
     assert_eq!([&first["key"], &first["a"], &first["b"]], ["ServerName of MSDB", "SQLV1", "."]);
 }
 
-#[test]
+#[test(thorough)]
 fn a_command_line_is_compared_but_not_shown() {
     let files =
         changed(&of_ssis("startup-parameters = '-p old'"), &of_ssis("startup-parameters = '-p hunter2'"));
@@ -75,7 +75,7 @@ fn a_command_line_is_compared_but_not_shown() {
     assert!(said.out.contains("startup-parameters changes") && !said.out.contains("hunter2"), "{}", said.out);
 }
 
-#[test]
+#[test(thorough)]
 fn spellings_are_no_difference() {
     let a = of_ssis("possible-owners = ['N1', 'N2']\nseparate-monitor = 1\n") + &of_role("priority = 3000");
     let b = of_ssis(
@@ -96,7 +96,7 @@ fn the_order_of_tables_is_no_difference() {
 }
 
 /// The comparison has its own table of units, and the model says whether it is right.
-#[test]
+#[test(thorough)]
 fn a_bare_number_has_the_unit_that_the_model_gives_it() {
     let schema: Value = serde_json::from_str(&callboard(&["schema", "estate"]).out).unwrap();
     let tables = [
@@ -126,7 +126,7 @@ fn a_bare_number_has_the_unit_that_the_model_gives_it() {
     assert!(checked > 20, "{checked}");
 }
 
-#[test]
+#[test(thorough)]
 fn a_key_that_was_not_read_is_unknown() {
     assert_eq!(
         listed(&of_role("unknown = ['preferred-owners']"), &of_role("preferred-owners = ['N2']")),

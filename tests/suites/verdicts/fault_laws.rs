@@ -75,7 +75,7 @@ fn check_each_fault(count: usize) {
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
-#[test]
+#[test(thorough)]
 fn some_faults_are_one_cause_each_time_that_they_occur() {
     check_each_fault(3);
 }
@@ -274,14 +274,14 @@ fn check_pairs_of_examples(examples: Vec<Example>, count: usize) -> usize {
     tried
 }
 
-#[test]
+#[test(thorough)]
 fn the_mistake_of_one_client_does_not_hide_the_refusal_of_another() {
     let mut examples = rule_examples();
     examples.retain(|one| ["SSIS038-2.toml", "DEL003-1.toml"].contains(&one.file.as_str()));
     assert_eq!(check_pairs_of_examples(examples, 2), 1);
 }
 
-#[test]
+#[test(thorough)]
 fn some_pairs_of_rule_examples_hide_nothing() {
     assert!(check_pairs_of_examples(rule_examples(), 5) > 0);
 }

@@ -41,7 +41,7 @@ fn an_address_stays_in_the_subnet_of_its_nodes() {
     assert_eq!(result["answer"]["listeners"][0]["listener"], "SALESLSN");
 }
 
-#[test]
+#[test(thorough)]
 fn a_failover_to_an_unread_replica_promises_nothing() {
     let estate = pair_with(&[(SECONDARY, "unknown = ['synchronization-state']")]);
     for words in [&["lose", "N1"][..], &["patch", "N1"], &["failover", "Sales AG", "to=N2"]] {

@@ -282,12 +282,12 @@ fn check_all(node: &'static str) {
     assert!(wrong.is_empty(), "{}", wrong.join("\n=====\n"));
 }
 
-#[test]
+#[test(thorough)]
 fn each_objection_to_the_second_node_gets_the_answers_of_its_row() {
     check_all("N2");
 }
 
-#[test]
+#[test(thorough)]
 fn each_objection_to_the_third_node_gets_the_answers_of_its_row() {
     check_all("N3");
 }
@@ -325,7 +325,7 @@ fn each_kind_of_flaw_gets_the_answers_of_its_row() {
     check_flaws(usize::MAX);
 }
 
-#[test]
+#[test(thorough)]
 fn what_only_the_loss_of_the_owner_shows_is_a_problem_and_stops_no_move() {
     let only_vote = "quorum = false
         resource = [{ name = 'Witness', remove = true }]

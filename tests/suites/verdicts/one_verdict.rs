@@ -22,7 +22,7 @@ fn first_word(said: &Said) -> &str {
     said.out.split("  ").next().unwrap()
 }
 
-#[test]
+#[test(thorough)]
 fn a_plan_is_blocked_whenever_what_if_says_no_and_is_a_no_only_if_blocked() {
     let of_group = [
         r"replica = [{ name = 'NODE', account = 'CONTOSO\svc-two' }]",
@@ -67,7 +67,7 @@ fn a_plan_is_blocked_whenever_what_if_says_no_and_is_a_no_only_if_blocked() {
     assert!(refusals > 0);
 }
 
-#[test]
+#[test(thorough)]
 fn a_blocked_plan_has_the_words_of_what_if() {
     for (fault, label, words) in [
         (OTHER_ACCOUNT, "Cause", "svc-two"),
@@ -123,7 +123,7 @@ fn a_long_redo_stops_planned_work_but_a_failure_is_survived() {
     assert!(compared.contains("4 min of redo instead of 10 s"), "{compared}");
 }
 
-#[test]
+#[test(thorough)]
 fn a_failover_is_worse_only_between_unequal_partners() {
     let manual = "replica = [{ name = 'N1', failover-mode = 'MANUAL' }]";
     let witness_moves = "group = [{ name = 'Cluster Group', owner-node = 'N3' }]";
@@ -184,7 +184,7 @@ fn a_lost_database_is_not_sent_to_a_replica_that_would_refuse() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn gate_compares_the_recorded_time_of_each_server() {
     let read_on = |days: [u8; 3]| {
         let replicas = (1..)
@@ -206,7 +206,7 @@ fn gate_compares_the_recorded_time_of_each_server() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn a_service_that_the_plan_did_not_list_refuses_only_if_it_is_disabled() {
     let remove = "service = [{ name = 'MSSQLSERVER', remove = true }]";
     let unlisted = format!("node = [{{ name = 'N1', {remove} }}, {{ name = 'N2', {remove} }}]");
@@ -225,7 +225,7 @@ fn a_service_that_the_plan_did_not_list_refuses_only_if_it_is_disabled() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn a_missing_tempdb_folder_is_one_cause_also_beside_a_report_with_two_keys() {
     let change = TestFolder::between(&Instance.with(&[NO_TEMPDB]), "");
     let mut earlier = ask(&change, "report @current.toml");
@@ -240,7 +240,7 @@ fn a_missing_tempdb_folder_is_one_cause_also_beside_a_report_with_two_keys() {
     assert_eq!(Vec::from_iter(causes.iter().map(|one| &one["state"])), ["same"]);
 }
 
-#[test]
+#[test(thorough)]
 fn no_verdict_changes_if_an_object_has_the_name_of_another_kind_of_object() {
     let pinned = "group = [{ name = 'Archive', owner-node = 'N1' }]
         resource = [{ name = 'Tape', type = 'Physical Disk', group = 'Archive', possible-owners = ['N1'] },
@@ -270,7 +270,7 @@ fn no_verdict_changes_if_an_object_has_the_name_of_another_kind_of_object() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn a_second_folder_named_packages_changes_no_answer() {
     let disk = r"resource = [{ name = 'Disk A', type = 'Physical Disk', group = 'SQLG', volumes = ['A:'], folder = [{ path = 'A:\Packages' }] }]";
     let change = TestFolder::between(&estate("ssis-same-role", &[disk]), "");

@@ -33,7 +33,7 @@ fn is_not_working(answer: &Value) -> bool {
     has_reason
 }
 
-#[test]
+#[test(thorough)]
 fn only_a_replica_that_becomes_the_primary_counts() {
     for (kind, keys, question, expected) in [
         ("login", "missing-on = ['N2']", "lose N1", true),
@@ -80,7 +80,7 @@ fn a_lost_database_moves_the_group_only_with_db_failover_and_a_partner() {
     assert!(kinds(&back["reasons"]).contains(&"order-failed"), "{back:#}");
 }
 
-#[test]
+#[test(thorough)]
 fn each_side_effect_is_said_only_where_it_applies() {
     const WORDS: [&str; 9] = [
         "keep growing",
@@ -138,7 +138,7 @@ fn each_side_effect_is_said_only_where_it_applies() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn a_plan_that_ends_on_a_replica_with_a_gap_is_refused() {
     let gap = object("login", "missing-on = ['N2']");
     let (_, plan) = between(&[&gap], &[&gap, &primary("N2")]).plan("");
@@ -160,7 +160,7 @@ fn a_replica_can_be_removed_although_other_tables_name_it() {
     assert!(kinds(&plan["warnings"]).contains(&"readers-on-primary"), "{plan:#}");
 }
 
-#[test]
+#[test(thorough)]
 fn a_gap_is_a_mistake_where_the_group_counts_on_the_replica() {
     for (kind, keys, expected) in [
         ("login", "differs-on = ['N2']", 1),

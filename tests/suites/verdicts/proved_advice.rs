@@ -4,7 +4,7 @@ use callboard_tests::tables::{assert_holds, assert_seeds_hold, assert_succeeds, 
 
 const ANY_MISTAKE: &str = "tests/random/any-mistake/check.py";
 
-#[test]
+#[test(thorough)]
 fn a_sample_of_mistakes_gets_harmless_advice() {
     assert_succeeds(ANY_MISTAKE, &["--part", if cfg!(thorough) { "1/41" } else { "1/400" }]);
 }
@@ -21,7 +21,7 @@ fn many_pairs_of_mistakes_get_harmless_advice() {
     assert_seeds_hold("any-mistake", &long_seed_range());
 }
 
-#[test]
+#[test(thorough)]
 fn the_next_steps_from_the_first_ssis_example_work() {
     assert_holds("every-next/check.py", &["--only", "shipped:ssis-before"]);
 }

@@ -77,7 +77,7 @@ fn a_fix_that_is_not_simulated_still_comes_before_the_loss() {
     assert_eq!((&upgrade["simulated"], &forced["loses_data"]), (&false.into(), &true.into()));
 }
 
-#[test]
+#[test(thorough)]
 fn a_forced_failover_goes_to_the_replica_whose_loss_is_stated() {
     let replica = |node: &str, keys: &str| {
         format!(

@@ -249,6 +249,12 @@ fn replay_recoveries(seeds: std::ops::Range<u64>, names: &Names) -> (usize, usiz
     counts
 }
 
+#[test]
+fn the_actions_of_a_few_recoveries_bring_their_roles_online() {
+    let (ways, _) = replay_recoveries(0..4, &PLAIN);
+    assert!(ways > 0);
+}
+
 #[test(thorough)]
 fn the_actions_of_a_recovery_bring_its_roles_online() {
     let (ways, ways_back) = replay_recoveries(0..120, &PLAIN);
@@ -301,7 +307,7 @@ fn a_recovery_needs_each_of_its_steps() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn a_complete_replica_without_a_network_saves_no_data() {
     let results = "tests/fixtures/replicas/all-results.txt";
     let answer = callboard_tests::callboard(&["what-if", results, "lose", "192.0.2.0/24"]).out;

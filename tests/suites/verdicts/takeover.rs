@@ -18,7 +18,7 @@ fn assert_says(change: &TestFolder, line: &str, start: &str, words: &str) {
     );
 }
 
-#[test]
+#[test(thorough)]
 fn each_command_names_each_flaw_of_an_instance() {
     for (seed, flaw) in thinned((0..).zip(flaws::of_instances())) {
         let change = TestFolder::between(&flaws::instance(seed, &flaw.patch), &flaws::instance(seed, ""));
@@ -36,7 +36,7 @@ fn each_command_names_each_flaw_of_an_instance() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn a_database_setting_that_stays_behind_is_named_only_where_the_group_goes() {
     for (keys, words) in flaws::OF_REPLICAS {
         let change = TestFolder::between(&flaws::group(keys, ""), "");
@@ -46,7 +46,7 @@ fn a_database_setting_that_stays_behind_is_named_only_where_the_group_goes() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn a_well_built_cluster_has_no_problem_and_no_warning() {
     for text in (0..4).map(|seed| flaws::instance(seed, "")).chain([flaws::group("", "")]) {
         let change = TestFolder::between(&text, "");
@@ -64,7 +64,7 @@ fn a_well_built_cluster_has_no_problem_and_no_warning() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn a_flaw_that_is_no_longer_read_is_neither_passed_nor_fixed() {
     let folders = |value| {
         let service = format!("{{ name = 'MSSQLSERVER', missing-folders = {value} }}");
@@ -76,7 +76,7 @@ fn a_flaw_that_is_no_longer_read_is_neither_passed_nor_fixed() {
     assert_says(&change, "diff @current.toml @desired.toml", "UNKNOWN", "");
 }
 
-#[test]
+#[test(thorough)]
 fn redo_counts_as_downtime_and_stops_a_plan() {
     let change = TestFolder::between(&flaws::group("redo-time = '4h'", ""), "");
     let answer = ask(&change, "what-if @current.toml lose N1");
@@ -106,7 +106,7 @@ fn backups_and_replication_are_named_when_a_failure_stops_them() {
     assert_says(&change, "what-if @current.toml lose N3", "YES", "replication");
 }
 
-#[test]
+#[test(thorough)]
 fn a_service_of_one_replica_is_named_and_makes_a_diff_worse() {
     for (service, words) in [
         ("name = 'SQLSERVERAGENT', start-type = 'Disabled'", "Agent is disabled on N2"),

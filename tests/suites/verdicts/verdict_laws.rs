@@ -193,7 +193,7 @@ const HARMS: [&str; 3] = ["role-offline", "wrong-configuration", "order-failed"]
 
 /// SSIS leaves N2 for one of three nodes at random, and has no checkpoint that would correct its registry.
 /// The client is left out too: with one, the random choice is noticed for another reason.
-#[test]
+#[test(thorough)]
 fn a_wrong_configuration_is_found_on_whichever_node_has_it() {
     const ESTATE: &str = "scenarios/estates/four.toml";
     let two = read("scenarios/estates/ssis-own-role.toml");
@@ -245,7 +245,7 @@ fn a_witness_that_was_not_read_may_be_offline() {
 }
 
 /// Each of two unread facts is harmless alone. The answer names both, and not a third that was unread too.
-#[test]
+#[test(thorough)]
 fn unread_facts_that_do_harm_only_together_leave_the_answer_unknown() {
     let cases = [
         (3, None, ["dynamic-quorum", "quorum-resource"]),
@@ -286,7 +286,7 @@ fn unread_facts_that_do_harm_only_together_leave_the_answer_unknown() {
 }
 
 /// The cluster stops while N1 restarts. `A` then starts on N2 only if it prefers N2, or if a witness keeps N2 running.
-#[test]
+#[test(thorough)]
 fn an_unread_service_counts_where_another_unread_fact_sends_the_role() {
     let mut cluster = missing_on_the_third_node();
     cluster.nodes.remove(1);
@@ -298,7 +298,7 @@ fn an_unread_service_counts_where_another_unread_fact_sends_the_role() {
 }
 
 /// When the cluster starts again, `A` waits for its preferred owner N3, and `B` takes the only node that `A` may use.
-#[test]
+#[test(thorough)]
 fn roles_that_are_kept_apart_may_differ_in_an_unread_key() {
     let mut cluster = missing_on_the_third_node();
     (cluster.nodes[1].has_vote, cluster.nodes[2].state) = (false, "Down");
@@ -308,7 +308,7 @@ fn roles_that_are_kept_apart_may_differ_in_an_unread_key() {
     assert_eq!(verdict(&what_if(&cluster.text("preferred-owners"), &["reboot", "N1"])), "unknown");
 }
 
-#[test]
+#[test(thorough)]
 fn harm_that_other_unread_votes_avoid_is_no_definite_no() {
     let node = |state, has_vote, has_service| Node { state, has_vote, has_service };
     let first = node("Up", true, true);
@@ -412,7 +412,7 @@ proptest! {
         }
     }
 
-    #[test]
+    #[test(thorough)]
     fn reading_less_keeps_no_broken_promise(cluster in untidy(), hidden in hidden_keys()) {
         let held = |estate: String| ask(&estate, &["sweep"], &["--only", "nodes"])["promises"][0]["held"].take();
         if held(cluster.text("")) == false {
@@ -420,7 +420,7 @@ proptest! {
         }
     }
 
-    #[test]
+    #[test(thorough)]
     fn a_stop_of_the_cluster_is_shown_as_a_problem(cluster in untidy(), steps in prop::sample::select(&STEPS[..])) {
         let result = ask(&cluster.text(""), &["what-if"], steps);
         let stops = result["before"]["quorum"]["held"] == true && result["after"]["quorum"]["held"] == false;
@@ -446,7 +446,7 @@ fn missing_on_the_third_node() -> Untidy {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn a_random_pick_decides_only_where_its_outcomes_differ() {
     let mut cluster = missing_on_the_third_node();
     let answer = what_if(&cluster.text(""), &["lose", "N1"]);

@@ -13,7 +13,7 @@ fn what_if(patches: &[&str], steps: &str) -> String {
     TestFolder::between(&Group.with(patches), "").run(&format!("what-if @current.toml {steps}")).out
 }
 
-#[test]
+#[test(thorough)]
 fn a_role_that_waits_for_its_server_gets_the_downtime_and_the_cause() {
     let objective = "promise = [{ group = 'Orders', is = 'Online', within = '4h', after = 'any-one-loss' }]";
     for (patch, steps, verdict) in [

@@ -2,7 +2,7 @@
 
 use callboard_tests::tables::assert_holds;
 
-#[test]
+#[test(thorough)]
 fn a_database_that_has_left_its_group_is_not_fixed() {
     assert_holds("what-has-gone/check.py", &["--only", "erp without database"]);
 }

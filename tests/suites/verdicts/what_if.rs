@@ -163,7 +163,7 @@ proptest! {
 
     /// Lines that wait until the cluster has settled begin at moments at which a script would have had the same
     /// history.
-    #[test]
+    #[test(thorough)]
     fn what_waits_for_rest_is_the_script_with_the_moments_that_came_of_it(genes in genes()) {
         let Some((mut files, lines)) = made(&genes) else { return Ok(()) };
         let arguments = twin::one_after_the_other(&lines);
@@ -304,7 +304,7 @@ fn unquoted(text: &str) -> (String, &str) {
 }
 
 /// The page shows these commands without their output.
-#[test]
+#[test(thorough)]
 fn every_command_on_the_page_of_verbs_can_be_simulated() {
     let page = std::fs::read_to_string(workspace().join("docs/reference/verbs.md")).unwrap();
     let lines = page.lines().filter_map(|line| line.strip_prefix("callboard what-if "));
@@ -437,7 +437,7 @@ impl Files for Input {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn standard_input_is_an_estate_whatever_is_wrong_with_it() {
     let ask = |text: &str, words: &[&str]| {
         callboard_on(Input(std::cell::Cell::new(Some(text.as_bytes().to_vec()))), words)
@@ -461,7 +461,7 @@ fn more_verbs_than_anybody_types_are_refused() {
     assert_eq!(said.err, "error: too many verbs and targets (1003); the limit is 1000; use fewer\n");
 }
 
-#[test]
+#[test(thorough)]
 fn an_estate_with_findings_is_played() {
     let with_errors = "scenarios/estates/ssis-not-clustered.toml";
     let bad = std::fs::read_to_string(workspace().join(K2))

@@ -1,3 +1,4 @@
+# Tier: thorough
 # The fixes for Kerberos hold on every replica, and remove no SPN on trust.
 
 ## A listener's SPN on one of three accounts is a problem, and no fact is missing

@@ -1,3 +1,4 @@
+# Tier: thorough
 # The fix for one mistake in a working SSIS cluster makes it work again.
 
 ## A reversed dependency is turned around

@@ -1,3 +1,4 @@
+# Tier: thorough
 # One judge says whether a role works, and advice is printed as a fix only after it has been tried.
 
 ## A role that can start on no node does not survive the loss of its owner

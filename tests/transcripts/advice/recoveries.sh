@@ -1,3 +1,4 @@
+# Tier: thorough
 # The advice after a failure is simulated before it is shown.
 
 ## A replica whose network is down is not the one to go on with

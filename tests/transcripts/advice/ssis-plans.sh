@@ -1,3 +1,4 @@
+# Tier: thorough
 # The plans that callboard proposes for SSIS work, wherever its file lies and however many versions it has.
 
 ## SSIS is stopped while its file on a share is edited

@@ -1,3 +1,4 @@
+# Tier: thorough
 # A fix of SSIS corrects what is wrong, and leaves alone what is right.
 
 ## A stale checkpoint of an online SSIS is removed and added again

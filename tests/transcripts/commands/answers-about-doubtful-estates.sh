@@ -1,3 +1,4 @@
+# Tier: thorough
 # How answers change when the estate has a flaw that no simulation shows, or lacks a fact.
 
 ## A move of SQL Server whose disks stay behind is unknown and at risk, unless the finding is accepted

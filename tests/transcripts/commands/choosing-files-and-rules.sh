@@ -1,3 +1,4 @@
+# Tier: thorough
 # Which files and rules `validate` looks at, and how it shows what it finds.
 
 ## Hiding acknowledged findings hides a warning, but never an error

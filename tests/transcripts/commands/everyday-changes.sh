@@ -1,3 +1,4 @@
+# Tier: thorough
 ## Restarting a secondary names its readers, although routing has another replica
 gzip -dc "$PROJECT/tests/tables/lived-in/shop.json.gz" > shop.json
 callboard what-if shop.json reboot SHOPRPT | grep -E '^YES|PBIGW01'

@@ -1,3 +1,4 @@
+# Tier: thorough
 ## A misspelt everyday verb gets that verb, and a target in its place gets the order
 callboard what-if shipped:k2 pach N1
 callboard what-if shipped:k2 loose N1

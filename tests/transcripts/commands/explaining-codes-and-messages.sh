@@ -1,3 +1,4 @@
+# Tier: thorough
 # How `explain` finds the page for a code, a source or a pasted message.
 
 ## A source shows what it says, how far to trust it, and the rules that rest on it

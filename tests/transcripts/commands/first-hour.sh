@@ -1,3 +1,4 @@
+# Tier: thorough
 ## A near miss gets the right tip
 for line in rollback double-hop 'new scenario' 'new clustr' 'validate x --strict' 'what-if x lose N1 --timeline' 'plan x --patch' 'run x --junit'; do
     callboard $line | grep tip:

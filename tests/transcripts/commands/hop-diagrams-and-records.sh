@@ -1,3 +1,4 @@
+# Tier: thorough
 # The sections and the diagram of `hop`, and what `hop verify` says about a record that differs.
 
 ## A diagram sends requests for tickets to the KDC, and marks what is refused

@@ -1,3 +1,4 @@
+# Tier: thorough
 # What `import` says, and exports in the place of an estate.
 
 ## The collector is printed with the line ends of Windows

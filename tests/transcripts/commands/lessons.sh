@@ -1,3 +1,4 @@
+# Tier: thorough
 # Lessons as a page and as JSON. On a terminal they ask instead.
 
 ## Without a name the lessons are listed

@@ -1,3 +1,4 @@
+# Tier: thorough
 # Names from files reach terminals, logs and scripts as text (docs/files.md, "Text from files stays text").
 
 ## Commands to build servers are escaped, and what only resembles them is not

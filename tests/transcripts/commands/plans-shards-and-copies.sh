@@ -1,3 +1,4 @@
+# Tier: thorough
 # What `plan`, `apply`, `merge` and `redact` say and write, beyond what they work out.
 
 ## A check list names the cluster if it has a name

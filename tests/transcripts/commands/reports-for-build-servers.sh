@@ -1,3 +1,4 @@
+# Tier: thorough
 # What `validate` and `run` hand to build servers and spreadsheets: JUnit, SARIF, GitHub annotations and CSV.
 
 ## JUnit fails a rule with an error, and gives its places and its fix

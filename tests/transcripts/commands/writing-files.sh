@@ -1,3 +1,4 @@
+# Tier: thorough
 # What `--output` and `--suggest` write, and what they leave alone.
 
 ## A result never replaces the state of an import, but it replaces a report that only quotes one

@@ -1,3 +1,4 @@
+# Tier: thorough
 # `gate` and `apply` say GO only on a recent export that shows what the moves need, and beside an unedited script.
 
 ## An export in which no instance was read gets no GO, unless --unchecked asks for it

@@ -1,3 +1,4 @@
+# Tier: thorough
 # `-o` loses no file, and no result shows a password.
 
 ## Only a result that can be made again is replaced without a copy

@@ -1,3 +1,4 @@
+# Tier: thorough
 # A check exits with 0 only if it passed.
 
 ## `validate` fails on a problem, and a stated --fail-on keeps its meaning

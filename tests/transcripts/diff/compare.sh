@@ -1,3 +1,4 @@
+# Tier: thorough
 # `compare`: what it says about its own measurements.
 
 ## Of many client computers the first eight are named

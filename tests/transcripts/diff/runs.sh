@@ -1,3 +1,4 @@
+# Tier: thorough
 # `diff` of runs: how they are paired, and what is compared.
 
 ## A question that a client asks several times at one moment is compared each time

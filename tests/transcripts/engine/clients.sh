@@ -1,3 +1,4 @@
+# Tier: thorough
 # What the SSIS service has loaded, and what its clients get.
 
 ## A client on a node that is off gets nothing

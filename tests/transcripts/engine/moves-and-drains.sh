@@ -1,3 +1,4 @@
+# Tier: thorough
 # Drains, moves, failback and the order in which roles start.
 
 ## A node that is being drained refuses a second drain

@@ -1,3 +1,4 @@
+# Tier: thorough
 # What `network-cut` takes away, and what `network-heal` gives back.
 
 ## Healing a network mends the cables and links in it, and in no other

@@ -1,3 +1,4 @@
+# Tier: thorough
 # Votes, the witness, forming the cluster and forcing quorum.
 
 ## A disk witness is retried after RetryPeriodOnFailure, or by assumption after WitnessRestartInterval

@@ -1,3 +1,4 @@
+# Tier: thorough
 # Restarts, time limits, leases, services and checkpoints of single resources.
 
 ## PendingTimeout counts from the last report of a service that hangs while it starts

@@ -1,3 +1,4 @@
+# Tier: thorough
 # When each step of a `what-if` begins, and what the answer makes of the run.
 
 ## Steps with times must be given in the order of time

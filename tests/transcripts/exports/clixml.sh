@@ -1,3 +1,4 @@
+# Tier: thorough
 # How `import` reads Export-Clixml.
 
 ## The escapes of XML and of PowerShell are undone, and what only looks like one stays

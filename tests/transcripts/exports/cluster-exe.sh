@@ -1,3 +1,4 @@
+# Tier: thorough
 # How `import` reads the listings of cluster.exe.
 
 ## Listings follow each other with or without their sentences and empty lines

@@ -1,3 +1,4 @@
+# Tier: thorough
 # How `import` reads cluster.log: its lists of objects, the times of resources, and the moves of roles.
 
 ## The sections above the log give the release, the node and the objects, but not the volumes

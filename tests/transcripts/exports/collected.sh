@@ -1,3 +1,4 @@
+# Tier: thorough
 # How `import` reads the file of collect.ps1.
 
 ## A part that could not be read is a finding, and what it would hold stays unknown

@@ -1,3 +1,4 @@
+# Tier: thorough
 # How `import` reads what people copy from a console: prompts, commands and the output of Format-List.
 
 ## The command tells what a table of bare names lists, behind any kind of prompt or none

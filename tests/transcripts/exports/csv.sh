@@ -1,3 +1,4 @@
+# Tier: thorough
 # How `import` reads CSV, also as a spreadsheet or a wiki has saved it.
 
 ## The line #TYPE says what the rows are

@@ -1,3 +1,4 @@
+# Tier: thorough
 # How `import` reads ConvertTo-Json, and what scripts make of it.
 
 ## JSON may stand between prompts, and all lines keep their numbers

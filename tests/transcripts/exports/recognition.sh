@@ -1,3 +1,4 @@
+# Tier: thorough
 # How the format and the encoding of a file are told from its content.
 
 ## A file that holds no settings is called what it is

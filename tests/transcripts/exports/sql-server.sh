@@ -1,3 +1,4 @@
+# Tier: thorough
 ## The result of the query alone gives nodes, votes, witness, subnets, roles, listeners and replicas
 take tests/fixtures/replicas/all-results.txt
 import all-results.txt

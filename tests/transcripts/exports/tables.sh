@@ -1,3 +1,4 @@
+# Tier: thorough
 # How `import` reads the output of Format-Table, also after a mail or a web page has changed it.
 
 ## A heading needs no dashes, but a sentence with the words of a heading is none

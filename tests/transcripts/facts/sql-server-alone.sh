@@ -1,3 +1,4 @@
+# Tier: thorough
 # What a DBA has: the result of the query, the listings of dbatools, and the script of a group.
 
 ## A database that dbatools lists on the primary is missing on a replica whose listing lacks it

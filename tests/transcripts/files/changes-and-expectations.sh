@@ -1,3 +1,4 @@
+# Tier: thorough
 # How a scenario's `[change]` is laid over its estate, and what it may expect of an estate that Windows would refuse.
 
 ## Entries of a change apply in order, also to an entry that the change itself added or removed

@@ -1,3 +1,4 @@
+# Tier: thorough
 # How JSON is read, and how texts from it are written as TOML.
 
 ## JSON that is damaged is refused with its cause

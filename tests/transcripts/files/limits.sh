@@ -1,3 +1,4 @@
+# Tier: thorough
 # What happens at the limits of what is read and reported.
 
 ## Of one mistake in one file 200 are shown, and the others counted

@@ -1,3 +1,4 @@
+# Tier: thorough
 # Which name is suggested for one that nothing has.
 
 ## A name is near if at most one letter in three is added, missing, wrong or swapped with its neighbor

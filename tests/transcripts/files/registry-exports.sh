@@ -1,3 +1,4 @@
+# Tier: thorough
 # How registry exports are read, and what of them counts.
 
 ## Damaged bytes are reported once, at their column, and are not read as text as well

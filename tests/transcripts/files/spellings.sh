@@ -1,3 +1,4 @@
+# Tier: thorough
 # Values as people type them. `diff` shows which spellings mean the same.
 
 ## Spellings of one value are no difference, and a command line is compared without being shown

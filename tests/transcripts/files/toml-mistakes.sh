@@ -1,3 +1,4 @@
+# Tier: thorough
 # What callboard says about TOML that is wrong.
 
 ## The advice fits the mistake, and a line that only resembles a common one gets the parser's words

@@ -1,3 +1,4 @@
+# Tier: thorough
 ## A fix that is one statement comes with it, in `report` and in `validate`
 trio
 sed -i '/"N2", failover/s/AUTOMATIC/MANUAL/' e.toml

@@ -1,3 +1,4 @@
+# Tier: thorough
 # The accounts and SPNs that `hop` derives from an estate, and the changes that it finds.
 
 ## With a domain, short names get their full form too, and full names stay as they are

@@ -1,3 +1,4 @@
+# Tier: thorough
 # Chains across domains: whose an account is, what tickets show, and where a fix is made.
 
 ## An exported account belongs to the domain of its distinguished name, beside its namesake

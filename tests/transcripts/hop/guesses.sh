@@ -1,3 +1,4 @@
+# Tier: thorough
 ## A common name is not taken for another account, until the service's own SPNs are read
 chain --server DB1 --account 'CORP\svc-sql'
 search_spn 'SQL Service' > search.txt

@@ -1,3 +1,4 @@
+# Tier: thorough
 # What `import` writes of the accounts of the domain.
 
 ## The directory is known only if every account has its SPNs and both kinds of delegation

@@ -1,3 +1,4 @@
+# Tier: thorough
 # What `import` writes of the cluster itself: its release, its quorum, its nodes and its networks.
 
 ## A list of nodes alone makes an estate, which says what nobody has read

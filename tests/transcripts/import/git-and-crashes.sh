@@ -1,3 +1,4 @@
+# Tier: thorough
 # An import folder after git has converted its line ends, and after an import was killed.
 
 ## Other line ends are no edit

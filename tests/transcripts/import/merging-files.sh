@@ -1,3 +1,4 @@
+# Tier: thorough
 # How `import` tells what an object is, reads its values, and makes one cluster of several files.
 
 ## A value on which files disagree is unknown, and the difference is told once

@@ -1,3 +1,4 @@
+# Tier: thorough
 # Files of collect.ps1 from different days: what has changed or gone since is as the newest says.
 
 ## Files that people described stay when the export finds one missing

@@ -1,3 +1,4 @@
+# Tier: thorough
 # What `import` writes of roles, their resources, and what refers to them.
 
 ## Resources are written role by role, and a type that callboard does not know is named

@@ -1,3 +1,4 @@
+# Tier: thorough
 ## A fault that the cluster survives has its outage, the risk that stays, and one next step
 callboard what-if shipped:k2d lose N2
 #> YES, BUT  the cluster survives when N2 loses power only if nothing else fails

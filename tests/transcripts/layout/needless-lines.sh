@@ -1,3 +1,4 @@
+# Tier: thorough
 ## A move of Available Storage is no outage
 callboard what-if shipped:erp.json node-power-off ERPDB01 | labelled Outage
 #> Outage   "SQL Server (MSSQLSERVER)" is offline for about 50 s, ERPDB01 -> ERPDB02

@@ -1,3 +1,4 @@
+# Tier: thorough
 # An answer says what happens to which object.
 
 ## A mistyped XML tag does not send the reader to the collector

@@ -1,3 +1,4 @@
+# Tier: thorough
 ## A patch night is told in order, and the restart of a secondary does not lead
 file a/ERRORLOG.1; start 01:00:00 N1; primary 01:00:09; leaves 22:30:00; secondary 22:30:04; no_quorum 22:34:00; shutdown 22:34:08
 file a/ERRORLOG; start 22:36:00 N1; secondary 22:36:05; waits 22:50:00 'of a user initiated failover'; primary 22:50:03

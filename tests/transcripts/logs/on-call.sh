@@ -1,3 +1,4 @@
+# Tier: thorough
 # `explain` says FOUND only for what the evidence shows.
 
 ## A failover without an error is a failover

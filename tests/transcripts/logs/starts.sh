@@ -1,3 +1,4 @@
+# Tier: thorough
 ## An instance that cannot start on the other node has not failed over
 file ERRORLOG.2 && clustered 08:00:00 N1 && stop 09:00:00
 file ERRORLOG.1 && clustered 09:00:10 N2 && no_tempdb 09:00:12

@@ -1,3 +1,4 @@
+# Tier: thorough
 # How `plan` keeps a plan, and what `apply` and `gate` make of the file.
 
 ## A plan goes into a JSON file that is new, empty or a plan, and never over an export

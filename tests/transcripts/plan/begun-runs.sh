@@ -1,3 +1,4 @@
+# Tier: thorough
 # `gate` reads the progress file beside the plan.
 
 ## An export that is behind the progress file gets a warning

@@ -1,3 +1,4 @@
+# Tier: thorough
 ## New servers with a newer version join with manual failover, and the listener's SPN follows the failover
 pair > now.toml
 pair -e 's/N1/N3/g; s/N2/N4/g; s/svc-old/svc-new/; /^sql-server/s/2019/2022/' > desired.toml

@@ -1,3 +1,4 @@
+# Tier: thorough
 # What closes the gate of a plan, and what only seems to.
 
 ## Each old value that was not read is named once, with the command that reads it

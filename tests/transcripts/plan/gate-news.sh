@@ -1,3 +1,4 @@
+# Tier: thorough
 ## A database that was suspended and is now unjoined is worse in every command, and the way back is not
 group_estate 2019 > sound.toml
 on_n2() { sed "s/replica-server-name = \"N2\"/&, $1/" sound.toml; }

@@ -1,3 +1,4 @@
+# Tier: thorough
 # Changes that Windows or SQL Server refuses block the plan, and their harmless neighbors do not.
 
 ## The cluster's own name is never removed, but can be renamed, and a second name in its role can go

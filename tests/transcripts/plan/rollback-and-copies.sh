@@ -1,3 +1,4 @@
+# Tier: thorough
 # What a rollback restores, what is copied before it is lost, and which stored plans are refused for that.
 
 ## A replaced object is named as lost, and a copied or enabled one is not

@@ -1,3 +1,4 @@
+# Tier: thorough
 ## A migration to a newer release keeps the backups on the primary, and asks for SSISDB and TRUSTWORTHY before the failover
 pair -e 's/"Archive"/"SSISDB"/' > now.toml
 sed 's/N\([12]\)/NEW\1/g; s/^sql-server = .*/sql-server = "2022"/' now.toml > desired.toml

@@ -1,3 +1,4 @@
+# Tier: thorough
 # Which differences between a plan and a fresh export make the plan stale.
 
 ## A setting of the plan fits its old or its new value, and must have been read

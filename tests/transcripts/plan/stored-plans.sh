@@ -1,3 +1,4 @@
+# Tier: thorough
 ## Each released plan keeps its approval, or is STALE and can be planned again
 for file in "$PROJECT"/tests/released/files/written-*/*plan.json*; do
     gzip -dcf "$file" > plan.json
@@ -11,6 +12,7 @@ done
 #> 0e7a2b9c/login-plan.json: READY
 #> 0e7a2b9c/patch-plan.json: READY
 #> 0e7a2b9c/replica-plan.json: READY
+#> 29c1f981/fail-back-plan.json.gz: READY
 #> 2f286231/fix-plan.json.gz: READY
 #> 2f286231/patch-plan.json.gz: READY
 #> 2f286231/ssis-plan.json.gz: READY

@@ -1,3 +1,4 @@
+# Tier: thorough
 # What `redact` takes, where it writes, and how its private list translates an answer back.
 
 ## The copy and the list need places on disk

@@ -1,3 +1,4 @@
+# Tier: thorough
 # Which names of an estate `redact` replaces, and by what.
 
 ## A node keeps the word "node" in every text that names it, also in one that stands above the node

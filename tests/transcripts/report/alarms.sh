@@ -1,3 +1,4 @@
+# Tier: thorough
 ## In a plain listing, a standby address and telemetry may be Offline, but an address may not be Failed
 cat > pasted.txt <<'END'
 Name State Type

@@ -1,3 +1,4 @@
+# Tier: thorough
 ## A site that is only for recovery is a limit of the design, and nobody is told to move votes
 cp "$PROJECT/scenarios/estates/two-data-centers.toml" e.toml
 diagnose

@@ -1,3 +1,4 @@
+# Tier: thorough
 ## Two faults of a role each get their own fix, and the result is that of both
 take scenarios/estates/second-node.toml
 sed 's/^name = "Data Disk"/&\npossible-owners = ["SQL1"]/' second-node.toml > both.toml

@@ -1,3 +1,4 @@
+# Tier: thorough
 ## The table, the replay and sweep count an outage from the first service that stops to the last that is back
 sales '{ name = "N1", service = [{ name = "Loader" }] }, { name = "N2", service = [{ name = "Loader" }] }' \
     '{ name = "Loader", type = "Generic Service", group = "Sales", service-name = "Loader", depends-on = ["SQL Server"], online-time = "2min" }'

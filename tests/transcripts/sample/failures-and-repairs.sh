@@ -1,3 +1,4 @@
+# Tier: thorough
 # When things break and are repaired in `sample`: crews, failures that overlap, and the end of a run.
 
 ## One crew repairs one node after the other, and is free again afterwards

@@ -1,3 +1,4 @@
+# Tier: thorough
 # Recurring packages in `sample`: which runs are aborted, and which cannot start.
 
 ## Aborted package runs and those that could not start are counted for each year

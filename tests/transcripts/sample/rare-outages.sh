@@ -1,3 +1,4 @@
+# Tier: thorough
 # `sample --rare`: cycles with more failures than normal, weighted back.
 
 ## The estimate for a node that is off for 10 h in 1,010 is near the exact 0.0099

@@ -1,3 +1,4 @@
+# Tier: thorough
 # `sample --shard` and `merge`: what fits together, and when the result is incomplete.
 
 ## A sample is incomplete while a shard is missing or was interrupted

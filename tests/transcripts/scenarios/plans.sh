@@ -1,3 +1,4 @@
+# Tier: thorough
 # `plan`, `apply` and `gate` run scenarios on the cluster as the plan leaves it.
 
 ## A scenario that would fail blocks the plan until it is overridden

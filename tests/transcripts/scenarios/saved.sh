@@ -1,3 +1,4 @@
+# Tier: thorough
 # `what-if --save-scenario` keeps a rehearsal as a test.
 
 ## The file expects what users notice, and is never replaced

@@ -1,3 +1,4 @@
+# Tier: thorough
 # A scenario takes the verbs and the estates of `what-if`.
 
 ## Each everyday verb gives the trace that it gives on the command line

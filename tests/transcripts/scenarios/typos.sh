@@ -1,3 +1,4 @@
+# Tier: thorough
 # One typo gives one error, and hides no other finding.
 
 ## In an estate

@@ -1,3 +1,4 @@
+# Tier: thorough
 ## A what-if has each statement as a sentence on one line
 callboard what-if shipped:two-data-centers lose Main
 #> No: the cluster does not survive if site "Main" loses power (N1 and N2 together).
@@ -43,7 +44,7 @@ callboard plan m2w.toml --change patch --update KB1 -o plan.json | tee answer
 #> Risk: While N2 is paused or down, the whole cluster could stop if N1 or the witness fails.
 #> Risk: While N1 is paused or down, the whole cluster could stop if N2 or the witness fails.
 #> Time: allow for 2 installations and restarts (not estimated).
-#> Hash to approve: dd6694d093eee01f8cd50f95d9c8109a451de0177f9637d41e8fbcef63db2fda
+#> Hash to approve: 1ba22808fdddf6a19385f35088a8b6ca7eb6500740015565ac99e5de0b669094
 #> Write the script and the checklist: callboard apply plan.json --backend script
 #> G ends up on N2. To move it back, plan with --fail-back.
 #> Step 1: Drain N2

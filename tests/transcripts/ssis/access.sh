@@ -1,3 +1,4 @@
+# Tier: thorough
 ## A local group grants nothing after a failover
 grant 'NODE1\\Etl' '"Modify"'
 problems Fix Try

@@ -1,3 +1,4 @@
+# Tier: thorough
 ## A fix copies the folder of a shared file that SSIS has not loaded
 sed -i 's/P:/D:/' shared.xml
 edit 's/Manual/Automatic/; s/"Daily"//'

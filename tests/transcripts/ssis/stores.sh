@@ -1,3 +1,4 @@
+# Tier: thorough
 ## An empty folder that no file lists raises no alarm
 without_folder
 problems

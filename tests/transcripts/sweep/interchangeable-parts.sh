@@ -1,3 +1,4 @@
+# Tier: thorough
 # Of nodes and roles that differ only in their names, `sweep` tries the first. Anything else tells them apart.
 
 ## Spare nodes are interchangeable until something sets one of them apart

@@ -1,3 +1,4 @@
+# Tier: thorough
 # When `sweep` finds a promise kept or broken, and which faults it tries.
 
 ## Of the faults that break a promise, the one that breaks it earliest is shown

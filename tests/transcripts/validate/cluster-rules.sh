@@ -1,3 +1,4 @@
+# Tier: thorough
 # What validate says of roles, resources, the witness and the registry of a cluster, whatever it runs.
 
 ## A failback window needs hours from 0 to 23, and failback counts however it is allowed

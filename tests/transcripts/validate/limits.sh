@@ -1,3 +1,4 @@
+# Tier: thorough
 # Files that are far larger, or far more wrong, than any real one.
 
 ## Of one rule in one file 200 findings are listed, and the rest is counted

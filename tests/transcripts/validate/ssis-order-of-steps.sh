@@ -1,3 +1,4 @@
+# Tier: thorough
 # What validate says of the order of the steps that configure SSIS.
 
 ## An edit waits for a restart only if SSIS runs at that moment

@@ -1,3 +1,4 @@
+# Tier: thorough
 # What validate says of the registry entry that locates the configuration file of SSIS, and of its checkpoint.
 
 ## A configuration file on a file server is a warning; on a node's share it is an error

@@ -1,3 +1,4 @@
+# Tier: thorough
 # What `validate --suggest` changes in estates, configuration files and exports, and what it leaves as it is.
 
 ## A missing dependency is added in the form in which the others are written

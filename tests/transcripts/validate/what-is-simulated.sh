@@ -1,3 +1,4 @@
+# Tier: thorough
 # Values of an estate that mean something else than they seem to, shown by what is simulated.
 
 ## A client reaches the name that its address belongs to, and its own computer as localhost

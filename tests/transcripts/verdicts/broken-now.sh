@@ -1,3 +1,4 @@
+# Tier: thorough
 ## A log is a problem from 95% if a backup will not free it, and an outage when it is full
 for case in '940 REPLICATION' '950 REPLICATION' '990 LOG_BACKUP' '1002 LOG_BACKUP'; do
     sales_with_log $case

@@ -1,3 +1,4 @@
+# Tier: thorough
 ## A job that the DR replica lacks is not the cause of lost quorum, or of a refused failover
 take tests/fixtures/job-missing-in-dr.toml
 callboard what-if job-missing-in-dr.toml lose N1 N2 | labelled Cause Fix Try Warning

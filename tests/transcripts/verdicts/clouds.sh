@@ -1,3 +1,4 @@
+# Tier: thorough
 # In Azure and AWS, a role can be Online where its clients do not reach it.
 
 ## A listener in one subnet works after a failover only behind a load balancer, which AWS lacks

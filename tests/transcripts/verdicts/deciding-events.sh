@@ -1,3 +1,4 @@
+# Tier: thorough
 ## A hang that ends in a bugcheck says so, also on a node without a role
 pair
 sed -i 's/^windows-server = .*/windows-server = "2016"/' estate.toml

@@ -1,3 +1,4 @@
+# Tier: thorough
 ## An instance that lands on the node of another replica makes the verdict unknown
 take scenarios/estates/clustered-replica.toml
 sed '/^possible-owners/d; /^name = "Instance"/a preferred-owners = ["N1", "N2"]' clustered-replica.toml > estate.toml

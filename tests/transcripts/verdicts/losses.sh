@@ -1,3 +1,4 @@
+# Tier: thorough
 ## The loss of the witness lasts, whatever it is called
 pair
 verdict estate.toml lose Quorum then lose N2 | labelled Verdict Caution Problem Outage

@@ -1,3 +1,4 @@
+# Tier: thorough
 ## While a node of the larger site is away, the other site and the link to it must not fail
 two_sites
 verdict estate.toml patch A3

@@ -1,3 +1,4 @@
+# Tier: thorough
 ## A log that is full already is a no for a run that touches its role. A yes names it only if the role can run on the node.
 take scenarios/estates/contoso.toml scenarios/estates/contoso
 sed -i 's/used-mb = 1024/used-mb = 20480/; s/free-mb = 230400/free-mb = 0/' contoso.toml
