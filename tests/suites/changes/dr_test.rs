@@ -160,8 +160,8 @@ fn a_pending_restart_is_checked_at_the_start_unless_a_step_restarts_the_node_fir
 }
 
 #[test]
-#[ignore = "slow: in .ci/run"]
-fn slow_a_condition_that_is_false_from_the_start_changes_nothing() {
+#[ignore = "long: in .ci/full"]
+fn a_condition_that_is_false_from_the_start_changes_nothing() {
     for (options, more) in [("--change dr-test", "Test-StopHalfway"), ("--change patch --update KB1", "")] {
         let script =
             format!(". $env:TESTS/trips.ps1; . $env:TESTS/preconditions.ps1; Test-FalseFromStart; {more}");

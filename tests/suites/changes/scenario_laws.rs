@@ -116,8 +116,8 @@ fn a_saved_yes_passes_and_fails_where_the_answer_is_no() {
 }
 
 #[test]
-#[ignore = "slow: in .ci/run"]
-fn slow_saved_what_ifs_agree_on_drawn_estates() {
+#[ignore = "long: in .ci/full"]
+fn saved_what_ifs_agree_on_drawn_estates() {
     assert_drawn_what_ifs_agree(0..10);
 }
 

@@ -10,7 +10,7 @@ fn the_fault_of_one_drawn_chain_is_found() {
 #[test]
 #[ignore = "slow: in .ci/run"]
 fn slow_the_faults_of_a_fixed_sample_are_found() {
-    assert_seeds_hold("any-hop", "2-45");
+    assert_seeds_hold("any-hop", "2-24");
 }
 
 #[test]

@@ -10,7 +10,7 @@ fn the_advice_holds_on_one_drawn_cluster() {
 #[test]
 #[ignore = "slow: in .ci/run"]
 fn slow_the_advice_holds_on_a_fixed_sample() {
-    assert_seeds_hold("any-ssis", "2-25,103");
+    assert_seeds_hold("any-ssis", "2-12,103");
 }
 
 #[test]

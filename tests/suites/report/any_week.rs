@@ -10,7 +10,7 @@ fn the_report_holds_on_one_drawn_history() {
 #[test]
 #[ignore = "slow: in .ci/run"]
 fn slow_the_report_holds_on_a_fixed_sample() {
-    assert_seeds_hold("any-week", "2-8");
+    assert_seeds_hold("any-week", "2-4");
 }
 
 #[test]

@@ -293,8 +293,8 @@ fn no_pair_of_rule_examples_hides_anything() {
 }
 
 #[test]
-#[ignore = "slow: in .ci/run"]
-fn slow_each_exception_is_needed() {
+#[ignore = "long: in .ci/full"]
+fn each_exception_is_needed() {
     let mut faults = Fault::of(&[Layout::Instance]);
     faults.retain(|one| UNDONE_FAULTS.contains(&one.name.as_str()));
     assert_eq!(faults.len(), 2);

@@ -113,14 +113,14 @@ fn every_command_notices_a_fault_of_the_owner() {
 }
 
 #[test]
-#[ignore = "slow: in .ci/run"]
-fn slow_every_command_notices_each_fault_of_a_group_on_each_node() {
+#[ignore = "long: in .ci/full"]
+fn every_command_notices_each_fault_of_a_group_on_each_node() {
     assert_law(&Fault::on_each_node(Layout::Group));
 }
 
 #[test]
-#[ignore = "slow: in .ci/run"]
-fn slow_every_command_notices_each_fault_of_an_instance_on_each_node() {
+#[ignore = "long: in .ci/full"]
+fn every_command_notices_each_fault_of_an_instance_on_each_node() {
     assert_law(&Fault::on_each_node(Layout::Instance));
 }
 

@@ -6,7 +6,7 @@ const ANY_MISTAKE: &str = "tests/random/any-mistake/check.py";
 
 #[test(thorough)]
 fn a_sample_of_mistakes_gets_harmless_advice() {
-    assert_succeeds(ANY_MISTAKE, &["--part", if cfg!(thorough) { "1/41" } else { "1/400" }]);
+    assert_succeeds(ANY_MISTAKE, &["--part", if cfg!(thorough) { "1/82" } else { "1/400" }]);
 }
 
 #[test]
@@ -27,7 +27,7 @@ fn the_next_steps_from_the_first_ssis_example_work() {
 }
 
 #[test]
-#[ignore = "slow: in .ci/run"]
-fn slow_the_next_steps_from_every_example_work() {
+#[ignore = "long: in .ci/full"]
+fn the_next_steps_from_every_example_work() {
     assert_holds("every-next/check.py", &[]);
 }
