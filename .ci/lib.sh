@@ -108,13 +108,21 @@ find_samples() {
     [ -d "$CALLBOARD_EXTRAS/samples" ] || unavailable samples "the checks on the sample files that tests/README.md lists"
 }
 
+find_tsql_parser() {
+    if python3 -m pip --version >/dev/null 2>&1 || can_apt_install; then
+        .ci/tsql-parser
+    else
+        unavailable tsql-parser "the checks with Microsoft's T-SQL parser, which pip fetches"
+    fi
+}
+
 # Installs what the suites need besides Rust.
 find_test_tools() {
     find_python
     find_powershell
     find_browser
     find_samples
-    .ci/tsql-parser
+    find_tsql_parser
 }
 
 # Like `find_powershell`, for a script that can do nothing without it.

@@ -3,8 +3,10 @@
 //! Rust's own harness fixes at compile time which tests exist and which are ignored. Here each transcript file is a
 //! test, and a test that finds its [`Tool`] missing is reported as ignored.
 
+use std::collections::BTreeMap;
 use std::panic::{UnwindSafe, catch_unwind, resume_unwind};
 use std::process::ExitCode;
+use std::sync::{Arc, Mutex};
 
 use clap::Parser;
 use libtest_mimic::{Arguments, Completion, Failed, Trial};
@@ -38,7 +40,12 @@ pub struct Harness {
     no_capture: bool,
     #[arg(skip)]
     trials: Vec<Trial>,
+    #[arg(skip)]
+    missing_tools: Arc<MissingTools>,
 }
+
+/// The number of tests that were ignored for each tool.
+type MissingTools = Mutex<BTreeMap<Tool, usize>>;
 
 impl Harness {
     /// Reads the command line, and adds each function that has `#[test]`.
@@ -51,10 +58,12 @@ impl Harness {
         harness
     }
 
-    /// Adds a test.
-    ///
-    /// A thorough one runs in `cargo thorough`, or if a filter selects it. One that is ignored runs only with `--ignored`
-    /// or `--include-ignored`.
+    /// Returns whether this is `cargo thorough`, or a run that selects tests by name.
+    pub fn runs_thorough_tests(&self) -> bool {
+        cfg!(thorough) || self.arguments.filter.is_some()
+    }
+
+    /// Adds a test. One that is ignored runs only with `--ignored` or `--include-ignored`.
     pub fn add(
         &mut self,
         name: String,
@@ -62,23 +71,24 @@ impl Harness {
         ignored_because: Option<&'static str>,
         test: impl FnOnce() + UnwindSafe + Send + 'static,
     ) {
-        let is_left_out = is_thorough && !cfg!(thorough) && self.arguments.filter.is_none();
+        let is_left_out = is_thorough && !self.runs_thorough_tests();
         let ignored_because = ignored_because.or(is_left_out.then_some("in cargo thorough"));
 
         let Arguments { ignored, include_ignored, list, .. } = self.arguments;
+        let missing_tools = Arc::clone(&self.missing_tools);
         self.trials.push(match ignored_because {
             // The library prints no reason for a test that has its flag.
             Some(reason) if !(ignored || include_ignored || list) => {
                 Trial::ignorable_test(name, move || Ok(Completion::ignored_with(reason)))
             }
-            _ => Trial::ignorable_test(name.clone(), move || complete(&name, test))
+            _ => Trial::ignorable_test(name.clone(), move || complete(&name, test, &missing_tools))
                 .with_ignored_flag(ignored_because.is_some()),
         });
     }
 
     /// Runs the selected tests, in the order of their names.
     pub fn run(self) -> ExitCode {
-        let Harness { mut arguments, more_filters, mut trials, .. } = self;
+        let Harness { mut arguments, more_filters, mut trials, missing_tools, .. } = self;
         trials.sort_by(|one, other| one.name().cmp(other.name()));
 
         // The library takes only one filter.
@@ -89,12 +99,20 @@ impl Harness {
             trials.retain(|trial| selections.iter().any(|selection| !selection.is_filtered_out(trial)));
         }
 
-        libtest_mimic::run(&arguments, trials).exit_code()
+        let conclusion = libtest_mimic::run(&arguments, trials);
+        for (tool, count) in missing_tools.lock().expect("counting does not panic").iter() {
+            eprintln!("note: {count} ignored, because each {}", tool.advice());
+        }
+        conclusion.exit_code()
     }
 }
 
 /// Runs a test, and tells a missing tool from a panic, which it passes on.
-fn complete(name: &str, test: impl FnOnce() + UnwindSafe) -> Result<Completion, Failed> {
+fn complete(
+    name: &str,
+    test: impl FnOnce() + UnwindSafe,
+    missing_tools: &MissingTools,
+) -> Result<Completion, Failed> {
     let Err(payload) = catch_unwind(test) else { return Ok(Completion::Completed) };
     let tool = payload.downcast::<Tool>().unwrap_or_else(|panic| resume_unwind(panic));
 
@@ -107,5 +125,6 @@ fn complete(name: &str, test: impl FnOnce() + UnwindSafe) -> Result<Completion, 
         .into());
     }
     tool.list_as_skipped(name);
+    *missing_tools.lock().expect("counting does not panic").entry(*tool).or_default() += 1;
     Ok(Completion::ignored_with(tool.advice()))
 }

@@ -3,7 +3,7 @@
 use std::io::Write;
 
 /// Something that a test needs, and that a machine may lack.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Tool {
     /// Node.js, its packages for `tests/browser`, and Chromium.
     Browser,
@@ -57,7 +57,7 @@ impl Tool {
             Tool::Python => "needs Python 3.11 or later on PATH: https://www.python.org/downloads",
             Tool::Samples => "needs sample files: tests/README.md says where to get them",
             Tool::TsqlParser => "needs Microsoft's T-SQL parser: run .ci/tsql-parser",
-            Tool::Unix => "does not run on Windows: use WSL",
+            Tool::Unix => "needs Unix: on Windows, use WSL",
         }
     }
 

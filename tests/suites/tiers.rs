@@ -37,15 +37,22 @@ fn no_test_is_left_out_on_any_system() {
     }
 }
 
-/// `.ci/run` selects its ignored tests by this prefix, and `.ci/full` all others.
+/// `.ci/run` selects its ignored tests by the prefix `slow_`, and `.ci/full` all others.
 #[test]
-fn the_name_of_a_slow_test_agrees_with_its_reason() {
+fn an_ignored_test_names_its_tier() {
     for file in files_below(&workspace().join("tests/suites"), &["rs"]) {
         let text = std::fs::read_to_string(&file).expect("a source file");
         let lines =
             Vec::from_iter(text.lines().map(str::trim).filter(|line| !line.starts_with("#[cfg_attr")));
         for [before, line] in lines.array_windows() {
             let is_slow = *before == r#"#[ignore = "slow: in .ci/run"]"#;
+            let names_tier =
+                is_slow || ["long: in .ci/full", "on request: "].iter().any(|tier| before.contains(tier));
+            assert!(
+                names_tier || !before.starts_with("#[ignore"),
+                "{}: {before} names no tier",
+                file.display()
+            );
             assert_eq!(is_slow, line.starts_with("fn slow_"), "{}: {line}", file.display());
         }
     }

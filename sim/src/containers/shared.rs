@@ -204,7 +204,7 @@ impl<I: Id, T: fmt::Debug> fmt::Debug for CowIdVec<I, T> {
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
     use crate::model::ids::ResourceId;
 

@@ -77,7 +77,7 @@ impl Hash for WriteLog {
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
 
     #[test]

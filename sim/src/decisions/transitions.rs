@@ -58,7 +58,7 @@ fn is_dependency_or_node_loss(reason: Reason) -> bool {
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
 
     #[test]

@@ -172,7 +172,7 @@ impl Kdc<'_> {
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
     use crate::delegation::account::AccountKind;
     use crate::delegation::directory::Directory;

@@ -105,7 +105,7 @@ fn user_visible_error(
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
 
     #[test]

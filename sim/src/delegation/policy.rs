@@ -73,7 +73,7 @@ impl fmt::Display for KdcUpdate {
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
 
     #[test]

@@ -138,7 +138,7 @@ pub(crate) fn sql_server_spn(fqdn: &str, endpoint: SqlEndpoint<'_>) -> String {
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
 
     #[test]

@@ -202,7 +202,7 @@ pub(crate) fn timer_field_for_event(world: &mut World, event: Event) -> Option<&
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
 
     #[test]

@@ -203,7 +203,7 @@ impl Objection {
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
 
     #[test]

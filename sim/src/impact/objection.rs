@@ -444,7 +444,7 @@ pub fn meaning_of_flaw(kind: FlawKind) -> FlawMeaning {
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
     use crate::model::flaw::FlawEffect;
 

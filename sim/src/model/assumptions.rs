@@ -257,7 +257,7 @@ impl Assumptions {
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
 
     #[test]

@@ -34,7 +34,7 @@ impl DependencyExpression {
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
     use crate::model::ids::Id;
 

@@ -107,7 +107,7 @@ impl CoveredFaults {
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
 
     #[test]

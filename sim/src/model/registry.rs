@@ -39,7 +39,7 @@ pub fn is_at_or_below(key: &str, root: &str) -> bool {
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::is_at_or_below;
 
     #[test]

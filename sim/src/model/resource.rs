@@ -343,7 +343,7 @@ pub fn is_part_of_windows(name: &str, type_name: &str) -> bool {
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
 
     #[test]

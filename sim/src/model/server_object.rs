@@ -270,7 +270,7 @@ pub struct DirectClient {
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
 
     #[test]

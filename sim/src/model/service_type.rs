@@ -393,7 +393,7 @@ pub static SERVICE_TYPES: &[ServiceTypeProperties] = &[
 ];
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
 
     #[test]

@@ -140,7 +140,7 @@ impl NodeStatus {
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
 
     #[test]

@@ -171,7 +171,7 @@ impl fmt::Display for TypicalDuration {
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
 
     #[test]

@@ -42,7 +42,7 @@ impl Transfer {
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
 
     #[test]

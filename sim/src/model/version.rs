@@ -268,7 +268,7 @@ impl fmt::Display for SqlVersion {
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
 
     #[test]

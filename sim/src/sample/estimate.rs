@@ -127,7 +127,7 @@ fn wilson_interval(successes: u64, trials: u64, confidence: Confidence) -> Inter
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
     use crate::sample::tally::{PackageCounts, RunTally};
 

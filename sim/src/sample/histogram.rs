@@ -96,7 +96,7 @@ fn bucket_upper_bound(bucket: u16) -> u64 {
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
 
     #[test]

@@ -231,7 +231,7 @@ fn running_service(estate: &Estate, world: &World, runs: &PackageRuns) -> Option
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
     use crate::model::ids::{Id, PackageId};
     use crate::model::scenario::ServiceTarget;

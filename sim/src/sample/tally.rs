@@ -156,7 +156,7 @@ impl Tally {
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
 
     #[test]

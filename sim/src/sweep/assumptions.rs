@@ -127,7 +127,7 @@ fn changes_verdict(results: &BTreeMap<Combination, Vec<bool>>, assumption: Assum
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
 
     fn verdicts(broken: bool, assumptions: &[Assumption]) -> Verdicts {

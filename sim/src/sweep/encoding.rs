@@ -430,7 +430,7 @@ impl Hasher for StateChunkWriter {
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
 
     fn hashed_bytes(number: &impl Hash) -> Vec<u8> {

@@ -193,7 +193,7 @@ pub fn durations(site: ChoicePoint, nominal: Millis, range: &RangeInclusive<Mill
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
 
     /// Makes three choices, of which the second exists only after one outcome of the first.

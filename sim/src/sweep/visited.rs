@@ -204,7 +204,7 @@ impl BytesInterner {
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
     use std::collections::BTreeSet;
 

@@ -304,7 +304,7 @@ fn add_outcome_damage(
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
     use crate::model::ids::Id;
 

@@ -232,7 +232,7 @@ impl Choices for FixedChoices<'_> {
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
 
     #[test]

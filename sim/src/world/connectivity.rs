@@ -85,7 +85,7 @@ impl CliqueSearch {
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
     use crate::model::ids::Id;
 

@@ -136,7 +136,7 @@ pub struct HealthCheckResults {
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
 
     const INTERVAL: Millis = Millis::seconds(10);

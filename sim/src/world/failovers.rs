@@ -107,7 +107,7 @@ impl Failovers {
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
 
     #[test]

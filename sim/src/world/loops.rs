@@ -60,7 +60,7 @@ impl Streak {
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
 
     #[test]

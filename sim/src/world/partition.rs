@@ -95,7 +95,7 @@ impl World {
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
     use crate::model::ids::Id;
 

@@ -268,7 +268,7 @@ impl Hash for Queue {
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
     use crate::model::ids::ResourceId;
 

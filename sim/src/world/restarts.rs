@@ -64,7 +64,7 @@ impl Restarts {
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
 
     #[test]

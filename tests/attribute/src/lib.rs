@@ -10,7 +10,7 @@ mod keyword {
 
 /// Marks a test, like the built-in attribute. `#[test(thorough)]` leaves it out of the quick tests.
 ///
-/// It knows `#[ignore = "reason"]`, and refuses `#[should_panic]`.
+/// It knows `#[ignore = "reason"]`. It refuses `#[should_panic]`, and a function that returns a value.
 #[proc_macro_attribute]
 pub fn test(arguments: TokenStream, function: TokenStream) -> TokenStream {
     let is_thorough = parse_macro_input!(arguments as Option<keyword::thorough>).is_some();

@@ -71,7 +71,7 @@ fn only_the_dr_replica_is_blamed_for_its_collation() {
     );
 }
 
-#[test]
+#[test(thorough)]
 fn with_one_site_it_tests_the_other_node() {
     let plan = shipped("replica-pair").plan("--change dr-test").1;
     assert_eq!(
@@ -80,7 +80,7 @@ fn with_one_site_it_tests_the_other_node() {
     );
 }
 
-#[test]
+#[test(thorough)]
 fn options_choose_the_target_and_the_roles() {
     let change = with_second_group("");
     let failovers = |options: &str| {
@@ -140,7 +140,7 @@ fn an_instance_that_would_not_start_blocks_the_test_with_the_cause() {
     assert!(said.code == 1 && cause.contains("tempdb folder"), "{}", said.out);
 }
 
-#[test]
+#[test(thorough)]
 fn a_replica_can_be_removed_from_a_copy_that_still_lists_what_it_lacked() {
     let lacking = "server-object = [{ kind = 'login', name = 'shop', availability-group = 'Orders AG', missing-on = ['N3'] }]";
     let pair = replicas(&[("N1", AUTOMATIC), ("N2", AUTOMATIC)]);

@@ -124,7 +124,7 @@ fn slow_every_command_says_once_what_holds_for_all_groups() {
     assert!(checklist.find("[G2] FAILOVER").unwrap() < checklist.find("[G10] FAILOVER").unwrap());
 }
 
-#[test]
+#[test(thorough)]
 fn groups_with_suspended_databases_of_their_own_are_one_problem_and_one_row() {
     let estate = (1..=3).fold(faulty(3, &[&[SUSPENDED]]), |text, number| {
         text.replacen(

@@ -186,7 +186,7 @@ fn mistakes_are_cured_or_named_and_each_change_is_needed() {
     assert_eq!(seen.len(), MISTAKES.len());
 }
 
-#[test]
+#[test(thorough)]
 fn each_shipped_estate_has_nothing_to_fix_or_leads_with_its_mistake() {
     const NO_WITNESS: &str = "N1 or N2";
     let others = [

@@ -88,7 +88,7 @@ fn only_decisions_remain_and_no_repair_by_hand_makes_a_plan_stale() {
     assert_laws(&Vec::from_iter(seeds.map(|seed| layouts[seed as usize % 2].draw(seed))), 4);
 }
 
-#[test(thorough)]
+#[test]
 fn an_instance_gets_one_step_for_all_groups_and_the_plan_says_what_it_turns_on() {
     let faults = ["permissions of SYSTEM", "disabled login", "missing login", "paused node"];
     let (said, plan) = Catalogue::of(TwoGroups).cluster(&faults).plan("--change fix");
@@ -98,7 +98,7 @@ fn an_instance_gets_one_step_for_all_groups_and_the_plan_says_what_it_turns_on()
     assert!(["on purpose", "web_app", "node N2"].iter().all(|words| notice.contains(words)), "{notice}");
 }
 
-#[test]
+#[test(thorough)]
 fn decisions_get_no_step_and_hold_up_no_other() {
     let faults = ["paused for a restart", "suspended by SQL Server", "two SIDs", "disabled login"];
     let (said, plan) = Catalogue::of(TwoGroups).cluster(&faults).plan("--change fix");
@@ -106,7 +106,7 @@ fn decisions_get_no_step_and_hold_up_no_other() {
     assert!(plan["origin"]["problems"].to_string().contains("ALTER USER"), "{}", said.out);
 }
 
-#[test]
+#[test(thorough)]
 fn no_plan_drops_a_login_that_another_group_uses() {
     let layout = Catalogue::of(TwoGroups);
     let replaced = "server-object = [{ name = 'Sales/shop_app', differs-on = [] }]";
@@ -132,7 +132,7 @@ fn the_gate_accepts_repairs_in_any_order_and_names_the_first_open_step() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn the_gate_accepts_a_vote_that_is_back_and_no_other_setting() {
     let layout = Catalogue::of(GroupOnInstance);
     let then = ["no failover", "node = [{ name = 'N3', node-weight = 0 }]"];
@@ -140,7 +140,7 @@ fn the_gate_accepts_a_vote_that_is_back_and_no_other_setting() {
     assert!(code != 0 && text.contains("SameSubnetThreshold") && !text.contains("NodeWeight"), "{text}");
 }
 
-#[test]
+#[test(thorough)]
 fn no_refusal_asks_for_a_fault_to_be_put_back() {
     let cases: [(&str, &str, &[&str]); 3] = [
         ("fix", "paused node", &["paused for a restart"]),
@@ -206,7 +206,7 @@ fn assert_upgraded_node_stays_closed(faults: &[Fault]) -> usize {
     closing_faults
 }
 
-#[test]
+#[test(thorough)]
 fn a_fix_plan_does_not_resume_or_reconnect_an_upgraded_automatic_partner() {
     let mut faults = Fault::of(&[TwoGroups]);
     faults.retain(|fault| ["suspended by a user", "stopped endpoint"].contains(&fault.name.as_str()));
@@ -220,7 +220,7 @@ fn slow_no_fix_plan_opens_automatic_failover_to_an_upgraded_node() {
     assert!(assert_upgraded_node_stays_closed(&faults) > 20);
 }
 
-#[test]
+#[test(thorough)]
 fn an_upgraded_replica_is_resumed_once_it_has_manual_failover() {
     let layout = Catalogue::of(TwoGroups);
     let mut faults = vec![upgrade_of_n2(TwoGroups), "suspended by a user"];
@@ -236,7 +236,7 @@ fn an_upgraded_replica_is_resumed_once_it_has_manual_failover() {
     );
 }
 
-#[test]
+#[test(thorough)]
 fn a_fix_plan_has_no_step_for_the_agent_or_the_logins_of_a_stopped_instance() {
     for agent in ["stopped = true", "start-type = 'Disabled'"] {
         let services =

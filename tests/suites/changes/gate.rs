@@ -60,7 +60,7 @@ fn what_does_not_affect_the_plan_lets_it_go() {
     assert!(said.code == 0 && said.out.contains(r#"login "shop" is missing on N3"#), "{said:?}");
 }
 
-#[test]
+#[test(thorough)]
 fn a_new_warning_is_shown_with_the_go_and_a_fact_that_the_export_lacks_is_refused() {
     let change = failover("", "");
     let said = gate(&change, "", &flaws::group("lacks-clr = ['Orders']", ""));
@@ -84,7 +84,7 @@ fn only_an_import_warning_that_the_approver_has_not_seen_is_shown() {
     assert!(said.code == 0 && !said.out.contains("import warning"), "{said:?}");
 }
 
-#[test]
+#[test(thorough)]
 fn an_override_covers_only_the_problems_that_were_approved() {
     let lacking = |names| missing_logins(names, "N2");
     let change = failover("", &lacking(&["shop"]));
@@ -100,7 +100,7 @@ fn an_override_covers_only_the_problems_that_were_approved() {
     assert_no_go(&ask("redo-time = 14400"), "of redo");
 }
 
-#[test]
+#[test(thorough)]
 fn a_replica_that_the_script_would_wait_for_in_vain_stops_the_plan() {
     let change = groups::between(&[], &[&primary("N2")]);
     let suspended = groups::with_keys(["", "", "synchronization-state = 'NOT SYNCHRONIZING'"]);

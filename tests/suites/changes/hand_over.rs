@@ -64,7 +64,7 @@ fn the_checklist_of_a_patch_names_the_update_and_has_each_step_in_order() {
     );
 }
 
-#[test]
+#[test(thorough)]
 fn the_gate_takes_only_the_script_of_the_plan_with_or_without_a_signature() {
     let change =
         TestFolder::of("m2w", "", "resource = [{ name = 'App', restart-delay = 100 }]").handed_over("");

@@ -232,7 +232,7 @@ fn by_plan(key: Key, value: &Json) -> Outcome {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn set_and_plan_report_the_same_interruption() {
     compare_interruptions(|effect| effect != SettingEffect::AppliesImmediately);
 }
@@ -287,7 +287,7 @@ fn set_plan_and_serve_refuse_the_same_values() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn a_value_that_leaves_a_role_unable_to_start_is_refused_by_set_and_plan() {
     for (key, value) in [
         (Key::Address, json!("203.0.113.5")),
@@ -362,7 +362,7 @@ fn diff_shows_each_key_and_ignores_its_unit() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn redact_keeps_each_key_and_no_name_in_it() {
     for (key, value) in samples() {
         let mut original = only(key, &value);

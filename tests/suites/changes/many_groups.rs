@@ -75,7 +75,7 @@ fn the_shortcuts_hide_no_late_recovery_and_no_doubt_about_quorum() {
     assert_shortcuts_change_nothing(&without_majority, "what-if", "dll-hang G1");
 }
 
-#[test]
+#[test(thorough)]
 fn a_series_of_disabled_logins_is_planned_as_each_would_be_alone() {
     let mut text = estate_with_groups(2, &[]);
     for number in 0..8 {
@@ -101,7 +101,7 @@ fn a_series_of_disabled_logins_is_planned_as_each_would_be_alone() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn a_series_of_moves_hides_no_clash_of_drive_letters() {
     for last_letter in ['P', 'E'] {
         let mut text =
@@ -133,7 +133,7 @@ fn only_nodes_that_differ_in_nothing_are_identical() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn like_steps_are_shown_as_one_and_an_odd_group_stands_out() {
     let change = TestFolder::between(&estate_with_groups(7, &[(7, 3)]), "");
     let (said, plan) = change.plan(PATCH);
@@ -183,7 +183,7 @@ fn slow_a_block_of_the_checklist_changes_all_groups_or_none() {
     );
 }
 
-#[test]
+#[test(thorough)]
 fn a_server_that_lags_in_every_group_is_named_once() {
     let change =
         TestFolder::between(&estate_with_groups(3, &[]).replace("# N3", "\nestimated-data-loss = 3600"), "");
@@ -280,7 +280,7 @@ fn a_replica_that_gets_no_data_is_a_problem_and_not_a_warning_too() {
     assert_eq!(shown.to_lowercase().matches("n3 of g1 is not synchronizing").count(), 1, "{shown}");
 }
 
-#[test]
+#[test(thorough)]
 fn a_question_about_one_database_gets_no_cause_from_another_group() {
     let change = TestFolder::between(&estate_with_groups(2, &[(2, 5)]), "");
     for (database, word) in [("D1", "\"NO CAUSE FOUND\""), ("D2", "\"FOUND\"")] {

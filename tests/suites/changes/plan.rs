@@ -90,7 +90,7 @@ fn a_new_error_closes_the_gate_and_an_older_one_does_not() {
     assert_plan(&TestFolder::of("ssis-same-role", flaw, SHARE_FOR_DISK), 0, "Existing error SSIS010");
 }
 
-#[test]
+#[test(thorough)]
 fn a_promise_that_held_closes_the_gate_whichever_estate_makes_it() {
     for (current, desired) in [(PROMISE, PROMISE), (PROMISE, ""), ("", PROMISE)] {
         assert_plan(
@@ -112,7 +112,7 @@ fn a_promise_that_held_closes_the_gate_whichever_estate_makes_it() {
     );
 }
 
-#[test]
+#[test(thorough)]
 fn a_failure_needs_a_way_on_or_back() {
     assert_plan(
         &TestFolder::of("ssis-same-role", "", NO_WITNESS),
@@ -139,7 +139,7 @@ fn a_failure_needs_a_way_on_or_back() {
     );
 }
 
-#[test]
+#[test(thorough)]
 fn what_works_here_and_not_on_the_next_node_closes_the_gate() {
     let accepted =
         "checkpoint = false\nnode = [{ name = 'N2', registry = 'shipped:estates/k2/default.reg' }]";
@@ -280,7 +280,7 @@ fn stored(name: &str) -> (TestFolder, String) {
     (change, serde_json::from_str::<Value>(&text).unwrap()["hash"].as_str().unwrap().to_owned())
 }
 
-#[test]
+#[test(thorough)]
 fn a_plan_of_an_earlier_version_keeps_its_hash() {
     let (change, hash) = stored("patch");
     assert_says(&change, &format!("gate @plan.json --approved {hash} --current shipped:m2w"), 0, "GO  ");
@@ -301,7 +301,7 @@ fn a_plan_without_a_version_that_copies_no_packages_is_stale() {
     assert_says(&change, "plan @plan.json -o @again.json", 0, "READY  ");
 }
 
-#[test]
+#[test(thorough)]
 fn a_stored_patch_plan_keeps_its_hash_and_its_time_and_now_asks_for_a_confirmation() {
     let (change, hash) = stored("patch-since");
     assert_says(&change, &format!("gate @plan.json --approved {hash} --current shipped:m2w"), 0, "GO  ");
@@ -328,7 +328,7 @@ fn a_plan_from_before_run_sql_keeps_its_hash_and_runs_no_statement() {
     assert!(!change.read("again/apply.ps1").contains("NoRunSql  = $true"));
 }
 
-#[test]
+#[test(thorough)]
 fn a_plan_that_makes_a_listener_with_cmdlets_is_stale() {
     let (change, _) = stored("listener-by-cmdlets");
     assert_says(&change, "apply @plan.json", 3, "Add-ClusterResource");
@@ -380,7 +380,7 @@ fn neither_an_export_nor_the_script_of_another_plan_is_replaced() {
     assert_says(&change, "plan @current.toml @desired.toml -o @cluster.json", 2, "not a plan");
 }
 
-#[test]
+#[test(thorough)]
 fn a_plan_carries_no_secret_that_it_does_not_need() {
     let secrets = "resource = [{ name = 'App', startup-parameters = '-p hunter2' }]\nnode = [{ name = 'N1', registry = 'n1.reg' }]";
     let change = TestFolder::of("m2w", secrets, ONLY_N1);
@@ -432,7 +432,7 @@ fn nothing_goes_offline_for_good_unless_the_desired_estate_says_so() {
     );
 }
 
-#[test]
+#[test(thorough)]
 fn ssis_is_not_missed_on_a_node_whose_services_were_not_read() {
     let finds = |keys: &str| {
         TestFolder::of("ssis-before", &format!("node = [{{ name = 'N2', service = false{keys} }}]"), "")
@@ -443,7 +443,7 @@ fn ssis_is_not_missed_on_a_node_whose_services_were_not_read() {
     assert!(finds("") && !finds(", unknown = ['service']"));
 }
 
-#[test]
+#[test(thorough)]
 fn a_role_without_a_stated_owner_moves_only_if_it_must() {
     let (unstated, only_n2) = ("group = [{ name = 'G', owner-node = false }]", ONLY_N1.replace("N1", "N2"));
     assert_plan(
@@ -498,7 +498,7 @@ fn an_address_must_be_able_to_come_online() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn sql_server_keeps_its_disks_and_a_witness_is_on_the_network() {
     let k2 = estate("ssis-same-role", &[]);
     assert_plan(
@@ -518,7 +518,7 @@ fn sql_server_keeps_its_disks_and_a_witness_is_on_the_network() {
     );
 }
 
-#[test]
+#[test(thorough)]
 fn a_person_drains_the_node_of_a_replica() {
     let script = |shipped| TestFolder::of(shipped, "", "").handed_over("--change patch").read("apply.ps1");
     assert!(script("ssis-same-role").contains("| Suspend-ClusterNode"));
@@ -529,7 +529,7 @@ fn a_person_drains_the_node_of_a_replica() {
     );
 }
 
-#[test]
+#[test(thorough)]
 fn a_title_names_all_that_changes_its_role() {
     let both = "group = [{ name = 'H', owner-node = 'N1' }]
         resource = [{ name = 'Data', type = 'Physical Disk', group = 'G' },

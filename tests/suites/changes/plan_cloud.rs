@@ -56,7 +56,7 @@ fn a_probe_changes_with_its_port_and_clients_are_cut_off_meanwhile() {
     assert!(plan["warnings"].as_array().unwrap().iter().any(|one| one["kind"] == "unreachable"));
 }
 
-#[test]
+#[test(thorough)]
 fn an_address_is_assigned_to_its_machine_and_goes_to_its_successor() {
     assert_eq!(
         outside(&plan_of(SUBNET_EACH, "10.2.0.20", "10.2.0.21")),
@@ -66,13 +66,13 @@ fn an_address_is_assigned_to_its_machine_and_goes_to_its_successor() {
     assert_eq!(outside(&plan_of(SUBNET_EACH, "W2", "W3"))[1], handover);
 }
 
-#[test]
+#[test(thorough)]
 fn other_changes_in_a_cloud_need_nobody_there() {
     let plan = plan_of(BALANCED, "failover-threshold = 6", "failover-threshold = 7");
     assert_eq!((&plan["answer"]["verdict"], plan["steps"].as_array().unwrap().len()), (&"yes".into(), 1));
 }
 
-#[test]
+#[test(thorough)]
 fn a_listener_is_not_made_anew_without_a_probe_port_that_was_not_read() {
     let unread = BALANCED.replace("probe-port = 59999", "unknown = ['probe-port']");
     let plan = plan_of(&unread, "dns-name = 'crmlsn'", "dns-name = 'saleslsn'");
@@ -80,7 +80,7 @@ fn a_listener_is_not_made_anew_without_a_probe_port_that_was_not_read() {
     assert!(plan["gate"]["unread"].to_string().contains("ProbePort"), "{:#}", plan["gate"]);
 }
 
-#[test]
+#[test(thorough)]
 fn a_new_name_of_a_clustered_instance_cuts_off_its_clients() {
     let current = include_str!("../../fixtures/clustered-primary.toml");
     let alone = current

@@ -29,7 +29,7 @@ fn kinds(list: &Value) -> Vec<&str> {
     items(list).iter().map(|one| one["kind"].as_str().unwrap()).collect()
 }
 
-#[test]
+#[test(thorough)]
 fn ordinary_changes_are_rehearsed_statements_with_a_way_back() {
     let all = ordinary();
     assert!(all.len() >= 20);
@@ -57,7 +57,7 @@ fn ordinary_changes_are_rehearsed_statements_with_a_way_back() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn the_undo_of_a_removal_joins_the_old_copies() {
     let plan = between(&[], &[&resource("Orders AG", "databases = ['Orders']")]).plan("").1;
     let expected = [
@@ -68,7 +68,7 @@ fn the_undo_of_a_removal_joins_the_old_copies() {
     assert_statements("undo", &statements(&plan, "undo_sql"), &expected);
 }
 
-#[test]
+#[test(thorough)]
 fn a_release_gets_only_the_statements_that_it_has() {
     let old = "sql-server = '2014'";
     let plan = between(&[old], &[old, STOCK]).plan("").1;
@@ -86,7 +86,7 @@ fn a_release_gets_only_the_statements_that_it_has() {
     assert_eq!(plan["interruptions"][0]["waits_for_person"], true);
 }
 
-#[test]
+#[test(thorough)]
 fn a_database_moves_to_a_new_group_only_on_its_primary() {
     let to_new_group = |node: &str| {
         let group = format!(
@@ -287,14 +287,14 @@ fn a_plan_names_the_clients_that_it_locks_out() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn a_primary_that_is_lost_during_seeding_has_no_partner() {
     let plan = between(&[], &[STOCK]).plan("").1;
     assert!(plan["steps"][0]["failures"][1].as_str().unwrap().contains("a forced failover can lose data"));
     assert_eq!(kinds(&plan["warnings"]), ["seeding"]);
 }
 
-#[test]
+#[test(thorough)]
 fn a_member_of_a_distributed_group_is_not_fully_rehearsed() {
     let member = resource("Orders AG", "distributed-group = 'Wide'");
     let plan = between(&[&member], &[&member, &primary("N2")]).plan("").1;
@@ -357,7 +357,7 @@ fn basic_plan([first, second]: [&str; 2], primary: &str) -> Value {
     TestFolder::between(BASIC, &desired).plan("--override accepted").1
 }
 
-#[test]
+#[test(thorough)]
 fn a_basic_group_gives_up_a_replica_before_it_gets_another() {
     let plan = basic_plan(["S1", "S3"], "S1");
     assert_eq!(step_titles(&plan), ["Remove the replica S2 from App", "Add the replica S3 to App"]);
@@ -383,7 +383,7 @@ fn a_basic_group_gives_up_a_replica_before_it_gets_another() {
     );
 }
 
-#[test]
+#[test(thorough)]
 fn standard_edition_gets_only_what_it_has() {
     let second_group = (BASIC.replace("group = [", "group = [{ name = 'HR', owner-node = 'S1' }, "))
         .replace("resource = [", "resource = [{ name = 'HR', type = 'SQL Server Availability Group', group = 'HR', databases = ['HR'] },")
@@ -418,7 +418,7 @@ fn secondaries_get_a_new_account_first_in_any_order_of_the_tables() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn a_listener_that_is_made_anew_keeps_its_ipv6_address() {
     let both = "resource = [{ name = 'Orders IPv6', type = 'IPv6 Address', group = 'Orders', address = '2001:db8::50', network = 'Main network' },
         { name = 'ORDLSN', depends-on = '[Orders IP Main] or [Orders IP Recovery] or [Orders IPv6]' }]";
@@ -428,7 +428,7 @@ fn a_listener_that_is_made_anew_keeps_its_ipv6_address() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn a_group_follows_its_clustered_primary_to_another_subnet_without_a_failover() {
     let current = include_str!("../../fixtures/clustered-primary.toml");
     let plan =
@@ -437,7 +437,7 @@ fn a_group_follows_its_clustered_primary_to_another_subnet_without_a_failover() 
     assert!(!statements(&plan, "sql").concat().contains("FAILOVER"), "{:#?}", step_titles(&plan));
 }
 
-#[test]
+#[test(thorough)]
 fn a_plan_names_the_rights_for_its_undo_and_what_that_does_not_restore() {
     let plan = between(&[], &[&replicas(&[("N1", AUTOMATIC), ("N2", AUTOMATIC)])]).plan("").1;
     let removed = items(&plan["sql"]["instances"]).iter().find(|one| one["name"] == "N3").unwrap();

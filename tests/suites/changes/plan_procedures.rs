@@ -65,7 +65,7 @@ fn files_move_while_their_user_is_offline_and_before_their_disk_goes() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn a_disk_is_renamed_only_if_the_user_says_so() {
     let change = TestFolder::of(FCI, "", &new_disk("L:"));
     assert!(each(&change.plan("").1["warnings"], "kind").contains(&json!("disk-taken-as-new")));
@@ -119,7 +119,7 @@ fn sql_server_restarts_when_another_resource_takes_the_place_of_its_address_or_n
     }
 }
 
-#[test]
+#[test(thorough)]
 fn a_network_comes_and_goes_with_its_only_node() {
     let west = "node = [{ name = 'A3' }]
         network = [{ name = 'Old', nodes = ['A1', 'A2'] }, { name = 'New', nodes = ['A1', 'A2'] }, { name = 'West', address = '203.0.113.0', address-mask = '255.255.255.0', nodes = ['A3'] }]
@@ -242,7 +242,7 @@ fn a_patch_plan_has_the_risks_and_the_doubts_of_what_if() {
     assert!(list.contains("While A2 is paused or down, the whole cluster could stop if A1"), "{list}");
 }
 
-#[test]
+#[test(thorough)]
 fn a_release_without_cmdlets_gets_no_script() {
     let old = "windows-server = '2008'\nsql-server = '2008'";
     let plan = plan(old, "group = [{ name = 'SQL', owner-node = 'A2' }]");

@@ -129,7 +129,7 @@ fn the_rehearsal_waits_for_a_replica_only_in_a_step_that_waits_for_it() {
     assert!(step["open_ended"] == true && !awaited(step, "results").is_empty(), "{step:#}");
 }
 
-#[test]
+#[test(thorough)]
 fn an_outage_that_lasts_as_long_as_an_update_has_no_figure() {
     let required = "resource = [{ name = 'Sales AG', required-synchronized-secondaries-to-commit = 1 }]";
     let (said, plan) =
@@ -158,7 +158,7 @@ fn a_failover_past_the_partner_says_why() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn a_person_looks_at_unlisted_replicas_before_an_eviction_and_after_an_update() {
     let unlisted = |patch: &str| {
         sales(&[], &format!("resource = [{{ name = 'Sales AG', possible-owners = ['N1', 'N2'] }}]\n{patch}"))
@@ -208,7 +208,7 @@ fn an_asynchronous_secondary_is_synchronous_only_for_the_night() {
     );
 }
 
-#[test]
+#[test(thorough)]
 fn the_cluster_moves_a_clustered_primary() {
     assert_eq!(
         steps(&patch(&estate("clustered-replica", &[]))),
@@ -280,7 +280,7 @@ fn a_synchronous_replica_makes_room_only_at_the_limit() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn another_primary_is_a_planned_failover() {
     let owners = "group = [{ name = 'Sales', owner-node = 'N2', preferred-owners = ['N2'] }]
         resource = [{ name = 'Sales AG', possible-owners = ['N2'] }]";
@@ -294,7 +294,7 @@ fn another_primary_is_a_planned_failover() {
     );
 }
 
-#[test]
+#[test(thorough)]
 fn no_difference_of_a_replica_is_ignored() {
     const N3: &str = "node = [{ name = 'N3' }]";
     let current = sales(&[MANUAL, MANUAL], N3);

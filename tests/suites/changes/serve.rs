@@ -6,7 +6,7 @@ use callboard_tests::served::{run_script, serve_requests};
 
 use serde_json::json;
 
-#[test]
+#[test(thorough)]
 fn a_property_that_is_not_simulated_reads_as_it_was_set() {
     let set = json!({ "do": "set", "of": "ClusterGroup", "name": "SQLG", "property": "Description", "value": "Ticket 42" });
     let said = serve_requests("shipped:k2", &[json!({ "do": "sync" }), set]);
@@ -58,7 +58,7 @@ fn microsofts_order_ends_online_with_the_old_configuration() {
     );
 }
 
-#[test]
+#[test(thorough)]
 fn a_state_file_belongs_to_one_estate_and_nothing_else_is_written_to() {
     let change = TestFolder::of("ssis-same-role", "", "");
     change.write("k2.state", "");

@@ -238,7 +238,7 @@ fn a_database_reaches_a_secondary_by_seeding_or_by_a_restore() {
     assert_eq!(group.unwrap().to_string(), r#"["Orders", "Stock"]"#);
 }
 
-#[test(thorough)]
+#[test]
 fn a_missing_database_is_read_from_an_estate_and_written_to_an_export() {
     let first = dialog(THREE, "", "N2> ALTER DATABASE Billing SET HADR OFF");
     talk(
@@ -375,7 +375,7 @@ fn standard_edition_has_its_limits_and_a_german_server_its_own_login() {
     talk(&TestFolder::between(&german, ""), &Value::Null, dialog);
 }
 
-#[test]
+#[test(thorough)]
 fn a_state_from_before_sql_server_was_simulated_replays_without_catching_up() {
     let change = TestFolder::of(THREE, "", "");
     let power_off = json!({ "do": "power-off", "name": "N1", "wait": -1 });
@@ -398,7 +398,7 @@ fn each_instance_has_its_own_release() {
 
 /// Whatever was done before: a failover is refused unless the views show the replica ready, and a process that
 /// opens the state sees what the first one saw.
-#[test]
+#[test(thorough)]
 fn views_failovers_and_the_state_file_agree_after_any_statements() {
     let steps = [
         "#> ALTER DATABASE Orders SET HADR SUSPEND",
@@ -474,7 +474,7 @@ fn a_contained_group_is_created_again_only_from_its_old_system_databases() {
     dialog(THREE, patch, &lines.join("\n"));
 }
 
-#[test]
+#[test(thorough)]
 fn a_routing_list_shares_the_load_only_since_2016() {
     let statements =
         "N1> ALTER AG MODIFY REPLICA ON 'N2' WITH (SECONDARY_ROLE (READ_ONLY_ROUTING_URL = 'TCP://n2:1433'))

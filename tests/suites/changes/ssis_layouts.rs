@@ -23,7 +23,7 @@ fn keep_desired(change: &TestFolder, plan: &Value, folder: &str) {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn the_procedure_is_planned_from_an_export_and_copies_the_packages_before_ssis_starts() {
     let plan = plan(&erp(&[]), &format!("shipped:erp.json {SAME}"));
     let titles = step_titles(&plan);
@@ -158,7 +158,7 @@ fn local_packages_are_lost_by_a_move_unless_the_folder_is_setups_and_not_known_t
     }
 }
 
-#[test]
+#[test(thorough)]
 fn the_double_hop_of_the_assumed_workstation_fails_a_check_only_if_it_is_named() {
     let change = TestFolder::of(
         "ssis-own-role",
@@ -243,7 +243,7 @@ fn with_second_server(first: &str, second: &str) -> TestFolder {
     change
 }
 
-#[test]
+#[test(thorough)]
 fn a_layout_plan_keeps_a_share_and_removes_the_dead_folder_of_setup() {
     let change = with_second_server(".", "ERPSQL");
     change.write("local.ini.xml", &change.read("local.ini.xml").replace(r"..\Packages", r"\\FS1\etl"));

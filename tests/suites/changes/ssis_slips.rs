@@ -67,7 +67,7 @@ fn first_words_of_steps(plan: &Json) -> Vec<&str> {
     steps.map(|step| step["title"].as_str().unwrap().split(' ').next().unwrap()).collect()
 }
 
-#[test]
+#[test(thorough)]
 fn only_a_stale_or_unread_checkpoint_is_renewed() {
     let renewal = ["Remove", "Add", "Bring"];
     for (copy, steps) in
@@ -86,7 +86,7 @@ fn only_a_stale_or_unread_checkpoint_is_renewed() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn an_unread_entry_is_not_saved_over_the_checkpoint() {
     let files = offline_cluster(&[("registry = \"right.reg\",", "")]);
     assert!(files.run("validate @current.toml").out.contains("check the ServiceConfigFile entry"));
@@ -109,7 +109,7 @@ fn a_stray_file_of_the_passive_node_does_not_break_the_owner() {
     assert!(said.starts_with("YES") && !said.contains("wrong configuration"), "{said}");
 }
 
-#[test]
+#[test(thorough)]
 fn an_empty_leftover_folder_is_not_the_intended_store() {
     let files =
         offline_cluster(&[ONLINE, ("folder = [", r"folder = [{ path = 'P:\Etl', packages = ['Load'] }, ")]);
@@ -163,7 +163,7 @@ fn a_plan_keeps_the_stores_of_each_file_that_it_replaces() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn the_checklist_copies_from_each_node_and_resumes_the_jobs_both_ways() {
     let said = files_of_guide(str::to_owned).run("plan @current.toml --change fix --format checklist").out;
     let (forward, back) = said.split_once("## Steps").unwrap().1.split_once("## Rollback steps").unwrap();
@@ -171,7 +171,7 @@ fn the_checklist_copies_from_each_node_and_resumes_the_jobs_both_ways() {
     assert!(forward.contains("resume the SSIS jobs") && back.contains("resume the SSIS jobs"), "{said}");
 }
 
-#[test]
+#[test(thorough)]
 fn an_unresolved_sid_is_no_denial() {
     for (entry, is_denied) in [("S-1-5-21-1-2-3-1001", false), (r"CORP\Others", true)] {
         let client = "client = [{ name = 'PC', computer = 'PC', user = 'CORP\\kim' }]\ncheckpoint =";
@@ -182,7 +182,7 @@ fn an_unresolved_sid_is_no_denial() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn a_second_server_with_its_own_number_and_instance_gets_no_suggestion() {
     let files = offline_cluster(&[ONLINE]);
     let sound = files.read("MsDtsSrvr.ini.xml");
@@ -193,7 +193,7 @@ fn a_second_server_with_its_own_number_and_instance_gets_no_suggestion() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn two_resources_on_two_nodes_are_not_told_to_part() {
     let said =
         callboard_tests::callboard(&["validate", "shipped:two-services-one-node", "--only", "SSIS023"]).out;

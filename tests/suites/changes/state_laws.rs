@@ -46,7 +46,7 @@ fn assert_states_are_validated_alike(text: &str) -> usize {
     count
 }
 
-#[test]
+#[test(thorough)]
 fn a_state_gets_the_findings_and_the_model_of_an_estate_that_was_written_anew() {
     let tidy = (0..4).map(|seed| healthy_estate(&drawn::bytes(seed, 99)));
     let untidy = (0..6).map(|seed| estates::made(&drawn::bytes(seed, 400)).estate());

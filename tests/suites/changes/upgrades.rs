@@ -66,7 +66,7 @@ fn windows_goes_node_by_node_and_the_level_rises_last() {
     assert_eq!(each(&plan["steps"], "title").last(), Some(&raise));
 }
 
-#[test]
+#[test(thorough)]
 fn sql_server_goes_first_if_the_new_windows_does_not_support_the_old_one() {
     let plan = plan(PAIR, &[&releases("2019", "2016")], &[&releases("2022", "2019")]);
     assert_eq!(
@@ -107,7 +107,7 @@ fn setup_moves_a_failover_cluster_instance_once_half_of_its_nodes_are_upgraded()
     assert_eq!(each(&plan["warnings"], "kind"), ["databases-upgraded", "single-owner"]);
 }
 
-#[test]
+#[test(thorough)]
 fn new_servers_join_with_the_new_releases() {
     let current = estate(PAIR, &[&releases("2016", "2019")]);
     let desired = estate(PAIR, &[&releases("2019", "2022")]).replace("N1", "M1").replace("N2", "M2");
@@ -122,7 +122,7 @@ fn new_servers_join_with_the_new_releases() {
     );
 }
 
-#[test]
+#[test(thorough)]
 fn a_release_that_cannot_follow_or_is_not_supported_closes_the_gate() {
     for (from, to, reason) in [
         (("2016", "2019"), ("2022", "2019"), "release-cannot-follow"),
@@ -138,14 +138,14 @@ fn a_release_that_cannot_follow_or_is_not_supported_closes_the_gate() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn the_same_releases_written_in_another_way_are_no_change() {
     let on_nodes =
         "node = [{ name = 'N1', sql-server = '2022' }, { name = 'N2', sql-server = 'SQL Server 2022' }]";
     assert_eq!(plan(PAIR, &[on_nodes], &[&releases("2019", "2022")])["steps"], json!([]));
 }
 
-#[test]
+#[test(thorough)]
 fn a_new_subnet_takes_the_roles_ahead_and_can_be_undone_until_the_listener_loses_its_old_address() {
     let plan = new_subnet(&estate(PAIR, &[NETWORK]));
     assert_eq!(
@@ -198,7 +198,7 @@ fn nothing_fails_over_or_back_to_an_older_release() {
     );
 }
 
-#[test]
+#[test(thorough)]
 fn a_recovery_prefers_a_secondary_that_still_gets_data() {
     let upgraded = "node = [{ name = 'N1', sql-server = '2022' }, { name = 'N3', sql-server = '2022' }]";
     let answer = what_if("two-data-centers", upgraded, "node-power-off N1");

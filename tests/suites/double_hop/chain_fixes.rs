@@ -32,7 +32,7 @@ fn edits(fix: &Value) -> Vec<String> {
     fix["edits"].as_array().unwrap().iter().map(line).collect()
 }
 
-#[test]
+#[test(thorough)]
 fn the_spn_of_an_alias_goes_to_the_pool_account_whoever_has_it_now() {
     let has_it = json!({ "service-principal-name": [ALIAS] });
     for accounts in [json!({}), json!({ "old": has_it }), json!({ "old": has_it, "older": has_it })] {
@@ -90,7 +90,7 @@ fn a_cname_whose_alias_has_the_spn_becomes_an_a_record() {
     assert_eq!(edits(&chain(&case)["fixes"][0]), ["call cname-of = null"]);
 }
 
-#[test]
+#[test(thorough)]
 fn a_list_replaces_unconstrained_delegation() {
     let chain = chain(&json!({
         "chain": [{ "kind": "iis" }, { "kind": "sql-server" }],
@@ -123,7 +123,7 @@ fn remoting_without_credentials_opens_no_session() {
     );
 }
 
-#[test]
+#[test(thorough)]
 fn a_resource_based_setting_comes_before_another_service_account() {
     let chain = chain(
         &json!({ "chain": [{ "kind": "sql-server", "account": r"CONTOSO\sql" }, { "kind": "file-share" }] }),
@@ -132,7 +132,7 @@ fn a_resource_based_setting_comes_before_another_service_account() {
     assert!(chain["fixes"][1]["change"].as_str().unwrap().contains(r#"run "S1" as NETWORK SERVICE"#));
 }
 
-#[test]
+#[test(thorough)]
 fn the_answer_and_the_list_of_fixes_say_how_to_impersonate() {
     let said = callboard(&["hop", "shipped:aspnet-core-to-sql-server", "--show", "fixes"]).out;
     let (answer, fixes) = said.split_once("Fixes for").unwrap();
@@ -152,7 +152,7 @@ fn the_msdb_of_a_replica_is_no_package_store() {
     assert_eq!(said.code, 0);
 }
 
-#[test]
+#[test(thorough)]
 fn fail_on_counts_the_refused_ssis_requests_of_stated_clients() {
     let code = |options: &[&str]| callboard(&[&["hop", "shipped:k2d"], options].concat()).code;
     assert_eq!(code(&[]), 0);

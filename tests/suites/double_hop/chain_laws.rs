@@ -180,7 +180,7 @@ fn the_order_of_tables_and_a_redaction_change_no_result() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn a_change_to_the_domain_is_answered_like_the_estate_that_has_it() {
     for estate in thinned(estates().step_by(3)) {
         let said = ask(
@@ -223,7 +223,7 @@ fn what_if_and_sweep_say_no_exactly_where_hop_finds_a_chain_broken_by_a_failover
     assert!(broken >= 3);
 }
 
-#[test]
+#[test(thorough)]
 fn another_service_account_without_the_spn_is_a_no() {
     let mut case = rule_cases().into_iter().find(|case| case["cluster"] == "instance").unwrap();
     case["chain"] = json!([{ "kind": "sql-server", "resource": "SQL" }]);

@@ -50,7 +50,7 @@ fn each_key_has_a_row_and_an_example_and_each_kind_a_row() {
     }
 }
 
-#[test(thorough)]
+#[test]
 fn each_shipped_chain_is_listed_fails_and_has_a_safe_fix() {
     let page = page();
     for file in std::fs::read_dir(workspace().join("scenarios/estates/double-hop")).unwrap() {

@@ -16,7 +16,7 @@ fn in_short(chain: &Value) -> String {
     format!("{}: {}{detail}", protocols.join(" "), chain["verdict"].as_str().unwrap())
 }
 
-#[test]
+#[test(thorough)]
 fn each_case_has_its_expected_result() {
     let mut wrong = Vec::new();
     for case in rule_cases() {

@@ -86,7 +86,7 @@ fn slow_the_script_reads_a_client_and_two_servers_and_no_secret() {
 }
 
 /// Wherever a report ends, it gives an error or only keys with the values of the whole report.
-#[test]
+#[test(thorough)]
 fn a_report_that_is_cut_off_states_nothing_false() {
     let report = fs::read_to_string(workspace().join("tests/fixtures/sqlcheck.txt")).unwrap();
     let read = |text: &str| -> Option<Value> {

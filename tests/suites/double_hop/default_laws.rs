@@ -86,7 +86,7 @@ fn shop(front: &Value) -> Value {
     json!({ "chain": [{ "kind": "iis" }, sql], "accounts": { "C1$": front } })
 }
 
-#[test]
+#[test(thorough)]
 fn a_default_that_changes_nothing_is_not_named_and_neither_is_a_fact() {
     let by_list =
         named_keys(&shop(&json!({ "ms-ds-allowed-to-delegate-to": ["MSSQLSvc/C2.contoso.example:1433"] })));
@@ -106,7 +106,7 @@ fn a_default_that_changes_nothing_is_not_named_and_neither_is_a_fact() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn the_short_answer_has_the_first_defaults_with_their_commands_and_the_long_one_all() {
     // With a step that asks for the account, the fix would leave no room for a default.
     let mut known = shop(&json!({}));
@@ -136,7 +136,7 @@ fn the_short_answer_has_the_first_defaults_with_their_commands_and_the_long_one_
     assert_eq!(stated[0]["causes"][0], "The computer account C1$ is not trusted for delegation.");
 }
 
-#[test]
+#[test(thorough)]
 fn a_list_that_was_read_in_part_proves_what_it_has_and_not_what_it_lacks() {
     let key = "ms-ds-allowed-to-delegate-to";
     for (entry, verdict) in [("MSSQLSvc/C2.contoso.example:1433", "as-user"), ("cifs/other", "unknown")] {

@@ -188,7 +188,7 @@ fn d_30_a_missing_name_is_told_before_a_missing_right() {
 }
 
 /// The checks of S4U2Proxy, read a second time: which status tells of which.
-#[test]
+#[test(thorough)]
 fn d_20_to_d_23_windows_says_which_check_refused() {
     for setting in thinned(Setting::all()).filter(|setting| setting.back_spn == Placement::Right) {
         let played = played(&setting, KdcMode::Windows);

@@ -128,7 +128,7 @@ fn the_user_never_arrives_as_somebody_else() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn d_28_trust_for_delegation_beside_a_list_takes_nothing_away() {
     assert_eq!(lost(|case| with(case, |setting| setting.trusted_for_delegation = true)), []);
 }
@@ -152,17 +152,17 @@ fn d_28_where_a_tgt_was_sent_the_list_is_not_asked() {
     assert!(seen > 0);
 }
 
-#[test]
+#[test(thorough)]
 fn d_25_protocol_transition_takes_nothing_away() {
     assert_eq!(lost(|case| with(case, |setting| setting.trusted_to_auth = true)), []);
 }
 
-#[test]
+#[test(thorough)]
 fn d_22_an_entry_of_the_targets_list_takes_nothing_away() {
     assert_eq!(lost(|case| with(case, |setting| setting.may_act = List::Right)), []);
 }
 
-#[test]
+#[test(thorough)]
 fn d_20_another_spn_in_a_list_that_has_some_takes_nothing_away() {
     let list = |setting: &mut Setting| {
         if setting.list == List::Other {
@@ -192,7 +192,7 @@ fn first_entry_other(case: Case) -> Case {
 
 /// The one exception: `delegation:D-15`, second row. A list that was empty and no longer is makes tickets to oneself
 /// not forwardable: for users who came without a ticket, to a service without the flag, on Windows.
-#[test]
+#[test(thorough)]
 fn d_15_only_the_first_entry_of_a_list_takes_anything_away() {
     for add in [first_entry_right, first_entry_other] {
         let lost = lost(add);
@@ -222,7 +222,7 @@ fn d_05_d_15_a_user_who_is_no_longer_sensitive_is_denied_nothing() {
     assert_eq!(lost(plain), []);
 }
 
-#[test]
+#[test(thorough)]
 fn d_64_a_user_who_leaves_protected_users_is_denied_nothing() {
     let user = |setting: &mut Setting| {
         if setting.user == User::Protected {

@@ -47,7 +47,7 @@ fn no_doubt_hides_a_certain_failure() {
     assert!(wrong.is_empty(), "\n{}", wrong.join("\n"));
 }
 
-#[test]
+#[test(thorough)]
 fn the_fault_or_doubt_in_the_file_that_can_give_a_message_is_its_first_cause() {
     for case in cases("message") {
         let said =
@@ -63,7 +63,7 @@ fn the_fault_or_doubt_in_the_file_that_can_give_a_message_is_its_first_cause() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn explain_and_hop_give_both_meanings_of_a_null_user() {
     let message = "Login failed for user '(null)'";
     for said in

@@ -18,7 +18,7 @@ fn shop(front: &Value) -> Value {
     json!({ "chain": [{ "kind": "iis" }, sql()], "accounts": { "C1$": front } })
 }
 
-#[test]
+#[test(thorough)]
 fn a_message_has_its_likeliest_cause_first_and_none_that_cannot_give_it() {
     let direct = json!({ "chain": [sql()] });
     let searched = json!({ "chain": [sql()], "directory": { "searched-spns": [SPN] }, "accounts": { "sql": { "service-principal-name": [SPN] } } });
@@ -120,7 +120,7 @@ fn an_unknown_message_is_said_to_be_unknown() {
     assert_eq!(ask("hop", &estate, &["--error", "missing.txt"]).code, 2);
 }
 
-#[test]
+#[test(thorough)]
 fn each_simulated_message_is_recognized_on_its_own_chain() {
     for estate in thinned(rule_cases().iter().map(estate)) {
         for (at, chain) in chains(&estate).iter().enumerate() {
@@ -189,7 +189,7 @@ fn no_spn_is_moved_on_a_default_or_to_a_missing_account() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn the_fix_for_one_server_of_a_farm_cures_all() {
     for (kind, account) in
         [("iis", "NetworkService"), ("iis", r"CONTOSO\web"), ("report-server", "NetworkService")]
@@ -212,7 +212,7 @@ fn the_fix_for_one_server_of_a_farm_cures_all() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn a_fix_restarts_only_the_service_whose_rights_change() {
     let catalog = json!({ "kind": "ssis-catalog", "account": r"CONTOSO\sql" });
     let case = json!({ "chain": [catalog, sql(), { "kind": "sql-server" }], "client": { "computer": "C1" } });

@@ -24,7 +24,7 @@ fn an_export_gets_the_same_answers_about_its_folders_as_the_typed_estate() {
     assert_holds("every-store/exports.py", &[pwsh.get_program().to_str().unwrap()]);
 }
 
-#[test]
+#[test(thorough)]
 fn a_plan_keeps_ssis_in_its_role_although_its_file_names_only_another_instance() {
     let estate = "tests/fixtures/ssis-names-other-instance/estate.toml";
     let said = callboard_tests::callboard(&["plan", estate, "--change", "ssis", "--ssis", "same-role"]);

@@ -37,7 +37,7 @@ fn kdc(hop: &Value) -> &str {
     hop["kdc"].as_str().unwrap()
 }
 
-#[test]
+#[test(thorough)]
 fn of_the_two_conditions_exactly_one_cell_of_four_is_denied() {
     for estate in ["ssis-own-role", "ssis-same-role"] {
         let hops = hop_json(
@@ -109,7 +109,7 @@ fn a_locked_door_is_told_apart_from_the_hop_behind_it() {
     assert_eq!((&hops[1]["placement"], &hops[1]["verdict"]), (&"SQLG on N2".into(), &"allowed".into()));
 }
 
-#[test]
+#[test(thorough)]
 fn a_list_satisfies_the_kdc_and_changes_no_verdict() {
     let listed = with_account(
         "\n[[directory.account]]\nname = \"svc-ssis\"\nservice-principal-name = [\"RPCSS/ISV1\"]\n\
@@ -132,7 +132,7 @@ fn a_list_satisfies_the_kdc_and_changes_no_verdict() {
     assert_eq!(change, "clear NOT_DELEGATED on `dba`");
 }
 
-#[test]
+#[test(thorough)]
 fn names_decide_who_refuses_and_what_is_seen() {
     let sql = |spns: &str| {
         with_account(&format!(
@@ -186,7 +186,7 @@ fn an_identity_that_changes_with_the_node_shows_when_the_group_moves() {
     assert_eq!(clients[1]["verdict"], "denied-double-hop");
 }
 
-#[test]
+#[test(thorough)]
 fn a_share_is_a_second_hop_to_a_file_server() {
     let share = "\n[[share]]\npath = '\\\\FS1\\Packages'\n[[share.folder]]\npath = '\\\\FS1\\Packages'\npackages = [\"CleanUp\"]\n";
     let estate =
@@ -219,7 +219,7 @@ fn ntlm_ends_in_an_anonymous_logon() {
     assert!(kdc(&hop).starts_with("refused at client-ntlm"), "{}", kdc(&hop));
 }
 
-#[test]
+#[test(thorough)]
 fn what_fails_before_the_machine_is_reached_fails_on_one_machine_too() {
     let k2 = callboard_tests::fresh::read("scenarios/estates/ssis-same-role.toml");
     assert!(kdc(&way(k2.clone())).starts_with("not needed"));
@@ -324,7 +324,7 @@ fn no_set_of_changes_holds_a_smaller_one() {
 }
 
 /// What the client's keys say reaches the exchanges.
-#[test]
+#[test(thorough)]
 fn the_keys_of_a_client_decide_what_it_forwards() {
     let trusted =
         "\n[[directory.account]]\nname = \"ISV1$\"\nuser-account-control = [\"TRUSTED_FOR_DELEGATION\"]\n";
@@ -358,7 +358,7 @@ fn the_account_of_an_instance_is_the_one_its_service_has() {
 }
 
 /// The roles have too many combinations of owner nodes.
-#[test]
+#[test(thorough)]
 fn a_table_beyond_all_bounds_is_refused_with_the_way_to_choose() {
     let files = big_estate::files(Size { nodes: 64, groups: 80 });
     let said = callboard_on(files, &["hop", ESTATE]);
@@ -402,7 +402,7 @@ fn what_is_expected_of_the_kdc_is_judged() {
     assert!(said.code == 2 && said.err.contains("did you mean `KDC_ERR_BADOPTION`?"), "{}", said.err);
 }
 
-#[test]
+#[test(thorough)]
 fn a_diagram_shows_one_way_and_names_end_no_line() {
     let estate = callboard_tests::fresh::read(K2D).replace("'CONTOSO\\dba'", "'CONTOSO\\d;b#a<x>'");
     let said = hop(estate, &["--client", "c1", "--target", "MSDB", "--as-stated", "--format", "mermaid"]);
@@ -437,7 +437,7 @@ fn mistakes_are_told_with_what_would_have_done() {
     assert_eq!(said.code, 4, "{}", said.out);
 }
 
-#[test]
+#[test(thorough)]
 fn what_is_wrong_in_the_directory_has_a_place() {
     let estate = |more: &str| callboard_tests::fresh::read(K2D) + more;
     for (more, message) in [

@@ -20,7 +20,7 @@ fn verify(table: &Value, more: &[&str]) -> Said {
     verify_bytes(table.to_string(), more)
 }
 
-#[test]
+#[test(thorough)]
 fn the_recorded_table_is_what_the_program_plays() {
     let said = callboard(&["hop", "verify", TABLE]);
     assert_eq!(
@@ -43,7 +43,7 @@ fn the_recorded_table_is_what_the_program_plays() {
 }
 
 /// Nothing in the program was written with these cases in sight: they were drawn at random, then recorded.
-#[test]
+#[test(thorough)]
 fn cases_drawn_at_random_are_what_the_program_plays() {
     let said = callboard(&["hop", "verify", "tests/kdc-lab/drawn.json"]);
     assert_eq!(said.code, 0, "{}", said.out);
@@ -121,7 +121,7 @@ fn whatever_is_bent_in_a_record_is_seen() {
     bend(&windows("self-none", "s4u2self_forwardable"), json!(false));
 }
 
-#[test]
+#[test(thorough)]
 fn what_is_absent_is_skipped_and_nothing_at_all_is_not_well() {
     let mut table = table();
     for case in table["cases"].as_array_mut().unwrap() {
@@ -165,7 +165,7 @@ fn any_bytes_are_answered_with_a_place_or_a_reason() {
 }
 
 /// A table with something cut out of it, and something else put there, is read or refused.
-#[test]
+#[test(thorough)]
 fn a_damaged_table_is_read_or_refused() {
     let mut table = table();
     table["cases"].as_array_mut().unwrap().truncate(2);

@@ -138,7 +138,7 @@ fn a_result_that_needs_the_loopback_check_changed_says_so() {
     assert!(outcome["caveat"].as_str().unwrap().contains("BackConnectionHostNames"));
 }
 
-#[test]
+#[test(thorough)]
 fn a_fix_that_gives_up_the_identity_of_the_user_says_so() {
     for fix in items(&DATA["outcomes"]).iter().map(|outcome| &outcome["fix"]).filter(|fix| fix.is_object()) {
         let warns =

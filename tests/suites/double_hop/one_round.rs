@@ -191,7 +191,7 @@ fn no_guessed_name_reaches_a_command() {
     assert!(!chains(&chain_through("sql-server"))[0]["fixes"].to_string().contains("Read-Host"));
 }
 
-#[test]
+#[test(thorough)]
 fn the_search_for_a_named_instance_covers_every_port() {
     let mut file = chain_through("sql-server");
     file["service"][0]["instance"] = json!("ONE");

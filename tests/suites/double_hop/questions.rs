@@ -50,7 +50,7 @@ fn a_failed_query_of_the_directory_is_accepted_and_decides_nothing() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn the_output_of_a_check_confirms_its_cause_or_rules_it_out() {
     let file = chain_through("sql-server");
     let before = after_answers(&file, ANONYMOUS, &[]);

@@ -3,7 +3,7 @@
 use callboard_tests::changes::TestFolder;
 use callboard_tests::{callboard, powershell};
 
-#[test]
+#[test(thorough)]
 fn both_layouts_of_new_cluster_have_a_plan_and_only_one_a_double_hop() {
     let scratch = callboard_tests::scratch::folder_in(env!("CARGO_TARGET_TMPDIR"));
     for (layout, has_double_hop) in [("same-role", false), ("own-role", true)] {
@@ -125,7 +125,7 @@ fn the_report_of_a_layout_is_headed_by_its_listed_name() {
     assert!(shown.lines().next().unwrap().contains("ssis-same-role") && !shown.contains("K2"), "{shown}");
 }
 
-#[test]
+#[test(thorough)]
 fn the_lesson_can_start_at_ssis() {
     let lesson = callboard(&["lesson", "double-hop", "--from", "ssis"]).out;
     assert!(lesson.contains("\n1. The same two hops in a cluster: SSIS"), "{lesson}");

@@ -82,7 +82,7 @@ fn each_kind_of_delegation_ends_as_documented_across_each_kind_of_trust() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn the_fix_across_domains_is_made_in_the_right_ones_and_removes_the_dead_entry() {
     let chain =
         chains(&chain_across(["contoso", "contoso", "west"], "west>contoso:forest", "list")).remove(0);
@@ -141,7 +141,7 @@ fn a_fix_repairs_what_it_would_break_before_it_takes_anything_away() {
     );
 }
 
-#[test]
+#[test(thorough)]
 fn a_list_for_an_instance_breaks_its_catalog() {
     let mut estate = shared_instance("ssis-catalog");
     estate["service"][1].as_object_mut().unwrap().remove("account");
@@ -149,7 +149,7 @@ fn a_list_for_an_instance_breaks_its_catalog() {
     assert_eq!(chains(&estate)[0]["fixes"][0]["breaks"], json!([]));
 }
 
-#[test]
+#[test(thorough)]
 fn delegation_to_a_domain_controller_weakens_security_and_never_comes_first() {
     let controller = json!({ "C2$": { "user-account-control": ["SERVER_TRUST_ACCOUNT"] } });
     for (front, back, accounts) in [

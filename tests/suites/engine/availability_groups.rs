@@ -190,7 +190,7 @@ fn ssisdb_needs_more_than_a_failover() {
     assert_eq!(duties(&estate(PAIR, &[])), (None, None));
 }
 
-#[test]
+#[test(thorough)]
 fn patch_follows_the_rolling_upgrade() {
     let asynchronous = estate(PAIR, &[("\"AUTOMATIC\"", "\"MANUAL\""), ("\"SYNCHRONOUS", "\"ASYNCHRONOUS")]);
     let slow = estate(PAIR, &[("failover-mode", "catch-up-time = 900\nfailover-mode")]);

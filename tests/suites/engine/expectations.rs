@@ -10,7 +10,7 @@ fn run(estate: &str, rest: &str) -> Said {
 }
 
 /// An estate that Windows would refuse cannot be played, so whatever needs a run has failed.
-#[test]
+#[test(thorough)]
 fn nothing_that_only_a_run_shows_is_met_by_a_refused_estate() {
     let refused =
         "[[change.resource]]\nname = \"SSIS\"\ndepends-on = [\"Disk P\", \"ISV1\", \"SQL Server\"]\n";
@@ -34,7 +34,7 @@ fn nothing_that_only_a_run_shows_is_met_by_a_refused_estate() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn a_name_that_an_expectation_misspells_is_an_error() {
     for expected in [
         "final = { SSID = \"Online\" }",
@@ -52,7 +52,7 @@ fn a_name_that_an_expectation_misspells_is_an_error() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn a_line_of_a_script_that_says_too_little_is_an_error() {
     for (line, told) in [
         ("do = \"lose\"", "SYN005"),

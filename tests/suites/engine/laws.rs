@@ -171,7 +171,7 @@ fn quiet(horizon: &str) -> Scenario {
     check::scenario(&files, "scenarios/quiet.toml").1.unwrap().scenario
 }
 
-#[test]
+#[test(thorough)]
 fn any_bytes_are_answered_and_never_panic() {
     proptest!(cases(500), |(bytes in proptest::collection::vec(any::<u8>(), 0..200), name in "[a-z]\\.(toml|xml|reg)")| {
         let files = MemoryFiles([(name.clone(), bytes)].into());
@@ -179,7 +179,7 @@ fn any_bytes_are_answered_and_never_panic() {
     });
 }
 
-#[test]
+#[test(thorough)]
 fn a_mutilated_estate_is_answered_and_never_panics() {
     let text =
         std::fs::read_to_string(callboard_tests::workspace().join("scenarios/estates/ssis-same-role.toml"))

@@ -172,7 +172,7 @@ fn every_scenario_has_a_report_and_some_read_as_their_golden() {
 }
 
 /// One example for each kind of record and each reason that the library has for it.
-#[test]
+#[test(thorough)]
 fn the_sentences_of_timelines_read_as_their_golden() {
     let mut examples = BTreeMap::new();
     for (scenario, run) in shipped_scenarios().iter().filter_map(|path| SIMULATED.get(path)) {
@@ -216,7 +216,7 @@ fn a_folder_names_what_cannot_be_played() {
     );
 }
 
-#[test]
+#[test(thorough)]
 fn the_seeds_own_order_is_found_before_the_run_and_seen_in_it() {
     let name = "scenarios/ssis/registry-key/s10-steps-to-the-letter.toml";
     let before = callboard(&["validate", name]);
@@ -237,7 +237,7 @@ fn the_seeds_own_order_is_found_before_the_run_and_seen_in_it() {
     assert!(events.iter().all(|id| ![272, 273, 274].contains(id)), "{events:?}");
 }
 
-#[test]
+#[test(thorough)]
 fn detection_follows_the_release_of_windows() {
     for (release, detected) in
         [("2008", 5_000), ("2012 R2", 5_000), ("2016", 10_000), ("2019", 20_000), ("2025", 20_000)]

@@ -121,7 +121,7 @@ fn a_sweep_finds_the_short_interruption_of_the_standby() {
     assert!(hits("network-cut N2 lasts 1s") && !hits("network-cut N2"), "{points}");
 }
 
-#[test]
+#[test(thorough)]
 fn events_and_votes_that_differ_fail_a_scenario() {
     for (expect, code, said) in [
         ("event = [{ id = 1135, node = 'N2', to = '10.599s' }]", 1, "logged at 10.6 s"),

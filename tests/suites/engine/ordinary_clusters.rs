@@ -140,7 +140,7 @@ fn a_helper_that_is_switched_off_is_no_outage_and_a_database_is() {
     assert_eq!([held("SQL Server Agent (SALES)"), held("SQL Server (SALES)")], [true, false]);
 }
 
-#[test]
+#[test(thorough)]
 fn no_command_refuses_a_name_that_a_role_and_a_resource_share() {
     let estate = Changed::of("two-subnets");
     estate.says("what-if|offline|orders", "means the role here");
@@ -179,7 +179,7 @@ fn a_disk_that_lists_nothing_is_unknown_and_an_empty_one_is_wrong() {
     assert!(empty.codes("error").contains(&"SSIS017".to_owned()));
 }
 
-#[test]
+#[test(thorough)]
 fn a_checkpoint_carries_the_ignorance_of_the_node_that_it_was_taken_from() {
     let without = |node| Changed::of("ssis-own-role").with("node", node, "-registry").verdict("move|ISG");
     assert_eq!([without("N2"), without("N1")], ["unknown", "yes"]);
@@ -244,7 +244,7 @@ fn disks_that_stay_behind_keep_a_move_from_ending_green() {
     );
 }
 
-#[test]
+#[test(thorough)]
 fn a_registry_key_is_missing_only_where_the_export_could_have_it() {
     let estate = |first: &str, second: &str| {
         Changed::of("two-subnets")
@@ -290,7 +290,7 @@ fn an_overload_is_reported_however_it_comes_about() {
     );
 }
 
-#[test]
+#[test(thorough)]
 fn of_two_ssis_services_each_keeps_its_own_settings() {
     let entries = export(&[(130, 'P'), (120, 'S')].map(|(release, drive)| format!("[\\Microsoft SQL Server\\{release}\\SSIS\\ServiceConfigFile]\n@=\"{drive}:\\\\SSIS\\\\MsDtsSrvr.ini.xml\"\n")).concat());
     let node = "registry = 'both.reg'; service = [{ name = 'MsDtsServer130', start-type = 'Manual' }, { name = 'MsDtsServer120', start-type = 'Manual' }]";
@@ -426,7 +426,7 @@ fn the_address_of_the_other_subnet_is_offline_and_healthy() {
     assert_eq!(added.ask("what-if|move|Orders|to=DB3")["answer"]["roles"][0], *role);
 }
 
-#[test]
+#[test(thorough)]
 fn a_name_that_changes_its_subnet_needs_dns() {
     let estate = Changed::of("two-subnets");
     estate.says("what-if|move|Orders|to=DB3", "without MultiSubnetFailover=True");

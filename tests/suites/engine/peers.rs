@@ -30,7 +30,7 @@ fn each_group_moves_at_the_loss_of_its_owner_only() {
 
 /// Asks the program itself. `UPDATE=1` records what it says.
 #[test]
-#[ignore = "needs crm_simulate: cargo test -p callboard-tests peers:: -- --ignored"]
+#[ignore = "on request: cargo test -- peers:: --ignored"]
 fn crm_simulate_still_says_what_is_recorded() {
     let release = crm_simulate::release().unwrap_or_else(|| Tool::Pacemaker.abandon_test());
     let file = std::env::temp_dir().join(format!("callboard-peers-{}.xml", std::process::id()));

@@ -35,13 +35,13 @@ fn a_limit_is_kept_to_the_millisecond_and_counts_from_the_last_fault() {
     assert_judged(BOTH, LOSS, true);
 }
 
-#[test]
+#[test(thorough)]
 fn what_is_up_in_time_and_goes_down_again_breaks_the_promise() {
     let later = format!("{LOSS}[[script]]\nat = \"5min\"\ndo = \"offline\"\ntarget = \"SSIS\"\n");
     assert_judged(&format!("{BOTH}within = \"120s\"\n"), &later, false);
 }
 
-#[test]
+#[test(thorough)]
 fn every_condition_must_hold() {
     let loss_of_msdb =
         "resource = \"SSIS\"\nis = \"as-intended\"\nafter = \"any-one-fault\"\nwithin = \"1s\"\n";
@@ -51,7 +51,7 @@ fn every_condition_must_hold() {
     assert_judged(&format!("{never}{loss_of_msdb}"), fault, false);
 }
 
-#[test]
+#[test(thorough)]
 fn a_script_that_no_promise_covers_shows_nothing() {
     for script in ["", AGAIN].map(|more| format!("{}{more}", if more.is_empty() { "" } else { LOSS })) {
         for expected in ["kept", "broken"] {

@@ -41,7 +41,7 @@ fn settings(run: &Run) -> usize {
     run.trace.iter().filter(|record| matches!(record.what, RecordKind::PropertySet { .. })).count()
 }
 
-#[test]
+#[test(thorough)]
 fn what_is_no_setting_or_no_value_is_a_finding_at_its_place() {
     for (target, property, value, code, at) in [
         ("SSIS", "name", "\"X\"", "SYN003", "\"name\""),
@@ -64,7 +64,7 @@ fn what_is_no_setting_or_no_value_is_a_finding_at_its_place() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn dependencies_change_without_an_outage_as_long_as_the_new_ones_hold() {
     let depends = |at, on| set(at, "SSIS", "depends-on", on);
     let run =
@@ -76,7 +76,7 @@ fn dependencies_change_without_an_outage_as_long_as_the_new_ones_hold() {
 }
 
 /// The one change that Windows refuses: a provider that is online and one of several, taken from a resource that is online.
-#[test]
+#[test(thorough)]
 fn an_alternative_that_is_online_cannot_be_taken_away() {
     let either = set("0s", "SSIS", "depends-on", "\"([SQL Server] or [Disk S])\"");
     let one = |at| set(at, "SSIS", "depends-on", "[\"SQL Server\"]");

@@ -112,7 +112,7 @@ fn the_last_node_of_four_needs_its_witness() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn a_witness_that_is_not_online_has_no_vote_whatever_its_persistent_state() {
     for (witness, state) in
         WITNESSES[1..4].iter().flat_map(|witness| [(witness, "Failed"), (witness, "Offline")])

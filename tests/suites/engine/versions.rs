@@ -79,7 +79,7 @@ fn line(at: &str, verb: &str, rest: &str) -> String {
     format!("[[script]]\nat = \"{at}\"\ndo = \"{verb}\"\n{rest}\n")
 }
 
-#[test]
+#[test(thorough)]
 fn heartbeats_follow_the_release() {
     let missed = |windows: &str, rest: &str| {
         let played = played("m3w", windows, &format!("{rest}{}", off("0s", "N3")));
@@ -95,7 +95,7 @@ fn heartbeats_follow_the_release() {
     matrix("sites", |windows| missed(windows, sites), [5, 5, 5, 5, 7, 7, 7, 7]);
 }
 
-#[test]
+#[test(thorough)]
 fn quorum_follows_the_release() {
     let losses: String =
         ["N1", "N2", "N3"].iter().zip(["0s", "2min", "4min"]).map(|(node, at)| off(at, node)).collect();
@@ -128,7 +128,7 @@ fn quorum_follows_the_release() {
     matrix("QuorumArbitrationTimeMax", won, only_2008);
 }
 
-#[test]
+#[test(thorough)]
 fn groups_follow_the_release() {
     let low = "group = [{ name = \"G\", priority = 3000 }, { name = \"L\", owner-node = \"N1\", preferred-owners = [\"N2\"], priority = 1000 }]\nresource = [{ name = \"Late\", type = \"Generic Application\", group = \"L\", online-time = \"1s\" }]\n";
     let waits = |windows: &str| {
@@ -170,7 +170,7 @@ fn groups_follow_the_release() {
     );
 }
 
-#[test]
+#[test(thorough)]
 fn isolation_and_quarantine_follow_the_release() {
     let machine = "group = [{ name = \"V\", owner-node = \"N3\" }]\nresource = [{ name = \"VM\", type = \"Virtual Machine\", group = \"V\" }]\n";
     let cut =
@@ -182,7 +182,7 @@ fn isolation_and_quarantine_follow_the_release() {
     matrix("quarantine", kept_out, from(WindowsVersion::Ws2016));
 }
 
-#[test]
+#[test(thorough)]
 fn the_switch_against_random_placement_is_gone_after_2008_r2() {
     let rest = format!(
         "group = [{{ name = \"G\", unset = [\"preferred-owners\"] }}]\ncluster = {{ disable-group-preferred-owner-randomization = 1 }}\n{}",

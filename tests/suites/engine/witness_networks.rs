@@ -20,7 +20,7 @@ fn survivors(witness: &str, question: &str) -> Vec<&'static str> {
     ["N1", "N2"].into_iter().filter(|node| result["run"]["final"]["nodes"][node]["state"] == "Up").collect()
 }
 
-#[test]
+#[test(thorough)]
 fn the_node_that_has_a_network_wins_a_share_or_cloud_witness() {
     for witness in ["Cloud Witness", "File Share Witness"] {
         assert_eq!(survivors(witness, "lose One"), ["N2"], "{witness}");

@@ -100,7 +100,7 @@ fn a_problem_is_new_again_on_another_group_and_after_its_entry_ends() {
     assert_says(&week(5, &["Archive"]), 1, &["WORSE", "Archive"]);
 }
 
-#[test]
+#[test(thorough)]
 fn a_mistake_in_the_file_is_named_with_its_line_and_accepts_nothing() {
     let files = TestFolder::between(&pair(&["Archive"], &[]), "");
     for (right, wrong, line, words) in [
@@ -146,7 +146,7 @@ fn the_file_is_read_as_windows_saves_it_and_only_within_the_allowed_folder() {
     assert_says(&files.run("import @week -o @prod"), 0, &["does not apply to"]);
 }
 
-#[test]
+#[test(thorough)]
 fn an_accepted_login_is_reported_again_when_it_gets_worse() {
     let disabled = pair(&[], &[r"kind = 'login', name = 'CORP\app', disabled-on = ['N2']"]);
     let files = TestFolder::between(&disabled, &disabled.replace("disabled-on", "missing-on"));
@@ -235,7 +235,7 @@ fn clusters_of_one_name_need_a_node_in_their_entries() {
     );
 }
 
-#[test]
+#[test(thorough)]
 fn a_scenario_tolerates_an_accepted_finding_but_not_its_outage() {
     let files = TestFolder::between(&pair(&["Archive"], &[]), "");
     files.run("what-if @current.toml lose N2 --save-scenario @secondary.toml");
@@ -278,7 +278,7 @@ fn gate_keeps_the_owners_decisions_but_no_guess_of_the_import_and_no_later_entry
     assert_says(&files.run(&format!("{gate} @in-use")), 2, &["No go", "shop"]);
 }
 
-#[test]
+#[test(thorough)]
 fn an_acknowledged_rule_is_named_and_excuses_no_other_cause() {
     let estate = pair(&["Sales"], &[]) + ACKNOWLEDGE;
     let strict = "['SalesData'], required-synchronized-secondaries-to-commit = 1";

@@ -166,14 +166,14 @@ fn every_answer_gives_the_time_the_limit_and_the_basis() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn the_page_of_a_plan_has_the_time_among_its_risks() {
     let change = usual().save();
     says(&change, "plan @all.json --change patch -o @plan.html", &[]);
     assert!(change.read("plan.html").contains("In step 4, with N2 down, writes on N1 stop after about 20 h"));
 }
 
-#[test]
+#[test(thorough)]
 fn maxsize_comes_before_the_disk() {
     let limit = "the log of Orders reaches its MAXSIZE of 60 GB";
     let time = "about 2 h (75 min at peak load)";
@@ -221,7 +221,7 @@ fn without_backups_a_day_of_uptime_gives_an_upper_bound() {
     counted.says("what-if @all.json lose N2 -v", &["since SQL Server started"]);
 }
 
-#[test]
+#[test(thorough)]
 fn steps_second_files_and_shared_backups_count() {
     let file = |export: Export, cell: String| export.set("HAS_FILE", "fact_state", &cell);
     let second =
@@ -250,7 +250,7 @@ fn steps_second_files_and_shared_backups_count() {
     orders(1).volume(&SERVERS, 250, 165).says("what-if @all.json lose N2 -v", &["more than a week"]);
 }
 
-#[test(thorough)]
+#[test]
 fn only_the_log_of_a_suspended_database_is_growing_already() {
     let suspended = "replica-server-name = 'N2'\nsynchronization-state = 'NOT SYNCHRONIZING'\nsuspended-databases = ['A']";
     let estate = pair(false)
@@ -410,7 +410,7 @@ fn stated_figures_come_back_through_the_query_in_every_format() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn a_new_import_replaces_the_figures_and_redact_keeps_only_them() {
     let change = capped(20).save();
     says(&change, "import @all.json -o @estate", &[]);
@@ -428,7 +428,7 @@ fn a_new_import_replaces_the_figures_and_redact_keeps_only_them() {
     says(&change, "report @copy/estate.toml -o @page.html", &[TWENTY_HOURS]);
 }
 
-#[test]
+#[test(thorough)]
 fn the_page_of_all_clusters_has_the_shortest_time_of_each() {
     let change = uneven(8).save();
     change.write("other.toml", &pair(true).replace("CLU1", "CLU2"));

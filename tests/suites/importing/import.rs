@@ -108,7 +108,7 @@ fn assert_has(imported: &Imported, expected: &[(&str, &str)]) {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn all_formats_agree_and_none_has_a_finding_of_its_own() {
     let all = imported(&samples(""));
     assert_golden("imported-estate", &text(&all));
@@ -203,7 +203,7 @@ fn state_2_is_three_different_things() {
     );
 }
 
-#[test]
+#[test(thorough)]
 fn further_listings_add_their_facts() {
     let more = "Listing private properties for 'SSIS':\n\nT  Resource             Name                           Value\n-- -------------------- ------------------------------ -----\nS  SSIS                 Type                           Generic Service\nD  SSIS                 RestartThreshold               7 (0x7)\n\n\
 Name,Type,ParentName\nALMA1,Node,Rack 4\nRack 4,Rack,East\nEast,Site,\n";
@@ -245,7 +245,7 @@ fn a_value_that_the_format_refuses_is_listed_and_unknown() {
     assert!(check::estate(&found.files, ESTATE_FILE_NAME).estate.is_some());
 }
 
-#[test]
+#[test(thorough)]
 fn files_that_disagree_are_both_named_and_two_clusters_are_refused() {
     let with = |cluster: &str| {
         [samples(COLLECTED), pasted(&format!("Cluster : {cluster}\nName : ALMA1\nNodeWeight : 0\n"))].concat()
@@ -284,7 +284,7 @@ fn no_secret_is_copied() {
     assert!(!all.contains("s3cr3t") && all.contains("harmless") && all.contains("PrimaryKey"));
 }
 
-#[test]
+#[test(thorough)]
 fn importing_again_keeps_what_people_wrote_and_follows_the_cluster() {
     let (name, before) = samples(COLLECTED).remove(0);
     let mut first = imported(&samples(COLLECTED));
@@ -331,7 +331,7 @@ fn import_write_import_gives_the_same_estate() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn a_run_says_where_the_record_and_the_simulation_first_differ() {
     let (name, log) = samples(".log").remove(0);
     // The name starts 20 s late, and answers that it is pending first.
@@ -542,7 +542,7 @@ fn a_sweep_says_that_shared_volumes_are_not_simulated() {
     assert!(out.contains("paused or redirected I/O"), "{out}");
 }
 
-#[test]
+#[test(thorough)]
 fn a_command_or_an_estate_that_people_wrote_tells_two_clusters_apart() {
     let with = |other| pasted(&(nodes_of("PROD", "SQ1  1  Up") + &nodes_of(other, "SQ2  2  Up")));
     let nodes = |other, wanted| {

@@ -164,7 +164,7 @@ fn a_replica_is_not_synchronized_on_the_evidence_of_some_databases() {
     assert!(has_finding(&imported, "a row was not read"));
 }
 
-#[test]
+#[test(thorough)]
 fn rows_that_do_not_describe_a_group_of_this_cluster_are_a_finding() {
     let text = result("ssms-saved-no-headers.csv");
     let alone = text.lines().take(2).collect::<Vec<_>>().join("\n").replace("PRIMARY", "SECONDARY");
@@ -183,7 +183,7 @@ fn rows_that_do_not_describe_a_group_of_this_cluster_are_a_finding() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn owners_that_lack_a_ready_partner_were_set_by_hand() {
     let text =
         result("ssms-grid.txt").replace("ASYNCHRONOUS_COMMIT\tMANUAL", "SYNCHRONOUS_COMMIT\tAUTOMATIC");

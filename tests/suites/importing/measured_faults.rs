@@ -89,7 +89,7 @@ fn a_contained_group_has_a_backup_history_of_its_own() {
     results.assert_reported("NOTHING TO FIX", "");
 }
 
-#[test(thorough)]
+#[test]
 fn a_group_through_which_a_sysadmin_may_enter_is_not_taken_for_unused() {
     let sound = Results::of("", 0);
     let group = sound.0[0]["group_id"].as_str().unwrap().to_owned();

@@ -50,7 +50,7 @@ fn an_expired_acknowledgment_counts_as_none() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn the_estate_of_several_scenarios_is_examined_once() {
     let files = TestFolder::between(&clusters_with_an_outage()[0].1, "");
     std::fs::create_dir(files.path("tests")).unwrap();

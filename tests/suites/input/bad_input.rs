@@ -86,7 +86,7 @@ fn twenty_megabytes_of_brackets_are_read_to_their_mistake() {
     says(&validate(&folder.file("large.xml", "[".repeat(20_000_000))), 1, "SSIS021");
 }
 
-#[test]
+#[test(thorough)]
 fn hostile_xml_is_refused_with_a_place() {
     let folder = Folder::new("xml");
     let deep = "<a>".repeat(10_000);

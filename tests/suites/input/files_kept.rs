@@ -73,7 +73,7 @@ fn a_link_stays_and_the_file_behind_it_is_changed() {
     assert!(is_corrected(&file));
 }
 
-#[test]
+#[test(thorough)]
 #[cfg_attr(not(unix), ignore = "it needs the permissions of Unix")]
 fn a_file_keeps_its_owner_and_its_permissions() {
     #[cfg(unix)]
@@ -271,7 +271,7 @@ fn where_a_result_goes_is_looked_at_before_the_work() {
     assert_eq!(fs::read_to_string(folder.path().join("found.toml")).unwrap(), "mine");
 }
 
-#[test]
+#[test(thorough)]
 fn a_result_is_printed_when_its_file_cannot_be_written() {
     let folder = callboard_tests::scratch::folder();
     fs::write(folder.path().join("found-2.toml"), "mine").unwrap();

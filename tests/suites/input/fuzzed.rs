@@ -5,7 +5,7 @@ use callboard_tests::fuzzing::Target;
 use callboard_tests::workspace;
 use callboard_tests::{command_sequences, drawn};
 
-#[test]
+#[test(thorough)]
 fn kept_inputs_hold() {
     for target in Target::ALL {
         let folder = workspace().join("tests/fixtures/fuzzed").join(target.name());

@@ -76,7 +76,7 @@ fn an_export_is_read_as_an_import_reads_it() {
     assert_eq!(with(REG, by_hand, &["validate", REG]).code, 1);
 }
 
-#[test]
+#[test(thorough)]
 fn what_cannot_be_read_is_refused_with_its_cause() {
     let through_git = encode(&text(REG), Encoding::Utf16Le)
         .split(|byte| *byte == b'\n')
@@ -177,7 +177,7 @@ fn pieces_give_the_text_of_the_whole() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn stored_results_are_read_however_they_were_saved() {
     let run = callboard(&["run", "shipped:s10-steps-to-the-letter", "--format=json"]).out;
     assert_eq!(
@@ -221,7 +221,7 @@ fn results_for_programs_hold_what_the_text_holds() {
     assert!(lasting.lines().count() == 1 && lasting.contains("node=N2 action=paused"), "{lasting}");
 }
 
-#[test]
+#[test(thorough)]
 fn an_estate_is_judged_for_itself_and_no_finding_is_shown_twice() {
     let repairs = format!(
         "title = 't'\nestate = '{K2}'\n[[change.resource]]\nname = 'SSIS'\ndepends-on = ['SQL Server', 'Disk S']"
@@ -235,7 +235,7 @@ fn an_estate_is_judged_for_itself_and_no_finding_is_shown_twice() {
     assert_eq!((count("SSIS006"), count("SSIS033")), (1, 1));
 }
 
-#[test]
+#[test(thorough)]
 fn an_alert_stays_the_same_when_its_message_changes_and_goes_when_it_is_accepted() {
     let alerts = |estate: String, only: &str| {
         parse_output(&with(
@@ -275,7 +275,7 @@ fn arguments_out_of_bounds_are_refused() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn stored_runs_are_paired_by_their_files_when_titles_and_folders_have_changed() {
     let new = callboard(&["run", "shipped:ssis/registry-key", "--format=json"]).out;
     let old =

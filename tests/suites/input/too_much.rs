@@ -99,7 +99,7 @@ fn follow_a_chain() {
     assert_eq!(report.findings.iter().filter(|finding| finding.code == "CLU001").count(), 1);
 }
 
-#[test]
+#[test(thorough)]
 fn what_is_not_listed_is_counted() {
     let unknown: String =
         (0..1_000).map(|one| format!("[[group]]\nname = \"g{one}\"\nowner-node = \"M{one}\"\n")).collect();

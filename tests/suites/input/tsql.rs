@@ -141,7 +141,7 @@ fn queries_give_what_sql_defines() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn past_a_limit_comes_a_refusal() {
     for opening in ["(", "- ", "CASE WHEN ", "(SELECT ", "UPPER("] {
         let error = first(&format!("SELECT {}1", opening.repeat(2000))).unwrap_err();

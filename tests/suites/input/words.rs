@@ -87,7 +87,7 @@ fn every_spelling_gives_the_estate_and_the_findings_of_the_plain_one() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn the_same_is_meant_in_another_place() {
     let estate = |patch: &str| format!("{:?}", patched(patch).estate.unwrap());
     assert_eq!(
@@ -147,7 +147,7 @@ fn with(plain: &str, typed: &str, arguments: &[&str]) -> Said {
     callboard_on(changed(plain, typed), arguments)
 }
 
-#[test]
+#[test(thorough)]
 fn one_mistake_is_one_error_with_its_own_cause() {
     const OWNER: &str = "owner-node = \"N1\"";
     for (plain, typed, cause) in [

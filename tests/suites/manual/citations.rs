@@ -46,7 +46,7 @@ fn a_documented_clustering_rule_names_a_page() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn a_rule_page_ends_with_the_sources_of_its_rule() {
     let mut checked = 0;
     for path in files_below(&workspace().join("validator/check/src/rules"), &["md"]) {

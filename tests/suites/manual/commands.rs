@@ -152,7 +152,7 @@ fn failures_of_other_commands(page: &str, folder: &TempDir) -> Vec<String> {
         .collect()
 }
 
-#[test]
+#[test(thorough)]
 #[cfg_attr(not(unix), ignore = "it needs sh")]
 fn a_wrong_command_in_the_prose_is_noticed() {
     let page = "`callboard report x --fix`, `callboard what-if prod lose N9`, `callboard report mine`\n```sh\ncallboard run shipped:nope\n```";

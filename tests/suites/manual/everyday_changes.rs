@@ -7,7 +7,7 @@ fn each_change_gets_the_answer_that_the_manual_promises() {
     assert_holds("everyday-changes/check.py", &[]);
 }
 
-#[test]
+#[test(thorough)]
 fn a_sample_of_first_guesses_shows_the_way() {
     assert_holds("first-guess/check.py", &["--every", "4"]);
 }

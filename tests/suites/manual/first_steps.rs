@@ -44,7 +44,7 @@ fn the_answers_decide_whether_the_loss_of_the_active_server_is_survived() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn a_server_is_read_as_people_write_it() {
     for (server, spn) in [
         (r"tcp:DB1\SALES,50001", "MSSQLSvc/DB1.fir.example:50001"),

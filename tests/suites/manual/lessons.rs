@@ -101,7 +101,7 @@ fn what_a_client_was_told_is_what_run_says() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn the_clients_are_the_four_of_s03_and_one_of_ssis_outside_the_cluster() {
     let lesson = lessons::load_lesson("double-hop").unwrap().unwrap();
     let seats = questions(&lesson).filter_map(|question| match &question.asks {
@@ -121,7 +121,7 @@ fn the_clients_are_the_four_of_s03_and_one_of_ssis_outside_the_cluster() {
     assert_eq!(seats, expected.map(|(client, result)| (client.to_owned(), result.to_owned())));
 }
 
-#[test]
+#[test(thorough)]
 fn the_double_hop_defines_each_term_before_it_uses_it_and_begins_without_ssis() {
     let lesson = lessons::load_lesson("double-hop").unwrap().unwrap();
     let terms: Vec<&str> = lesson.terms.iter().map(|(name, _)| name.as_str()).collect();
@@ -314,7 +314,7 @@ fn on_a_terminal_it_waits_and_tells_right_from_wrong() {
     assert!(said.out.ends_with("3 of 11 correct.\n"), "{}", said.out);
 }
 
-#[test]
+#[test(thorough)]
 fn an_explanation_comes_after_its_prediction_and_not_before() {
     let lesson = lessons::load_lesson("quorum").unwrap().unwrap();
     let said = typed(b"a\n", &["lesson", "quorum"]);
@@ -350,7 +350,7 @@ fn what_is_no_letter_is_asked_again_and_the_end_of_input_ends_the_lesson() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn nobody_is_asked_for_answers_or_json() {
     for arguments in [&["lesson", "budget", "--answers"][..], &["lesson", "budget", "--format", "json"]] {
         let (asked, plain) = (typed(b"", arguments), callboard(arguments));

@@ -8,6 +8,14 @@ use callboard_tests::fresh::{assert_fresh, read};
 use callboard_validator::check;
 use callboard_validator::files::Files;
 
+// The harness would show what the programs print.
+macro_rules! print {
+    ($($arguments:tt)*) => { drop(format!($($arguments)*)) };
+}
+macro_rules! println {
+    ($($arguments:tt)*) => { print!($($arguments)*) };
+}
+
 /// A program of the page, with a test that runs it where it has a `main`.
 macro_rules! program {
     ($name:ident, $file:literal $(, $main:ident)?) => {
@@ -87,7 +95,7 @@ fn a_run_takes_the_choices_that_its_scenario_states() {
     assert!(held.collect::<Vec<_>>().contains(&RunVerdict::Fail));
 }
 
-#[test]
+#[test(thorough)]
 fn findings_that_are_expected_and_missing_or_found_and_not_expected_fail_a_run() {
     assert_eq!(verdict(&scenario("", "validate = ['SSIS006']")), RunVerdict::Fail);
     let lost_edit = BuiltInFileReader.read("shipped:s10-steps-to-the-letter").expect("it ships");

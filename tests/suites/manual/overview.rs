@@ -88,7 +88,7 @@ fn the_help_lists_every_command_of_the_man_page_once() {
 
 const EVERYDAY: [&str; 7] = ["example", "import", "report", "what-if", "validate", "hop", "explain"];
 
-#[test]
+#[test(thorough)]
 fn the_short_help_fits_a_screen_and_still_names_every_command() {
     let (short, full) = (callboard(&["--help"]).out, callboard(&["help"]).out);
     assert!(short.lines().count() <= 32, "{short}");
@@ -99,7 +99,7 @@ fn the_short_help_fits_a_screen_and_still_names_every_command() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn every_everyday_command_has_examples() {
     for (command, flag) in EVERYDAY.iter().flat_map(|command| [(command, "-h"), (command, "--help")]) {
         let help = callboard(&[command, flag]).out;
@@ -108,7 +108,7 @@ fn every_everyday_command_has_examples() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn the_help_of_every_command_has_an_example() {
     let help = callboard(&["help"]).out;
     let (commands, _) = help.split_once("\nOptions:").expect("the options follow the commands");

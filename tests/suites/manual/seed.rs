@@ -160,7 +160,7 @@ fn seed_029_034_035_the_plan_is_stopped_in_the_wrong_role_or_without_bringing_ss
     }
 }
 
-#[test]
+#[test(thorough)]
 fn seed_048_050_053_073_086_the_manual_has_the_words_of_the_page_and_the_plan_todays_commands() {
     let list = clustering_ssis().run("plan @current.toml @desired.toml --format checklist").out;
     let manual = callboard_tests::fresh::read("docs/reference/ssis.md");

@@ -90,7 +90,7 @@ proptest! {
         }
     }
 
-    #[test(thorough)]
+    #[test]
     fn the_options_settle_every_doubt(day in days(), logs in folders()) {
         let mut set = read(&day, &logs);
         for (index, log) in logs.iter().enumerate() {

@@ -15,7 +15,7 @@ fn position_of(cause: &str, text: &str) -> usize {
     answer["causes"].as_array().unwrap().iter().position(|one| one["id"] == cause).unwrap()
 }
 
-#[test]
+#[test(thorough)]
 fn a_clue_puts_its_cause_first() {
     for (cause, text) in [
         ("duplicate-address", "the cluster name is offline, duplicate IP detected"),
@@ -26,7 +26,7 @@ fn a_clue_puts_its_cause_first() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn a_cause_that_the_user_rules_out_does_not_rise() {
     for (cause, words) in [
         ("dns", "although DNS is fine"),
@@ -57,7 +57,7 @@ fn an_error_number_without_a_source_gets_both_meanings() {
     assert_eq!([&answer["matches"][0]["id"], &answer["matches"][1]["id"]], ["SQL error 9002", "error 9002"]);
 }
 
-#[test]
+#[test(thorough)]
 fn a_missing_job_is_not_blamed_for_the_failure_of_another_job() {
     let job = "server-object = [{ name = 'Purge carts', kind = 'job', availability-group = 'Orders AG', missing-on = ['N2'] }]";
     let folder = TestFolder::between(&Group.with(&[job]), "");

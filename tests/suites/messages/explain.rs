@@ -168,7 +168,7 @@ fn a_guess_is_not_a_match() {
     );
 }
 
-#[test(thorough)]
+#[test]
 fn every_rehearsal_runs() {
     let commands: BTreeSet<&str> =
         entries().filter_map(|entry| entry.rehearse.strip_prefix("callboard ")).collect();
@@ -251,7 +251,7 @@ fn every_message_is_answered_by_an_entry_that_rests_on_it() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn every_event_of_the_cluster_service_is_answered_at_its_level() {
     let events = read(EVENTS);
     for (id, level) in events.lines().map(|line| line.split_once(' ').unwrap()) {
@@ -328,7 +328,7 @@ fn a_terminal_is_told_once_that_nothing_matches() {
     assert_eq!((exit.code(), String::from_utf8(err).unwrap()), (4, String::new()));
 }
 
-#[test]
+#[test(thorough)]
 fn nothing_is_invented() {
     for stray in ["hello world", "13", "0xd", "event 424242", "0xDEADBEEF", "the", "failed", "\u{1f600}", " "]
     {

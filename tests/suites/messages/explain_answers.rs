@@ -13,7 +13,7 @@ fn end_of(label: &str, text: &str, continues: fn(&str) -> bool) -> usize {
     start + 1 + text.lines().skip(start + 1).take_while(|line| continues(line)).count()
 }
 
-#[test]
+#[test(thorough)]
 fn a_rule_starts_with_its_meaning_and_its_fix() {
     for rule in RULES {
         let text = callboard(&["explain", rule.code]).out;

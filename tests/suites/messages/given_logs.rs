@@ -84,7 +84,7 @@ fn no_given_log_is_asked_for_after_any_cause() {
     assert_nothing_is_asked_again(&SIGNS, &[0, 1, 2, 3, 4, 5, 6, 7]);
 }
 
-#[test]
+#[test(thorough)]
 fn a_log_of_another_node_or_time_is_still_asked_for() {
     for (node, second) in [("N2", 0), ("N1", -15_000)] {
         assert!(requests(crash().add(node, second, KINDS[0].0)).contains("System log"), "{node}");

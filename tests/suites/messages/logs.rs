@@ -117,7 +117,7 @@ fn a_date_with_the_day_first_decides_the_other_dates_of_its_file() {
     assert_eq!(json_of(log.into())["incidents"][0]["time"], "2026-04-03T10:00:00.000");
 }
 
-#[test]
+#[test(thorough)]
 fn xml_in_one_line_may_be_longer_than_the_limit_for_lines() {
     let other = "<Event xmlns='e'><System><Provider Name='Disk'/><EventID>7</EventID></System></Event>";
     let log = excerpt("XML in one line").replace("<Events>", &format!("<Events>{}", other.repeat(2_000)));

@@ -112,7 +112,7 @@ fn the_fix_belongs_to_the_pair_or_to_the_inner_error() {
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
-#[test]
+#[test(thorough)]
 fn an_unknown_inner_error_is_named_and_gets_no_fix() {
     let mut wrong = Vec::new();
     for outer in thinned(wrappers().filter(|outer| !outer.traits.covers_any)) {
@@ -184,7 +184,7 @@ fn no_topic_yields_destructive_advice() {
     assert_eq!(topics.iter().step_by(STRIDE).find(|topic| advises_destruction(topic)), None);
 }
 
-#[test]
+#[test(thorough)]
 fn destructive_advice_follows_its_check_and_says_what_is_lost() {
     for entry in entries() {
         let Some(advice) = entry.traits.destructive else { continue };

@@ -18,7 +18,7 @@ fn assert_outage(folder: &Folder, intent: &str, recovery: &str) {
     assert_eq!(answer["incidents"][0]["outage"]["recovery"], recovery, "{}", folder.told(&[]));
 }
 
-#[test]
+#[test(thorough)]
 fn a_request_is_planned_unless_the_role_waited_for_a_person() {
     assert_outage(stopped().takes_over("N2", 8), "planned", "automatic");
     assert_outage(stopped().starts("N1", 20).takes_over("N1", 30), "planned", "restart");
@@ -113,7 +113,7 @@ fn the_worst_of_many_incidents_comes_first_and_their_node_is_named() {
     assert!(column(&folder.explain(&[])["incidents"], "time").is_sorted());
 }
 
-#[test]
+#[test(thorough)]
 fn one_event_for_many_groups_is_one_row() {
     let mut folder = Folder::of_pair("N1", "N2");
     for group in 0..30 {
@@ -144,7 +144,7 @@ fn past_the_limit_the_oldest_records_go() {
     );
 }
 
-#[test(thorough)]
+#[test]
 fn a_question_logs_and_an_estate_go_together_in_any_order() {
     let words = ["why did the group fail over last night", "shipped:logs", "shipped:replica-pair"];
     let expected = callboard(&["explain", words[1], words[2]]).out;

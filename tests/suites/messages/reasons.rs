@@ -50,7 +50,7 @@ fn reasons(folder: &Folder) -> [String; 2] {
     ["reasons", "ruled_out"].map(|list| column(&answer["incidents"][0][list], "kind").join(" "))
 }
 
-#[test]
+#[test(thorough)]
 fn each_kind_of_evidence_gives_its_reason() {
     for (entry, kind, words) in EVIDENCE {
         let mut folder = Folder::of_failover(LEASE);
@@ -160,7 +160,7 @@ fn lost_heartbeats_take_the_load_of_the_lost_node() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn sqldiag_makes_no_move_of_a_shutdown_and_no_fault_of_a_stop() {
     for (stop, event, fields) in [
         ("because of a system shutdown.", "availability_group_state_change", "target_state:OfflinePending"),

@@ -38,7 +38,7 @@ fn only_a_time_far_outside_is_marked_and_the_command_repeats_the_replay() {
     }
 }
 
-#[test(thorough)]
+#[test]
 fn a_problem_of_the_estate_explains_why_nobody_took_over() {
     let manual = replica_pair_file("MANUAL", "N1");
     for (fault, entry) in FAULTS {

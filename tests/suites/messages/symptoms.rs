@@ -9,7 +9,7 @@ fn explain(arguments: &[&str]) -> String {
     ask(arguments)["parts"].to_string()
 }
 
-#[test]
+#[test(thorough)]
 fn each_example_is_right_without_itself_and_no_pattern_or_stem_is_lost() {
     let faults = callboard::audit_symptoms();
     assert!(faults.is_empty(), "{faults:#?}");

@@ -59,7 +59,7 @@ fn real_files_have_the_listed_events() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn a_file_cut_at_any_byte_gives_its_whole_buffers() {
     let bytes = kept("busy-cpu");
     let (all, _) = times(&bytes);

@@ -98,7 +98,7 @@ fn csv_tells_the_families_and_the_states_in_words() {
     assert_eq!(exported(FindingsFormat::Csv, "f", &Default::default()).lines().count(), 1);
 }
 
-#[test]
+#[test(thorough)]
 fn junit_has_a_case_for_every_rule_that_was_judged() {
     let suites = suites(&validate("junit"));
     let names: Vec<&str> = suites.test_suites.iter().map(|suite| suite.name.as_str()).collect();

@@ -120,7 +120,7 @@ fn each_command_makes_each_of_its_formats() {
     assert_eq!(&wanted - &made, BTreeSet::new());
 }
 
-#[test]
+#[test(thorough)]
 fn the_generator_makes_each_kind_of_estate_and_most_can_be_simulated() {
     let folder = callboard_tests::scratch::folder();
     let all: Vec<Files> = (0..100).map(|seed| Files::write(folder.path(), seed)).collect();

@@ -80,7 +80,7 @@ fn the_same_seed_gives_the_same_bytes_every_time() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn a_seed_changes_what_is_left_to_chance() {
     let run = |seed: &str| {
         callboard(&[
@@ -96,7 +96,7 @@ fn a_seed_changes_what_is_left_to_chance() {
     assert!((1..6).any(|seed: u32| run(&seed.to_string()) != run("0")));
 }
 
-#[test]
+#[test(thorough)]
 fn names_of_the_contracts_do_not_change() {
     let runs: Value = serde_json::from_str(
         &callboard(&["run", "scenarios/ssis/failover/s02-different-group-failover.toml", "--format", "json"])

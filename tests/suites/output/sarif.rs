@@ -127,7 +127,7 @@ fn the_schema_accepts_the_whole_library() {
     );
 }
 
-#[test]
+#[test(thorough)]
 fn places_and_levels_are_those_of_the_findings() {
     let run = validate(&["./scenarios/ssis/registry-key/s10-steps-to-the-letter.toml"]);
     let results = run["results"].as_array().unwrap();
@@ -151,7 +151,7 @@ fn k2(change: impl Fn(String) -> String) -> Value {
     run_of(&callboard_on(files, &["validate", K2, "--format", "sarif"]).out)
 }
 
-#[test]
+#[test(thorough)]
 fn a_finding_that_moves_keeps_its_fingerprint() {
     let before = k2(|text| text);
     let after = k2(|text| format!("# one more line\n\n{text}"));

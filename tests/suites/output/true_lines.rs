@@ -79,7 +79,7 @@ fn each_risk_is_true_of_its_run() {
     assert!(total[0] > 0 && total[1] > 0, "{total:?}");
 }
 
-#[test]
+#[test(thorough)]
 fn a_frozen_instance_is_no_split_brain_and_a_database_may_be_named_like_its_role() {
     let change = TestFolder::between(&estate("ssis-same-role", &[]), &estate("replica-pair", &[]));
     let answer = ask(&change, "node-hang N1 lasts=30s");

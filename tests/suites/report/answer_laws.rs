@@ -145,7 +145,7 @@ fn each_problem_data_loss_and_deciding_unknown_is_shown_or_counted() {
     assert_eq!(kinds.len(), 6, "the estates have only {kinds:?}");
 }
 
-#[test]
+#[test(thorough)]
 fn a_name_that_is_an_english_word_changes_only_that_name() {
     const WORDS: [&str; 3] = ["Data", "Test", "Import"];
     const RENAMED: [&str; 4] = ["Mail", "Shop", "Mail service", "Mail disk"];

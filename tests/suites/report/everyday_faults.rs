@@ -42,7 +42,7 @@ fn name(path: &Path) -> &str {
     path.to_str().unwrap()
 }
 
-#[test]
+#[test(thorough)]
 fn a_log_backup_job_that_is_disabled_on_the_backup_replica_is_named() {
     let history = History::new("erp", &[&[]]);
     history.edit("week", 0, |export| {
@@ -72,7 +72,7 @@ fn a_log_that_waits_for_a_disabled_capture_job_is_named() {
     );
 }
 
-#[test]
+#[test(thorough)]
 fn the_fix_of_a_stopped_agent_outlasts_the_next_boot() {
     let history = History::new("erp", &[&[]]);
     history.edit("week", 0, |export| {

@@ -333,7 +333,7 @@ fn an_unreadable_result_or_archive_is_unknown_for_one_cluster_too() {
     assert!(done.status.code() == Some(2) && error.contains("login"), "{error}");
 }
 
-#[test]
+#[test(thorough)]
 fn results_without_their_cluster_are_not_added_to_the_only_other_one() {
     let folder = Folder::new();
     folder.generate("2 week --layout folders");
@@ -364,7 +364,7 @@ fn one_cluster_can_be_compared_and_its_estate_hides_no_other_result() {
     assert!(warning.contains("callboard import prod -o prod"), "{warning}");
 }
 
-#[test]
+#[test(thorough)]
 fn the_group_of_a_replica_is_found_under_its_usual_aliases_and_is_never_its_node() {
     let folder = Folder(callboard_tests::scratch::folder());
     for (alias, count) in [("group_name", 2), ("AG_Name", 2), ("AvailabilityGroupName", 2), ("whatever", 0)] {

@@ -115,7 +115,7 @@ fn a_large_estate_gets_a_bounded_page_that_says_what_it_leaves_out() {
     assert!(page.len() < 500_000, "{} bytes", page.len());
 }
 
-#[test]
+#[test(thorough)]
 fn chains_are_drawn_with_the_verdict_of_hop() {
     for estate in ["shipped:iis-to-sql-server", "shipped:listener-with-two-accounts"] {
         let (page, chains) = (page(&[estate]), run_json(&["hop", estate])["chains"].take());
@@ -172,7 +172,7 @@ fn the_page_of_a_plan_has_what_a_board_decides_on_in_order() {
     );
 }
 
-#[test]
+#[test(thorough)]
 fn the_page_of_a_plan_without_a_failover_has_its_statements() {
     let folder = callboard_tests::scratch::folder();
     let desired = folder.path().join("desired.toml");

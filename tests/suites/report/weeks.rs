@@ -161,13 +161,13 @@ fn a_suspended_database_does_not_hide_the_state_of_another() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn a_reconnection_counts_although_a_database_stays_suspended() {
     let history = History::new("shop", &[&["disconnected::SHOPRPT"], &[SUSPENDED]]);
     history.assert_weeks(&["new not-synchronizing", "same not-synchronizing, fixed not-synchronizing"]);
 }
 
-#[test]
+#[test(thorough)]
 fn a_suspect_database_on_the_primary_does_not_hide_a_disconnection() {
     let weeks: [&[&str]; 2] = [&["suspect-primary:Erp::ErpMain"], &["disconnected::ERP2"]];
     let history = History::new("erp", &weeks);
@@ -238,7 +238,7 @@ fn only_a_server_that_an_older_version_had_read_is_newly_unread() {
     );
 }
 
-#[test]
+#[test(thorough)]
 fn a_complete_export_heals_a_week_without_sql_server() {
     let history = History::new("erp", &[&["unread::ERP1", "unread::ERP2"], &[]]);
     history.assert_weeks(&["new undecided/erp1, new undecided/erp2", ""]);
@@ -276,7 +276,7 @@ fn an_outage_does_not_make_the_jobs_of_a_reporting_replica_needed() {
     assert!(states.contains("offline") && !states.contains("job"), "{states}");
 }
 
-#[test]
+#[test(thorough)]
 fn a_repair_and_a_failover_to_prove_it_are_better() {
     let history = History::new("az", &[&["no-login:Crm:AZ2:crm_app"], &["moved:Crm"]]);
     let answer = history.diff(1);
@@ -447,7 +447,7 @@ fn a_history_can_go_on_without_the_collector() {
     assert_eq!(summarize(&history.report(3)), "same manual-failover, same manual-failover");
 }
 
-#[test]
+#[test(thorough)]
 fn diff_calls_nothing_fixed_in_a_group_that_was_not_read() {
     let history = History::new(
         "dwh",
@@ -478,7 +478,7 @@ fn a_repair_is_not_worse_because_a_spare_disk_comes_back_later() {
     assert!(answer.starts_with("BETTER"), "{answer}");
 }
 
-#[test]
+#[test(thorough)]
 fn an_outage_is_no_worse_once_its_last_primary_is_read() {
     const FAILED: &str = "address:Erp::Erp_192.0.2.50";
     let history = History::new("erp", &[&[], &[FAILED, "unread::ERP1"], &[FAILED]]);

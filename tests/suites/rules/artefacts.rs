@@ -145,7 +145,7 @@ fn registry_exports_in_a_folder_are_compared_with_each_other() {
     assert!(found[0].contains("n3.reg"), "{found:?}");
 }
 
-#[test]
+#[test(thorough)]
 fn artefacts_that_an_estate_names_are_judged_with_it() {
     let estate = "windows-server = \"2019\"\n[[node]]\nname = \"N1\"\nregistry = \"n1.reg\"\n[[node]]\nname = \"N2\"\n";
     let folder = Folder::new("named", &[("estate.toml", estate), ("n1.reg", &export(r"S:\a.xml"))]);

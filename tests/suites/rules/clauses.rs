@@ -69,7 +69,7 @@ fn each_way_in_which_a_witness_is_unfit() {
     );
 }
 
-#[test]
+#[test(thorough)]
 fn what_a_type_requires() {
     let dtc = |depends: &str| {
         format!(
@@ -92,7 +92,7 @@ fn what_a_type_requires() {
     );
 }
 
-#[test]
+#[test(thorough)]
 fn groups_kept_apart_by_force_need_a_node_to_spare() {
     let apart = "[cluster]\ncluster-enforced-anti-affinity = 1\n[[group]]\nname = \"SQLG\"\nanti-affinity-class-names = [\"x\"]\n[[group]]\nname = \"ISG\"\nanti-affinity-class-names = [\"X\"]\n";
     let third = "[[node]]\nname = \"N3\"\n";
@@ -128,7 +128,7 @@ fn a_folder_of_another_name_is_an_error_only_for_the_seeds_own_words() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn an_account_of_one_computer_is_told_from_one_of_a_domain() {
     let user = |user: &str| format!("[[client]]\nname = \"C1\"\nuser = '{user}'\n");
     check_all(
@@ -144,7 +144,7 @@ fn an_account_of_one_computer_is_told_from_one_of_a_domain() {
     );
 }
 
-#[test]
+#[test(thorough)]
 fn what_is_typed_in_the_connect_box() {
     let typed = |typed: &str| format!("[[client]]\nname = \"C1\"\nconnects-to = '{typed}'\n");
     check_all(
@@ -227,7 +227,7 @@ fn heartbeats_are_compared_with_the_defaults_of_the_release() {
     );
 }
 
-#[test]
+#[test(thorough)]
 fn a_group_that_is_full_is_not_over() {
     let load = |cpu: u32, ssis: u32| {
         format!(
@@ -286,7 +286,7 @@ fn with_entry(text: &str, code: &str) -> Vec<Finding> {
 
 const ENTRY: &str = "Windows Registry Editor Version 5.00\n\n[HKEY_LOCAL_MACHINE\\SOFTWARE\\Microsoft\\Microsoft SQL Server\\130\\SSIS\\ServiceConfigFile]\n@=";
 
-#[test]
+#[test(thorough)]
 fn each_way_in_which_an_entry_misses_the_file() {
     for (data, code, part) in [
         (r#""S:\\SSIS""#, "SSIS017", "names a folder"),
@@ -354,7 +354,7 @@ fn each_way_in_which_a_store_path_or_a_server_name_is_wrong() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn the_installed_release_counts_and_not_that_of_the_engine() {
     let services = |name: &str| {
         ["N1", "N2"].map(|node| format!("[[node]]\nname = \"{node}\"\n[[node.service]]\nname = \"{name}\"\nstart-type = \"Manual\"\n")).concat()
@@ -367,7 +367,7 @@ fn the_installed_release_counts_and_not_that_of_the_engine() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn a_checkpoint_above_the_entry_replicates_it_and_a_copy_without_it_does_not() {
     let key = r"SOFTWARE\Microsoft\Microsoft SQL Server\130";
     let own = format!("[[checkpoint]]\nresource = \"SSIS\"\nkey = '{key}\\SSIS\\ServiceConfigFile'\n");
@@ -407,7 +407,7 @@ fn a_checkpoint_above_the_entry_replicates_it_and_a_copy_without_it_does_not() {
     );
 }
 
-#[test]
+#[test(thorough)]
 fn where_ssis_runs_stand_alone_names_lead_to_what_is_there() {
     let connects = "[[client]]\nname = \"C1\"\nconnects-to = \"N1\"\n";
     let on_node = "[[client]]\nname = \"C1\"\ncomputer = \"N1\"\n";
@@ -485,7 +485,7 @@ fn a_witness_belongs_to_the_cluster_alone_and_its_type_says_so() {
     );
 }
 
-#[test]
+#[test(thorough)]
 fn a_site_that_holds_the_share_takes_it_along() {
     let node = |name: &str, site: &str| format!("[[node]]\nname = \"{name}\"\nsite = \"{site}\"\n");
     let nodes = [node("N1", "A"), node("N2", "B"), node("N3", "C"), node("N4", "A")].concat();
@@ -499,7 +499,7 @@ fn a_site_that_holds_the_share_takes_it_along() {
     assert_eq!(message, "the cluster can stop if it loses site `A` with the witness in it");
 }
 
-#[test]
+#[test(thorough)]
 fn more_ways_to_write_what_is_refused() {
     let key = |key: &str| format!("[[checkpoint]]\nresource = \"SQL Server Agent\"\nkey = '{key}'\n");
     check_all(
@@ -533,7 +533,7 @@ fn more_ways_to_write_what_is_refused() {
     check_all("SSIS035", &[("ssis-same-role", disabled, ERROR), ("ssis-same-role", "", None)]);
 }
 
-#[test]
+#[test(thorough)]
 fn the_core_group_holds_the_clusters_own_names() {
     let name = |name: &str, dns: &str| {
         format!(
@@ -556,7 +556,7 @@ fn the_core_group_holds_the_clusters_own_names() {
     );
 }
 
-#[test]
+#[test(thorough)]
 fn groups_kept_apart_are_counted_where_they_may_run() {
     let third = "[[node]]\nname = \"N3\"\n";
     let owners =

@@ -58,7 +58,7 @@ fn choice(count: usize) -> impl Strategy<Value = usize> {
 proptest! {
     #![proptest_config(callboard_tests::cases::cases(24))]
 
-    #[test]
+    #[test(thorough)]
     fn what_plan_refuses_as_an_end_state_validate_reports(choices in [choice(6), choice(5), choice(3), choice(2), choice(3)]) {
         let desired = estate(choices);
         let said = callboard_on(files(&desired), &["plan", "now.toml", "then.toml", "--format", "json"]);

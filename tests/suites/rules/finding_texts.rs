@@ -91,7 +91,7 @@ fn examples_of_rules_read_as_their_golden() {
     catalog.assert_golden("findings-of-rule-pages");
 }
 
-#[test(thorough)]
+#[test]
 fn shipped_files_read_as_their_golden() {
     let mut catalog = Catalog::default();
     for path in files_below(&workspace().join("scenarios"), &["toml", "reg", "xml"]) {

@@ -45,7 +45,7 @@ fn codes_and_beginnings_of_codes_select_in_any_case() {
     assert_eq!(twice, (BTreeSet::from(["DEL001".to_owned()]), BTreeSet::from(["DEL002".to_owned()])));
 }
 
-#[test]
+#[test(thorough)]
 fn what_is_left_out_does_not_fail_the_command() {
     assert_eq!(callboard(&["validate", K2D, "--fail-on", "warning"]).code, 1);
     assert_eq!(callboard(&["validate", K2D, "--fail-on", "warning", "--ignore", "SSIS,DEL"]).code, 0);
@@ -74,7 +74,7 @@ fn a_file_can_be_spared_a_rule_by_its_name_or_its_path() {
     assert!(!spared("*:CLU"));
 }
 
-#[test]
+#[test(thorough)]
 fn rules_that_were_not_checked_are_spared_with_the_file_that_was_given() {
     let spared = codes(&validate(&[K2D], &["--per-file-ignore", "ssis-own-role.toml:CLU"]));
     assert!(spared.1.contains("SSIS006") && !spared.1.contains("CLU004"));

@@ -21,7 +21,7 @@ fn on_k2(patch: &str, code: &str) -> Vec<Severity> {
 const NO_WITNESS: &str = "[quorum]\nunset = [\"quorum-resource\", \"quorum-type\"]\n";
 const PROMISE: &str = "[[promise]]\nclient = \"C1\"\ncan = \"list-msdb\"\nafter = \"any-one-loss\"\n";
 
-#[test]
+#[test(thorough)]
 fn a_cluster_that_one_loss_stops_is_an_error_where_its_survival_is_promised() {
     assert_eq!(on_k2(NO_WITNESS, "CLU007"), [Severity::Warning]);
     assert_eq!(on_k2(&format!("{NO_WITNESS}{PROMISE}"), "CLU007"), [Severity::Error]);
@@ -62,7 +62,7 @@ fn on_a_day(text: &str, today: Option<&str>) -> (Vec<Severity>, Vec<Severity>) {
     (of("SSIS001"), of("SYN012"))
 }
 
-#[test]
+#[test(thorough)]
 fn an_acknowledgement_holds_to_the_end_of_its_last_day_and_without_a_day_for_ever() {
     assert_eq!(on_a_day(ACCEPTED, None), (vec![Severity::Info], vec![]));
     assert_eq!(on_a_day(ACCEPTED, Some("2027-06-30")), (vec![Severity::Info], vec![]));

@@ -76,7 +76,7 @@ fn every_cluster_of_a_folder_is_checked() {
     assert_eq!(on_folder("validate", &[("east.toml", estate), ("west/estate.toml", "")], &[]).code, 1);
 }
 
-#[test]
+#[test(thorough)]
 fn the_text_groups_the_findings_of_a_rule_and_json_keeps_each() {
     let resources = (1..=50)
         .map(|at| format!("[[resource]]\nname = 'R{at}'\ntype = 'Generic Application'\ngroup = 'G'\n"));
@@ -91,7 +91,7 @@ fn the_text_groups_the_findings_of_a_rule_and_json_keeps_each() {
     assert_eq!(json["findings"].as_array().unwrap().iter().filter(|one| one["rule"] == "CLU010").count(), 50);
 }
 
-#[test]
+#[test(thorough)]
 fn a_listing_of_the_resources_of_some_roles_is_not_taken_for_all() {
     let verdict = |text: &str| {
         let said = on_folder(

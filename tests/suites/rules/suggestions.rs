@@ -89,7 +89,7 @@ fn following_a_suggestion_takes_its_finding_away_and_adds_none() {
 }
 
 /// `--suggest` prints a patch and changes nothing; `--write` changes the files, in their own encoding.
-#[test]
+#[test(thorough)]
 fn a_patch_is_printed_and_written_only_on_request() {
     let folder = std::env::temp_dir().join(format!("callboard-suggest-{}", std::process::id()));
     let estates = workspace().join("scenarios/estates");

@@ -285,7 +285,7 @@ fn shards_lose_together_what_one_process_loses() {
     assert_eq!((merged.code, merged.out), (0, whole.out), "{}", merged.err);
 }
 
-#[test]
+#[test(thorough)]
 fn one_life_tells_what_it_lost() {
     let arguments = ["--run", "2", "--years", "1", "-v"];
     let said = sampled(BUSY, &arguments);

@@ -5,3 +5,4 @@ mod lost_work;
 mod memory;
 mod oracle;
 mod sample;
+mod signals;

@@ -65,7 +65,7 @@ fn exact_unavailabilities_lie_in_the_intervals_of_sampled_lives() {
 }
 
 /// The same by hastened cycles, where what is looked for is rare.
-#[test]
+#[test(thorough)]
 fn they_lie_in_the_intervals_of_hastened_cycles() {
     let rare =
         ["two_node_coverage", "two_node_fixed_failover", "k_of_n", "majority", "dynamic_quorum", "sites"];

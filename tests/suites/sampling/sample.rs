@@ -71,7 +71,7 @@ fn shards_that_do_not_belong_together_are_not_merged() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn one_life_is_told_as_it_was_lived_among_others() {
     let one = |format: &str| {
         callboard(&["sample", PAIR, "--years", "3", "--of", "G", "--run", "5", "-v", "--format", format])

@@ -262,7 +262,7 @@ fn the_idle_paths_that_are_left_out_cost_nothing() {
 }
 
 /// With many roles, only the resources that may have changed are looked at after each step.
-#[test]
+#[test(thorough)]
 fn the_outages_of_many_roles_are_those_of_looking_at_every_resource() {
     let estate = crowded(3, 40, "");
     let vocabulary =

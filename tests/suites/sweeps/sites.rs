@@ -87,7 +87,7 @@ resource = [{{ name = 'Witness', type = 'Cloud Witness', group = 'Cluster Group'
     )
 }
 
-#[test]
+#[test(thorough)]
 fn the_worst_comes_first_and_like_faults_of_many_roles_share_a_row() {
     let each = |text: &str| {
         (1..=20).map(|number| text.replace('#', &number.to_string())).collect::<Vec<_>>().join(", ")
@@ -130,7 +130,7 @@ fn until_repaired_is_said_only_where_no_retry_helps() {
     );
 }
 
-#[test]
+#[test(thorough)]
 fn diff_counts_the_unlucky_toss_for_a_vote() {
     let with =
         pair("{ name = 'R', owner-node = 'N2' }", "{ name = 'D', type = 'Physical Disk', group = 'R' }");

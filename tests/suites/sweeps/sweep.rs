@@ -33,7 +33,7 @@ fn sweep(files: Overlay, more: &[&str]) -> Said {
 }
 
 /// S01 reckons that SSIS is back 46.6 s after the loss of its node.
-#[test]
+#[test(thorough)]
 fn a_promise_is_held_or_broken_to_the_millisecond() {
     for (within, code, held) in [("46.6s", 0, true), ("46.599s", 1, false)] {
         let said = sweep(k2(&promise(within, "any-one-loss")), &["--format", "json", "--only", "nodes"]);
@@ -117,7 +117,7 @@ fn copy(from: &std::path::Path, to: &std::path::Path) {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn the_words_are_those_of_somebody_who_runs_clusters_and_nothing_is_claimed_beyond_them() {
     let said = sweep(k2(&promise("120s", "any-two-faults")), &["--only", "nodes,resources", "-v"]);
     assert!(!said.out.to_lowercase().contains("prove"), "{}", said.out);
@@ -128,7 +128,7 @@ fn the_words_are_those_of_somebody_who_runs_clusters_and_nothing_is_claimed_beyo
     }
 }
 
-#[test]
+#[test(thorough)]
 fn what_was_cut_is_not_complete_and_no_promise_is_called_held() {
     let files = || k2(&promise("3h", "any-two-faults"));
     let whole = parse_output(&sweep(files(), &["--format", "json", "--only", "services"]));
@@ -139,7 +139,7 @@ fn what_was_cut_is_not_complete_and_no_promise_is_called_held() {
     assert!(cut["states"].as_u64().unwrap() <= 4 && cut["memory_bytes"].as_u64().unwrap() > 0, "{cut}");
 }
 
-#[test]
+#[test(thorough)]
 fn a_promise_is_only_as_good_as_what_was_tried() {
     let told = |after: &str, more: &[&str]| {
         let found = parse_output(&sweep(k2(&promise("1h", after)), &[&["--format", "json"], more].concat()));

@@ -203,7 +203,7 @@ fn assert_remembers(estate: &str, classes: &[FaultClass], settings: &Settings) -
     Ok(())
 }
 
-#[test]
+#[test(thorough)]
 fn remembering_what_the_last_faults_came_to_changes_nothing() {
     proptest!(cases(60), |(genes in genes(), limit in 0..90_000u64, settled in any::<bool>(), textbook in any::<bool>())| {
         let mode = if settled { Mode::Settled } else { Mode::Both };

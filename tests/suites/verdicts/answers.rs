@@ -221,7 +221,7 @@ fn a_role_in_two_subnets_is_available_with_one_address() {
     assert!(said.out.contains(": 99.99"), "{said:?}");
 }
 
-#[test]
+#[test(thorough)]
 fn completions_and_the_man_page_know_the_commands() {
     for shell in ["bash", "zsh", "fish", "powershell"] {
         let script = callboard(&["completions", shell]).out;

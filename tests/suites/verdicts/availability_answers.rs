@@ -98,7 +98,7 @@ fn the_four_usual_questions_get_their_answers() {
     assert_shows(&refused, ADVICE, &["N2", "N3 of Orders to synchronous"]);
 }
 
-#[test]
+#[test(thorough)]
 fn only_a_possible_loss_that_has_happened_fails_a_pipeline() {
     let sites = estate(SITES, &[]);
     let forced = "failover Orders to N3 allow-data-loss=true";
@@ -119,7 +119,7 @@ fn only_a_possible_loss_that_has_happened_fails_a_pipeline() {
     assert_eq!((&answer["verdict"], &answer["reasons"][0]["kind"]), (&json!("no"), &json!("data-loss")));
 }
 
-#[test]
+#[test(thorough)]
 fn a_group_that_stays_down_has_a_cause_and_a_way_forward() {
     let manual = estate(PAIR, &[("\"AUTOMATIC\"", "\"MANUAL\"")]);
     let required =
@@ -176,7 +176,7 @@ fn a_group_that_stays_down_has_a_cause_and_a_way_forward() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn a_failover_that_misses_its_target_fails() {
     let answer = what_if(&pair_with("granted-to-system = []"), "failover Sales to N2");
     assert_eq!(answer["verdict"], "no");
@@ -186,7 +186,7 @@ fn a_failover_that_misses_its_target_fails() {
     );
 }
 
-#[test]
+#[test(thorough)]
 fn what_nobody_has_read_about_replicas_is_unknown_where_it_decides() {
     let (unread, unstated) = (pair_with("unknown = ['synchronization-state']"), estate("ag", &[]));
     for (text, steps, verdict) in [
@@ -217,7 +217,7 @@ fn the_loss_of_a_partner_is_a_risk_if_nobody_has_read_that_another_is_ready() {
     assert_eq!(what_if(&group.text(Read::NoStates), "lose N2")["verdict"], "yes-if");
 }
 
-#[test]
+#[test(thorough)]
 fn clients_of_a_listener_are_told_apart() {
     let synchronous = [("\"ASYNCHRONOUS_COMMIT\"", "\"SYNCHRONOUS_COMMIT\"")];
     let delays = |text: &str, to: &str| {
@@ -242,7 +242,7 @@ fn ssisdb_gets_a_warning_at_a_failover_and_at_a_patch() {
     assert_eq!([says("lose N2", "SSISDB"), says("patch N2", "(912)")], [false, true]);
 }
 
-#[test]
+#[test(thorough)]
 fn a_sweep_names_the_pairs_after_which_the_group_is_down() {
     let swept = ask(&[&estate(SITES, &[])], "sweep a.toml --faults 2 --only nodes --mode both --typical");
     let after = |faults: [&str; 2], at_once: bool| {
@@ -258,7 +258,7 @@ fn a_sweep_names_the_pairs_after_which_the_group_is_down() {
     assert_eq!(after(["N3", "N1"], false), None);
 }
 
-#[test]
+#[test(thorough)]
 fn a_diff_notices_other_modes_and_other_data_at_risk() {
     let asynchronous = estate(
         PAIR,

@@ -57,7 +57,7 @@ fn conditions(table: &Value, row: usize, column: &str) -> String {
 }
 
 /// S29. Detection 5.0, regroup 0.6, challenge 6.0; disk 10, SQL Server 20, SSIS 5; offline SSIS 5, SQL Server 10, disk 2.
-#[test]
+#[test(thorough)]
 fn the_ten_cells_of_k2_and_k2d() {
     let table = table(&[&read(K2), &read(K2D)]);
     assert_eq!(table["schema"], "comparison/1");
@@ -82,7 +82,7 @@ fn the_ten_cells_of_k2_and_k2d() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn every_seat_is_asked_before_and_after_each_loss() {
     let table = table(&[&read(K2), &read(K2D)]);
     let seats = |when: &str| parts(&table, 1, "different", when);
@@ -197,7 +197,7 @@ fn without_the_dependency_ssis_stays_up_and_the_table_says_why() {
     assert_eq!(figure(&table, 4, "same").0, 20_500);
 }
 
-#[test]
+#[test(thorough)]
 fn a_third_estate_is_a_third_column() {
     let table = table(&[&read(K2), &read(K2D), &read(ALONE)]);
     let of = |row| figure(&table, row, "standalone").0;
@@ -214,7 +214,7 @@ fn a_third_estate_is_a_third_column() {
     assert!(why.contains("the cluster does not manage it"), "{why}");
 }
 
-#[test]
+#[test(thorough)]
 fn columns_are_read_from_the_estates_and_not_from_their_order() {
     let table = table(&[&read(K2D), &read(K2)]);
     let notes = table["notes"].to_string();
@@ -235,7 +235,7 @@ fn unlike_timings_are_said_beside_the_seconds() {
 }
 
 /// A second instance, first by name: SSIS is measured with the one whose msdb it serves.
-#[test]
+#[test(thorough)]
 fn of_two_sql_servers_the_one_that_ssis_serves_is_measured() {
     let second = r#"
 [[group]]
@@ -281,7 +281,7 @@ depends-on = ["A Disk", "AV1"]
 }
 
 /// Three nodes: after the loss of N1 SQL Server goes to one of two, and a node that has neither is a third computer.
-#[test]
+#[test(thorough)]
 fn three_nodes_have_a_loss_and_a_move_each() {
     let text = read(K2D);
     let (head, tail) = text.split_once("[[group]]").unwrap();
@@ -299,7 +299,7 @@ fn three_nodes_have_a_loss_and_a_move_each() {
     assert_eq!(figure(&table, 4, "same").0, 0);
 }
 
-#[test]
+#[test(thorough)]
 fn what_cannot_be_measured_is_an_error_with_a_sentence() {
     let said = callboard(&["compare", K2, "scenarios/estates/n3.toml"]);
     assert_eq!((said.code, said.out.as_str()), (2, ""));
@@ -343,7 +343,7 @@ fn what_nobody_stated_beside_stated_figures_is_marked_too() {
     assert_eq!((&ssis["value"], &ssis["assumed"]), (&json!("not stated, so 0"), &json!(true)));
 }
 
-#[test]
+#[test(thorough)]
 fn amounts_that_are_none_are_refused_with_their_units() {
     for (wrong, why) in [
         ("package-size = \"5 MiB\"", "`5 MiB` is not a valid amount"),
@@ -399,7 +399,7 @@ fn an_estate_that_is_down_is_measured_as_it_is() {
 }
 
 /// Times that neither the resource nor its type states are ours, and say so.
-#[test]
+#[test(thorough)]
 fn seconds_that_are_made_with_default_times_are_assumed() {
     let stated = table(&[&read(K2), &read(K2D)]);
     let k2 = read(K2);

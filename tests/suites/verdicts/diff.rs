@@ -49,7 +49,7 @@ fn two_scenarios_read_as_their_golden() {
 }
 
 /// The entry of the other node names the file that setup installed: green after a failover, and wrong.
-#[test]
+#[test(thorough)]
 fn what_is_online_and_not_as_intended_has_stopped_working() {
     let whole = callboard_tests::fresh::read(K2).split("[[checkpoint]]").next().unwrap().to_owned();
     let changed = laid_over(&whole, "[[node]]\nname = \"N2\"\nregistry = \"k2/default.reg\"\n").unwrap();
@@ -67,7 +67,7 @@ fn what_is_online_and_not_as_intended_has_stopped_working() {
     assert_eq!(after(&back, "node-power-off N1").unwrap()["starts_working"][0]["object"], "SSIS");
 }
 
-#[test]
+#[test(thorough)]
 fn a_witness_that_is_missing_is_a_cluster_that_stops() {
     let without = callboard_tests::fresh::read(K2)
         .replace("quorum-resource = \"Witness\"\n", "")
@@ -131,7 +131,7 @@ fn what_cannot_be_compared_is_refused() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn nothing_in_a_name_commands_a_terminal() {
     let hostile = callboard_tests::fresh::read(K2).replace("\"SSIS\"", "\"S\\u001b[31m\\u202e\"");
     let changed = hostile.replace("restart-action = 1", "restart-action = 0");
@@ -144,7 +144,7 @@ proptest! {
     #![proptest_config(cases(60))]
 
     /// An estate is as itself, and what starts from one to the other stops on the way back.
-    #[test]
+    #[test(thorough)]
     fn a_difference_is_turned_round_by_turning_the_estates_round(
         a in proptest::collection::vec(any::<u8>(), 20..120),
         b in proptest::collection::vec(any::<u8>(), 20..120),

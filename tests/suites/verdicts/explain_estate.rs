@@ -96,7 +96,7 @@ fn every_node_is_told_in_the_order_of_the_walk_with_what_speaks_against_it() {
 /// A node, what is played first, and the verdict with its rules.
 type Case = (&'static str, &'static [&'static str], (&'static str, &'static [&'static str]));
 
-#[test]
+#[test(thorough)]
 fn what_keeps_a_node_out_is_named_with_its_rule() {
     let skipped = |rules: &'static [&'static str]| ("skipped", rules);
     let cases: [Case; 7] = [
@@ -150,7 +150,7 @@ fn quarantine_keeps_a_node_out_until_it_is_over() {
 }
 
 /// Without preferred owners every survivor is as good: that is said when there is more than one.
-#[test]
+#[test(thorough)]
 fn where_chance_decides_it_says_between_how_many() {
     for survivors in 1..4 {
         let nodes: String = (0..=survivors).map(|node| format!("[[node]]\nname = \"N{node}\"\n")).collect();
@@ -176,7 +176,7 @@ fn a_state_reads_as_its_golden() {
     assert_golden("explain-state", &said.out);
 }
 
-#[test]
+#[test(thorough)]
 fn a_state_names_what_keeps_it() {
     let cases: [(&str, &[&str], &str); 11] = [
         ("SSIS", &[], "no problem found"),
@@ -259,7 +259,7 @@ proptest! {
 
     /// Whatever an estate is, each of its names is answered, with every node in a placement and a reason for each that
     /// is skipped.
-    #[test]
+    #[test(thorough)]
     fn every_name_is_answered(genes in proptest::collection::vec(any::<u8>(), 20..160)) {
         let estate = estates::made(&genes).estate();
         let mut files = Overlay::default();

@@ -50,7 +50,7 @@ fn a_failover_to_an_unread_replica_promises_nothing() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn each_failover_to_a_newer_release_upgrades_the_databases() {
     let estate = pair_with(&[(SECONDARY, "sql-server = '2022'")]);
     for words in [&["lose", "N1"][..], &["patch"], &["service-kill", "Sales AG"]] {
@@ -62,7 +62,7 @@ fn each_failover_to_a_newer_release_upgrades_the_databases() {
     assert!(!has_reason(&ask(&estate, "what-if", &["lose", "N2"])["answer"], "kind", "databases-upgraded"));
 }
 
-#[test]
+#[test(thorough)]
 fn a_loop_leaves_its_role_offline_until_its_cause_ends() {
     for (role_keys, disk_keys) in [
         ("", ", restart-threshold = 4294967295"),

@@ -95,7 +95,7 @@ fn a_blocked_plan_has_the_words_of_what_if() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn an_override_covers_the_lockout_that_it_names_and_no_further_one() {
     let today = Group.with(&[CALL, OTHER_ACCOUNT]);
     let change = TestFolder::between(&today, &Group.with(&[CALL, OTHER_ACCOUNT, &Group.moved_to("N2")]));
@@ -106,7 +106,7 @@ fn an_override_covers_the_lockout_that_it_names_and_no_further_one() {
     assert_eq!(gate(&change, &plan, &Group.with(&[CALL, OTHER_ACCOUNT, second])).code, 2);
 }
 
-#[test]
+#[test(thorough)]
 fn a_long_redo_stops_planned_work_but_a_failure_is_survived() {
     let redo = |seconds: u32| Group.with(&[&format!("replica = [{{ name = 'N2', redo-time = {seconds} }}]")]);
     let change = TestFolder::between(&redo(2400), "");
@@ -171,7 +171,7 @@ fn a_recovery_fixes_the_partner_that_has_all_the_data() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn a_lost_database_is_not_sent_to_a_replica_that_would_refuse() {
     let fault = "replica = [{ name = 'N2', granted-to-system = [] }]";
     for (also, words) in [

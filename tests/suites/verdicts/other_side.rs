@@ -54,7 +54,7 @@ fn only_a_replica_that_becomes_the_primary_counts() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn a_contained_group_takes_only_its_logins_and_jobs_along() {
     let contained = format!("sql-server = '2022'\n{}", resource("Orders AG", "contained = 1"));
     for (kind, expected) in [("login", false), ("job", false), ("database", true)] {
@@ -182,7 +182,7 @@ fn a_gap_is_a_mistake_where_the_group_counts_on_the_replica() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn a_plan_closes_a_gap_before_it_fails_over() {
     let compared = with_keys([COMPARED; 3]);
     let (_, plan) =

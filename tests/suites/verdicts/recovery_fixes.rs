@@ -29,7 +29,7 @@ fn recoveries(what_if: &Value) -> Vec<&Value> {
     what_if["answer"]["advice"].as_array().unwrap().iter().filter(|one| one["kind"] == "recovery").collect()
 }
 
-#[test]
+#[test(thorough)]
 fn each_fix_brings_the_instance_back_without_the_lost_node() {
     let narrow = clustered_primary(READY).replacen(r#"["N1", "N2"]"#, r#"["N1"]"#, 1);
     for (estate, fixes) in [

@@ -85,7 +85,7 @@ fn redo_counts_as_downtime_and_stops_a_plan() {
     assert_says(&change, PATCH, "NOT READY", "redo");
 }
 
-#[test]
+#[test(thorough)]
 fn a_replica_that_cannot_restart_takes_over_but_must_not_be_patched() {
     let locked =
         "directory = { domain = 'contoso.example', account = [{ name = 'svc-n2', locked-out = true }] }";
@@ -121,7 +121,7 @@ fn a_service_of_one_replica_is_named_and_makes_a_diff_worse() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn the_site_of_the_witness_decides_a_cut_between_sites() {
     let change = TestFolder::between("", "");
     let text = change.run("new cluster --servers A,B --dr B --witness file-share -o -").out;
@@ -136,7 +136,7 @@ fn the_site_of_the_witness_decides_a_cut_between_sites() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn the_witness_comes_online_on_a_paused_node() {
     for estate in ["replica-pair", "ssis-same-role"] {
         let line = format!("what-if shipped:{estate} drain N1 then lose N2 --show after");
@@ -161,7 +161,7 @@ fn an_agent_that_does_not_start_by_itself_on_one_replica_is_named() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn a_recovery_says_if_its_target_lacks_a_login() {
     let lacking = "server-object = [{ kind = 'login', name = 'shop', availability-group = 'Orders AG', missing-on = ['N2'] }]";
     let change = TestFolder::between(&flaws::group("failover-mode = 'MANUAL'", lacking), "");

@@ -335,7 +335,7 @@ fn harm_that_other_unread_votes_avoid_is_no_definite_no() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn an_assumption_counts_in_every_spelling_that_is_accepted() {
     let outage = |assumption: &str| {
         let estate = format!(
@@ -465,7 +465,7 @@ fn a_random_pick_decides_only_where_its_outcomes_differ() {
     assert_eq!(verdict(&what_if(&cluster.text(""), &["lose", "N1"])), "no");
 }
 
-#[test]
+#[test(thorough)]
 fn an_unread_fact_that_changes_nothing_leaves_the_verdict_definite() {
     let mut cluster = missing_on_the_third_node();
     cluster.nodes[2].has_service = true;
@@ -478,7 +478,7 @@ fn an_unread_fact_that_changes_nothing_leaves_the_verdict_definite() {
     assert_eq!(answer["reasons"][0]["resource"], "A Service");
 }
 
-#[test]
+#[test(thorough)]
 fn a_move_that_falls_back_fails_also_before_a_further_step() {
     let mut cluster = missing_on_the_third_node();
     cluster.nodes.remove(1);

@@ -36,7 +36,7 @@ fn ordered_downtime_and_a_fault_that_the_cluster_survives_keep_their_verdict() {
     }
 }
 
-#[test]
+#[test(thorough)]
 fn the_downtime_limit_of_a_scenario_counts_as_the_objective_also_in_a_stored_plan() {
     let folder = TestFolder::between(
         &Group.with(&[MANUAL]),

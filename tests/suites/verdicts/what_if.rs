@@ -189,7 +189,7 @@ proptest! {
     }
 
     /// Every record gives one line, and a line says what its record says.
-    #[test]
+    #[test(thorough)]
     fn every_record_is_one_line_that_reads_back(genes in genes()) {
         let Some((files, lines)) = made(&genes) else { return Ok(()) };
         let arguments = twin::at_their_moments(&lines);
@@ -208,7 +208,7 @@ proptest! {
 
 /// A retry is due at 1 s or at 2 s. What waits for rest begins at a second at which nothing else is due, itself and its
 /// end: a script's lines would come first there.
-#[test]
+#[test(thorough)]
 fn what_waits_for_rest_gives_way_to_what_is_due() {
     let estate = |retry: &str| {
         format!(
@@ -341,7 +341,7 @@ fn a_report_reads_as_its_golden() {
     assert_golden("what-if-diff", &what_if(K2, "move SSIS to=N2 --at 90s --diff").out);
 }
 
-#[test]
+#[test(thorough)]
 fn what_cannot_be_meant_is_refused_in_the_words_of_the_command_line() {
     let cases = [
         ("node-powr-off N1", "no verb is named `node-powr-off`; did you mean `node-power-off`?"),
@@ -453,7 +453,7 @@ fn standard_input_is_an_estate_whatever_is_wrong_with_it() {
     assert!(same.out.ends_with("no difference in 40 of 40 cases\n"), "{}{}", same.out, same.err);
 }
 
-#[test]
+#[test(thorough)]
 fn more_verbs_than_anybody_types_are_refused() {
     let many = "pause N1 --then resume N1 --then ".repeat(501) + "pause N1";
     let said = what_if(K2, &many);
@@ -474,7 +474,7 @@ fn an_estate_with_findings_is_played() {
     assert_eq!(what_if(with_errors, "node-reboot N1").code, 0);
 }
 
-#[test]
+#[test(thorough)]
 fn several_targets_are_one_moment_and_words_may_stand_behind_flags() {
     let both = parse_clean_output(&what_if(K2, "node-power-off N1 N2 --format json"));
     let injected =
@@ -505,7 +505,7 @@ fn what_waits_for_its_time_is_told_and_played_only_up_to_a_horizon() {
     assert!(day.contains("SQLG failed back N2 -> N1"), "{day}");
 }
 
-#[test]
+#[test(thorough)]
 fn the_same_line_and_seed_give_the_same_bytes_and_another_seed_other_ones() {
     let k2d = "scenarios/estates/ssis-own-role.toml";
     let ask =
@@ -514,7 +514,7 @@ fn the_same_line_and_seed_give_the_same_bytes_and_another_seed_other_ones() {
     assert!((0..8).any(|seed| ask(&seed.to_string()) != ask("7")));
 }
 
-#[test]
+#[test(thorough)]
 fn nothing_in_a_name_commands_a_terminal_or_breaks_a_line() {
     let estate = std::fs::read_to_string(workspace().join(K2)).unwrap();
     let hostile = estate.replace("\"SQLG\"", r#""S\u001b[31m\nt=0 \\\" G\u202e""#);

@@ -1,7 +1,7 @@
-# Tier: thorough
 # The fixes for Kerberos hold on every replica, and remove no SPN on trust.
 
 ## A listener's SPN on one of three accounts is a problem, and no fact is missing
+# Tier: thorough
 own_accounts
 callboard report estate.toml -o page.html --fail-on problem | labelled Verdict Problem Fix Try Unknown Exit
 callboard report estate.toml -o page.html --fail-on unknown | labelled Exit
@@ -16,6 +16,7 @@ callboard plan estate.toml --change fix | labelled Verdict Next
 #> [exit 1]
 #> NO STEPS  nothing can be scripted: the problems need a manual fix or a decision
 ## Without that SPN the accounts change nothing, and with unread SPNs the doubt has a fix
+# Tier: thorough
 own_accounts
 sed -i 's|, "MSSQLSvc/LSN.corp.example:1433"||' estate.toml
 callboard report estate.toml -o page.html | labelled Verdict Problem Unknown
@@ -56,6 +57,7 @@ callboard report estate.toml -o page.html | labelled Verdict
 #>              klist purge
 #> FIX NEEDED  "estate" does not survive the loss of N1
 ## A mistyped account is read before its SPN is removed, and an alias may be a listener
+# Tier: thorough
 cat > my.toml <<'END'
 directory.domain = "corp.example"
 directory.account = [{ name = "svc-sql", service-principal-name = ["MSSQLSvc/orders.corp.example:1433"] }]

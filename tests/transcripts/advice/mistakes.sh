@@ -1,7 +1,7 @@
-# Tier: thorough
 # The fix for one mistake in a working SSIS cluster makes it work again.
 
 ## A reversed dependency is turned around
+# Tier: thorough
 finance -e 's/\["FINSQL", "Data Disk"\]/["FINSQL", "Data Disk", "SSIS"]/; s/\["SQL Server", "ETL Disk"\]/["ETL Disk"]/'
 callboard plan estate.toml --change fix | labelled Table
 callboard plan estate.toml --change fix | labelled Verdict Exit
@@ -15,6 +15,7 @@ fixed; dependencies 'SQL Server'; dependencies SSIS
 #> ["ETL Disk", "SQL Server"]
 
 ## So is that of a name on its address
+# Tier: thorough
 finance -e 's/"192.0.2.50"/&, depends-on = "[FINSQL]"/; s/, depends-on = \["SQL IP"\]//'
 fixed; dependencies 'SQL IP'; dependencies FINSQL
 #> NOTHING TO FIX
@@ -22,6 +23,7 @@ fixed; dependencies 'SQL IP'; dependencies FINSQL
 #> ["SQL IP"]
 
 ## An or becomes an and, which Windows accepts
+# Tier: thorough
 finance -e 's/\["SQL Server", "ETL Disk"\]/"[SQL Server] or [ETL Disk]"/'
 callboard plan estate.toml --change fix | labelled Verdict Exit
 fixed; dependencies SSIS
@@ -30,6 +32,7 @@ fixed; dependencies SSIS
 #> "[SQL Server] and [ETL Disk]"
 
 ## The checkpoint shows that a resource with any wrong service name is SSIS
+# Tier: thorough
 finance -e 's/service-name = "MsDtsServer150"/service-name = "SSIS"/'
 callboard plan estate.toml --change fix | labelled Table
 fixed
@@ -41,6 +44,7 @@ fixed
 #> NOTHING TO FIX
 
 ## It shows the version too, beside another clustered SSIS
+# Tier: thorough
 finance -e 's/{ name = "MsDtsServer150", start-type = "Manual" }/&, { name = "MsDtsServer130", start-type = "Manual" }/' \
     -e 's/^sql-server = .*/sql-server = "2016"/' \
     -e '/{ name = "SSIS",/{p; s/"SSIS"/"SSIS 2016"/; s/150/130/}'
@@ -49,12 +53,14 @@ callboard validate estate.toml --only SSIS009,SSIS023 | labelled Error Warning
 #> Error    SSIS009 estate.toml:16: the SSIS resource has the service name `MsDtsServer`, but the service of this version is `MsDtsServer150`
 
 ## The release of the database engine does not overrule the SSIS that is installed
+# Tier: thorough
 finance -e 's/^sql-server = .*/sql-server = "2017"/'
 fixed; grep -o 'service-name = [^,]*' estate.toml
 #> NOTHING TO FIX
 #> service-name = "MsDtsServer150"
 
 ## The node whose path leads to a file is the model for the other
+# Tier: thorough
 finance -e '/name = "N1"/s/ssis.reg/n1.reg/'
 sed 's/MsDtsSrvr/MsDtSrvr/' ssis.reg > n1.reg
 fixed; grep -h '^@' n1.reg ssis.reg
@@ -63,6 +69,7 @@ fixed; grep -h '^@' n1.reg ssis.reg
 #> @="E:\\SSIS\\MsDtsSrvr.ini.xml"
 
 ## The only msdb folder loses its typo, and gets no second one
+# Tier: thorough
 finance; sed -i 's/>FINSQL</>FINSQ</' MsDtsSrvr.ini.xml
 callboard plan estate.toml --change fix | labelled Verdict 'To do' Try Exit
 fixed; grep -o '<ServerName>[^<]*' MsDtsSrvr.ini.xml
@@ -81,6 +88,7 @@ callboard validate estate.toml --only SSIS013 | labelled Error Exit
 #> [exit 1]
 
 ## The dependency on a disk with databases is planned
+# Tier: thorough
 finance -e "s/\[\"FINSQL\", \"Data Disk\"\]/&, data-folders = ['D:\\\\Data', 'E:\\\\Logs']/"
 callboard report estate.toml -o page.html | labelled Verdict Problem Fix Try
 callboard plan estate.toml --change fix | labelled Verdict Table Exit
@@ -94,12 +102,14 @@ callboard plan estate.toml --change fix | labelled Verdict Table Exit
 #> 1  Set the dependencies of SQL Server to Data Disk and ETL Disk and FI...  script  -           back to Data Disk and FINSQL
 
 ## hop fails where SSIS cannot start, although its role then returns
+# Tier: thorough
 finance -e '/name = "N2"/s/"Manual"/"Disabled"/; s/, restart-action = 1//'
 callboard hop estate.toml --fail-on broken | labelled Verdict Exit
 #> FAILS AFTER A FAILOVER  client Desk can manage packages in msdb of FINSQL today, but not with Finance on N2 (not reachable)
 #> [exit 1]
 
 ## A partner that is only stopped is not replaced by the asynchronous replica
+# Tier: thorough
 cat > stopped.toml <<'END'
 windows-server = "2022"
 sql-server = "2022"

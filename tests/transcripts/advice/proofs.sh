@@ -1,7 +1,7 @@
-# Tier: thorough
 # One judge says whether a role works, and advice is printed as a fix only after it has been tried.
 
 ## A role that can start on no node does not survive the loss of its owner
+# Tier: thorough
 finance -e 's/service-name = "MsDtsServer150"/service-name = "MsDtsServer"/'
 callboard what-if estate.toml lose N1 --fail-on offline | labelled Verdict Problem Next Exit
 callboard report estate.toml -o page.html | grep '^N1 is lost' | tr -s ' '
@@ -13,6 +13,7 @@ callboard report estate.toml -o page.html | grep '^N1 is lost' | tr -s ' '
 #> N1 is lost Online, but not working until you act none
 
 ## The same outage is only mentioned if the fault does not touch its role
+# Tier: thorough
 finance -e 's/service-name = "MsDtsServer150"/service-name = "MsDtsServer"/'
 callboard what-if estate.toml lose N2 --fail-on offline | labelled Verdict Exit
 #> YES, BUT  the cluster survives when N2 loses power only if nothing else fails; however, SSIS of role Finance is already offline
@@ -23,6 +24,7 @@ callboard what-if estate.toml move Finance to N2 | labelled Verdict
 #> NO  even if you move role Finance to N2, SSIS of role Finance is still offline
 
 ## A failed disk that the simulation restarts proves nothing
+# Tier: thorough
 finance -e 's/volumes = \["D:"\]/&, state = "Failed"/'
 callboard what-if estate.toml move Finance to N2 | labelled Verdict Caution
 #> UNKNOWN  whether you can safely move role Finance to N2
@@ -36,6 +38,7 @@ grep '"SQL IP", type' estate.toml
 #>     { name = "SQL IP", type = "SQL Server", group = "Finance" },
 
 ## Advice that was not simulated is something to try
+# Tier: thorough
 finance -e 's/"File Share Witness"/"Physical Disk", volumes = ["E:"]/'
 callboard report estate.toml -o page.html | labelled Verdict Fix Try
 callboard hop estate.toml | labelled Verdict
@@ -45,12 +48,14 @@ callboard hop estate.toml | labelled Verdict
 #> FAILS AFTER A FAILOVER  client Desk can manage packages in msdb of FINSQL today, but not with Finance on N2 (not reachable)
 
 ## A name that stands twice gives way to the missing dependency
+# Tier: thorough
 finance -e 's/\["SQL Server", "ETL Disk"\]/["SQL Server", "SQL Server"]/'
 fixed; dependencies SSIS
 #> NOTHING TO FIX
 #> ["SQL Server", "ETL Disk"]
 
 ## A client that reaches nothing is a problem
+# Tier: thorough
 finance -e 's/computer = "PC7"/&, connects-to = "FINQL"/'
 callboard report estate.toml -o page.html | labelled Verdict Problem Try
 #> FIX NEEDED  "estate" has 1 problem
@@ -58,6 +63,7 @@ callboard report estate.toml -o page.html | labelled Verdict Problem Try
 #> Try          correct the name, or the client cannot connect
 
 ## No plan is offered that would only drop the folder for a missing SQL Server
+# Tier: thorough
 finance -e 's/type = "SQL Server"/type = "SQL Srver"/'
 callboard report estate.toml -o page.html | labelled Verdict Problem Try Next
 #> FIX NEEDED  "estate" has 1 problem
@@ -75,11 +81,13 @@ callboard validate estate.toml | labelled Verdict Error Exit
 #> NO ERRORS  in estate.toml, and 4 notes; 3 accepted
 
 ## The loss of a name that a node and a disk share is that of the node
+# Tier: thorough
 finance -e 's/"Data Disk"/"N2"/g'
 callboard what-if estate.toml lose N2 | labelled Verdict
 #> YES, BUT  the cluster survives when N2 loses power only if nothing else fails
 
 ## A plan that takes the place of another keeps its file
+# Tier: thorough
 finance -e "s/ file = \[[^]]*\],//"
 callboard plan estate.toml --change fix -o mine.json | labelled Next
 callboard plan shipped:ssis-before --change ssis --ssis same-role --ssis-drive S -o mine.json | labelled Next

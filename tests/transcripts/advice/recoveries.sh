@@ -1,11 +1,12 @@
-# Tier: thorough
 # The advice after a failure is simulated before it is shown.
 
 ## A replica whose network is down is not the one to go on with
+# Tier: thorough
 callboard what-if shipped:contoso network-cut "Head office LAN" | labelled Data
 #> Data     a failover to SQL3 can lose data in Orders: it is asynchronous, and is about 25 s behind, including the time the primary ran without it
 
 ## After the loss of a site with the witness, two votes must come back; the forced way goes on to the way back
+# Tier: thorough
 two_sites
 to_do what-if sites.toml lose Main
 callboard what-if sites.toml lose Main --show recovery | sed -n '/^recovery 1/,$p'
@@ -67,12 +68,14 @@ callboard what-if sites.toml lose Main --show recovery | sed -n '/^recovery 1/,$
 #>   To replay it, add: --then witness-return --then node-start A1 A2 how=prevent-quorum --then resume AG1 node=A1 --then resume AG1 node=A2 --then set AG1 node=DR1 property=availability-mode value=SYNCHRONOUS_COMMIT --then failover AG1 to=A1 --then set AG1 node=DR1 property=availability-mode value=ASYNCHRONOUS_COMMIT
 
 ## With the witness elsewhere, one node is enough
+# Tier: thorough
 two_sites
 sed -i '/^share/s/"Main"/"DR"/' sites.toml
 callboard what-if sites.toml lose Main | labelled Recover Try
 #> Recover  bring A1 back; AG1 is then online with no data loss (simulated)
 
 ## If only a node with all data is back, quorum is forced there and nothing is lost
+# Tier: thorough
 two_sites
 to_do what-if sites.toml lose Main then start A2
 #> Recover  bring A1 back; AG1 is then online with no data loss (simulated)
@@ -110,6 +113,7 @@ to_do what-if sites.toml lose Main
 #>          for the failback steps, add --show recovery
 
 ## A sweep gives the same ways
+# Tier: thorough
 two_sites
 callboard sweep sites.toml --show groups | grep -A 4 '^  If site'
 #>   If site "Main" loses power (A1, A2 and the witness together):
@@ -119,6 +123,7 @@ callboard sweep sites.toml --show groups | grep -A 4 '^  If site'
 #>            Or: as a last resort, follow these steps; "AG1" is then online, but committed data can be lost (simulated). For the failback steps, add --show recovery. (1) Prevent split brain: make sure A1 and A2 are down and clients cannot reach them (not simulated). (2) Force quorum on DR1; run on DR1: `Stop-Service ClusSvc; Start-ClusterNode -Name 'DR1' -FixQuorum`. (3) Force a failover of "AG1" to DR1; run on DR1: `ALTER AVAILABILITY GROUP [AG1] FORCE_FAILOVER_ALLOW_DATA_LOSS`. (4) Give DR1 a vote (not simulated); run on DR1: `(Get-ClusterNode -Name 'DR1').NodeWeight = 1`. (5) Remove the vote from A1 and A2 (not simulated); run on DR1: `(Get-ClusterNode -Name 'A1').NodeWeight = 0; (Get-ClusterNode -Name 'A2').NodeWeight = 0`.
 
 ## Forced quorum alone brings nothing of Contoso back, and two roles can't run in the branch
+# Tier: thorough
 callboard what-if shipped:contoso lose "Head office" | labelled Recover Try Or
 #> Recover  bring SQL1 back; Documents, Finance and Orders are then online with no data loss (simulated)
 #> Or       as a last resort, follow these steps; Orders is then online, but committed data can be lost (simulated); Documents and Finance stay offline:
@@ -132,6 +137,7 @@ callboard what-if shipped:contoso lose "Head office" | labelled Recover Try Or
 #>          for the failback steps, add --show recovery
 
 ## A repair names what failed
+# Tier: thorough
 to_do what-if shipped:k2 network-cut "Cluster Network 1"
 to_do what-if shipped:k2 disk-path-loss "Disk S"
 to_do what-if shipped:k2 ad-loss then restart SQLV1
@@ -149,6 +155,7 @@ to_do what-if shipped:k2 ad-loss then restart SQLV1
 #>              Start-ClusterGroup -Name 'SQLG'
 
 ## A recovery begins with the permission without which the role cannot start
+# Tier: thorough
 two_sites
 sed -i 's/failover-mode = "[A-Z]*"/&, granted-to-system = []/' sites.toml
 to_do what-if sites.toml restart AG1
@@ -189,6 +196,7 @@ callboard explain placement hr.toml AG1 | labelled Verdict Table
 #> N1    skipped  it owns the role already
 
 ## Without both nodes of that instance, the far replica can be forced
+# Tier: thorough
 clustered_primary
 to_do what-if hr.toml lose N1 N2
 #> Recover  bring N1 back; AG1 and HR are then online with no data loss (simulated)

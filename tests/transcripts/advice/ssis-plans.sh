@@ -1,4 +1,3 @@
-# Tier: thorough
 # The plans that callboard proposes for SSIS work, wherever its file lies and however many versions it has.
 
 ## SSIS is stopped while its file on a share is edited
@@ -17,6 +16,7 @@ plan_steps --change fix
 #> 2  Change ServerName of MSDB of file \\NAS\etl\SSIS\MsDtsSrvr.ini.xml ...
 #> 3  Bring SSIS online
 ## The path of a share in the key of SQL Server 2008 is moved to the right key
+# Tier: thorough
 on_share
 sed -i 's/150/100/' ssis.reg
 callboard validate estate.toml --only SSIS012 | labelled Warning
@@ -36,6 +36,7 @@ store_paths --change ssis --ssis same-role
 #> <StorePath>E:\\Packages
 #> <StorePath>\\\\NAS\\etl\\Packages
 ## A share is the file's place even if no entry names it
+# Tier: thorough
 on_share
 sed -i 's/^@=.*/@=""/' ssis.reg
 plan_steps --change fix
@@ -52,12 +53,14 @@ fixed
 #> 7  Bring SSIS online
 #> NOTHING TO FIX
 ## A copy on the disk does not make the registered file on a share wrong
+# Tier: thorough
 on_share
 sed -i "s/volumes = \[\"E:\"\]/&, file = [{ path = 'E:\\\\MsDtsSrvr.ini.xml', from = 'MsDtsSrvr.ini.xml' }]/" estate.toml
 callboard report estate.toml | labelled Verdict
 
 #> NOTHING TO FIX  "estate" survives the loss of any one server or the witness; review 5 warnings
 ## A file on a Cluster Shared Volume is repaired too
+# Tier: thorough
 finance -e 's/\["E:"\]/['"'E:'"']/; s/E:/C:\\ClusterStorage\\Volume1/g; s/, "ETL Disk"\]/]/; /name = "ETL Disk"/s/"Finance"/"Cluster Group"/'
 sed -i 's/E:/C:\\ClusterStorage\\Volume1/' MsDtsSrvr.ini.xml && sed -i 's/E:/C:\\\\ClusterStorage\\\\Volume1/; s/150/100/' ssis.reg
 plan_steps --change fix
@@ -82,6 +85,7 @@ callboard hop estate.toml | sed -n '1p; /^FROM/,/^$/p'
 #> node N2             yes             yes               yes
 #>
 ## One version does not hide that the other has lost msdb
+# Tier: thorough
 with_2016
 sed -i 's/>FINSQL</>.</' old.xml
 callboard hop estate.toml | labelled Verdict Cause
@@ -97,6 +101,7 @@ callboard hop estate.toml | labelled Verdict Cause
 #> FAILS AFTER A FAILOVER  client Desk can manage packages in msdb of FINSQL today, but not with Finance on N2 (not reachable)
 #> Cause    the version of SSIS that has this store does not run on N2
 ## A version in another role is reached by the name of that role
+# Tier: thorough
 with_2016
 sed -i -e '/^group/s/\]$/, { name = "Old", owner-node = "N2" }]/' -e "s/{ path = 'E:.Old[^}]*}, //; s/{ path = 'E:.Legacy[^}]*}, //" \
     -e '/name = "\(SQL IP\|FINSQL\)",/{p; s/Finance/Old/; s/SQL IP/Old IP/; s/FINSQL/OLDETL/; s/\.50/.51/}' \
@@ -112,6 +117,7 @@ callboard hop estate.toml | sed -n '1p; /^FROM/,/^$/p'
 #> node N2             yes             yes                 yes
 #>
 ## An older version outside the cluster counts if it has packages
+# Tier: thorough
 with_2016
 sed -i -e '/name = "SSIS 2016"/d; s/, { resource = "SSIS 2016"[^}]*}//; s/130", start-type = "Manual"/130", start-type = "Automatic"/' \
     -e "s/{ path = 'E:.Old[^}]*}, //; s/{ path = 'E:.Legacy[^}]*}, //" \
@@ -141,6 +147,7 @@ callboard plan estate.toml --change fix | grep -m1 -A1 'drive letter'
 #> error[SYN003]: `E:\Other` is listed under `Data Disk`, but another disk lists files under the same drive letter
 #>   --> estate.toml:11:107
 ## SSIS takes its disk into the role of SQL Server
+# Tier: thorough
 own_role
 plan_steps --change ssis --ssis same-role
 plan_steps --change ssis --ssis same-role --ssis-drive E | head -1
@@ -181,6 +188,7 @@ plan_steps --change ssis --ssis own-role --ssis-name ETL --ssis-address 192.0.2.
 #> error: this layout needs a disk with a drive letter in Available Storage, and there is none; give the unused letter of a new disk with --ssis-drive
 #> [exit 2]
 ## A disk that one node may not own stays behind
+# Tier: thorough
 own_role
 sed -i '/name = "ETL Disk"/s/volumes/possible-owners = ["N2"], &/' estate.toml
 store_paths --change ssis --ssis same-role
@@ -188,6 +196,7 @@ store_paths --change ssis --ssis same-role
 #> <StorePath>D:\\Packages
 #> <StorePath>E:\\Packages
 ## Without a file, the packages, the entry or the dependency show the disk
+# Tier: thorough
 finance -e 's/file = \[[^]]*\]/file = []/; s/E:.Packages/E:\\Jobs/'
 store_paths --change ssis --ssis same-role
 finance -e 's/file = .*\] },/file = [] },/; s/, "ETL Disk"\]/]/'
@@ -200,6 +209,7 @@ store_paths --change ssis --ssis same-role
 #> <StorePath>E:\\Packages
 #> <StorePath>E:\\Packages
 ## Each layout can be planned by following compare
+# Tier: thorough
 follow_compare shipped:ssis-before
 
 #> Next     plan one layout; for own-role, replace the example name and IP address with unused ones:
@@ -210,6 +220,7 @@ follow_compare shipped:ssis-before
 #> READY
 #> READY
 ## The layout that SSIS has needs no plan
+# Tier: thorough
 own_role
 follow_compare estate.toml
 #> Next     plan one layout:

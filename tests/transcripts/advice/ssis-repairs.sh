@@ -1,7 +1,7 @@
-# Tier: thorough
 # A fix of SSIS corrects what is wrong, and leaves alone what is right.
 
 ## A stale checkpoint of an online SSIS is removed and added again
+# Tier: thorough
 stale_checkpoint
 callboard validate estate.toml --only SSIS018 | labelled Fix Try
 plan_steps --change fix
@@ -26,6 +26,7 @@ plan_steps --change fix
 #> 2  Add a registry checkpoint to SSIS
 #> 3  Stop MsDtsServer150 on N2, and set its startup type to Manual
 ## A desired estate that keeps the checkpoint gets no renewal
+# Tier: thorough
 stale_checkpoint
 sed 's/restart-action = 1/restart-action = 0/' estate.toml > desired.toml
 plan_steps desired.toml
@@ -39,6 +40,7 @@ plan_steps --change fix
 
 #> NOTHING TO DO  the cluster has no failover problem to fix, only warnings
 ## The checkpoint shows the version if another resource runs the service
+# Tier: thorough
 with_hr
 sed -i '/name = "HR SSIS"/s/130/150/' estate.toml
 callboard plan estate.toml --change fix | labelled Problem Fixes Try
@@ -54,6 +56,7 @@ fixed
 #> 4  Bring HR SSIS online
 #> NOTHING TO FIX
 ## A failed resource with a wrong service name gets no packages of the other version
+# Tier: thorough
 with_hr
 sed -i '/name = "HR SSIS"/s/"MsDtsServer130"/"MsDtsServer", state = "Failed"/' estate.toml
 plan_steps --change fix
@@ -65,6 +68,7 @@ plan_steps --change fix
 #> 3  Add a registry checkpoint to HR SSIS
 #> 4  Bring HR SSIS online
 ## Only the copy of another role's file is edited
+# Tier: thorough
 with_hr
 cp MsDtsSrvr.ini.xml hr.xml
 callboard validate estate.toml | labelled Fix 'To do'
@@ -80,6 +84,7 @@ plan_steps --change fix
 #> 2  Write H:\hr.xml
 #> 3  Bring HR SSIS online
 ## Also if the estate has one file for both
+# Tier: thorough
 with_hr
 sed -i 's/"hr.xml"/"MsDtsSrvr.ini.xml"/' estate.toml
 plan_steps --change fix
@@ -94,6 +99,7 @@ fixed; grep -o '<S[a-zA-Z]*>[^<]*' MsDtsSrvr.ini.xml
 #> <ServerName>FINSQL
 #> <StorePath>E:\Packages
 ## An entry that names the file of the other role is pointed to the role's own file
+# Tier: thorough
 with_hr
 sed -i 's/H:\\\\hr.xml/E:\\\\SSIS\\\\MsDtsSrvr.ini.xml/' ssis.reg
 plan_steps --change fix
@@ -112,6 +118,7 @@ fixed; grep '^@' ssis.reg
 #> @="E:\\SSIS\\MsDtsSrvr.ini.xml"
 #> @="H:\\hr.xml"
 ## An old copy of the packages on the disk does not make the share wrong
+# Tier: thorough
 on_share
 sed -i "s/volumes = \[\"E:\"\]/&, folder = [{ path = 'E:\\\\Packages', packages = ['Ledger'] }]/" estate.toml
 callboard report estate.toml | labelled Verdict
@@ -120,6 +127,7 @@ plan_steps --change fix
 #> NOTHING TO FIX  "estate" survives the loss of any one server or the witness; review 5 warnings
 #> NOTHING TO DO  the cluster has no failover problem to fix, only warnings
 ## A mistyped folder on a share is corrected
+# Tier: thorough
 on_share
 sed -i 's/Packages</Pakages</' MsDtsSrvr.ini.xml
 callboard validate estate.toml --only SSIS013 | labelled Fix Try
@@ -134,18 +142,21 @@ fixed
 #> <StorePath>\\\\NAS\\etl\\Packages
 #> NOTHING TO FIX
 ## A folder with another number is no typo
+# Tier: thorough
 on_share
 sed -i 's/Packages</Packages2</' MsDtsSrvr.ini.xml
 callboard validate estate.toml --only SSIS013 | labelled Fix Try
 
 #> Try      create the folder or correct `StorePath`; if the folder exists, list it in the estate
 ## Advice names the resource that it concerns
+# Tier: thorough
 with_hr
 sed -i '/name = "HR SSIS"/s/, restart-action = 1//' estate.toml
 callboard validate estate.toml --only CLU004 | labelled Fix Try
 #> Fix      set `restart-action = 1` for HR SSIS, or accept it in callboard-accepted.toml if you want the failover
 
 ## A local folder for which nobody has looked may hold packages
+# Tier: thorough
 finance
 sed -i 's/E:\\Packages/C:\\ETL/' MsDtsSrvr.ini.xml
 callboard plan estate.toml --change fix | labelled 'To do' | grep ETL
@@ -153,6 +164,7 @@ callboard plan estate.toml --change fix | labelled 'To do' | grep ETL
 #>          Before you start, copy the packages in C:\ETL on N2 to E:\Packages, with dtutil /COPY, because SSIS will no longer show them.
 
 ## An instance with a slash, or without its host, is corrected and not kept
+# Tier: thorough
 for server in FINSQL/FIN FIN; do
     finance -e '/type = "SQL Server"/{s/depends-on/instance-name = "FIN", &/}'
     sed -i "s|<ServerName>[^<]*|<ServerName>$server|" MsDtsSrvr.ini.xml
@@ -162,12 +174,14 @@ done
 #> change ServerName from FIN to "FINSQL\FIN" in E:\SSIS\MsDtsSrvr.ini.xml
 
 ## A plan that is blocked by another package folder says how to mean it
+# Tier: thorough
 finance
 mkdir new && cp ssis.reg new && for file in estate.toml MsDtsSrvr.ini.xml; do sed 's/E:\\Packages/E:\\Current/' $file > new/$file; done
 callboard plan estate.toml new/estate.toml | labelled Problem
 #> Problem  In step 5, SSIS comes online on N1 with a wrong configuration. If it is meant to serve another folder or server then, state that under `[ssis.intended]` in the desired estate.
 
 ## A share of one node is replaced, and its packages are copied unless it is the role's own disk
+# Tier: thorough
 for path in 'N1\\E$\\Packages' 'N1\\Packages'; do
     finance
     sed -i 's/E:\\Packages/\\\\'"$path/" MsDtsSrvr.ini.xml
@@ -189,11 +203,13 @@ done
 #> To do    Before you start, copy the packages in \\N1\Packages to E:\Packages, with dtutil /COPY, because SSIS will no longer show them.
 #> NOTHING TO FIX
 ## Such a share keeps its own folder, also if the disk has one named Packages
+# Tier: thorough
 finance -e "s/folder = \[/&{ path = 'E:\\\\Live', packages = ['Tax'] }, /"
 sed -i 's/E:\\Packages/\\\\N1\\E$\\Live/' MsDtsSrvr.ini.xml
 store_paths --change fix
 #> <StorePath>E:\\Live
 ## An entry that the corrected checkpoint restores is no warning of the plan
+# Tier: thorough
 finance -e '/^checkpoint/s/150/100/' -e '/name = "N2"/s/ssis.reg/other.reg/; /name = "N2"/s/{ name = "MsDts[^}]*}//'
 sed '/^@/d' ssis.reg > other.reg
 callboard plan estate.toml --change fix | labelled Fixes Warning

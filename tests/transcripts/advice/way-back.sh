@@ -31,6 +31,7 @@ callboard report dr -o dr.html | grep -v ^Wrote
 #>
 #> Simulated from dr/estate.toml; your cluster was not touched. More: -v
 ## A failed disk is repaired by a person before its role is promised
+# Tier: thorough
 cat > failed.toml <<'END'
 windows-server = "2019"
 sql-server = "2019"
@@ -68,6 +69,7 @@ callboard what-if failed.toml lose FIN1 FIN2 | labelled Recover
 #>          5 check that Finance is Online and no node is Paused; if not, run the collector again; run on FIN1:
 #>              Get-ClusterNode | Format-Table Name, State; Get-ClusterGroup | Format-Table Name, State, OwnerNode
 ## A stopped instance is started before the failover to it
+# Tier: thorough
 cat > stopped.toml <<'END'
 windows-server = "2019"
 sql-server = "2019"
@@ -344,6 +346,7 @@ callboard report subnets.toml -o page.html | grep 'Near'
 #>              3 manual step: find out why Near has failed, and repair it; `callboard explain` reads the cluster log (not simulated)
 #>              Near has failed
 ## A secondary alone gives no all-clear, nor beside the results of an earlier round
+# Tier: thorough
 # dated FILE TIME: a result of the pair, as if it had been read then.
 dated() { sed "s/\(WAS_READ\t-\t\)-/\12026-05-04T$2:00Z/" "$PROJECT/tests/fixtures/replicas/$1"; }
 ask() { callboard report "$1" -o page.html | labelled Verdict Caution | cut -c1-180; }
@@ -363,6 +366,7 @@ ask again
 #> Caution      import warning at again/n1.txt:3: `N1` has no current result here, and no secondary shows whether its databases are online; run the query on the primary, `N1`
 
 ## A suspension for a reason that was not read may follow a forced failover
+# Tier: thorough
 two_sites
 sed -i 's/"MANUAL"/&, synchronization-state = "NOT SYNCHRONIZING", suspended-databases = ["Shop"]/' sites.toml
 callboard report sites.toml -o page.html | labelled Try | grep RESUME
@@ -375,6 +379,7 @@ callboard report sites.toml -o page.html | labelled Try Fix | grep vote
 #> Try          give A1 and A2 a vote (NodeWeight = 1); if that site is only for recovery, add a server, so that quorum survives any single failure
 
 ## A resume says what it can cost, by the cause of the suspension
+# Tier: thorough
 for cause in USER PARTNER REDO ''; do
     two_sites
     sed -i "/\"A2\", avail/s/ }/, suspended-databases = ['Shop']${cause:+, suspend-reason = 'SUSPEND_FROM_$cause'} }/" sites.toml
@@ -392,6 +397,7 @@ done
 #> Data     if a forced failover has caused the suspension, resuming rolls back the commits in AG1 that only A2 has
 #> To do    first look in the error log of A2 for why it was suspended
 ## A suspended database stops the replica, or those of its primary, unless they state otherwise
+# Tier: thorough
 for server in A2 A1; do
     two_sites
     sed -i "/\"$server\", avail/s/ }/, suspended-databases = ['Shop'] }/" sites.toml

@@ -1,7 +1,7 @@
-# Tier: thorough
 # How answers change when the estate has a flaw that no simulation shows, or lacks a fact.
 
 ## A move of SQL Server whose disks stay behind is unknown and at risk, unless the finding is accepted
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }, { name = 'N2' }, { name = 'N3' }]
@@ -72,6 +72,7 @@ callboard diff good.toml bad.toml | without_next
 #> WORSE  new in bad.toml: the registry value Port is 1 on N1 but 2 on N2, and no checkpoint of Till covers it (CLU029)
 
 ## A role whose resources were not read is named when it loses its node or moves
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 unknown = ['resource']
@@ -103,6 +104,7 @@ ask lose N2 --then lose N3 at=0s
 #> Problem  the whole cluster stops: role Files (Data) stays offline until you act
 
 ## An unknown owner node decides what the loss of a node means, but not what a failure elsewhere does
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }, { name = 'N2' }, { name = 'N3' }]
@@ -123,6 +125,7 @@ ask fail Post
 #>            callboard report estate.toml
 
 ## An unknown detail is named under -v and leaves the verdict, but unknown roles make it unknown
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }, { name = 'N2' }, { name = 'N3' }]
@@ -173,6 +176,7 @@ callboard sweep estate.toml | labelled Unknown
 #> Unknown  NodeWeight of N1; the possible owners of Till
 
 ## A plan is unknown only if a fact is missing about the roles or votes that it touches
+# Tier: thorough
 cat > now.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1', unknown = ['node-weight'] }, { name = 'N2' }, { name = 'N3', node-weight = 1 }]
@@ -195,12 +199,14 @@ plan 's/node-weight = 1/node-weight = 0/'
 #>            Get-ClusterNode | Format-List *
 
 ## `hop` says when the directory was not read
+# Tier: thorough
 { echo "unknown = ['directory']"; callboard explain shipped:k2d; } | callboard hop - | grep '^Unknown'
 #> Unknown  the SPNs and delegation settings of some accounts; import the file that collect.ps1 writes
 callboard hop shipped:k2d | grep -c '^Unknown'
 #> 0
 
 ## An unknown verdict fails a build that asks for it
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 cluster.dynamic-quorum = 0

@@ -1,6 +1,7 @@
 # What `run` says about one scenario and about a suite.
 
 ## A scenario without expectations passes and says so, also in JUnit
+# Tier: thorough
 printf "title = 'A quiet day'\nestate = 'shipped:m3'\n" > quiet.toml
 callboard run quiet.toml | head -1
 #> UNTESTED  A quiet day: the file expects nothing
@@ -9,6 +10,7 @@ callboard run quiet.toml --format junit | grep -e '<testcase' -e '<skipped'
 #>             <skipped/>
 
 ## Each unmet expectation is spelled out, with its place
+# Tier: thorough
 cat > wrong.toml <<'END'
 title = 'All is down'
 estate = 'shipped:m3'
@@ -89,6 +91,7 @@ callboard run up.toml down.toml --format json | grep -e '"passed"' -e '"failed"'
 #>   "failed": 1
 
 ## The scenarios that pass are listed up to 18
+# Tier: thorough
 for n in $(seq 18); do printf "title = 'Day $n'\nestate = 'shipped:m3'\nexpect.final.N1 = 'Up'\n" > day-$n.toml; done
 callboard run . | grep -c '^pass'
 #> 18
@@ -97,6 +100,7 @@ callboard run . | without_next
 #> PASS  19 scenarios: 19 passed, 0 failed
 
 ## A brief answer has at most 2,000 characters: the ends of long lines give way
+# Tier: thorough
 name=$(printf 'x%.0s' $(seq 240))
 folder=$name/$name/$name/$name && mkdir -p $folder
 printf "windows-server = '2019'\nnmae = 1\n" > $folder/estate.toml

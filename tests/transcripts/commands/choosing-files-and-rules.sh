@@ -1,4 +1,3 @@
-# Tier: thorough
 # Which files and rules `validate` looks at, and how it shows what it finds.
 
 ## Hiding acknowledged findings hides a warning, but never an error
@@ -38,6 +37,7 @@ callboard validate unclosed.ini.xml --only SSIS015 --format brief
 #> [exit 1]
 
 ## Other errors stay hidden when one rule about the configuration file is chosen
+# Tier: thorough
 take scenarios/estates/ssis-own-role.toml scenarios/estates/k2d scenarios/estates/k2
 sed -i '/^\[\[checkpoint/,/^key/d' ssis-own-role.toml
 callboard validate ssis-own-role.toml --only SSIS010 | head -1
@@ -46,6 +46,7 @@ callboard validate ssis-own-role.toml --only SSIS015 | head -1
 #> NO ERRORS  in ssis-own-role.toml, and 1 note
 
 ## A pattern of files ignores letter case, and has at most 64 pairs of braces
+# Tier: thorough
 printf "windows-server = '2019'\nnode = [{ name = 'N1' }]\n" > Lab.toml
 callboard validate Lab.toml --only CLU009 --per-file-ignore 'LAB.*:CLU009' | grep -c CLU009
 #> 0
@@ -56,11 +57,13 @@ callboard validate Lab.toml --per-file-ignore "$(braces 65).toml:CLU009" | grep 
 #> a pattern has at most 64 pairs of braces
 
 ## A file that is named twice is checked once
+# Tier: thorough
 printf "windows-server = '2019'\nnode = [{ name = 'N1' }]\n" > estate.toml
 callboard validate estate.toml ./estate.toml --only CLU009 | head -1
 #> FIX NEEDED  1 problem in estate.toml
 
 ## A configuration file alone leaves open whether it fits its cluster
+# Tier: thorough
 take scenarios/estates/k2d/MsDtsSrvr.ini.xml
 callboard validate MsDtsSrvr.ini.xml
 #> NO ERRORS  in MsDtsSrvr.ini.xml
@@ -71,6 +74,7 @@ callboard validate MsDtsSrvr.ini.xml
 #> Only files were checked, not your cluster. More: -v
 
 ## A section is found in any letter case, and an empty one says so
+# Tier: thorough
 printf "windows-server = '2019'\nnode = [{ name = 'N1' }, { name = 'N2' }]\n" > estate.toml
 callboard validate estate.toml --only CLU009 --show sources | tail -1
 #> This result has no sources.
@@ -86,6 +90,7 @@ callboard validate estate.toml --only CLU007 --show SOURCES | sed -n '/^warning\
 #> [exit 1]
 
 ## Two places of a finding are drawn together up to 16 KiB apart, and each by itself beyond that
+# Tier: thorough
 estate() {
   { printf "windows-server = '2019'\n[[node]]\nname = 'N1'\n"; yes '' | head -$1; printf "[[node]]\nname = 'n1'\n"; } > estate.toml
   callboard validate estate.toml --only CLU011 --show sources | sed -n '/^error\[/,/= help/p' | grep -v '^ *|$'
@@ -110,6 +115,7 @@ estate 16364
 #>       = help: rename one of them
 
 ## A finding about two files shows the line of each
+# Tier: thorough
 printf "windows-server = '2019'\nnode = [{ name = 'N1' }, { name = 'N2' }]\ngroup = [{ name = 'Shop' }]\n" > estate.toml
 cat > scenario.toml <<'END'
 title = 'One owner'
@@ -131,6 +137,7 @@ callboard validate scenario.toml --only CLU003 --show sources | sed -n '/^warnin
 #>   = help: make a second node a possible owner of every resource in the role
 
 ## A line of more than 2,000 bytes and an empty line are named, but not drawn
+# Tier: thorough
 estate() {
   printf "windows-server = '2019'\nnode = [{ name = 'N1' }]\nnmae = '%$1s'\n" '' > estate.toml
   callboard validate estate.toml --only SYN002 --show sources | sed -n '/^error\[/,/= help/p' | cut -c1-60
@@ -161,6 +168,7 @@ callboard validate empty.toml --show sources | sed -n '/^error\[/,/^$/p'
 #> [exit 1]
 
 ## A drawn line keeps its accents and loses what can't be seen
+# Tier: thorough
 printf "windows-server = '2019'\nnode = [{ name = 'N1' }]\nnmae = 'Z\303\274rich\342\200\256'\n" > estate.toml
 callboard validate estate.toml --only SYN002 --show sources | grep '^3 |'
 #> 3 | nmae = 'Zürich�'
@@ -181,6 +189,7 @@ callboard validate estate.toml | sed 's/.* is not text/... is not text/'
 #> [exit 2]
 
 ## An estate can come from standard input
+# Tier: thorough
 printf "windows-server = '2019'\nnode = [{ name = 'N1' }]\n" | callboard validate - --only CLU009 | head -1
 #> FIX NEEDED  1 problem in -
 
@@ -191,18 +200,21 @@ callboard validate notes/estate.toml
 #> [exit 2]
 
 ## A backslash separates folders, as on Windows
+# Tier: thorough
 mkdir prod
 printf "windows-server = '2019'\nnode = [{ name = 'N1' }]\n" > prod/estate.toml
 callboard validate 'prod\estate.toml' --only CLU009 | head -1
 #> FIX NEEDED  1 problem in prod/estate.toml
 
 ## Help and the version go to standard output, and a usage error to standard error
+# Tier: thorough
 "$PROGRAM" --help 2> /dev/null | head -1
 #> Validates and simulates a Windows failover cluster from its export, or from an estate file
 "$PROGRAM" --nonsense 2>&1 > /dev/null | head -1
 #> error: unexpected argument '--nonsense' found
 
 ## The answer names a profile that the estate chooses
+# Tier: thorough
 { echo "profile = 'seed-strict'"; callboard explain shipped:k2d; } | callboard validate - --only CLU009 | head -2
 #> NO ERRORS  in -
 #>

@@ -1,5 +1,5 @@
-# Tier: thorough
 ## Restarting a secondary names its readers, although routing has another replica
+# Tier: thorough
 gzip -dc "$PROJECT/tests/tables/lived-in/shop.json.gz" > shop.json
 callboard what-if shop.json reboot SHOPRPT | grep -E '^YES|PBIGW01'
 callboard what-if shop.json patch SHOP2 | grep -c PBIGW01
@@ -29,6 +29,7 @@ for file in closed removed timeout; do callboard plan open.toml $file.toml | gre
 #> After step 1, readers on REPORTS1 can no longer read from N3.
 #> READY
 ## A network that the cluster does not use may carry the shared disks
+# Tier: thorough
 for name in ssis-before replica-pair; do callboard example $name -o $name.toml > /dev/null 2>&1; done
 printf '[[network]]\nname = "%s"\nrole = %s\n' Public 3 Private 1 iSCSI 0 | tee -a ssis-before.toml >> replica-pair.toml
 callboard what-if ssis-before.toml network-cut iSCSI lasts=5min --fail-on unknown | grep -E '^YES|disk-path-loss'
@@ -43,6 +44,7 @@ callboard what-if replica-pair.toml network-cut iSCSI | grep -c disk-path-loss
 #> 0
 #> 0
 ## Only a move of an availability group gets Microsoft's advice
+# Tier: thorough
 callboard what-if shipped:replica-pair move Sales | grep -E '^YES|Microsoft'
 callboard what-if shipped:replica-pair failover Sales | grep -c Microsoft
 callboard what-if shipped:ssis-same-role move SQLG | grep -c 'Microsoft advises'

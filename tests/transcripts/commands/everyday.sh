@@ -1,4 +1,3 @@
-# Tier: thorough
 ## A misspelt everyday verb gets that verb, and a target in its place gets the order
 callboard what-if shipped:k2 pach N1
 callboard what-if shipped:k2 loose N1
@@ -24,6 +23,7 @@ callboard what-if shipped:k2 lose DB7
 #> [exit 2]
 
 ## A command of another program gets the one that does its job, and a word like none gets no guess
+# Tier: thorough
 for word in check init reprot frobnicate; do callboard "$word" | grep -E '^error|tip'; done
 callboard version | cut -d ' ' -f 1
 callboard what-if '/?' | head -n 1
@@ -49,6 +49,7 @@ callboard hop nothing
 #> [exit 2]
 
 ## The folder of an import is an estate, and a change may follow it as a word
+# Tier: thorough
 callboard import "$PROJECT/tests/fixtures/exports/alma.collected.json" -o prod | head -n 1
 callboard report prod | tail -n 1
 callboard what-if prod/ lose ALMA3 | tail -n 1 | cut -d ';' -f 1
@@ -94,6 +95,7 @@ head -q -n 1 a.JSON b.html c.json d.html
 #> {
 
 ## A name that promises another format gets a warning and the same exit code
+# Tier: thorough
 callboard report shipped:k2 -o report.pdf | tail -n 2
 callboard validate shipped:contoso -o findings.xlsx
 callboard lesson quorum -o quorum.html

@@ -1,4 +1,3 @@
-# Tier: thorough
 # How `explain` finds the page for a code, a source or a pasted message.
 
 ## A source shows what it says, how far to trust it, and the rules that rest on it
@@ -46,12 +45,14 @@ callboard explain ssis:D-10 | cut -c1-100
 #>           Azure self-help for SQL Server virtual machines: Issue in SSIS Service
 
 ## A rule's code inside a message counts only when the message is unknown
+# Tier: thorough
 callboard explain 'what about SSIS006 here' | head -1
 #> # SSIS006 · sql-server-not-required
 callboard explain 'Login failed for user SSIS006' | head -1
 #> KNOWN  SQL Server received the account name, and refused the login
 
 ## Only a word that looks like a rule's code is answered with the nearest rule
+# Tier: thorough
 callboard explain CLU999
 #> error: no rule is named `CLU999`; did you mean CLU009?
 #> [exit 2]
@@ -87,6 +88,7 @@ callboard explain 99999 | cut -d';' -f1
 #> [exit 4]
 
 ## A long text that matches nothing is quoted by its beginning
+# Tier: thorough
 callboard explain "$(printf 'z%.0s' $(seq 60))" | cut -d';' -f1
 #> NO MATCH  callboard does not know this message
 #>
@@ -109,6 +111,7 @@ callboard explain "$(printf 'z%.0s' $(seq 61))" | cut -d';' -f1
 #> [exit 4]
 
 ## An error number is found in each way that tools print it
+# Tier: thorough
 found() { callboard explain "$1" | grep -e ' · ' -e 'no match' | cut -d';' -f1; }
 found 'it ended with 80070005'
 #> KNOWN  error 5 · Windows denied access
@@ -138,6 +141,7 @@ callboard explain 0x46f | cut -d';' -f1
 #> [exit 4]
 
 ## A word such as `error` holds for a list of numbers, and ends with it
+# Tier: thorough
 found() { callboard explain "$1" | labelled Verdict Table | cut -d';' -f1; }
 found 'errors 53 or 2'
 #> KNOWN  error 2 · a file or folder was not found
@@ -147,12 +151,14 @@ found 'error 53 in line 2'
 #> KNOWN  error 53 · the computer of a network path was not found
 
 ## Zeros or a hyphen before a small number change nothing
+# Tier: thorough
 callboard explain 00001135 | head -1
 #> KNOWN  event 1135 · a node was removed from cluster membership
 callboard explain SQLV1-1135 | head -1
 #> KNOWN  event 1135 · a node was removed from cluster membership
 
 ## A message with a slip is found from three words on, and a word of under four letters is taken as it is
+# Tier: thorough
 found() { callboard explain "$1" | labelled Verdict Table | cut -d';' -f1; }
 found 'anonymus authority'
 #> NO MATCH  callboard does not know this message
@@ -166,6 +172,7 @@ found 'access iz denied'
 #> error: no match for `access iz denied`
 
 ## One word alone finds the titles that have it, unless there are too many
+# Tier: thorough
 found() { callboard explain "$1" | labelled Verdict Table | cut -d';' -f1; }
 found quorum
 #> 5 MESSAGES  mention "quorum". Which one did you get?
@@ -196,6 +203,7 @@ found cluster
 #> ... and 134 more rows (-v)
 
 ## A few words find a title only if it has all of them
+# Tier: thorough
 found() { callboard explain "$1" | labelled Verdict Table | cut -d';' -f1; }
 found 'file share witness'
 #> 3 MESSAGES  mention "file share witness". Which one did you get?
@@ -208,6 +216,7 @@ found 'file share witness printer'
 #> error: no match for `file share witness printer`
 
 ## Of several messages in one text each is found once, and a whole one makes guessing needless
+# Tier: thorough
 found() { callboard explain "$1" | labelled Verdict Table; }
 found "Class not registered. Login failed for user 'NT AUTHORITY\\ANONYMOUS LOGON'"
 #> KNOWN  anonymous logon · double hop: SQL Server sees an anonymous logon instead of the user
@@ -219,10 +228,12 @@ found 'error 5: Acess is denied'
 #> KNOWN  error 5 · Windows denied access
 
 ## A percent sign before a word is no placeholder
+# Tier: thorough
 callboard explain '%Access is denied' | head -1
 #> 13 MATCHES  the likeliest is error 5 · Windows denied access
 
 ## Slips are put right only in a text of up to 64 words
+# Tier: thorough
 found() { callboard explain "Class not registred $(seq -s ' ' -f 'x%g' $1)" | grep -o -e '.* · .*' -e 'no match'; }
 found 61
 #> LIKELY  REGDB_E_CLASSNOTREG · a COM component is not installed
@@ -230,22 +241,26 @@ found 62
 #> no match
 
 ## The event that only says that something failed comes after the error that says why
+# Tier: thorough
 callboard explain 'event 1069 error 1060' | labelled Verdict Table
 #> KNOWN  error 1060 · the computer has no service with this name
 #> ALSO IN YOUR TEXT  MEANING
 #> event 1069         a resource failed
 
 ## A misspelled Kerberos name is put right
+# Tier: thorough
 callboard explain KDC_ERR_BADOPTON | grep ' · '
 #> LIKELY  KDC_ERR_BADOPTION · the domain controller refused delegation
 
 ## An entry is found by its source in any letter case
+# Tier: thorough
 callboard explain DELEGATION:d-43 | grep 'received the account'
 #> KNOWN  SQL Server received the account name, and refused the login
 callboard explain d-43 | grep 'received the account'
 #> KNOWN  SQL Server received the account name, and refused the login
 
 ## The remark about commands stands only on pages that have commands
+# Tier: thorough
 for asked in CLU027 SYN001 M-4 M-1; do
   echo "$asked: $(callboard explain $asked | grep -c 'example names')"
 done
@@ -263,9 +278,11 @@ callboard rules --about | head -3
 #> technology           integration-services (article)
 
 ## The man page of a command has the options that all commands share
+# Tier: thorough
 callboard man validate | grep -e '^.TH' -e 'fB.-.-confine' | tail -1
 #> \fB\-\-confine\-to\fR \fI<FOLDER>\fR
 
 ## A text of more than a megabyte is read up to there, also where that is inside a character
+# Tier: thorough
 { printf 'Access is denied.'; yes 'é' | tr -d '\n' | head -c 1100000; } | callboard explain - | head -1
 #> 13 MATCHES  the likeliest is error 5 · Windows denied access

@@ -1,4 +1,3 @@
-# Tier: thorough
 ## A near miss gets the right tip
 for line in rollback double-hop 'new scenario' 'new clustr' 'validate x --strict' 'what-if x lose N1 --timeline' 'plan x --patch' 'run x --junit'; do
     callboard $line | grep tip:
@@ -16,12 +15,14 @@ callboard validate shipped:ssis-same-rol
 #> [exit 2]
 
 ## A move takes its node by position, as Move-ClusterGroup does
+# Tier: thorough
 callboard what-if shipped:ssis-same-role move SQLG N2 | head -1
 callboard what-if shipped:replica-pair failover Sales N2 | head -1
 #> YES  you can move role SQLG to N2
 #> YES  you can fail over Sales to N2
 
 ## An example goes by its listed name, under its old name and as a copy too, and a cluster by its own
+# Tier: thorough
 callboard report shipped:k2d --format brief | head -1
 callboard example k2d -o copy.toml > log
 head -2 copy.toml
@@ -35,6 +36,7 @@ callboard lesson failover-threshold | head -1
 #> The failover threshold
 
 ## A warning about the input is a line of a text answer, and on standard error for programs
+# Tier: thorough
 callboard example replica-pair -o pair.toml > log
 printf '[[resource]]\nname = "Backup"\ntype = "Vendor Agent"\ngroup = "Sales"\n' >> pair.toml
 callboard what-if pair.toml lose N2 --save-scenario test.toml | sed -n '1p; /Vendor/p; /^Wrote/p'
@@ -47,6 +49,7 @@ for format in json lines brief; do "$PROGRAM" what-if pair.toml lose N2 --format
 #> warning: the resource type `Vendor Agent` is simulated only as a start time and a stop time
 
 ## A fault in an export is named once, also by a command that does not look for problems
+# Tier: thorough
 callboard example tutorial/after.json -o export.json > log
 sed -i '/"Name":"SQL2"/s/"State":"Up"/"State":"Paused"/' export.json
 callboard report export.json | sed -n '1p; /is [Pp]aused/p'
@@ -57,6 +60,7 @@ callboard sweep export.json --only witness | sed -n '1p; /is [Pp]aused/p'
 #> Caution  in the export, node `SQL2` is Paused
 
 ## A plan says what it adds and removes, and `apply` repeats its outage
+# Tier: thorough
 callboard plan shipped:ssis-same-role shipped:ssis-before --override test -o plan.json | labelled Change Outage
 callboard apply plan.json | labelled Outage
 #> Change   Change the node N1, the node N2 and the role SQLG (removes SSIS; changes 11 settings)
@@ -64,24 +68,28 @@ callboard apply plan.json | labelled Outage
 #> Outage   SSIS is offline for about 20 s, plus the time to copy the packages
 
 ## After the change, `gate` asks for no script
+# Tier: thorough
 hash=$(callboard plan shipped:tutorial/before.json --change fix -o plan.json | awk '/^Approve/ { print $2 }')
 callboard gate plan.json --approved "$hash" --current shipped:tutorial/after.json | labelled Verdict Next
 #> GO  the export matches the end of the plan: nothing is left to do
 #> Next     nothing to do
 
 ## Only -v shows the ids of sources
+# Tier: thorough
 callboard hop shipped:ssis-own-role --show limits | tail -1
 callboard hop shipped:ssis-own-role -v | tail -1
 #> not simulated: SID filtering and unreachable domain controllers, Kerberos ticket lifetimes
 #> not simulated: SID filtering and unreachable domain controllers (chains:T-10), Kerberos ticket lifetimes (delegation:D-66)
 
 ## A plan is not taken for a damaged estate
+# Tier: thorough
 callboard plan shipped:tutorial/before.json --change fix -o plan.json > log
 callboard hop plan.json
 #> error: cannot read `plan.json`: it is a plan, which `report`, `apply` and `gate` take; to test the cluster that it leads to, use `plan --scenarios`, or run its script on `serve`
 #> [exit 2]
 
 ## On the way to clustered SSIS, `hop` advises no layout that keeps the failure, and a saved test offers to require the cure
+# Tier: thorough
 callboard hop shipped:erp.json | labelled Next
 callboard what-if shipped:erp.json lose ERPDB01 --save-scenario test.toml > log
 grep -A 1 'Not working today' test.toml
@@ -91,10 +99,12 @@ grep -A 1 'Not working today' test.toml
 #>     # { client = "WORKSTATION", request = "list", store = "msdb", verdict = "allowed" },
 
 ## The loss of the only DR replica is a risk
+# Tier: thorough
 callboard what-if shipped:two-data-centers lose N3 | labelled Risk
 #> Risk     without N3, Orders has no replica in a second site
 
 ## With a suspended partner, no line promises a failover to it, or warns of a role that is already down
+# Tier: thorough
 callboard example two-data-centers -o e.toml > log
 sed -i '/^replica-server-name = "N2"/a synchronization-state = "NOT SYNCHRONIZING"\nsuspended-databases = ["Orders"]' e.toml
 printf '[[server-object]]\nkind = "job"\nname = "Nightly"\navailability-group = "Orders AG"\nmissing-on = ["N2"]\n' >> e.toml
@@ -103,12 +113,14 @@ callboard what-if e.toml lose N1 | labelled Risk Warning
 #>          another problem: once N2 is ready: if N1 fails, Orders is Online on N2, but not working fully, because job Nightly is missing
 
 ## A long report loses the last rows of its table, which -v has
+# Tier: thorough
 callboard report shipped:contoso | grep -o 'any other\|more rows'
 #> more rows
 callboard report shipped:contoso -v | sed '/^in whole/q' | grep -o 'any other\|more rows'
 #> any other
 
 ## A missing GRANT is printed once
+# Tier: thorough
 callboard example replica-pair -o e.toml > log
 sed -i '/^replica-server-name = "N2"/a granted-to-system = ["CONNECT SQL"]' e.toml
 callboard what-if e.toml failover Sales | grep GRANT
@@ -125,6 +137,7 @@ callboard report e.toml | labelled Verdict Problem Fix Try
 #>                ALTER ENDPOINT [Hadr_endpoint] STATE = STARTED; ALTER DATABASE [Orders] SET HADR RESUME -- If the endpoint has another name, use that of sys.database_mirroring_endpoints.
 #>              this resolves it (simulated)
 ## A server that is down covers its replica, unless that has a fault of its own
+# Tier: thorough
 callboard example two-data-centers -o e.toml > log
 sed -i '/^name = "N3"/a state = "Down"' e.toml
 sed -i '/^replica-server-name = "N3"/a synchronization-state = "NOT SYNCHRONIZING"' e.toml
@@ -138,6 +151,7 @@ callboard report e.toml | labelled Verdict Problem
 #> Problem      broken now: server N3 is down
 #> Problem      broken now: replica N3 of Orders is not synchronizing, and is at least 4 s behind
 ## A failed witness stays failed throughout a plan, as it does in `what-if`
+# Tier: thorough
 callboard example replica-pair -o e.toml > log
 sed -i '/^type = "File Share Witness"/a state = "Failed"' e.toml
 callboard plan e.toml --change patch | labelled Risk
@@ -161,6 +175,7 @@ callboard diff a.toml b.toml | labelled Verdict Change
 #> Change   replica Sales AG N2: synchronization-state = not set -> NOT SYNCHRONIZING
 #>          server-object job Nightly of "Sales": now missing or different on a replica
 ## `diff` names a wrong mode once, and finds no "no outage" in a witness that has failed
+# Tier: thorough
 callboard example replica-pair -o a.toml > log
 sed '/^type = "File Share Witness"/a state = "Failed"
 /^replica-server-name = "N2"/,$ s/"AUTOMATIC"/"MANUAL"/' a.toml > b.toml
@@ -169,12 +184,14 @@ callboard diff a.toml b.toml | grep 'manual\|  Witness  '
 #> Result   new in b.toml: replica N2 is set to manual failover
 #> worse  Witness     Online on N2  Failed on N2    normal operation, and 14 other cases
 ## A paused partner is not called the owner of the role
+# Tier: thorough
 callboard example replica-pair -o e.toml > log
 sed -i '/^name = "N2"/a state = "Paused"' e.toml
 callboard what-if e.toml lose N1 | labelled Cause
 
 #> Cause    N1 is down, and no replica of Sales takes over: N2 is paused
 ## An Agent that was taken offline is a problem
+# Tier: thorough
 callboard example second-node -o e.toml > log
 sed -i '/^type = "SQL Server Agent"/a state = "Offline"' e.toml
 callboard report e.toml | labelled Verdict Problem
@@ -209,6 +226,7 @@ callboard diff a.toml b.toml | labelled Change
 #>          resource Witness: state = Online -> Failed
 
 ## What a node that is down did not show is collected there
+# Tier: thorough
 cat > e.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1', service = [{ name = 'App' }] }, { name = 'N2', state = 'Down', unknown = ['service'] }]

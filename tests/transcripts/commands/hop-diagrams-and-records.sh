@@ -1,4 +1,3 @@
-# Tier: thorough
 # The sections and the diagram of `hop`, and what `hop verify` says about a record that differs.
 
 ## A diagram sends requests for tickets to the KDC, and marks what is refused
@@ -26,6 +25,7 @@ callboard hop estate.toml --client C1 --target msdb --as-stated --format mermaid
 #>     participant P0 as d ba
 
 ## The exchanges are shown for each pair of owner nodes, and each remedy once
+# Tier: thorough
 callboard hop shipped:k2d --client C1 --target msdb --show exchanges | sed -n '/^  to allow/,/^  Kerberos/p' | grep '^    - '
 #>     - move `SSIS`, its disk and its configuration file into the role `SQLG`, and connect to `SQLV1`
 #>     - run Management Studio on the node that owns SSIS, for example through Remote Desktop
@@ -37,6 +37,7 @@ callboard hop shipped:k2d --client C1 --target msdb --show exchanges | grep '^  
 #>   ISG on N1, SQLG on N2
 
 ## An estate without SSIS has no DCOM access to list
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }]

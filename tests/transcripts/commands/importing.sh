@@ -1,4 +1,3 @@
-# Tier: thorough
 # What `import` says, and exports in the place of an estate.
 
 ## The collector is printed with the line ends of Windows
@@ -6,6 +5,7 @@ callboard import --collector | head -1 | tr '\r' '$'
 #> <#$
 
 ## An import counts only what it found, and asks for the nodes and the release
+# Tier: thorough
 cat > groups.txt <<'END'
 PS C:\> Get-ClusterGroup
 
@@ -31,6 +31,7 @@ callboard what-if groups.txt move Shop
 #> [exit 2]
 
 ## A file of no known format fails the import
+# Tier: thorough
 echo 'Milk, eggs, bread' > list.txt
 callboard import list.txt
 #> NOT IMPORTED  the files describe no cluster
@@ -53,6 +54,7 @@ callboard import empty other
 #> [exit 4]
 
 ## What an import wrote is not read again with its folder, unless it is named
+# Tier: thorough
 take tests/fixtures/exports/alma.collected.json
 callboard import . -o prod > /dev/null
 callboard import . -o prod --show files | sed -n '/^files/,$p' | cut -c1-90
@@ -64,6 +66,7 @@ callboard import . prod/files/of-alma2.reg -o prod --show files | sed -n '/^file
 #>   prod/files/of-alma2.reg: registry of a node
 
 ## Beyond the first few, findings are counted
+# Tier: thorough
 {
   printf 'PS C:\\> Get-ClusterNode\n\nName State\n---- -----\nN1   Up\n'
   for n in 2 3 4 5 6 7 8; do echo "N$n   Paused"; done
@@ -95,6 +98,7 @@ callboard validate nodes.txt/as-imported --windows-server 2019 --only CLU009 | h
 #> NO ERRORS  in nodes.txt
 
 ## An estate of one's own may be named `as-imported`
+# Tier: thorough
 mkdir prod
 printf 'PS C:\\> Get-ClusterNode\n\nName State\n---- -----\nN1   Up\nN2   Up\n' > prod/nodes.txt
 printf "windows-server = '2019'\nnode = [{ name = 'N1' }]\n" > prod/as-imported
@@ -102,6 +106,7 @@ callboard validate prod/as-imported --only CLU009 | head -1
 #> FIX NEEDED  1 problem in prod
 
 ## In a folder of exports, configuration files are checked by themselves, and the cluster's own exports are not
+# Tier: thorough
 mkdir exports && cd exports
 take tests/fixtures/exports/cluster.reg scenarios/estates/k2/unclosed.ini.xml
 echo '<project/>' > pom.xml
@@ -137,6 +142,7 @@ callboard validate . --windows-server 2019 --only SYN,SSIS021 | grep -o -e '^[0-
 #> [exit 2]
 
 ## An import without findings says so when they are asked for
+# Tier: thorough
 printf 'PS C:\\> Get-ClusterNode\n\nName State\n---- -----\nN1   Up\n' > nodes.txt
 callboard import nodes.txt --show findings | tail -1
 #> This result has no findings.

@@ -1,4 +1,3 @@
-# Tier: thorough
 # Lessons as a page and as JSON. On a terminal they ask instead.
 
 ## Without a name the lessons are listed

@@ -17,6 +17,7 @@ offered alma.collected.json --newest 1
 #> "Why does the logon fail?",
 
 ## What came last decides the first question
+# Tier: thorough
 take tests/fixtures/exports/alma.collected.json tests/fixtures/exports/ALMA1_cluster.log
 callboard import alma.collected.json -o estate >/dev/null
 callboard example linked-server >/dev/null

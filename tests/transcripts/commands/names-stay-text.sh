@@ -1,7 +1,7 @@
-# Tier: thorough
 # Names from files reach terminals, logs and scripts as text (docs/files.md, "Text from files stays text").
 
 ## Commands to build servers are escaped, and what only resembles them is not
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }]
@@ -21,6 +21,7 @@ callboard validate estate.toml --only SYN002 | grep -o 'unknown key.*'
 #> unknown key `end\u{ffff}`
 
 ## JSON escapes them too, so that a program reads the original
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }]
@@ -32,6 +33,7 @@ callboard validate estate.toml --only SYN002 --format json | grep '"message"'
 #>       "message": "unknown key `del\u007f`",
 
 ## The format `lines` quotes and escapes a name that is not plain
+# Tier: thorough
 for name in 'A\u200BB' '##[error]' 'A\u00A0B'; do
   printf 'windows-server = "2019"\nnode = [{ name = "N1" }]\ngroup = [{ name = "%s" }]\n' "$name" > estate.toml
   printf 'resource = [{ name = "Data", type = "Physical Disk", group = "%s" }]\n' "$name" >> estate.toml
@@ -42,6 +44,7 @@ done
 #> t=1000 group="A\u{a0}B" node=N1 action=offline rule=wsfc:W-GRP-01
 
 ## A change script is pure ASCII, and no name ends a string or a comment in it
+# Tier: thorough
 cat > now.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }, { name = 'N2' }]

@@ -6,6 +6,7 @@ callboard what-if shipped:k2 lose N2 —format=brief –horizon 2h | cmp - plain
 
 #> same
 ## Blanks around a name do not make it another one
+# Tier: thorough
 printf 'windows-server = "2019"\n[[node]]\nname = "N1"\n[[group]]\nname = "Sales"\n[[resource]]\nname = "Data"\ntype = "Physical Disk"\ngroup = "Sales"\n' > a.toml
 sed 's/name = "\(.*\)"/name = " \1 "/' a.toml > b.toml
 callboard diff a.toml b.toml --format json | grep only_in
@@ -18,6 +19,7 @@ callboard validate spaced.reg | head -1
 
 #> NO ERRORS  in spaced.reg, and 1 note
 ## The XML declaration has a fixed order, and only yes or no for standalone
+# Tier: thorough
 for rest in 'standalone="true"' 'standalone="yes" encoding="utf-8"' 'encoding="utf-8" standalone="no"'; do
     printf '<?xml version="1.0" %s?><DtsServiceConfiguration/>' "$rest" > MsDtsSrvr.ini.xml
     callboard validate MsDtsSrvr.ini.xml | grep -c 'declaration is not valid'
@@ -27,6 +29,7 @@ done
 #> 1
 #> 0
 ## A file that declares a code page and is saved as UTF-8 is a warning
+# Tier: thorough
 for page in windows-1252 iso-8859-2; do
     printf '<?xml version="1.0" encoding="%s"?><DtsServiceConfiguration><!-- Données --></DtsServiceConfiguration>' $page > MsDtsSrvr.ini.xml
     callboard validate MsDtsSrvr.ini.xml | grep 'saved as'

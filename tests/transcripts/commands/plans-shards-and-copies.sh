@@ -1,7 +1,7 @@
-# Tier: thorough
 # What `plan`, `apply`, `merge` and `redact` say and write, beyond what they work out.
 
 ## A check list names the cluster if it has a name
+# Tier: thorough
 cat > now.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }, { name = 'N2' }]
@@ -17,6 +17,7 @@ callboard plan now.toml desired.toml --format checklist | sed 's/`[0-9a-f]\{12,\
 #> SHA-256 of the unsigned `apply.ps1` of callboard 0.4.0: HASH
 
 ## The check list of a closed gate has its reasons and no steps, and an override makes the verdict conditional
+# Tier: thorough
 cat > now.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }, { name = 'N2' }]
@@ -36,6 +37,7 @@ callboard plan now.toml desired.toml --override 'agreed with Pat' --format brief
 #> yes-if: 1 step, no outage, takes about 1 s, can be rolled back; however, SHOP of role Shop is already offline
 
 ## A check list has no commands to undo a step that has no way back
+# Tier: thorough
 callboard plan shipped:m3 --change patch --format checklist | sed -n '/^## Rollback.*step/,$p' | grep -v '^$' | head -11
 #> ## Rollback steps
 #> ### Roll back step 9: drain it again
@@ -50,6 +52,7 @@ callboard plan shipped:m3 --change patch --format checklist | sed -n '/^## Rollb
 #> - [ ] Before: Roles on N1: none
 
 ## A plan without steps says when something is left for a person
+# Tier: thorough
 callboard explain shipped:k2d > now.toml
 sed 's/"CleanUp"/&, "Archive"/' now.toml > desired.toml
 callboard plan now.toml desired.toml | without_basis
@@ -60,6 +63,7 @@ callboard plan now.toml desired.toml | without_basis
 #> Next     Copy the packages that you need to P:\Packages.
 
 ## A promise about a configuration that the estate does not show is unknown in a plan, not kept
+# Tier: thorough
 take scenarios/estates/ssis-same-role.toml scenarios/estates/k2
 sed -i '/^registry/d; /^\[\[promise/,/^$/d' ssis-same-role.toml
 printf '[[promise]]\nresource = "SSIS"\nis = "as-intended"\nafter = "any-one-loss"\n' >> ssis-same-role.toml
@@ -83,6 +87,7 @@ callboard plan now.toml desired.toml | labelled Verdict Unknown
 #> Unknown  whether this objective is met in every case: Data is Offline eventually after losing nodes; run `callboard sweep` on the desired estate
 
 ## Steps that an export shows as done are reported as done already
+# Tier: thorough
 cat > now.toml <<'END'
 windows-server = '2019'
 cluster.name = 'CLU'
@@ -97,6 +102,7 @@ callboard apply plan.json --current half.toml --format json | grep '"outcome"'
 #>       "outcome": "not-reached",
 
 ## A shard that makes no sense is refused
+# Tier: thorough
 callboard sample shipped:k2d-rates --runs 2 --years 1 --threads 1 --shard 0/1 -o shard.json
 merge() { sed -E "$1" shard.json > edited.json; callboard merge edited.json | cut -d: -f1-3; }
 merge 's|shard/1|shard/2|'
@@ -128,6 +134,7 @@ callboard merge shard.json | without_next
 #> Outage   no outage in 2.0 simulated years; to find rarer ones, raise --runs or use --rare
 
 ## A redacted copy comes with what to keep, what to check, and how to translate back
+# Tier: thorough
 callboard redact shipped:m3 -o copy
 #> REDACTED  the copy to share is in copy: 1 file with 8 names replaced
 #>
@@ -155,6 +162,7 @@ callboard plan now.toml desired.toml --format checklist | sed -n '/^### 1/,/^```
 #> ```
 
 ## A brief answer leaves out the steps of a long plan
+# Tier: thorough
 printf "windows-server = '2019'\nnode = [{ name = 'N1' }]\n" > now.toml
 printf "[[group]]\nname = 'R%s'\npriority = 1000\n" $(seq 26) >> now.toml
 sed 's/1000/3000/' now.toml > desired.toml

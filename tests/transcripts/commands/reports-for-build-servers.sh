@@ -1,4 +1,3 @@
-# Tier: thorough
 # What `validate` and `run` hand to build servers and spreadsheets: JUnit, SARIF, GitHub annotations and CSV.
 
 ## JUnit fails a rule with an error, and gives its places and its fix
@@ -51,6 +50,7 @@ callboard validate estate.toml --format junit --only CLU009 --fail-on warning | 
 #> [exit 1]
 
 ## JUnit skips a rule whose facts are unknown, and passes it with a remark where it found something as well
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }, { name = 'N2' }]
@@ -96,6 +96,7 @@ callboard validate . --only CLU009 --format github
 #> [exit 1]
 
 ## SARIF describes only the rules that it mentions, and makes a notification of what was not checked
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }, { name = 'N2' }]
@@ -111,6 +112,7 @@ grep -e '"id"' -e executionSuccessful -e 'was not checked' -e '"results"' log.sa
 #>       "results": [],
 
 ## SARIF numbers the results of one rule about one object, and their fingerprints survive moved lines
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 [[node]]
@@ -139,6 +141,7 @@ callboard validate 1:/estate.toml --only CLU009 --format sarif | grep '"uri"'
 #>                   "uri": "1%3A/estate.toml"
 
 ## CSV names an instance for SQL Server and SSIS, and for no other resource
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 sql-server = '2019'
@@ -199,11 +202,13 @@ cat report.xml; tail -1 messages
 #> [exit 2]
 
 ## JUnit has no passed case for a rule that was ignored, or that only a run can judge
+# Tier: thorough
 printf "windows-server = '2019'\nnode = [{ name = 'N1' }, { name = 'N2' }]\n" > estate.toml
 callboard validate estate.toml --only CLU001,CLU002,EXP --ignore CLU002 --format junit | grep -o 'testcase name="[^"]*"'
 #> testcase name="CLU001 impossible-dependency"
 
 ## A scenario that takes too many steps is an error in JUnit
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }, { name = 'N2' }]

@@ -1,6 +1,7 @@
 # How `shipped:NAME` and the project's own paths find the files that come with the program.
 
 ## A shipped file is found by its whole path, with or without its ending
+# Tier: thorough
 callboard explain shipped:estates/m3.toml | head -1
 #> # 3 nodes, one application: the base for scenarios about membership and quorum.
 callboard explain shipped:lessons/budget | grep '^title'
@@ -14,6 +15,7 @@ callboard explain shipped:k2d/
 #> [exit 2]
 
 ## An unknown name gets the nearest one, or the folders at the top
+# Tier: thorough
 callboard explain shipped:two-subnet
 #> error: no shipped file is named `shipped:two-subnet`; did you mean `shipped:two-subnets`?
 #> [exit 2]
@@ -31,6 +33,7 @@ callboard sweep shipped: | sed 's/; name one.*//'
 #> [exit 2]
 
 ## A copy of a shipped estate names the shipped files that it needs, and any other file is copied as it is
+# Tier: thorough
 callboard explain shipped:k2d | grep -e '^registry' -e '^from'
 #> registry = "shipped:estates/k2d/n1.reg"
 #> from = "shipped:estates/k2/shipped-default.ini.xml"
@@ -52,6 +55,7 @@ callboard validate scenarios/conformance/estates/m3.toml --only CLU009 | sed -n 
 #> Note     `scenarios/conformance/estates/m3.toml` is not there; reading `shipped:m3` instead
 
 ## A moved file is read from the disk where the project's folder is at hand
+# Tier: thorough
 mkdir -p scenarios/estates
 printf "windows-server = '2019'\nnode = [{ name = 'N1' }]\n" > scenarios/estates/m3.toml
 callboard validate scenarios/conformance/estates/m3.toml --only CLU009 | sed -n '1p; /is not there/p'
@@ -59,6 +63,7 @@ callboard validate scenarios/conformance/estates/m3.toml --only CLU009 | sed -n 
 #> Note     `scenarios/conformance/estates/m3.toml` is not there; reading `scenarios/estates/m3.toml` instead
 
 ## A folder whose name only contains `scenarios` is not the project's
+# Tier: thorough
 callboard validate my-scenarios/estates/m3.toml
 #> error: cannot read `my-scenarios/estates/m3.toml`: there is no such file
 #> [exit 2]

@@ -15,6 +15,7 @@ callboard what-if file-edit 'P:\a.xml' from=new.toml
 #> [exit 2]
 
 ## An estate that is missing, or is named like a verb, is not taken for a verb
+# Tier: thorough
 callboard what-if prod.toml lose other.toml
 #> error: cannot read `prod.toml`: there is no such file
 #> [exit 2]
@@ -24,6 +25,7 @@ callboard what-if drain pause N3 | labelled Verdict Outage
 #> Outage   no role is interrupted
 
 ## `--fail-on at-risk` fails for a risk, for a lost role and for a wrong configuration
+# Tier: thorough
 ask() { callboard what-if "$@" --fail-on at-risk | labelled Verdict Problem Outage Exit; }
 ask shipped:m3 pause N3
 #> YES  you can pause N3
@@ -43,10 +45,12 @@ ask shipped:k2d file-edit 'P:\SSIS\MsDtsSrvr.ini.xml' then restart SSIS
 #> [exit 1]
 
 ## `--fail-on` holds for the format `lines` too
+# Tier: thorough
 callboard what-if shipped:k2d lose N2 --fail-on at-risk --format lines | tail -1
 #> [exit 1]
 
 ## Steps on different nodes are no patch
+# Tier: thorough
 callboard what-if shipped:m5 drain N1 then reboot N2 then resume N1 | labelled Verdict Outage
 #> YES  the cluster survives if you drain N1, you restart N2 and you resume N1
 #> Outage   G is offline for about 4 s in 2 outages, N1 -> N3
@@ -58,6 +62,7 @@ callboard what-if shipped:m3 drain N7 then move H
 #> [exit 2]
 
 ## The answer says when a role and a resource share the name that was set
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }, { name = 'N2' }]
@@ -71,6 +76,7 @@ callboard what-if estate.toml set Shop property=failover-threshold value=3 | lab
 #> YES  you can set failover-threshold of Shop to 3
 
 ## Risks are told for three steps and counted for the others
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 cluster.dynamic-quorum = 0
@@ -85,6 +91,7 @@ callboard what-if estate.toml lose N5 then patch N1 N2 N3 N4 | labelled Risk
 #>          1 more (--show risks)
 
 ## A coin toss says which of its two outcomes follows
+# Tier: thorough
 callboard what-if shipped:m2 lose N1 | labelled Verdict Caution Problem Outage
 #> UNKNOWN  whether the cluster survives if N1 loses power
 #> Caution  whether the whole cluster stops depends on which node holds the vote; this answer shows the best case
@@ -95,6 +102,7 @@ callboard what-if shipped:m2 lose N2 | labelled Verdict Caution Problem Outage
 #> Problem  the whole cluster stops: role G (App) stays offline until you act
 
 ## A cluster without roles can stop too
+# Tier: thorough
 printf "windows-server = '2019'\nnode = [{ name = 'N1' }]\n" > estate.toml
 callboard what-if estate.toml lose N1 | labelled Verdict Unknown Caution Problem Cause Outage
 #> NO  the cluster does not survive if N1 loses power
@@ -102,6 +110,7 @@ callboard what-if estate.toml lose N1 | labelled Verdict Unknown Caution Problem
 #> Cause    it has no other server
 
 ## A broken promise is named
+# Tier: thorough
 { callboard explain shipped:m3; printf "[[promise]]\ngroup = 'G'\nis = 'Online'\nwithin = '2s'\nafter = 'any-one-loss'\n"; } > estate.toml
 callboard what-if estate.toml lose N1 | labelled Verdict Outage Impact
 #> YES, BUT  the cluster survives when N1 loses power only if nothing else fails
@@ -109,6 +118,7 @@ callboard what-if estate.toml lose N1 | labelled Verdict Outage Impact
 #> Impact   missed recovery objective: G is Online within 2s after losing a node
 
 ## No reason for a lost role is given while the cluster is still changing
+# Tier: thorough
 callboard what-if shipped:k2d lose N2 --horizon 15s | without_basis
 #> NO  if N2 loses power, ISG stops working
 #>
@@ -127,6 +137,7 @@ callboard what-if ag2w.toml witness-loss -v | grep -o -m 1 dll-hang
 #>
 
 ## The health check of SQL Server is unknown before 2012, and only matters when it hangs
+# Tier: thorough
 estate() {
   cat <<END
 windows-server = '2012'
@@ -165,6 +176,7 @@ callboard what-if estate.toml move Shop to=N3 | labelled Verdict Problem Cause
 #> Problem  the cluster refuses, because N3 is not a possible owner of Data
 
 ## Each lost role gets the failure of its own resource as the reason
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }, { name = 'N2' }]
@@ -210,6 +222,7 @@ callboard what-if estate.toml disk-corrupt Data then lose N1 | labelled Problem 
 #>              Start-ClusterGroup -Name 'Shop'
 
 ## A client's request is unknown where nobody stated the DCOM access
+# Tier: thorough
 callboard explain shipped:k2d | sed '/^dcom-access/d' > estate.toml
 callboard what-if estate.toml client-list C1 store=file-system | labelled Verdict Unknown Caution Next
 #> UNKNOWN  whether it works as currently configured
@@ -256,6 +269,7 @@ callboard what-if shipped:m3 set N3 property=node-weight value=0 --diff | sed -n
 #> stable after 0 s
 
 ## What the cluster will still do by itself is listed after the end
+# Tier: thorough
 callboard what-if shipped:k2d fail SSIS then fail SSIS --show after | sed -n '/^stable/,$p'
 #> stable after 6 s; next:
 #>    1 h 6 s  the cluster tries again to bring SSIS online [wsfc:W-RST-09]
@@ -269,6 +283,7 @@ callboard what-if shipped:k2d package-run SSIS package=CleanUp lasts=1h --then l
 #>   lost    package CleanUp, started at 0 s, aborted at 10 s
 
 ## The timeline tells the start of a service, unless the file that it reads says so
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1', service = [{ name = 'Spooler', start-type = 'Manual' }] }]
@@ -282,6 +297,7 @@ callboard what-if shipped:k2d restart SSIS --show timeline | grep MsDtsServer130
 #>        5 s  N2   MsDtsServer130 reads P:\SSIS\MsDtsSrvr.ini.xml: ServerName SQLV1, StorePath P:\Packages (the registry points to this file, which the service reads only at startup)
 
 ## Five doubts about the estate are spelled out, and the others counted
+# Tier: thorough
 {
   printf "windows-server = '2019'\nnode = [{ name = 'N1' }, { name = 'N2' }]\ngroup = [{ name = 'Shop' }]\n"
   for n in 1 2 3 4 5 6 7; do printf "[[resource]]\nname = 'R$n'\ntype = 'Vendor $n'\ngroup = 'Shop'\n"; done
@@ -295,6 +311,7 @@ callboard what-if estate.toml pause N2 | labelled Caution
 #>          2 more; `callboard validate` shows them
 
 ## The name of a node is quoted from 32 characters on
+# Tier: thorough
 for name in node-with-a-name-of-31-LETTERS1 node-with-a-name-of-32-LETTERS12; do
   printf "windows-server = '2019'\nnode = [{ name = 'N1' }, { name = '$name' }]\n" | callboard what-if - pause $name | head -1
 done
@@ -302,6 +319,7 @@ done
 #> YES  you can pause "node-with-a-name-of-32-LETTERS12"
 
 ## The limits name the times that were assumed, also where nothing else was
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }]
@@ -332,6 +350,7 @@ callboard what-if estate.toml online Till --show after | grep -e ^NO -e ^Problem
 #> Problem  Till does not come online, because it keeps failing, and no threshold ends that
 
 ## A failure after a patch does not read like one during it
+# Tier: thorough
 callboard what-if shipped:k2 patch N1 --then lose N2 | labelled Verdict
 #> YES, BUT  the cluster survives when you patch N1 and afterwards N2 loses power only if nothing else fails
 

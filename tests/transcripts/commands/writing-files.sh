@@ -1,4 +1,3 @@
-# Tier: thorough
 # What `--output` and `--suggest` write, and what they leave alone.
 
 ## A result never replaces the state of an import, but it replaces a report that only quotes one
@@ -77,6 +76,7 @@ grep -c Pat checklist.md
 #> 1
 
 ## A correction is not written to standard input or to a shipped file
+# Tier: thorough
 callboard explain shipped:k2d | sed 's/"Manual"/"Automatic"/' | callboard validate - --suggest --write
 #> error: cannot write `-`: it came from standard input
 #> [exit 2]
@@ -92,6 +92,7 @@ callboard validate estate.toml --suggest
 #> [exit 1]
 
 ## Two estates that share a file get one patch, and a warning if they need different ones
+# Tier: thorough
 take scenarios/estates/ssis-own-role.toml scenarios/estates/k2d scenarios/estates/k2
 sed -i 's/SQLV1/localhost/' k2d/MsDtsSrvr.ini.xml
 cp ssis-own-role.toml twin.toml
@@ -117,6 +118,7 @@ callboard validate ssis-own-role.toml twin.toml --only SSIS015 --suggest | grep 
 #> [exit 1]
 
 ## A patch quotes a file name as git does where it has unusual characters
+# Tier: thorough
 take scenarios/estates/ssis-own-role.toml scenarios/estates/k2d scenarios/estates/k2
 sed -i 's/"Manual"/"Automatic"/' ssis-own-role.toml
 header() { cp ssis-own-role.toml "$1"; callboard validate "$1" --only SSIS035 --suggest | grep -a '^---'; }
@@ -128,6 +130,7 @@ header "$(printf 'z\374rich.toml')"
 #> --- "./z\374rich.toml"
 
 ## A patch names a file outside the working folder so that it can be found
+# Tier: thorough
 mkdir estates work && cd estates
 take scenarios/estates/ssis-own-role.toml scenarios/estates/k2d scenarios/estates/k2
 sed -i 's/"Manual"/"Automatic"/' ssis-own-role.toml
@@ -165,6 +168,7 @@ callboard validate estate.toml --only CLU012 --suggest | grep -v -e 'automatic f
 #> `estate.toml` is not plain UTF-8: `git apply` and `--write` can change it, `patch` can't
 
 ## A file with a control character near the change gets a binary patch too
+# Tier: thorough
 take scenarios/estates/ssis-own-role.toml scenarios/estates/k2d scenarios/estates/k2
 sed "0,/\"Manual\"/s//\"Automatic\" # $(printf '\342\200\256')/" ssis-own-role.toml > estate.toml
 callboard validate estate.toml --only SSIS035 --suggest | grep -e start-type -e GIT
@@ -188,6 +192,7 @@ callboard run ../found.toml | head -1
 #> FAIL  a recovery objective is broken at 1 min 20.6 s: Shop is Offline on N2; 1 of 1 expectation not met in `Promised: Shop is Online once at rest after any-one-loss`
 
 ## `--force` lets a counter-example replace an earlier one
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }]
@@ -225,6 +230,7 @@ callboard validate estate.toml --only CLU012 --suggest | grep '^delta'
 #> delta 81
 
 ## A what-if that is saved under the name of a page is a page, unless a format is given
+# Tier: thorough
 callboard what-if shipped:k2d lose N2 -o answer.HTML; head -1 answer.HTML
 #> YES, BUT  the cluster survives when N2 loses power only if nothing else fails
 #> Wrote answer.HTML; open it in a browser.

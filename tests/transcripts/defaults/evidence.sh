@@ -1,7 +1,7 @@
-# Tier: thorough
 # `gate` and `apply` say GO only on a recent export that shows what the moves need, and beside an unedited script.
 
 ## An export in which no instance was read gets no GO, unless --unchecked asks for it
+# Tier: thorough
 plan_patch
 gate complete.json | labelled Verdict Exit
 #> GO  the export matches the plan; next is step 1 of 11: Set replica N1 of Sales AG to manual failover
@@ -21,6 +21,7 @@ gate complete.json --unchecked | grep unchecked
 #> Note     --unchecked was not needed
 
 ## An earlier export does not stand in for a server that could not be read today, and a refusal replaces an earlier GO
+# Tier: thorough
 plan_patch
 mkdir both; cp complete.json both; sed 's/2027-01-05T11:2/2027-01-05T11:3/g' login-refused.json > both/later.json
 gate complete.json -o verdict.txt > /dev/null; gate both -o verdict.txt | labelled Verdict Problem Exit; head -1 verdict.txt
@@ -31,6 +32,7 @@ gate complete.json -o verdict.txt > /dev/null; gate both -o verdict.txt | labell
 #> No go. The export lacks facts that a remaining move needs.
 
 ## The target of a move is not compared with a primary whose lists are missing
+# Tier: thorough
 pair -e "s/^replica-server-name.*/&\ncompared = ['login']/" > now.toml; sed '0,/^compared/{/^compared/d}' now.toml > today.toml
 callboard plan now.toml --change patch --update KB1 -o plan.json > /dev/null
 gate today.toml | labelled Verdict Problem Exit
@@ -52,6 +54,7 @@ gate login-refused.json | labelled Verdict Exit
 #> [exit 2]
 
 ## An export gets no GO after 24 hours, unless --max-age allows it
+# Tier: thorough
 plan_patch
 CALLBOARD_NOW=2027-01-06T11:21Z gate complete.json | grep -e ^GO -e CALLBOARD_NOW
 #> GO  the export matches the plan; next is step 1 of 11: Set replica N1 of Sales AG to manual failover
@@ -72,6 +75,7 @@ gate complete.json --max-age 7 | head -1
 #> error: invalid value '7' for '--max-age <TIME>': write a time with its unit, such as 90m, 36h or 7d
 
 ## An export whose time cannot be read does not pass for a fresh one
+# Tier: thorough
 plan_patch
 sed -E 's/2027-01-05T[0-9:.+Z]*/yesterday/g' complete.json > damaged.json
 gate damaged.json | labelled Verdict Exit
@@ -79,6 +83,7 @@ gate damaged.json | labelled Verdict Exit
 #> [exit 2]
 
 ## An export from the future is refused, unless the clock is set
+# Tier: thorough
 plan_patch
 sed 's/2027-01-05T/9027-01-05T/g' complete.json > future.json
 CALLBOARD_NOW= gate future.json | labelled Verdict Exit
@@ -91,6 +96,7 @@ CALLBOARD_NOW=tomorrow gate future.json
 #> [exit 2]
 
 ## An edited script beside the plan is refused, but other line ends, a signature or another version are no edit
+# Tier: thorough
 plan_patch
 callboard apply plan.json --backend script > /dev/null; mv apply.ps1 written.ps1
 try() { sed "$1" written.ps1 > apply.ps1; gate complete.json | labelled Verdict Exit | cut -c 1-45; }

@@ -1,7 +1,7 @@
-# Tier: thorough
 # `-o` loses no file, and no result shows a password.
 
 ## Only a result that can be made again is replaced without a copy
+# Tier: thorough
 for name in answer.txt answer.json answer.html; do
     for node in N1 N2; do callboard what-if shipped:replica-pair lose $node -o $name > /dev/null; done
 done
@@ -24,6 +24,7 @@ tail -qn 1 answer.txt.old answer.txt.2.old
 #> second note
 
 ## An edited script and another plan are kept, and an equal file needs no copy
+# Tier: thorough
 for run in 1 2; do callboard import --weekly -o weekly.ps1 | grep -e Kept -e Wrote; done
 #> Wrote weekly.ps1.
 #> Wrote weekly.ps1.
@@ -50,6 +51,7 @@ for name in Sales.bak notes.txt pair.toml; do callboard rules -o $name --force; 
 #> 0
 
 ## A mistake on the line of a password does not print it
+# Tier: thorough
 loader 'command-line = "C:\Jobs\load.exe /password S3cret"' > estate.toml
 callboard what-if estate.toml lose N1 | grep -m 1 command-line
 #> 8 | command-line = ***********************************
@@ -75,6 +77,7 @@ rm ./*.toml; grep -l S3cret ./* | xargs stat -c '%a %n'; stat -c '%a %n' checkli
 #> 644 checklist.md
 
 ## A file in the place of an export fails the check, whatever it holds
+# Tier: thorough
 mkdir -p week/alma week/other && cp "$PROJECT/tests/fixtures/exports/alma.collected.json" week/alma
 check() { callboard validate week --only CLU041 | grep -o 'other/.*\|^\[exit.*' | cut -c 1-170; rm week/other/*; }
 echo '<!DOCTYPE html><html>401 Unauthorized</html>' > week/other/export.json && check
@@ -92,6 +95,7 @@ callboard validate week --format sarif | grep -o '"executionSuccessful.*\|^\[exi
 #> [exit 2]
 
 ## So does the error message of a server, but no other JSON file
+# Tier: thorough
 mkdir -p week/alma week/other && cp "$PROJECT/tests/fixtures/exports/alma.collected.json" week/alma
 for text in '{"message": "401 Unauthorized"}' '{"title": "Not Found", "status": 404}' '404: Not Found' \
     '<?xml version="1.0"?><Error><Code>BlobNotFound</Code></Error>' '{"title": "Sales", "owner": "dba"}'; do

@@ -1,7 +1,7 @@
-# Tier: thorough
 # A check exits with 0 only if it passed.
 
 ## `validate` fails on a problem, and a stated --fail-on keeps its meaning
+# Tier: thorough
 pair -e 's/"AUTOMATIC"/"MANUAL"/' > manual.toml
 callboard validate manual.toml | labelled Verdict Exit
 #> FIX NEEDED  1 problem in manual.toml
@@ -15,6 +15,7 @@ callboard validate all | labelled Exit
 #> [exit 2]
 
 ## A check does not pass on an import folder whose newest export was not imported
+# Tier: thorough
 take tests/fixtures/unread/complete.json; callboard import complete.json -o prod > /dev/null
 callboard what-if prod lose N1 --save-scenario s.toml > /dev/null; sed -i 's,prod/estate.toml,prod,' s.toml
 sed 's/2027-01-05T/2027-01-06T/g; s/"AUTOMATIC"/"MANUAL"/' complete.json > prod/new.json
@@ -32,6 +33,7 @@ callboard plan prod --change patch
 #> [exit 2]
 
 ## Nor does it pass on the older export, if the newer one is cut off
+# Tier: thorough
 mkdir exports; cp "$PROJECT/tests/fixtures/unread/complete.json" exports/monday.json
 callboard what-if exports lose N1 --save-scenario s.toml > /dev/null
 head -c 9000 exports/monday.json > exports/tuesday.json
@@ -101,6 +103,7 @@ callboard plan now.toml desired.toml | labelled Verdict Outage Table
 #> 1  Set the port of the listener SALESLSN to 1433  T-SQL on N1  SALESLSN (no fixed time)  back to 1444
 
 ## --fail-on turns `diff` and `hop` into checks
+# Tier: thorough
 pair > sound.toml; pair -e 's/"AUTOMATIC"/"MANUAL"/' > manual.toml
 status() { "$PROGRAM" "$@" > /dev/null 2>&1; echo $?; }
 status diff sound.toml manual.toml; status diff sound.toml manual.toml --fail-on worse; status diff manual.toml sound.toml --fail-on worse

@@ -1,7 +1,7 @@
-# Tier: thorough
 # `compare`: what it says about its own measurements.
 
 ## Of many client computers the first eight are named
+# Tier: thorough
 take scenarios/estates/ssis-same-role.toml scenarios/estates/k2
 add() { for number; do printf "[[client]]\nname = 'C$number'\ncomputer = 'WS$number'\ngroups = ['CONTOSO\\\\OPS']\n" >> ssis-same-role.toml; done; }
 named() { callboard compare ssis-same-role.toml shipped:k2d --format json | grep -m1 '"what": ".*C1'; }
@@ -13,6 +13,7 @@ named
 #>             "what": "client computer C1, C10, C2, C3, C4, C5, C6, C7 and 2 more",
 
 ## A client computer and DCOM permissions that the estate lacks are assumed, and listed
+# Tier: thorough
 take scenarios/estates/ssis-same-role.toml scenarios/estates/k2
 sed -i '/^\[\[client/,/^groups/d; /^dcom-access/d' ssis-same-role.toml
 callboard compare ssis-same-role.toml shipped:k2d --show measurements | grep -m1 'made with.*client computer'
@@ -58,6 +59,7 @@ callboard compare shipped:k2 shipped:k2d estate.toml --show measurements | grep 
 #> note: standalone: SQL Server takes 15 s/1 s to come online/go offline, but 20 s/10 s in the first estate, so the times are not comparable
 
 ## The conditions say whether SQL Server failed over, and whether it ran without SSIS
+# Tier: thorough
 take scenarios/estates/ssis-same-role.toml scenarios/estates/k2
 conditions() { callboard compare ssis-same-role.toml shipped:k2d --show measurements | sed -n '/^4 /,/^  different/p' | grep '^    - .*appl'; }
 conditions
@@ -75,6 +77,7 @@ callboard compare shipped:k2 ssis-own-role.toml | grep KB
 #> Network traffic per package           none       2 KB
 
 ## Sixteen figures of one run are shown, and further ones are left to the JSON
+# Tier: thorough
 take scenarios/estates/ssis-same-role.toml scenarios/estates/k2
 without_engine ssis-same-role.toml
 add() { for number; do printf "[[node]]\nname = 'N$number'\nnode-id = $number\nservice = [{ name = 'MsDtsServer130' }]\n" >> ssis-same-role.toml; done; }
@@ -102,6 +105,7 @@ callboard compare shipped:k2 shipped:k2d estate.toml --show measurements | sed -
 #>
 
 ## A run that takes too many steps after the loss of a node is noted
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1', service = [{ name = 'MsDtsServer130' }, { name = 'Backup' }] }, { name = 'N2' }, { name = 'N3' }]
@@ -116,6 +120,7 @@ callboard compare shipped:k2 shipped:k2d estate.toml --show measurements | grep 
 #> note: standalone: a run was stopped because the cluster kept changing state, so its result is unknown
 
 ## Without a capacity, compare does not say that no node is overloaded
+# Tier: thorough
 take scenarios/estates/ssis-same-role.toml scenarios/estates/k2
 sed -i '/^name = "SQL Server"$/a load = { cpu = 4 }' ssis-same-role.toml
 callboard compare ssis-same-role.toml shipped:k2d -v | grep -E '^Node overload|no node is overloaded' | uniq

@@ -1,6 +1,7 @@
 # `diff` of estates: what counts as better, worse or not comparable.
 
 ## An address that is only an alternative in one of the estates changes; it does not stop or start working
+# Tier: thorough
 estate() {
   cat <<END
 windows-server = '2019'
@@ -22,6 +23,7 @@ at_rest either.toml both.toml
 #>   changes         IP B Offline on N1 -> Online on N1
 
 ## A resource that stops working is named even where a service only recovers more slowly
+# Tier: thorough
 estate() {
   cat <<END
 windows-server = '2019'

@@ -1,4 +1,3 @@
-# Tier: thorough
 # `diff` of runs: how they are paired, and what is compared.
 
 ## A question that a client asks several times at one moment is compared each time
@@ -42,6 +41,7 @@ callboard diff Monday.toml several.json
 #> [exit 4]
 
 ## Further runs of one title are numbered from 2
+# Tier: thorough
 for name in first second; do
   printf "title = 'Drill'\nestate = 'shipped:m2w'\nscript = [{ at = '1s', do = 'fail', target = 'App' }]\n" > $name.toml
 done
@@ -55,6 +55,7 @@ callboard diff one.json two.json --show differences | sed -n '/^a  /,$p'
 #> no difference in 1 of 1 run
 
 ## JSON of another schema is refused, even if it has runs
+# Tier: thorough
 printf "title = 'Drill'\nestate = 'shipped:m2w'\n" > drill.toml
 "$PROGRAM" run drill.toml --format json > runs.json 2> /dev/null
 sed 's|"runs/1"|"runs/2"|' runs.json > later.json
@@ -94,6 +95,7 @@ callboard diff a.json b.json | awk '$2 ~ /West/ { print $1, $2 }'
 #> differs West
 
 ## The standby address of another subnet is neither better nor worse in stored runs
+# Tier: thorough
 callboard what-if shipped:two-subnets witness-loss --format json > a.json
 callboard what-if shipped:two-subnets move 'SQL Server (MSSQLSERVER)' --format json > b.json
 callboard diff a.json b.json -v | awk '/^(better|worse) +"?Cluster IP/ { n++ } END { print n + 0 }'

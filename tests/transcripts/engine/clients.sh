@@ -1,7 +1,7 @@
-# Tier: thorough
 # What the SSIS service has loaded, and what its clients get.
 
 ## A client on a node that is off gets nothing
+# Tier: thorough
 cat > scenario.toml <<'END'
 title = 'The client has no power'
 estate = 'shipped:k2'
@@ -12,6 +12,7 @@ callboard run scenario.toml --show timeline | grep 'C1' | tail -1
 #>       60 s       C1 lists msdb: unavailable, because the client computer is not running
 
 ## A stand-alone instance serves the SSIS of its own node while it runs
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 sql-server = '2016'
@@ -27,6 +28,7 @@ asked service-hang MSSQLSERVER node=N1 then
 #> t=1000 client=C1 node=N1 action=client-answered to=unavailable rule=ssis:S-15,ssis:M-2
 
 ## Loading a package needs both List Folders and Read
+# Tier: thorough
 take scenarios/estates/ssis-own-role.toml scenarios/estates/k2d scenarios/estates/k2
 for rights in '"Read"' '"List Folders"' '"List Folders", "Read"'; do
     sed "s/\"List Folders\", \"Read\", \"Write\"/$rights/" ssis-own-role.toml > estate.toml
@@ -54,6 +56,7 @@ callboard what-if estate.toml client-list Remote Local store=file-system --forma
 #> t=0 client=Local node=N1 action=client-answered to=allowed rule=ssis:S-14,ssis:S-16
 
 ## A folder can't be reached while its disk has no path, or is offline inside for maintenance
+# Tier: thorough
 asked() { callboard what-if shipped:k2d "$@" then client-list C1 store=file-system at=1s --format lines | grep 'client='; }
 asked disk-path-loss 'Disk P'
 #> t=1000 client=C1 node=N2 action=client-answered to=unavailable rule=ssis:S-13,ssis:S-16
@@ -63,6 +66,7 @@ asked set 'Disk P' property=maintenance-mode value=2
 #> t=1000 client=C1 node=N2 action=client-answered to=unavailable rule=ssis:S-13,ssis:S-16
 
 ## A configuration file on a disk whose content is not listed is unknown, not wrong
+# Tier: thorough
 take scenarios/estates/ssis-own-role.toml scenarios/estates/k2d scenarios/estates/k2
 sed -i '/^\[\[resource.file/,/^rights = \["Modify/d' ssis-own-role.toml
 callboard what-if ssis-own-role.toml move ISG | labelled Verdict Unknown Caution Next
@@ -78,6 +82,7 @@ callboard hop ssis-own-role.toml --client C1 --target msdb | grep '^client'
 #> client C1 on WS1  no (double hop)
 
 ## Where nobody has read the checkpoints, a wrong entry on the next owner is unknown
+# Tier: thorough
 take scenarios/estates/ssis-same-role.toml scenarios/estates/k2
 sed -i 's/n2.reg/default.reg/; /^\[\[checkpoint/,+2d' ssis-same-role.toml
 callboard what-if ssis-same-role.toml move SQLG | labelled Verdict Unknown Caution Problem Cause Outage
@@ -95,6 +100,7 @@ callboard what-if ssis-same-role.toml move SQLG | labelled Verdict Unknown Cauti
 #>            .\collect.ps1
 
 ## A checkpoint with a copy of its own is known without the registry of any node
+# Tier: thorough
 take scenarios/estates/ssis-same-role.toml scenarios/estates/k2
 echo 'Windows Registry Editor Version 5.00' > empty.reg
 sed -i "/^registry/d; /^\[\[checkpoint/a copy = 'empty.reg'" ssis-same-role.toml

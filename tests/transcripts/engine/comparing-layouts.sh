@@ -19,6 +19,7 @@ callboard compare ssis-not-clustered.toml shipped:k2d -v | grep -A2 '^2 load'
 #>     - stays the same after the loss of any one node
 
 ## Without a client outside the cluster one is assumed
+# Tier: thorough
 take scenarios/estates/ssis-own-role.toml scenarios/estates/k2d scenarios/estates/k2
 sed -i 's/"WS1"/"N2"/' ssis-own-role.toml
 callboard compare shipped:k2 ssis-own-role.toml -v | grep -m1 -A1 '^  different  '
@@ -46,6 +47,7 @@ callboard compare ssis-same-role.toml shipped:k2d -v | grep -m1 'before: client'
 #>               before: client computer Guest denied-dcom (connect denied-dcom: the user has no DCOM access to SSIS on this node (Access is denied)); client computer Direct, C1, Colleague allowed (connect ok: SSIS and SQL Server count as one server (no double hop)); client computer Typo unavailable (connect unavailable: no server answers at the name typed in Management Studio); node of both N1 allowed; other node N2 allowed
 
 ## The move of SSIS is over when SSIS is back, although Agent takes longer
+# Tier: thorough
 take scenarios/estates/ssis-same-role.toml scenarios/estates/k2
 sed -i 's/^"SQL Server Agent" = "5s"/"SQL Server Agent" = "30s"/' ssis-same-role.toml
 callboard compare ssis-same-role.toml shipped:k2d | grep '^SSIS downtime'

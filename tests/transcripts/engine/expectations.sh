@@ -21,6 +21,7 @@ callboard run scenario.toml --show expectations | sed -n '/^expect/,$p'
 #> [exit 1]
 
 ## An expectation about a client needs the request, the connection and the answer of the KDC to be right
+# Tier: thorough
 cat > scenario.toml <<'END'
 title = 'The double hop is refused'
 estate = 'shipped:k2d'
@@ -44,6 +45,7 @@ callboard run scenario.toml --show expectations | sed -n '/^expect/,$p'
 #> [exit 1]
 
 ## The KDC has a say on one machine only if it turns the user away
+# Tier: thorough
 cat > scenario.toml <<'END'
 title = 'A disabled user gets no ticket'
 estate = 'shipped:k2'
@@ -104,6 +106,7 @@ judged
 #>   NOT MET promise: A is Online once at rest after any-one-fault (broken at 10 s: A is Pending on N2)
 
 ## A retry that is an hour away does not keep a promise without a limit
+# Tier: thorough
 cat > scenario.toml <<'END'
 title = 'The application is back after RetryPeriodOnFailure'
 estate = 'shipped:n3'
@@ -120,6 +123,7 @@ callboard run scenario.toml --show expectations | sed -n '/^expect/,$p'
 #> [exit 1]
 
 ## A promise waits for the end of a short interruption, but not for a later repair
+# Tier: thorough
 judged() {
     cat > scenario.toml <<END
 title = 'The only node loses power'
@@ -178,6 +182,7 @@ callboard run scenario.toml --show expectations | grep 'promise:' | tail -1
 #>   NOT MET promise: C1 can list-msdb once at rest after any-one-loss (unknown, because the estate does not show the configuration of SSIS)
 
 ## A choice of another kind, or out of range, is ignored
+# Tier: thorough
 online() {
     cat > scenario.toml <<END
 title = 'The role fails over'
@@ -222,6 +227,7 @@ callboard what-if n3.toml lose N3 then start N3 at=10s --format lines | grep 'no
 #> t=3610900 node=N3 action=up rule=wsfc:W-NODE-03,wsfc:W-RG-06
 
 ## A promise without a limit waits for the steps of the same moment
+# Tier: thorough
 cat > scenario.toml <<'END'
 title = 'An administrator steps in at once'
 estate = 'shipped:n3'

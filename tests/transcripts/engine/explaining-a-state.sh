@@ -38,6 +38,7 @@ callboard explain placement shipped:m5 G --then set App property=possible-owners
 #> N1    skipped  it owns the role already
 
 ## A node that stands still or is cut off is named as the reason
+# Tier: thorough
 callboard explain state shipped:k2 N1 --then node-hang N1 --at 2s | without_next
 callboard explain state shipped:k2 'SQL Server' --then node-hang N1 --at 2s | without_next
 callboard explain state shipped:m2w App --then network-cut N1 --at 100ms | without_next

@@ -1,4 +1,3 @@
-# Tier: thorough
 # Drains, moves, failback and the order in which roles start.
 
 ## A node that is being drained refuses a second drain
@@ -15,6 +14,7 @@ callboard what-if shipped:m3 node-hang N3 then pause N3 at=1min --format lines |
 #> t=60000 node=N3 action=refused verb=pause
 
 ## A drain to the node itself is refused, and one to a node that enforced anti-affinity forbids fails
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 cluster.cluster-enforced-anti-affinity = 1
@@ -90,12 +90,14 @@ story N1 N2
 #> t=12000 group=A node=N3 action=online rule=wsfc:W-GRP-01
 
 ## A resource that vetoes moves does so only while it is online
+# Tier: thorough
 callboard what-if shipped:n3 set a1 property=vetoes-moves value=1 then move A then offline A then move A --format lines |
     grep -E 'refused|group-moved'
 #> t=1000 group=A node=N1 action=refused verb=move rule=wsfc:W-MOVE-03
 #> t=5000 group=A node=N2 action=group-moved from=N1 to=N2 rule=wsfc:W-MOVE-01
 
 ## A role that is moved while it waits for its preferred owner waits only for its start delay
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }, { name = 'N2' }, { name = 'N3' }]
@@ -113,6 +115,7 @@ callboard what-if estate.toml lose N1 N2 N3 then start N1 N2 at=10s then move We
 #> t=111000 group=Web node=N2 action=online rule=wsfc:W-GRP-01
 
 ## A role that waits for its preferred owner goes on waiting when its interim owner is lost
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }, { name = 'N2' }, { name = 'N3' }, { name = 'N4' }, { name = 'N5' }]
@@ -139,6 +142,7 @@ callboard what-if shipped:n3 set A property=group-start-delay value=30s then los
 #> t=55600 group=A node=N3 action=online rule=wsfc:W-GRP-01
 
 ## A role of low priority starts after one of medium priority that itself waits for one of high priority
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }, { name = 'N2' }, { name = 'N3' }]
@@ -220,6 +224,7 @@ callboard explain state m5.toml App --then lose N1 --seed 1 --at 1min | without_
 #> 5.6 s  G stays offline: the failover did not work and needs an administrator (`coverage` in `[rates]`)
 
 ## Roles of low priority leave a node last, also after higher ones that wait on other nodes
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }, { name = 'N2' }, { name = 'N3' }, { name = 'N4' }]

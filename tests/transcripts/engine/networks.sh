@@ -1,7 +1,7 @@
-# Tier: thorough
 # What `network-cut` takes away, and what `network-heal` gives back.
 
 ## Healing a network mends the cables and links in it, and in no other
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }, { name = 'N2' }, { name = 'N3' }]
@@ -43,6 +43,7 @@ story network-cut between=N2,N1 on=Public then network-cut between=N3,N4 on=Priv
 #> t=60600 network=Public node=N1 action=up rule=wsfc:W-HB-01
 
 ## Nodes without a network for the cluster are routed to each other, and can join
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }, { name = 'N2' }, { name = 'N3' }]
@@ -77,6 +78,7 @@ callboard what-if estate.toml network-cut N1 on=East --show timeline | grep 'IP 
 #>      1.5 s  N2   IP OnlinePending -> Online: took 1 s
 
 ## An address in a network that is closed to clients is Failed from the start
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }]

@@ -13,6 +13,7 @@ callboard what-if shipped:m3 set cluster property=same-subnet-threshold value=10
 #> t=15000 node=N1 by=N2 action=node-unreachable rule=wsfc:W-HB-01,wsfc:W-HB-02
 
 ## A Cluster service that is disabled stays down after a crash, however its name is spelled
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 node = [
@@ -41,6 +42,7 @@ callboard what-if shipped:app3 set cluster property=hang-recovery-action value=1
 #>   1 min 1 s  N2   the Cluster service on N2 hangs, and it is logged: it did not respond to Windows for 60 s {4869@N2}
 
 ## A node that stood still misses the peers that it can't reach when it goes on
+# Tier: thorough
 callboard what-if shipped:m2w node-hang N1 N2 lasts=20s then network-cut between=N1,N2 at=1s --format lines | grep -E 'hang|unreachable|action=down'
 #> t=0 node=N1 action=node-hang
 #> t=0 node=N2 action=node-hang
@@ -51,6 +53,7 @@ callboard what-if shipped:m2w node-hang N1 N2 lasts=20s then network-cut between
 #> t=25600 node=N2 action=down rule=wsfc:W-NODE-04,wsfc:W-RG-01,wsfc:W-RG-06
 
 ## A quarantined node joins when its time is over, unless it is off
+# Tier: thorough
 crash='set cluster property=quarantine-threshold value=1 then service-kill ClusSvc node=N3'
 callboard what-if shipped:app3 $crash --horizon 3h --format lines | grep '^t=[0-9]* node=N3 '
 #> t=1000 node=N3 action=service-kill
@@ -82,6 +85,7 @@ callboard what-if shipped:app3 set cluster property=quarantine-threshold value=1
 #> t=122900 node=N3 action=up rule=wsfc:W-NODE-03,wsfc:W-RG-06
 
 ## Clearing the quarantine of a node that has none only starts the node
+# Tier: thorough
 callboard what-if shipped:app3 node-stop N3 then node-start N3 how=clear-quarantine --format lines | grep '^t=[0-9]* node=N3 '
 #> t=0 node=N3 action=node-stop
 #> t=0 node=N3 action=drain-in-progress rule=wsfc:W-NODE-07

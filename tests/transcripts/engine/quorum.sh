@@ -1,7 +1,7 @@
-# Tier: thorough
 # Votes, the witness, forming the cluster and forcing quorum.
 
 ## A disk witness is retried after RetryPeriodOnFailure, or by assumption after WitnessRestartInterval
+# Tier: thorough
 take scenarios/estates/bare.toml
 back() { callboard what-if bare.toml witness-loss lasts=1min --horizon 2h --format lines | grep 'resource=Witness.*action=online '; }
 back
@@ -19,6 +19,7 @@ callboard what-if shipped:m3w witness-loss lasts=1min then witness-loss at=5min 
 #> t=0 resource=Witness node=N2 action=failed rule=wsfc:W-Q-20
 
 ## A witness that is lost while its role moves does not change where the role goes
+# Tier: thorough
 callboard what-if shipped:m3w move 'Cluster Group' to=N3 then witness-loss at=500ms --format lines | grep 'action=.*move'
 #> t=0 group="Cluster Group" node=N1 action=move
 #> t=0 group="Cluster Group" node=N1 action=move-started to=N3 rule=wsfc:W-MOVE-01
@@ -46,6 +47,7 @@ callboard what-if estate.toml start N1 --format lines | grep cluster=
 #> t=60900 cluster="" node=N1 action=cluster-formed rule=wsfc:W-NODE-03,wsfc:W-Q-19
 
 ## Windows Server 2012 does not know LowerQuorumPriorityNodeID
+# Tier: thorough
 for release in 2012 '2012 R2'; do
     printf "windows-server = '$release'\ncluster.lower-quorum-priority-node-id = 2\nnode = [{ name = 'N1' }, { name = 'N2' }]\n" > estate.toml
     callboard what-if estate.toml pause N1 --format lines | grep votes
@@ -54,6 +56,7 @@ done
 #> t=0 cluster="" node=N1 action=votes-counted to="1 of 1 vote (N1), 1 needed" rule=wsfc:W-Q-01
 
 ## A node forms the cluster if arbitration takes exactly QuorumArbitrationTimeMax
+# Tier: thorough
 for limit in 6 5; do
     callboard what-if shipped:m2w set cluster property=quorum-arbitration-time-max value=$limit then lose N1 N2 then start N1 \
         --format lines | grep 'form'
@@ -62,6 +65,7 @@ done
 #> t=67900 node=N1 action=forming-refused to="1 of 3 votes (N1, N2, witness), 2 needed" rule=wsfc:W-Q-20
 
 ## A forced node beside the cluster takes only the roles that start by themselves and may run on it
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }, { name = 'N2' }, { name = 'N3' }]
@@ -76,6 +80,7 @@ callboard what-if estate.toml network-cut between=N1+N2,N3 then node-start N3 ho
 #> Impact   split brain: both sides run Web for 83 s, because N3 does not know about the other owner
 
 ## Nodes that knew nothing of a forced start give way when they meet it, from 2012 R2 on
+# Tier: thorough
 for release in 2012 '2012 R2'; do
     printf "windows-server = '$release'\nnode = [{ name = 'N1' }, { name = 'N2' }, { name = 'N3' }]\n" > estate.toml
     echo "$release:"
@@ -95,6 +100,7 @@ done
 #> t=159900 cluster="" node=N1 action=forced-quorum-ended rule=wsfc:W-Q-21
 
 ## Nodes that reach one member of a forced cluster form none of their own
+# Tier: thorough
 callboard what-if shipped:m5 lose N1 N2 N3 N4 N5 then network-cut between=N1+N2+N3,N5 then node-start N5 how=force-quorum \
     then start N4 then start N1 N2 N3 --format lines | grep -E 'formed|forced|action=up'
 #> t=72000 cluster=CLU node=N5 action=cluster-formed rule=wsfc:W-Q-21
@@ -102,6 +108,7 @@ callboard what-if shipped:m5 lose N1 N2 N3 N4 N5 then network-cut between=N1+N2+
 #> t=254900 node=N4 action=up rule=wsfc:W-NODE-03,wsfc:W-RG-06
 
 ## A witness that the forced cluster holds gives no vote to a node that knows nothing of it
+# Tier: thorough
 callboard what-if shipped:m2w lose N1 N2 then network-cut between=N1,N2 then node-start N2 how=force-quorum \
     then start N1 --format lines | grep -E 'form|forced|action=up'
 #> t=72000 cluster=CLU node=N2 action=cluster-formed rule=wsfc:W-Q-21
@@ -109,6 +116,7 @@ callboard what-if shipped:m2w lose N1 N2 then network-cut between=N1,N2 then nod
 #> t=73000 cluster=CLU node=N2 action=forced-quorum-ended rule=wsfc:W-Q-21
 
 ## A node that stops beside a forced one leaves the cluster running
+# Tier: thorough
 callboard what-if shipped:m5 network-cut between=N1,N2+N3+N4+N5 then node-start N1 how=force-quorum \
     then node-stop N5 then move G to=N4 --format lines | grep -E 'formed|action=(up|down)|group=G.*moved'
 #> t=5600 node=N1 action=down rule=wsfc:W-NODE-04,wsfc:W-RG-01,wsfc:W-RG-06
@@ -148,6 +156,7 @@ story
 #> t=82900 node=N1 action=forming-failed rule=wsfc:W-GRP-05
 
 ## A coin toss decides when half of the nodes are lost, or only half come back
+# Tier: thorough
 nodes() { echo "windows-server = '2019'"; for n in $(seq $1); do printf "[[node]]\nname = 'N$n'\n"; done; }
 nodes 8 > eight.toml
 callboard what-if eight.toml lose N1 N2 N3 N4 | labelled Verdict Unknown Caution Problem Cause Outage
@@ -178,6 +187,7 @@ callboard what-if shipped:m5 network-cut between=N1,N2+N3+N4+N5 then node-start 
 #> t=60000 node=N5 action=forced-partition-met rule=wsfc:W-Q-23
 
 ## A witness is not retried on a node that has lost power
+# Tier: thorough
 callboard what-if shipped:m3w witness-loss lasts=1min then lose N2 at=899s --format lines | sed -n '/node-power-off/,$p' | grep -E 'power|Witness'
 #> t=899000 node=N2 action=node-power-off
 #> t=904600 resource=Witness node=N2 action=offline rule=wsfc:W-RES-02,wsfc:W-NODE-04
@@ -200,6 +210,7 @@ callboard run scenario.toml --show timeline | grep -E 'quorum votes|N2 unreachab
 #>     14.5 s  N1   N2 unreachable: 5 heartbeats missed, one every 1 s
 
 ## A coin toss decides whether half of ten nodes can form the cluster
+# Tier: thorough
 { echo "windows-server = '2019'"; for n in $(seq 10); do printf "[[node]]\nname = 'N$n'\n"; done; } > ten.toml
 callboard what-if ten.toml lose $(seq -f N%g 10) then start N6 N7 N8 N9 N10 | labelled Verdict Unknown Caution Problem Cause Outage
 callboard what-if ten.toml lose $(seq -f N%g 10) then start N1 N2 N3 N4 N5 | labelled Verdict Unknown Caution Problem Cause Outage

@@ -1,7 +1,7 @@
-# Tier: thorough
 # Restarts, time limits, leases, services and checkpoints of single resources.
 
 ## PendingTimeout counts from the last report of a service that hangs while it starts
+# Tier: thorough
 take scenarios/estates/bare.toml
 failed() {
     { cat bare.toml; printf "[[resource]]\nname = 'S'\ntype = 'Generic Service'\ngroup = 'G'\nservice-name = 'App'\nstate = 'Offline'\n"
@@ -24,6 +24,7 @@ callboard what-if shipped:n3 offline A then dll-hang a1 then online A at=10s the
 #> t=310000 resource=a1 node=N1 action=offline rule=wsfc:W-HP-06,wsfc:W-HP-07,wsfc:W-HP-08
 
 ## A DLL that hung during maintenance is first called when the maintenance is over
+# Tier: thorough
 for mode in 1 2; do
     callboard what-if shipped:n3 set a1 property=maintenance-mode value=$mode then dll-hang a1 at=1s \
         then set a1 property=maintenance-mode value=0 at=200s --format lines | grep -E 'maintenance-changed|deadlock'
@@ -44,6 +45,7 @@ callboard what-if shipped:n3 set a1 property=maintenance-mode value=2 then set a
 #> t=1000 resource=a1 node=N1 action=maintenance-changed to=off rule=wsfc:W-RES-14
 
 ## SeparateMonitor holds from the next time a resource comes online
+# Tier: thorough
 failed() {
     callboard what-if shipped:k2 set SSIS property=separate-monitor value=1 "$@" then dll-hang SSIS --format lines |
         grep 'resource=.*action=failed'
@@ -59,6 +61,7 @@ failed then restart SSIS
 #> t=316000 resource=SSIS node=N1 action=failed rule=wsfc:W-HP-06,wsfc:W-HP-07,wsfc:W-HP-08
 
 ## The lease of an availability group runs from the first standstill, of SQL Server or of its machine
+# Tier: thorough
 story() { callboard what-if shipped:ag "$@" --format lines | grep -E 'hang|fault-ended|resource=AG1.*failed'; }
 story service-hang AG1 then node-hang N1 lasts=2s at=4s
 #> t=0 resource=AG1 node=N1 action=service-hang
@@ -78,6 +81,7 @@ story node-hang N1 lasts=8s then service-hang AG1 lasts=2s at=1s
 #> t=8000 node=N1 action=fault-ended verb=node-hang
 
 ## The lease of an availability group does not expire while the group goes offline or its node is off
+# Tier: thorough
 story() { callboard what-if shipped:ag service-hang AG1 "$@" at=1s --format lines | grep 'resource=AG1'; }
 story then offline AG1
 #> t=0 resource=AG1 node=N1 action=service-hang
@@ -103,6 +107,7 @@ callboard what-if ag.toml move role:AG then service-hang AG1 at=1s --format line
 #> t=102000 resource=AG1 node=N2 action=online rule=wsfc:W-RES-02
 
 ## The Service Control Manager restarts a service only by assumption, and not one that runs or whose machine is off
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1', service = [{ name = 'Spooler', restart-service-after = '100s' }] }, { name = 'N2' }, { name = 'N3' }]
@@ -119,6 +124,7 @@ story then lose N1 lasts=1s at=1s
 #> t=62000 service=Spooler node=N1 action=service-started rule=ssis:F-01
 
 ## A service that is not installed on the owner can't be killed
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }]
@@ -134,12 +140,14 @@ callboard what-if estate.toml service-kill S | without_next
 #> Note     the cluster also has this problem: the whole cluster can stop if N1 fails
 
 ## A service that crashes on the side that has lost does not harm its successor
+# Tier: thorough
 callboard what-if shipped:k2d node-hang N2 then service-kill MsDtsServer130 node=N2 at=1min --horizon 3min --format lines | tail -3
 #> t=26600 group=ISG node=N1 action=online rule=wsfc:W-GRP-01
 #> t=60000 service=MsDtsServer130 node=N2 action=service-kill
 #> t=60000 service=MsDtsServer130 node=N2 action=service-stopped rule=wsfc:W-GS-04
 
 ## The hang of a service ends with its process, so its stated end is not reported
+# Tier: thorough
 callboard what-if shipped:k2 service-hang SSIS lasts=1min then service-kill SSIS at=10s --format lines | grep -E 'hang|kill|fault|resource=SSIS'
 #> t=0 resource=SSIS node=N1 action=service-hang
 #> t=10000 resource=SSIS node=N1 action=service-kill
@@ -164,6 +172,7 @@ saved then checkpoint-remove SSIS "key=$key" at=1s
 #> not saved
 
 ## A file is edited on the node that has its disk, and not on a node that is off
+# Tier: thorough
 edit() { callboard what-if shipped:k2d "$@" --format lines | grep 'file='; }
 edit file-edit 'P:\SSIS\MsDtsSrvr.ini.xml'
 #> t=0 file="P:\\SSIS\\MsDtsSrvr.ini.xml" node=N2 action=file-edited
@@ -171,6 +180,7 @@ edit lose N1 then file-edit 'C:\Program Files\Microsoft SQL Server\130\DTS\Binn\
 #> t=47000 file="C:\\Program Files\\Microsoft SQL Server\\130\\DTS\\Binn\\MsDtsSrvr.ini.xml" action=refused verb=file-edit
 
 ## A resource that waits to go offline stays online when it, or a dependent, is brought online in time
+# Tier: thorough
 story() { callboard what-if shipped:k2 offline 'Disk S' then online "$1" at=1s --format lines | grep -E 'refused|resource="(Disk S|SQL Server)"'; }
 story 'Disk S'
 #> t=0 resource="Disk S" node=N1 action=offline
@@ -182,6 +192,7 @@ story 'SQL Server'
 #> t=1000 resource="SQL Server" node=N1 action=online
 
 ## Bringing a role online while it moves does not stop the move
+# Tier: thorough
 callboard what-if shipped:k2 move SQLG then online SQLG at=1s --format lines | grep -E 'group=SQLG|Disk S'
 #> t=0 group=SQLG node=N1 action=move
 #> t=0 group=SQLG node=N1 action=move-started to=N2 rule=wsfc:W-MOVE-01
@@ -197,11 +208,13 @@ callboard what-if shipped:k2 move SQLG then online SQLG at=1s --format lines | g
 #> t=52000 group=SQLG node=N2 action=online rule=wsfc:W-GRP-01
 
 ## A failed resource is not restarted on a node that has stopped being a possible owner
+# Tier: thorough
 callboard what-if shipped:k2 set SSIS property=restart-delay value=10s then fail SSIS at=10s \
     then set SSIS property=possible-owners 'value=["N2"]' at=11s --show timeline | grep 'not restarted'
 #>       20 s  N1   SSIS is not restarted (next try at 1 h 20 s): that node cannot bring the role online
 
 ## Where paused nodes may restart resources, the restart threshold is the reason for giving up
+# Tier: thorough
 take scenarios/estates/ssis-same-role.toml scenarios/estates/k2
 reason() { callboard what-if ssis-same-role.toml pause N1 then fail SSIS then fail SSIS --show timeline | grep 'not restarted'; }
 reason
@@ -242,6 +255,7 @@ callboard what-if estate.toml pause N1 then dll-hang A --format lines | grep -E 
 #> t=360000 resource=B node=N2 action=online-pending rule=wsfc:W-DEP-03
 
 ## Setting PersistentState back to 1 after a role was taken offline makes it start with the cluster
+# Tier: thorough
 callboard what-if shipped:n3 offline A then set A property=persistent-state value=1 then set a1 property=persistent-state value=1 \
     then lose N1 N2 N3 then start N1 N2 N3 --format lines | grep group=A
 #> t=0 group=A node=N1 action=offline

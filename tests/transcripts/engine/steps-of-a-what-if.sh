@@ -1,4 +1,3 @@
-# Tier: thorough
 # When each step of a `what-if` begins, and what the answer makes of the run.
 
 ## Steps with times must be given in the order of time
@@ -7,6 +6,7 @@ callboard what-if shipped:n3 pause N2 at=20s then pause N3 at=10s
 #> [exit 2]
 
 ## A step with a time can't come before the step in front of it has had its turn
+# Tier: thorough
 # The move is over at 12 s, so N2 is paused at 13 s.
 for at in 5s 12s 14s; do
     callboard what-if shipped:n3 move A to=N2 then pause N2 then pause N3 at=$at --format lines | grep -E '^[^t]|action=pause$'
@@ -38,6 +38,7 @@ callboard what-if estate.toml lose N1 then offline Prices then online Audit | gr
 #>          N2 is overloaded: Cache needs 80 memory, and its capacity is 64
 
 ## Two outages of a role that touch are one
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }]
@@ -51,12 +52,14 @@ outages 2001ms
 #> "role_outages":[{"role":"G","resources":["A"],"from_ms":0,"to_ms":2000},{"role":"G","resources":["B"],"from_ms":2001,"to_ms":4001}
 
 ## One more failure that would bring up a wrong configuration is a risk
+# Tier: thorough
 key='SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS\ServiceConfigFile'
 callboard what-if shipped:k2 checkpoint-remove SSIS "key=$key" then registry-edit N2 "key=$key" | labelled Verdict Risk
 #> YES, BUT  the cluster survives when you run `checkpoint-remove` and you change the registry of N2 only if nothing else fails
 #> Risk     afterwards, SSIS would come back with the wrong configuration if N1 failed
 
 ## An address is taken for an alternative only where nobody has read the dependencies of its role
+# Tier: thorough
 estate() {
     cat > estate.toml <<END
 windows-server = '2019'
@@ -82,6 +85,7 @@ estate "depends-on = ['IP East']"
 #> Cause    you took "IP West" offline, and whatever depends on it stops too
 
 ## A file on a disk that is offline is refused for that reason
+# Tier: thorough
 callboard what-if shipped:k2 offline SQLG then file-edit 'S:\SSIS\MsDtsSrvr.ini.xml' | grep refuses
 #>          the cluster refuses `file-edit`, because no node has the disk online
 

@@ -52,6 +52,7 @@ import nodes.csv change.ldf
 #> [[directory.account]]  name = "svc-web"
 
 ## Each account of setspn -L has the SPNs below it, or none
+# Tier: thorough
 printf 'Name,NodeWeight\nN1,1\n' > nodes.csv
 cat > setspn.txt <<'END'
 Registered ServicePrincipalNames for CN=svc-sql,OU=Services,DC=contoso,DC=example:
@@ -70,6 +71,7 @@ import nodes.csv setspn.txt
 #> [[directory.account]]  name = "svc-ssis"  service-principal-name = []
 
 ## The accounts of setspn -Q follow each other, and a name without SPNs says nothing
+# Tier: thorough
 printf 'Name,NodeWeight\nN1,1\n' > nodes.csv
 cat > setspn.txt <<'END'
 Checking domain DC=contoso,DC=example
@@ -136,6 +138,7 @@ unknown
 #> unknown = ["checkpoint", "directory", "network", "resource", "windows-server"]
 
 ## The groups of SharpHound are not taken for accounts
+# Tier: thorough
 printf 'Name,NodeWeight\nN1,1\n' > nodes.csv
 echo '{"data": [{"Properties": {"samaccountname": "Operators"}}], "meta": {"type": "groups"}}' > groups.json
 import nodes.csv groups.json

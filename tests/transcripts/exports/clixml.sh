@@ -1,4 +1,3 @@
-# Tier: thorough
 # How `import` reads Export-Clixml.
 
 ## The escapes of XML and of PowerShell are undone, and what only looks like one stays
@@ -17,6 +16,7 @@ import roles.xml
 #> [[group]]  name = "R&D_x64_Büro_xp"  owner-node = "N1"  anti-affinity-class-names = ["Files", "Print"]
 
 ## A hashtable is read like an object
+# Tier: thorough
 cat > node.xml <<'END'
 <Objs>
   <Obj RefId="0"><DCT>
@@ -69,6 +69,7 @@ import nodes.xml
 #> [[node]]  name = "N2"
 
 ## A file that is cut off between two objects is refused
+# Tier: thorough
 cat > nodes.xml <<'END'
 <Objs>
   <Obj RefId="0"><Props><S N="Name">N1</S><I32 N="NodeWeight">1</I32></Props></Obj>
@@ -78,6 +79,7 @@ notes_of nodes.xml
 #> [exit 2]
 
 ## Elements may be nested 64 deep
+# Tier: thorough
 for depth in 64 65; do echo "$(repeat $depth '<Objs>')$(repeat $depth '<\/Objs>')" > $depth.xml; done
 notes_of 64.xml
 #>   64.xml: no known export

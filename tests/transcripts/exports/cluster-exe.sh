@@ -1,4 +1,3 @@
-# Tier: thorough
 # How `import` reads the listings of cluster.exe.
 
 ## Listings follow each other with or without their sentences and empty lines
@@ -44,6 +43,7 @@ import all.txt
 #> [[import-warning]]  source = "all.txt:12"  text = "network `Cluster Network 1` is Partitioned"
 
 ## A listing in another language is known by the widths of its columns, and a remark above it is no title
+# Tier: thorough
 cat > gruppen.txt <<'END'
 von 'N1' kopiert
 Gruppe               Knoten          Status
@@ -58,6 +58,7 @@ import gruppen.txt
 #> [[group]]  name = "Verkauf"  owner-node = "N1"
 
 ## A heading without its dashes does not swallow the first row
+# Tier: thorough
 cat > owners.txt <<'END'
 Listing preferred owners for resource group 'Sales':
 Preferred Owner Nodes
@@ -71,6 +72,7 @@ import owners.txt
 #> [[group]]  name = "Sales"  preferred-owners = ["N2", "N1"]
 
 ## Long names of a resource and its role are told apart by the widths of the columns, or else refused
+# Tier: thorough
 cat > resources.txt <<'END'
 Resource             Group                Node            Status
 -------------------- -------------------- --------------- ------
@@ -142,6 +144,7 @@ import all.txt
 #> [[resource]]  name = "SQL Network Name (SALES)"  type = "Network Name"  group = "Sales"  restart-threshold = 3
 
 ## A listing of dependencies gives resources, but not what depends on them
+# Tier: thorough
 cat > providers.txt <<'END'
 Listing resource dependencies for 'SQL Server':
 
@@ -160,6 +163,7 @@ unknown
 #> unknown = ["checkpoint", "directory", "network", "node", "resource", "windows-server"]
 
 ## A line of 2,048 characters is neither a title nor a row
+# Tier: thorough
 listing() { printf '%s\n' "$1" 'Group Node Status' '----- ---- ------' "$2" ''; }
 {
     listing "$(repeat 2046 x):" "$(printf '%-2037s N1 Online' Sales)"

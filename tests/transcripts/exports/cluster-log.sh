@@ -1,4 +1,3 @@
-# Tier: thorough
 # How `import` reads cluster.log: its lists of objects, the times of resources, and the moves of roles.
 
 ## The sections above the log give the release, the node and the objects, but not the volumes
@@ -84,6 +83,7 @@ import cluster.csv cluster.log
 #> [[resource]]  name = "Slow"  type = "Physical Disk"  group = "Sales"  online-time = "3600000ms" # measured: cluster.log:10
 
 ## What a search has put before the lines does no harm, up to 63 bytes before the date
+# Tier: thorough
 disks Data Logs > cluster.csv
 start() {
     printf '%s\n' "09:00:00.000 [RCM] Issuing Online($1) to RHS." "09:00:02.000 [RHS] Resource $1 has come online." |
@@ -100,6 +100,7 @@ import cluster.csv found.txt
 #> [[resource]]  name = "Logs"  type = "Physical Disk"  group = "Sales"
 
 ## Lines that only resemble those of a start tell no time
+# Tier: thorough
 disks Data > cluster.csv
 {
     echo 'Größe/Datum der Datei: siehe unten, 2 MB'
@@ -120,6 +121,7 @@ import cluster.csv cluster.log
 #> [[resource]]  name = "Data"  type = "Physical Disk"  group = "Sales"  online-time = "4000ms" # measured: cluster.log:6
 
 ## Zero bytes in a line are passed over, and so is the rest of a line of more than 64 KiB
+# Tier: thorough
 disks Data > cluster.csv
 {
     echo '09:00:00.000 [RCM] Issuing Online(Data) to RHS.' | log
@@ -137,6 +139,7 @@ import cluster.csv cluster.log
 #> [[resource]]  name = "Data"  type = "Physical Disk"  group = "Sales"  online-time = "2000ms" # measured: cluster.log:4
 
 ## The name of a resource has at most 512 characters
+# Tier: thorough
 for name in "$(repeat 512 x)" "$(repeat 513 y)"; do
     printf '%s\n' "09:00:00.000 [RCM] Issuing Online($name) to RHS." "09:00:02.000 [RHS] Resource $name has come online."
 done | log > cluster.log
@@ -176,6 +179,7 @@ grep -e title -e object imported/failover-*
 #>     { object = "Logs", state = "Online@N2", at = "602000ms", tolerance = "120200ms" },
 
 ## The last moves of 20 roles are kept
+# Tier: thorough
 seq 21 | sed 's/.*/09:00:00.000 [RCM] move of group R& from N1(1) to N2(2) of type MoveType::Manual is about to succeed/' |
     log > cluster.log
 notes_of cluster.log | grep 'the move of' | sed -n '1p; $p; $='
@@ -184,6 +188,7 @@ notes_of cluster.log | grep 'the move of' | sed -n '1p; $p; $='
 #> 20
 
 ## A move keeps its first 1,000 starts
+# Tier: thorough
 { nodes && disks Data Logs; } > cluster.csv
 {
     echo '09:00:00.000 [RCM] move of group Sales from N1(1) to N2(2) of type MoveType::Manual is about to succeed'
@@ -195,6 +200,7 @@ grep object imported/failover-*
 #>     { object = "Data", state = "Online@N2", at = "2000ms", tolerance = "1000ms" },
 
 ## Of the lists of objects, 4 MiB are read
+# Tier: thorough
 disks Data > cluster.csv
 filler=$(printf '%065535d' 0)
 # With its line end, the last line takes 19 bytes.
@@ -209,6 +215,7 @@ done
 #> unknown = ["checkpoint", "directory", "network", "node", "windows-server"]
 
 ## At most 30,000 calls are waited for at a time
+# Tier: thorough
 disks R30000 R30001 > cluster.csv
 {
     seq -f '2026/03/14-09:00:00.000 [RCM] Issuing Online(R%g) to RHS.' 30001

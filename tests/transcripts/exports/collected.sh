@@ -1,4 +1,3 @@
-# Tier: thorough
 # How `import` reads the file of collect.ps1.
 
 ## A part that could not be read is a finding, and what it would hold stays unknown
@@ -30,6 +29,7 @@ collected null '{"Part": "checkpoints", "Reason": "Access is denied"},
 #> unknown = ["checkpoint", "directory", "network", "resource", "windows-server"]
 
 ## A part that was read only in part is not taken for whole, but the other parts are
+# Tier: thorough
 collected() {
     cat > N1.json <<END
 {"schema": "collected/1",
@@ -55,6 +55,7 @@ collected ssis_registry
 #> unknown = ["directory", "network", "windows-server"]
 
 ## The newer of two files wins, whichever is named first
+# Tier: thorough
 collected() {
     echo '{"schema": "collected/1", "computer": [{"Name": "N1", "Time": "'$1'T10:00:00.0000000+01:00"}],
            "groups": [{"Name": "Sales", "Priority": "'$2'"}]}'
@@ -77,6 +78,7 @@ notes_of N1.json
 #> [exit 2]
 
 ## A part that somebody has added is listed, and so is an adapter without its node
+# Tier: thorough
 cat > N1.json <<'END'
 {"schema": "collected/1",
  "computer": [{"Name": "N1"}],
@@ -92,6 +94,7 @@ import N1.json
 #> [[node]]  name = "N1"
 
 ## The entry of SSIS in the registry is copied, and its configuration file to the last byte
+# Tier: thorough
 cat > N1.json <<'END'
 {"schema": "collected/1",
  "computer": [{"Name": "N1"}],
@@ -113,6 +116,7 @@ cat -A imported/files/of-n1.ini.xml
 #>  <DtsServiceConfiguration />^M$
 
 ## SSIS may be used from other computers by those who may launch and activate it remotely
+# Tier: thorough
 # 1 alone is the old form of all rights; 11 is local only; 5 lacks the activation.
 dcom "$(application "$(descriptor "$(allow 31 $ADMINISTRATORS)" "$(allow 1 $DCOM_USERS)" "$(allow 21 $OPERATORS)" \
     "$(allow 11 $EVERYONE)" "$(allow 5 $AUTHENTICATED_USERS)")")"
@@ -120,6 +124,7 @@ dcom "$(application "$(descriptor "$(allow 31 $ADMINISTRATORS)" "$(allow 1 $DCOM
 #> [[node]]  name = "N1"  dcom-access = ['BUILTIN\Administrators', 'BUILTIN\Distributed COM Users', "S-1-5-21-1-2-3-1105"]
 
 ## Who may launch SSIS must also have remote access, by name or as everybody
+# Tier: thorough
 launch=$(descriptor "$(allow 31 $ADMINISTRATORS)" "$(allow 31 $OPERATORS)")
 dcom "$(application "$launch" "$(descriptor "$(allow 7 $ADMINISTRATORS)" "$(allow 7 $DCOM_USERS)" "$(allow 3 $OPERATORS)")")"
 #>   N1.json: collect.ps1
@@ -129,6 +134,7 @@ dcom "$(application "$launch" "$(descriptor "$(allow 7 $AUTHENTICATED_USERS)")")
 #> [[node]]  name = "N1"  dcom-access = ['BUILTIN\Administrators', "S-1-5-21-1-2-3-1105"]
 
 ## DCOM permissions that an estate cannot state are listed: a denial, no list of entries, or two releases that differ
+# Tier: thorough
 dcom "$(application "$(descriptor "$(deny 31 $OPERATORS)" "$(allow 31 $EVERYONE)")")"
 #>   N1.json: collect.ps1
 #> not understood
@@ -146,11 +152,13 @@ dcom "$(application "$(descriptor "$(allow 31 $EVERYONE)")"), $(application "$(d
 #> [[node]]  name = "N1"
 
 ## A node without SSIS has no DCOM permissions to list
+# Tier: thorough
 dcom ''
 #>   N1.json: collect.ps1
 #> [[node]]  name = "N1"
 
 ## Who may delegate to an account is read from its descriptor, and named where a file has the SID
+# Tier: thorough
 cat > N1.json <<END
 {"schema": "collected/1",
  "nodes": [{"Name": "N1"}],
@@ -171,6 +179,7 @@ dcom "$(application "$(descriptor "$(allow 31 $EVERYONE)")" "$(descriptor "$(all
 #> [[node]]  name = "N1"  dcom-access = ['BUILTIN\Administrators']
 
 ## The cloud that the firmware names, and the probe port of an address, reach the estate
+# Tier: thorough
 for platform in azure aws '' moon; do
     cat > N1.json <<END
 {"schema": "collected/1",
@@ -188,6 +197,7 @@ done
 #> moon: probe-port = 59999
 
 ## An Agent that should run and is stopped is a finding
+# Tier: thorough
 cat > N1.json <<END
 {"schema": "collected/1",
  "computer": [{"Name": "N1"}],

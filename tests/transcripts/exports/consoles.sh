@@ -1,4 +1,3 @@
-# Tier: thorough
 # How `import` reads what people copy from a console: prompts, commands and the output of Format-List.
 
 ## The command tells what a table of bare names lists, behind any kind of prompt or none
@@ -33,6 +32,7 @@ import session.txt
 #> [[group]]  name = "Sales"
 
 ## A remark with an arrow is no prompt, so the command above it still counts
+# Tier: thorough
 cat > session.txt <<'END'
 PS> Get-ClusterNode | ft Name
 [ticket 12] old -> new
@@ -50,6 +50,7 @@ import session.txt
 #> [[node]]  name = "N1"
 
 ## Output that a mail or a script has quoted is read
+# Tier: thorough
 cat > mail.txt <<'END'
 > Name  OwnerNode State
 > ----  --------- -----
@@ -67,6 +68,7 @@ import mail.txt
 #> [[group]]  name = "Sales"  owner-node = "N1"
 
 ## Output with an empty line after every line is read, and the lines keep their numbers
+# Tier: thorough
 sed G > page.txt <<'END'
 Name       : N1
 NodeWeight : 1
@@ -83,6 +85,7 @@ import page.txt
 #> [[node]]  name = "N2"  node-weight = 0  state = "Paused"
 
 ## A command that failed is a finding
+# Tier: thorough
 cat > session.txt <<'END'
 PS> Get-ClusterGroup | ft Name
 Name
@@ -125,6 +128,7 @@ import session.txt --cluster west
 #> [[group]]  name = "Orders"
 
 ## The command tells the owners of a role from those of a resource with the same name
+# Tier: thorough
 cat > session.txt <<'END'
 Name  State  OwnerGroup ResourceType
 ----  -----  ---------- ------------
@@ -147,6 +151,7 @@ import session.txt
 #> [[resource]]  name = "Sales"  type = "Network Name"  group = "Sales"  possible-owners = ["N1", "N2", "N3"]
 
 ## The checkpoints are known only from a command that lists all of them, and with its output
+# Tier: thorough
 session() {
     printf '%s\n' 'Name State  OwnerGroup' 'SSIS Online Sales' "PS> $1" "$2" "$3" > session.txt
     notes_of session.txt > /dev/null
@@ -178,6 +183,7 @@ import lists.txt
 #> [[resource]]  name = "SQL Network Name (SALES)"  group = "Reporting-Services"
 
 ## A list that was typed by hand may be indented unevenly
+# Tier: thorough
 cat > lists.txt <<'END'
 Name: Sales
     OwnerNode: N1
@@ -195,6 +201,7 @@ import lists.txt
 #> [[group]]  name = "Sales"  owner-node = "N1"  priority = 3000
 
 ## Without empty lines, an object of a list ends where its first property comes again
+# Tier: thorough
 cat > lists.txt <<'END'
 Name       : N1
 NodeWeight : 1
@@ -212,6 +219,7 @@ import lists.txt
 #> [[node]]  name = "N2"  node-weight = 0
 
 ## A remark with a colon is no property of the list above it
+# Tier: thorough
 for remark in '2019: upgraded' 'Note to self: ask Anna' 'https://wiki.example/cluster'; do
     printf '%s\n' 'Name       : N1' 'NodeWeight : 1' "$remark" ''
 done > lists.txt
@@ -223,6 +231,7 @@ notes_of lists.txt
 #>   lists.txt:11: a line outside any table or list
 
 ## An error text below Get-ClusterCheckpoint does not mean that there are no checkpoints
+# Tier: thorough
 printf '%s\n' 'Name  OwnerNode' 'Sales N1' 'PS> Get-ClusterCheckpoint' 'WARNING: Access is denied.' > x.txt
 import x.txt
 unknown

@@ -1,7 +1,7 @@
-# Tier: thorough
 # How `import` reads CSV, also as a spreadsheet or a wiki has saved it.
 
 ## The line #TYPE says what the rows are
+# Tier: thorough
 cat > both.csv <<'END'
 #TYPE Microsoft.FailoverClusters.PowerShell.ClusterNode
 "Name","State"
@@ -16,6 +16,7 @@ import both.csv
 #> [[node]]  name = "N1"
 
 ## The separator line, empty rows and empty columns of a spreadsheet are passed over
+# Tier: thorough
 cat > roles.csv <<'END'
 sep=;
 ;;;;
@@ -56,6 +57,7 @@ import roles.csv
 #> [[import-warning]]  source = "roles.csv:4"  text = "a row was not read, so the estate may lack what it names; export this list as CSV"
 
 ## Blanks after the commas and quotes around the cells are no part of a name
+# Tier: thorough
 cat > roles.csv <<'END'
 Name, OwnerNode, State
 Sales, "N1", "Online"
@@ -69,6 +71,7 @@ import roles.csv
 #> [[group]]  name = "Sales"  owner-node = "N1"
 
 ## Cells that are copied from a spreadsheet have tabs between them
+# Tier: thorough
 printf 'Name\tOwnerNode\tPriority\nSales West\tN1\t3,000\nOrders\t\t1000\n' > roles.txt
 import roles.txt
 #>   roles.txt: CSV
@@ -77,6 +80,7 @@ import roles.txt
 #> [[group]]  name = "Sales West"  owner-node = "N1"  priority = 3000
 
 ## A table of a wiki is read
+# Tier: thorough
 cat > wiki.md <<'END'
 | Name  | OwnerNode |
 |:------|----------:|
@@ -88,6 +92,7 @@ import wiki.md
 #> [[group]]  name = "Sales"  owner-node = "N1"
 
 ## The rows end at the next heading, whether of CSV or of a table
+# Tier: thorough
 cat > all.txt <<'END'
 Name,NodeWeight
 N1,1
@@ -104,6 +109,7 @@ import all.txt
 #> [[group]]  name = "Sales"  owner-node = "N1"
 
 ## A property whose value lists words of headings is no heading
+# Tier: thorough
 cat > roles.txt <<'END'
 AntiAffinityClassNames : Files;Domain;Network
 Name                   : Sales
@@ -115,6 +121,7 @@ import roles.txt
 #> [[group]]  name = "Sales"  owner-node = "N1"  anti-affinity-class-names = ["Domain", "Files", "Network"]
 
 ## A heading has no cell of more than 128 characters
+# Tier: thorough
 for length in 128 129; do printf 'Name,OwnerNode,%s\nSales,N1,\n' "$(repeat $length x)" > $length.csv; done
 notes_of 128.csv 129.csv
 #>   128.csv: CSV
@@ -126,6 +133,7 @@ notes_of 128.csv 129.csv
 #>   129.csv:2: a line outside any table or list
 
 ## A list with a refused row is not taken for whole
+# Tier: thorough
 mkdir exports
 printf '%s\n' Name,Id,State,NodeWeight,BuildNumber N1,1,Up,1,17763 N2,2,Up,1,17763 N3,3,Up > exports/nodes.csv
 import exports

@@ -1,7 +1,7 @@
-# Tier: thorough
 # How `import` reads ConvertTo-Json, and what scripts make of it.
 
 ## JSON may stand between prompts, and all lines keep their numbers
+# Tier: thorough
 cat > session.txt <<'END'
 PS> Get-ClusterGroup Sales | ConvertTo-Json
 {
@@ -26,6 +26,7 @@ import session.txt
 #> [[import-warning]]  source = "session.txt:7"  text = "role `Orders` is Failed"
 
 ## Damaged JSON is refused with the line of the damage
+# Tier: thorough
 cat > session.txt <<'END'
 PS> Get-ClusterGroup Sales | ConvertTo-Json
 {
@@ -38,6 +39,7 @@ notes_of session.txt
 #> [exit 2]
 
 ## Each line may hold a value, but not two
+# Tier: thorough
 printf '%s\n' '{"Name":"N1","NodeWeight":1}' '{"Name":"N2","NodeWeight":0}' > lines.json
 import lines.json
 #>   lines.json: JSON
@@ -72,6 +74,7 @@ import report.json
 #> [[resource]]  name = "Sales"  type = "IP Address"  group = "Sales"  network = "Public"  possible-owners = ["N1"]
 
 ## An object inside another tells about itself if it has a name, and not about the others of its kind
+# Tier: thorough
 cat > resource.json <<'END'
 {
   "Name": "Disk 1",

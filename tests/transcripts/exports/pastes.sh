@@ -95,6 +95,7 @@ import issue.md
 #> [[group]]  name = "Sales"  owner-node = "N1"
 #> [[import-warning]]  source = "issue.md:4"  text = "role `Sales` is Failed"
 ## A table that a mail program has wrapped is read
+# Tier: thorough
 cat > mail.txt <<'END'
 Name                          State                         OwnerGroup
 ResourceType
@@ -131,6 +132,7 @@ import dutch.txt
 #> [[resource]]  name = "SQL Network Name (SQLPROD01)"  type = "Network Name"  group = "SQL Server (MSSQLSERVER)"
 #> [[import-warning]]  source = "dutch.txt:8"  text = "a name is cut; export with `| Format-Table -AutoSize | Out-String -Width 999`, or as CSV"
 ## A list with an empty line after every line is read among ordinary text
+# Tier: thorough
 printf '%s\n' Hello 'here it is' 'PS> Get-ClusterNode | fl Name, NodeWeight' > post.txt
 printf '%s\n\n' 'Name : N1' 'NodeWeight : 0' 'Name : N2' 'NodeWeight : 1' >> post.txt
 import post.txt
@@ -258,6 +260,7 @@ for file in whole.txt cut.txt; do notes_of $file > /dev/null; grep -c quorum-res
 #> 0
 #> 1
 ## The total below a spreadsheet is no role
+# Tier: thorough
 printf '%s\n' Name,OwnerNode,State,FailoverThreshold Sales,N1,Online,2 Total,,,2 > roles.csv
 import roles.csv | grep '^\[\[group'
 #> [[group]]  name = "Sales"  owner-node = "N1"  failover-threshold = 2

@@ -1,4 +1,3 @@
-# Tier: thorough
 # How the format and the encoding of a file are told from its content.
 
 ## A file that holds no settings is called what it is
@@ -27,6 +26,7 @@ notes_of report.htm events.xml agent.txt empty.txt mail.txt
 #> [exit 2]
 
 ## Another file in a folder of exports is no finding
+# Tier: thorough
 mkdir exports
 printf 'Name,NodeWeight\nN1,1\n' > exports/nodes.csv
 echo 'Dear Anna' > exports/mail.txt
@@ -37,6 +37,7 @@ notes_of exports
 #>   exports/mail.txt:1: a line outside any table or list
 
 ## A file that holds only a failed command is console output, and gives no estate
+# Tier: thorough
 echo 'Get-ClusterNode : The cluster service is not running.' > nodes.txt
 notes_of nodes.txt
 #>   nodes.txt: console output
@@ -45,6 +46,7 @@ notes_of nodes.txt
 #> [exit 2]
 
 ## A file in a code page is refused, and a note in one is passed over
+# Tier: thorough
 printf 'Name,OwnerNode\nB\374ro,N1\n' > roles.csv
 notes_of roles.csv
 #> error: cannot read `roles.csv`: byte 0xfc in line 2 is not UTF-8; convert it with `iconv -f CP1252 -t UTF-8 'roles.csv' > 'roles.csv'.utf8 && mv 'roles.csv'.utf8 'roles.csv'`; replace 1252 for another code page, such as 850 of sqlcmd without -u
@@ -57,6 +59,7 @@ notes_of exports
 #>   exports/note.txt:1: a line outside any table or list
 
 ## UTF-16 is no code page
+# Tier: thorough
 printf 'Name,OwnerNode\nBüro,N1\n' | as_powershell_saves > roles.csv
 import roles.csv
 #>   roles.csv: CSV
@@ -64,6 +67,7 @@ import roles.csv
 #> [[group]]  name = "Büro"  owner-node = "N1"
 
 ## The colors of PowerShell 7 are taken out, and no letter with them
+# Tier: thorough
 printf 'msDS-AllowedToDelegateTo : {cifs/files}\n\033[32;1mSamAccountName           : \033[0msvc-sql\n' > account.txt
 printf 'Name,NodeWeight\nN1,1\n' > nodes.csv
 import account.txt nodes.csv
@@ -73,6 +77,7 @@ import account.txt nodes.csv
 #> [[directory.account]]  name = "svc-sql"  ms-ds-allowed-to-delegate-to = ["cifs/files"]
 
 ## Lines may end in a carriage return alone, and the file in the end mark of `copy`
+# Tier: thorough
 printf 'Name,OwnerNode\rSales,N1\r\032' > roles.csv
 import roles.csv
 #>   roles.csv: CSV
@@ -102,6 +107,7 @@ notes_of nodes.csv N1.ini.xml
 #>   N1.ini.xml:1: no file says on which node or disk `N1.ini.xml` lies; run collect.ps1 on the node that owns SSIS
 
 ## Other commands take JSON for an export by its properties, unless it has the schema of a result
+# Tier: thorough
 echo '[{"Name": "N1", "NodeWeight": 1}]' > nodes.json
 callboard validate nodes.json | head -1
 #> error: cannot read `nodes.json`: it does not name the release of Windows Server; add it, as in --windows-server 2019
@@ -115,6 +121,7 @@ callboard validate collected.json | head -1
 #> error: cannot read `collected.json`: it does not name the release of Windows Server; add it, as in --windows-server 2019
 
 ## Other commands take text for an export if any part of it is one
+# Tier: thorough
 printf 'Color : blue\n\nName       : N1\nNodeWeight : 1\n' > nodes.txt
 callboard validate nodes.txt | head -1
 #> error: cannot read `nodes.txt`: it does not name the release of Windows Server; add it, as in --windows-server 2019
@@ -123,6 +130,7 @@ callboard validate cluster.log | head -1
 #> error: cannot read `cluster.log`: it lists no nodes; put it into a folder with the output of Get-ClusterNode, and name the folder
 
 ## An estate that quotes a table in a comment is no export, whatever its file is called
+# Tier: thorough
 quoted() { printf '%s\n' '# Name NodeWeight' '# ---- ----------' '# N1   1' '' "$@"; }
 quoted "windows-server = '2019'" "node = [{ name = 'N1' }]" > inline.txt
 callboard validate inline.txt | head -1
@@ -132,6 +140,7 @@ callboard validate tables.txt | head -1
 #> FIX NEEDED  1 problem in tables.txt
 
 ## JSON that quotes a line of the log is no log
+# Tier: thorough
 echo '{"Description": "2026/03/14-09:15:02.957 moved", "Name": "Sales", "OwnerNode": "N1"}' > role.json
 import role.json
 #>   role.json: JSON
@@ -141,6 +150,7 @@ import role.json
 #> [[group]]  name = "Sales"  owner-node = "N1"
 
 ## The format is told from the first 64 KiB
+# Tier: thorough
 for length in 65530 65531; do { repeat $length x && printf '\n[=== Cluster ===]\n'; } > $length.log; done
 notes_of 65530.log 65531.log | head -2
 #>   65530.log: cluster.log

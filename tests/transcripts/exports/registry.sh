@@ -24,6 +24,7 @@ import hive.reg
 #> [[node]]  name = "N1"  node-id = 1
 
 ## A part of the cluster's hive is read, without deleted keys and lines of other origin
+# Tier: thorough
 cat > nodes.reg <<'END'
 Windows Registry Editor Version 5.00
 
@@ -71,6 +72,7 @@ notes_of cluster.reg | head -1 && tables
 #> [[checkpoint]]  resource = "SSIS"  key = 'SOFTWARE\Microsoft\MSDTS'
 
 ## The cluster name that SQL Server keeps does not make the export of a node that of a cluster
+# Tier: thorough
 printf 'Name,NodeWeight\nN1,1\n' > nodes.csv
 cat > N1.reg <<'END'
 Windows Registry Editor Version 5.00

@@ -1,6 +1,7 @@
 # Cluster Shared Volumes, which Get-ClusterResource does not list.
 
 ## Each is a disk in a role of its own, and an answer says what is not simulated
+# Tier: thorough
 cat > paste.txt <<'END'
 Name,Id,State,NodeWeight,BuildNumber
 N1,1,Up,1,17763
@@ -47,6 +48,7 @@ import transcript.txt | grep resource
 
 #> [[resource]]  name = "Cluster Disk 1"  type = "Physical Disk"  group = "Cluster Disk 1"  volumes = ['C:\ClusterStorage']
 ## A file of collect.ps1 removes one only if it lists the shared volumes
+# Tier: thorough
 collected() { printf '{"schema": "collected/1", "nodes": [{"Name": "N1"}], "resources": []%s}' "$1" > n1.json; callboard import n1.json | head -1; }
 collected ', "shared_volumes": [{"Name": "VMs", "OwnerNode": "N1", "FriendlyVolumeName": "C:\\ClusterStorage\\VMs"}]'
 grep ^volumes imported/estate.toml

@@ -1,5 +1,5 @@
-# Tier: thorough
 ## The result of the query alone gives nodes, votes, witness, subnets, roles, listeners and replicas
+# Tier: thorough
 take tests/fixtures/replicas/all-results.txt
 import all-results.txt
 #>   all-results.txt: the query for replicas
@@ -43,6 +43,7 @@ callboard report imported/estate.toml -o report.html | labelled Verdict Caution 
 #> ... and 3 more rows (-v)
 
 ## Each form in which the results are saved gives the same estate
+# Tier: thorough
 take tests/fixtures/replicas/all-results.txt
 callboard import all-results.txt -o plain > /dev/null
 cells() { sed "s/Sales EU/Sales~EU/; s/Old bills/Old~bills/; s/File Share Witness/File~Share~Witness/; s/ /$1/g; s/~/ /g"; }
@@ -66,6 +67,7 @@ tables | grep -e quorum -e dns-name -e '^name'
 #> [[resource]]  name = "Sales EU_saleslsn"  type = "Network Name"  group = "Sales EU"  depends-on = "[Sales EU_192.0.2.40] or [Sales EU_198.51.100.40]"  dns-name = "saleslsn"
 
 ## A listener without an address in the subnet of the partner does not fail over
+# Tier: thorough
 take tests/fixtures/replicas/all-results.txt
 sed -i 's/^N2 192.0.2.0/N2 203.0.113.0/' all-results.txt
 callboard what-if all-results.txt lose N1 | labelled Verdict Unknown Caution Problem Cause Outage
@@ -74,6 +76,7 @@ callboard what-if all-results.txt lose N1 | labelled Verdict Unknown Caution Pro
 #> Cause    its listener has no address in the subnet of N2
 
 ## Without the result for the listeners, a failover is unknown
+# Tier: thorough
 take tests/fixtures/replicas/all-results.txt
 sed -i '/^group_name/,/OFFLINE$/d' all-results.txt
 callboard what-if all-results.txt lose N1 | labelled Verdict Unknown Caution Problem Cause Outage
@@ -83,6 +86,7 @@ callboard what-if all-results.txt lose N1 | labelled Verdict Unknown Caution Pro
 #> Outage       "Sales EU" is offline for about 30 s, N1 -> N2; "SQL Server (DR)" stays online
 
 ## The current votes decide which loss stops two nodes without a witness
+# Tier: thorough
 members() { echo member_name,member_type_desc,member_state_desc,number_of_quorum_votes,number_of_current_votes; printf '%s\n' "$@"; }
 votes() { members "$@" > members.csv && import members.csv | grep -e dynamic -e members.csv:; }
 votes N1,CLUSTER_NODE,UP,1,0 N2,CLUSTER_NODE,UP,1,1
@@ -106,6 +110,7 @@ votes N1,CLUSTER_NODE,UP,1,0 N2,CLUSTER_NODE,UP,1,1 'Cloud Witness,CLOUD_WITNESS
 #> [[import-warning]]  source = "members.csv:2"  text = "the witness `Cloud Witness` is Online but has no vote, although the nodes need it; check that every node reaches it"
 
 ## A later export of the cluster replaces the names that were only implied
+# Tier: thorough
 take tests/fixtures/replicas/all-results.txt
 grep -v FCI1 all-results.txt > results.txt
 callboard import results.txt > /dev/null
@@ -129,6 +134,7 @@ callboard import all-results.txt > /dev/null && grep -c Paused imported/estate.t
 #> 1
 
 ## A replica is as healthy as its worst database, which is named
+# Tier: thorough
 take tests/fixtures/replicas/all-results.txt
 second() { sed "/^N2 .*Old bills/ $1" all-results.txt > changed.txt && import changed.txt | grep -e changed.txt: -e '"N2"  avail' | sed 's/availability-group.*5022"//; s/  se[a-z-]* = [^ ]*//g'; }
 second 's/CONNECTED 0 1/CONNECTED NULL 0/'
@@ -249,6 +255,7 @@ import dbatools.txt | grep -v 'has no key'
 #> [[replica]]  availability-group = "Sales"  replica-server-name = "N2"  availability-mode = "SYNCHRONOUS_COMMIT"  failover-mode = "AUTOMATIC"  missing-databases = ["Audit"]  synchronization-state = "NOT SYNCHRONIZING"
 
 ## A witness that only Get-ClusterQuorum names is in the estate, with the type that is shown or assumed
+# Tier: thorough
 quorum() { { nodes; printf '\nQuorumResource : %s\nQuorumType     : %s\n' "$1" "$2"; } > paste.txt && rm -rf imported && callboard import paste.txt | grep -i assumed:; tables | grep type; }
 quorum Q NodeAndDiskMajority
 #> [[resource]]  name = "Q"  type = "Physical Disk"  group = "Cluster Group"

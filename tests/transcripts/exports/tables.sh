@@ -1,7 +1,7 @@
-# Tier: thorough
 # How `import` reads the output of Format-Table, also after a mail or a web page has changed it.
 
 ## A heading needs no dashes, but a sentence with the words of a heading is none
+# Tier: thorough
 cat > mail.txt <<'END'
 Hello Anna
 Name and State follow
@@ -42,6 +42,7 @@ import roles.txt
 #> [[group]]  name = "Sales"  owner-node = "N1"
 
 ## Two dashes make a heading, and one does not
+# Tier: thorough
 cat > nodes.txt <<'END'
 PS> Get-ClusterNode | Format-Table Id
 Id
@@ -125,6 +126,7 @@ import all.txt
 #> [[group]]  name = "Web"  owner-node = "N1"  priority = 3000
 
 ## A name that begins with a drive letter, or is a word of headings, does not end a table
+# Tier: thorough
 cat > all.txt <<'END'
 PS> Get-ClusterGroup | Format-Table Name
 Name
@@ -143,6 +145,7 @@ import all.txt
 #> [[resource]]  name = "S: Data"  type = "Physical Disk"  group = "Sales"
 
 ## Values that are set to the right may begin before their heading
+# Tier: thorough
 cat > all.txt <<'END'
 Name     State  OwnerGroup ResourceType
 ----     -----  ---------- ------------
@@ -159,6 +162,7 @@ import all.txt
 #> [[resource]]  name = "Sales IP"  type = "IP Address"  group = "Sales"  probe-port = 59999  subnet-mask = "255.255.255.0"
 
 ## A Chinese character fills two columns of the screen
+# Tier: thorough
 cat > resources.txt <<'END'
 Name         State  OwnerGroup ResourceType
 ----         -----  ---------- ------------
@@ -170,6 +174,7 @@ import resources.txt
 #> [[resource]]  name = "叢集 IP 位址"  type = "Contoso 位址"  group = "銷售 群組"
 
 ## Rows whose cells have moved are read by their wide gaps or their tabs
+# Tier: thorough
 printf '%b\n' \
     'Name      State  OwnerGroup ResourceType' \
     '----      -----  ---------- ------------' \
@@ -216,6 +221,7 @@ import page.txt
 #> [[import-warning]]  source = "page.txt:10"  text = "a row was not read, so the estate may lack what it names; export this list as CSV"
 
 ## A resource with one blank between its cells is read only if one word is a state and its type or its role is known
+# Tier: thorough
 cat > page.txt <<'END'
 Name State OwnerGroup ResourceType
 ---- ----- ---------- ------------
@@ -328,6 +334,7 @@ import resources.txt
 #> [[resource]]  name = "Cluster Virtual Disk"  type = "Physical Disk"  group = "Sales"
 
 ## A wrapped dependency keeps all of its parts
+# Tier: thorough
 cat > all.txt <<'END'
 Name     State  OwnerGroup ResourceType
 ----     -----  ---------- ------------
@@ -348,6 +355,7 @@ import all.txt
 #> [[resource]]  name = "Listener"  type = "Network Name"  group = "Sales"  depends-on = "([IP East] or [IP West])"
 
 ## A table has at most 128 columns and 8,192 characters in a line
+# Tier: thorough
 for more in 126 127; do
     printf '%s\n' "Name OwnerNode$(repeat $more ' X')" "---- ---------$(repeat $more ' -')" "C$more N1" ''
 done > wide.txt
@@ -369,6 +377,7 @@ import wide.txt
 #> [[group]]  name = "W179"  owner-node = "N1"
 
 ## A page break above a line of dashes is no heading
+# Tier: thorough
 printf '\f\n--------\nName  OwnerNode\nSales N1\n' > printed.txt
 import printed.txt
 #>   printed.txt: console output
@@ -379,6 +388,7 @@ import printed.txt
 #> [[group]]  name = "Sales"  owner-node = "N1"
 
 ## A line of dashes below a table does not take its last row
+# Tier: thorough
 cat > nodes.txt <<'END'
 Name ID State
 ---- -- -----
@@ -396,6 +406,7 @@ import nodes.txt
 #> [[node]]  name = "N3"  node-id = 3
 
 ## A table whose blanks were collapsed gives no invented names
+# Tier: thorough
 cat > page.txt <<'END'
 Name OwnerNode State
 ---- --------- -----
@@ -415,6 +426,7 @@ import page.txt
 #> [[import-warning]]  source = "page.txt:6"  text = "a row was not read, so the estate may lack what it names; export this list as CSV"
 
 ## A wrapped name with an umlaut is joined without a blank
+# Tier: thorough
 cat > x.txt <<'END'
 Name                 State   OwnerGroup ResourceType
 ----                 -----   ---------- ------------
@@ -427,6 +439,7 @@ import x.txt
 #> [[resource]]  name = "Aufträge_Listener_198.51.100.40"  type = "IP Address"  group = "Sales"
 
 ## A name that begins with # keeps it
+# Tier: thorough
 printf '%s\n' 'Name    OwnerNode State' '----    --------- -----' '#1 Shop N1        Online' > x.txt
 import x.txt
 #>   x.txt: console output

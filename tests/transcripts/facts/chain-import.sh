@@ -252,6 +252,7 @@ callboard hop shipped:k2 --collector
 #> [exit 4]
 
 ## A SQL Server without `account` is assumed to run as the holder of its SPN, so no fix moves that SPN
+# Tier: thorough
 chain | grep -v '^account' > my.toml
 collected "$(account 'WEB1$' '"HOST/WEB1.contoso.example"'), $(account svc-sql "$SQL")" > facts.json
 callboard import my.toml facts.json -o shop > /dev/null

@@ -1,7 +1,7 @@
-# Tier: thorough
 # What a DBA has: the result of the query, the listings of dbatools, and the script of a group.
 
 ## A database that dbatools lists on the primary is missing on a replica whose listing lacks it
+# Tier: thorough
 answer() { { dba_replicas; cat; } > dba.txt && callboard what-if dba.txt --windows-server 2019 lose N1 | grep -e ^warning -e ^Cause -e ^Data; }
 { dba_database N1 Orders Audit; dba_database N2 orders; } | answer
 #> Cause    N1 is down, and no replica of Sales takes over: N2 has not joined the database Audit
@@ -16,6 +16,7 @@ dba_database N1 Orders Audit | answer
 #>
 
 ## A database that is suspended on the primary reaches no secondary
+# Tier: thorough
 results '/^N1 .*Old bills/ s/CONNECTED 0 1/CONNECTED 1 1/'
 callboard report results.txt -o page.html | grep -e ^warning -e ^Problem -e '^NOTHING TO FIX'
 #> Problem      broken now: replica "FCI1\DR" of "Sales EU" is not synchronizing, and is at least 4 s behind
@@ -24,6 +25,7 @@ verdict results.txt
 #> no
 
 ## A warning of the import that the estate cannot show leaves open whether there is anything to fix
+# Tier: thorough
 headline() { results "$1" && callboard report results.txt -o page.html | labelled Verdict Caution Problem Warning; }
 headline ''
 #> UNKNOWN  no problem found in CLU1, but some facts are missing
@@ -42,6 +44,7 @@ callboard plan results.txt --change fix | labelled Verdict Caution Problem
 #> Problem  broken now: the cluster runs with forced quorum
 
 ## A listener without an address that is online is a finding, and what a failover does to it is unknown
+# Tier: thorough
 for state in OFFLINE FAILED; do
     results "s/ ONLINE\$/ $state/"
     callboard validate results.txt | grep 'CLU040'
@@ -56,6 +59,7 @@ done
 #> unknown
 
 ## A distributed listener is named as its port, and only the port of the instance is unfit
+# Tier: thorough
 for port in 6789 1433; do
     results "/198.51.100.40/d; s/saleslsn 1433 .*/saleslsn $port NULL NULL NULL/"
     callboard validate results.txt | labelled Verdict Warning
@@ -68,6 +72,7 @@ done
 #> unknown
 
 ## SQL Server does not show probe ports, which decides only in one subnet of Azure
+# Tier: thorough
 results '/^FCI1/d; /198.51.100.40/d'
 printf '%s\n' Name,OwnerNode,State 'Sales EU,N1,Online' > roles.csv
 callboard import results.txt -o alone > /dev/null && callboard import results.txt roles.csv -o with-roles > /dev/null
@@ -83,6 +88,7 @@ done; done
 #> with-roles aws no CLU050
 
 ## A probe port on which SQL Server listens is of no use
+# Tier: thorough
 results '/^FCI1/d; /198.51.100.40/d' && callboard import results.txt > /dev/null
 probe() {
     sed "1a platform = 'azure'
@@ -102,6 +108,7 @@ probe 59999 1433
 #> yes-if
 
 ## A replica is on the node that has the first 15 characters of its name, or the other way round
+# Tier: thorough
 replica_on() {
     results "s/^N2 SYNC/$1 SYNC/; s/^N2 N2 N2/$1 $2 $2/; s/^N2 /$2 /; ${3:-}"
     rm -rf imported && callboard import results.txt | labelled Note Assumed | grep 'replica `'
@@ -118,6 +125,7 @@ replica_on SQL-PRODUCTION- SQL-PRODUCTION-02
 #> yes-if
 
 ## A replica with one node and another name was renamed, if its failover mode or its endpoint shows that
+# Tier: thorough
 replica() {
     results "s/^N2 SYNC/OLD\\\\A SYNC/; s/^N2 N2 N2/OLD\\\\A N2 N2/; $1"
     rm -rf imported && callboard import results.txt | labelled Note Assumed | grep 'replica `'
@@ -137,6 +145,7 @@ replica '/^OLD/ s/COMMIT AUTOMATIC/COMMIT MANUAL/; s/n2.alma/old.alma/' | grep -
 #> replica-server-name = 'OLD\A'
 
 ## The replica on which a script creates the group is assumed to be the primary, and no rule relies on that
+# Tier: thorough
 first() { rm -rf imported && callboard import create.sql --windows-server 2019 | labelled Note Assumed | grep 'the primary of'; grep -m 1 ^replica-server imported/estate.toml; }
 check() { callboard validate imported/estate.toml --show skipped | without_next | grep CLU042; }
 { echo ':Connect n2.alma.example,51433'; create_script; } > create.sql && first && check
@@ -158,6 +167,7 @@ for name in cr edited; do callboard import $name.sql -o $name > /dev/null && cmp
 #> same
 
 ## A replica that gets no data is not called suspended, because the estate states no cause
+# Tier: thorough
 for change in 's/ CONNECTED/ DISCONNECTED/' 's/SYNCHRONIZED/REVERTING/' 's/CONNECTED 0 1/CONNECTED NULL 0/'; do
     results "/^FCI1/d; /^N2 .*Old bills/ $change"
     callboard what-if results.txt lose N1 | labelled Cause
@@ -177,6 +187,7 @@ done
 #>            callboard report results.txt
 
 ## Every command says what the result of a failed query is, and explain knows the missing permission
+# Tier: thorough
 printf '%s\n' 'Msg 300, Level 14, State 1, Line 4' \
     "VIEW SERVER PERFORMANCE STATE permission was denied on object 'server', database 'master'." \
     'Msg 297, Level 16, State 1, Line 4' 'The user does not have permission to perform this action.' > denied.txt
@@ -196,6 +207,7 @@ echo 'Meldung 300, Ebene 14, Status 1, Zeile 4' | callboard explain - | grep ' �
 #> KNOWN  SQL error 300 · the login lacks a permission on the server
 
 ## Access that is denied to a witness gets the advice for its kind
+# Tier: thorough
 for kind in 'Cloud Witness' 'File Share Witness'; do
     callboard explain "Cluster resource '$kind' of type '$kind' in clustered role 'Cluster Group' failed. The error code was '0x5' ('Access is denied.')." | grep -m 1 ' · '
 done

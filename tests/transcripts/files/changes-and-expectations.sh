@@ -1,7 +1,7 @@
-# Tier: thorough
 # How a scenario's `[change]` is laid over its estate, and what it may expect of an estate that Windows would refuse.
 
 ## Entries of a change apply in order, also to an entry that the change itself added or removed
+# Tier: thorough
 cat > scenario.toml <<'END'
 title = 'A role is added and changed, and another is replaced'
 estate = 'shipped:bare'
@@ -22,6 +22,7 @@ callboard run scenario.toml | head -1
 #> PASS  A role is added and changed, and another is replaced: 2 of 2 expectations met
 
 ## A list that mixes tables and names replaces the estate's, and the name is refused at its place
+# Tier: thorough
 cat > scenario.toml <<'END'
 title = 'A third node'
 estate = 'shipped:bare'

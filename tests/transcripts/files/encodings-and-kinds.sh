@@ -1,6 +1,7 @@
 # How the encoding and the kind of a file are told, and what is said about a file of the wrong kind.
 
 ## Binary data is not taken for UTF-16 because every other byte is zero
+# Tier: thorough
 for start in '\001\000A\000' 'A\000\001\000' '\000\001\000A' '\000A\000\001'; do
   printf "$start" > estate.toml
   callboard validate estate.toml | grep -o 'is not text at byte [0-9]*: a NUL byte'
@@ -17,6 +18,7 @@ callboard validate estate.toml
 #> [exit 2]
 
 ## An export in ANSI is read, unless UTF-16 was appended to it or it is marked as UTF-8
+# Tier: thorough
 printf 'REGEDIT4\n[HKEY_LOCAL_MACHINE\\SOFTWARE\\Caf\351]\n' > ansi.reg
 { cat ansi.reg; printf 'x\000'; } > appended.reg
 { printf '\357\273\277'; cat ansi.reg; } > marked.reg
@@ -34,6 +36,7 @@ callboard validate *.xml | labelled Error
 #>          SSIS021 utf-16.xml:1: the file declares the encoding `utf-16`, but is not saved as UTF-16
 
 ## A file in ANSI that declares UTF-8, or nothing, is refused at its first accent
+# Tier: thorough
 printf '<DtsServiceConfiguration><!-- Caf\351 --></DtsServiceConfiguration>\n' > undeclared.xml
 echo '<?xml version="1.0" encoding="utf-8"?>' | cat - undeclared.xml > declared.xml
 callboard validate declared.xml undeclared.xml --format github | without_next | grep SSIS021 | sed 's/%0A.*//'
@@ -50,6 +53,7 @@ callboard validate empty.reg query.reg note.reg --format github | without_next |
 #> ::error file=note.reg,line=1,col=1,title=SYN010 registry-export-syntax::`note.reg` is not a registry export%0Ahelp: create one with `reg export "KEY" FILE.reg`
 
 ## An empty configuration file is one without an element, and not a file of another kind
+# Tier: thorough
 : > empty.xml
 cat > estate.toml <<'END'
 windows-server = '2019'
@@ -59,6 +63,7 @@ callboard validate estate.toml | without_next | grep SSIS021
 #> Error    SSIS021 empty.xml:1: the file has no XML element
 
 ## A file that a scenario names as its estate is not quoted if it belongs to another program
+# Tier: thorough
 cat > scenario.toml <<'END'
 title = 'The estate is all in the change'
 estate = 'other.toml'
@@ -75,6 +80,7 @@ with "[cluster]\nname = 'HARBOR'\n"
 #> FIX NEEDED  1 problem in scenario.toml
 
 ## A path with a drive letter is not taken to be relative to the estate
+# Tier: thorough
 mkdir prod
 cat > prod/estate.toml <<'END'
 windows-server = '2019'
@@ -84,6 +90,7 @@ callboard validate prod/estate.toml | labelled Error
 #> Error    SYN007 prod/estate.toml:2: `D:/Exports/n1.reg` cannot be read: there is no such file
 
 ## Outside Windows, a backslash in the name of an estate is no folder
+# Tier: thorough
 printf "windows-server = '2019'\nnode = [{ name = 'N1', registry = 'n1.reg' }]\n" > 'prod\estate.toml'
 echo REGEDIT4 > n1.reg
 callboard validate 'prod\estate.toml' | head -1

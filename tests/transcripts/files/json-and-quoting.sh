@@ -1,7 +1,7 @@
-# Tier: thorough
 # How JSON is read, and how texts from it are written as TOML.
 
 ## JSON that is damaged is refused with its cause
+# Tier: thorough
 read_json() { printf '%s' "$1" > cases.json; callboard hop verify cases.json | grep -m1 error; }
 read_json '{"a": 1 "b": 2}'
 #> error: cases.json:1:9: expected `,` and a key, or `}`
@@ -23,6 +23,7 @@ nested 63 '{"a":' '}'; nested 64 '{"a":' '}'
 #> error: cases.json:1:326: nested too deeply
 
 ## An imported name is written in the quotes that TOML needs for it
+# Tier: thorough
 cat > groups.json <<'END'
 [{"Name": "Plain", "OwnerNode": "N1", "State": "Online", "GroupType": "Unknown"},
  {"Name": "The \"old\" one", "OwnerNode": "N1", "State": "Online", "GroupType": "Unknown"},

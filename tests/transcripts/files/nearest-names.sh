@@ -1,7 +1,7 @@
-# Tier: thorough
 # Which name is suggested for one that nothing has.
 
 ## A name is near if at most one letter in three is added, missing, wrong or swapped with its neighbor
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'HARBOR' }, { name = 'N1' }]
@@ -33,6 +33,7 @@ callboard validate estate.toml | grep -e 'is named' -e 'did you' -e known:
 #> Try      known: EAST-DOCK-01, WEST-DOCK-01
 
 ## Letters count, not bytes
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'ГАВАНЬ' }]
@@ -43,6 +44,7 @@ callboard validate estate.toml | without_next | grep -A1 SYN006
 #> Try      did you mean `ГАВАНЬ`?
 
 ## Names of more than 128 letters are not compared
+# Tier: thorough
 for length in 128 129; do
   name=$(printf "%$((length - 1))s" | tr ' ' x)
   cat > estate.toml <<END
@@ -57,6 +59,7 @@ done
 #> Try      known: xa
 
 ## Of many names the first 64 are listed, and the others counted
+# Tier: thorough
 for roles in 64 65 70; do
   { echo "windows-server = '2019'"
     echo "node = [{ name = 'N1' }]"
@@ -70,6 +73,7 @@ done
 #> G63, G64 and 6 more
 
 ## A name that would take a list beyond 1,500 bytes is left out, and so is every later one
+# Tier: thorough
 for length in 1498 1499; do
   cat > estate.toml <<END
 windows-server = '2019'
@@ -83,6 +87,7 @@ done
 #> Try      known: A1 and 2 more
 
 ## A name of more than 512 bytes is not searched for a part
+# Tier: thorough
 for length in 508 509; do
   cat > estate.toml <<END
 windows-server = '2019'

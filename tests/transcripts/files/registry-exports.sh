@@ -1,4 +1,3 @@
-# Tier: thorough
 # How registry exports are read, and what of them counts.
 
 ## Damaged bytes are reported once, at their column, and are not read as text as well
@@ -20,6 +19,7 @@ callboard validate n1.reg --format github | sed -n 's/^::\(.*\) file=n1.reg,\(.*
 #> error line=8,col=8: `000000001` is not a dword
 
 ## A text may run over several lines, also if it begins with a quote or a line break
+# Tier: thorough
 cat > n1.reg <<'END'
 Windows Registry Editor Version 5.00
 [HKEY_LOCAL_MACHINE\SOFTWARE\Harbor]
@@ -34,6 +34,7 @@ callboard validate n1.reg | head -1
 #> NO ERRORS  in n1.reg, and 1 note
 
 ## The entry of SSIS is found in any letter case, and its text ends at the first NUL
+# Tier: thorough
 take scenarios/estates/ssis-same-role.toml scenarios/estates/k2
 bytes=$(printf 'S:\\SSIS\\MsDtsSrvr.ini.xml\000old' | od -An -v -tx1 | xargs | tr ' ' ,)
 cat > k2/n2.reg <<END
@@ -57,6 +58,7 @@ callboard validate ssis-same-role.toml | grep 'encryption provider'
 #> Warning  CLU029 ssis-same-role.toml:36: the registry key of the encryption provider is on `N1` but not on `N2`, and no checkpoint of `SQL Server` covers it
 
 ## `diff` shows the path of the configuration file from an export, and no other value
+# Tier: thorough
 for side in old new; do
   cat > $side.toml <<END
 windows-server = '2019'

@@ -1,4 +1,3 @@
-# Tier: thorough
 # Values as people type them. `diff` shows which spellings mean the same.
 
 ## Spellings of one value are no difference, and a command line is compared without being shown
@@ -71,6 +70,7 @@ callboard validate estate.toml | grep 'is named'
 #> Error    SYN006 estate.toml:8: no node is named `DOCK-1.old (retired)`
 
 ## Names are the same whatever the case of their accented letters and the kind of their blanks
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }]
@@ -84,6 +84,7 @@ callboard validate estate.toml | head -1
 #> FIX NEEDED  1 problem in estate.toml
 
 ## A joiner is part of a name, and other invisible characters get a warning
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }]
@@ -93,6 +94,7 @@ callboard validate estate.toml | without_next | grep SYN003
 #> Warning  SYN003 estate.toml:3: this value has the invisible character U+200B
 
 ## A fraction has at most nine digits
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }]
@@ -112,6 +114,7 @@ callboard what-if shipped:bare clock 'time-of-day=12:30 AM' then clock 'time-of-
 #> it is 21:00
 
 ## Dependencies in one text are split at commas, unless a resource has that name
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }]
@@ -129,6 +132,7 @@ callboard validate estate.toml | labelled Error
 #>          CLU001 estate.toml:9: the dependency expression of `C` is invalid: names need square brackets; found `Tapes, old`
 
 ## Two spellings of a service account are one account, and two names in one domain are two
+# Tier: thorough
 accounts() {
   take scenarios/estates/ssis-same-role.toml scenarios/estates/k2
   sed -i "s|^account = .*|account = '$2'|; 0,/^account = .*/s||account = '$1'|" ssis-same-role.toml
@@ -142,6 +146,7 @@ accounts etl etl@.example
 #> Warning  SSIS036 ssis-same-role.toml:44: SSIS runs as `etl@.example` on `N2`, but as `etl` on `N1`
 
 ## An access list admits a user by name, or as a user of the domain, and nobody else
+# Tier: thorough
 admits() {
   take scenarios/estates/ssis-same-role.toml scenarios/estates/k2
   sed -i "s|^dcom-access = .*|dcom-access = ['$1']|; s|^user = .*|user = '$2'|" ssis-same-role.toml
@@ -157,6 +162,7 @@ admits CONTOSO/LocalSystem LocalSystem
 #> CONTOSO/LocalSystem, LocalSystem: Fails: client C1 can't manage packages in msdb of SQLV1 (no DCOM access).
 
 ## A key and a value may be named as the registry editor shows them
+# Tier: thorough
 edit() { callboard what-if shipped:k2 registry-edit N1 "key=$1" "value-name=$2" data=x --format lines | grep -m1 -i registry; }
 edit 'Computer\HKEY_LOCAL_MACHINE\SOFTWARE\Harbor' '(Default)'
 #> t=0 entry="SOFTWARE\\Harbor" node=N1 action=registry-edited from="(no value)" to=x rule=wsfc:W-CHK-05
@@ -169,6 +175,7 @@ callboard hop shipped:k2 --client 'Desk, old'
 #> [exit 2]
 
 ## A no-break space in the name of an account is a blank, in an access list or outside it
+# Tier: thorough
 take scenarios/estates/ssis-same-role.toml scenarios/estates/k2
 admits() {
   sed "s|^dcom-access = .*|dcom-access = ['$1']|; s|^user = .*|user = '$2'|" ssis-same-role.toml > estate.toml

@@ -1,6 +1,7 @@
 # How MsDtsSrvr.ini.xml is read: first as XML, then as the service's configuration.
 
 ## XML that .NET would refuse is reported with its column and its cause
+# Tier: thorough
 check() {
   printf '%s\n' "$1" > ssis.xml
   callboard validate ssis.xml --format github | sed -n 's/.*,col=\([0-9]*\).*SSIS021[^:]*::/\1: /p' | sed 's/%0A/\n  /'
@@ -64,6 +65,7 @@ check "<$root note=\"R & D; IT\"/>"
 #>   help: write the character itself as `&amp;`; then restart SSIS
 
 ## A character that XML forbids is reported where reading reaches it, after earlier mistakes
+# Tier: thorough
 printf 'x<DtsServiceConfiguration>\n\001</DtsServiceConfiguration>\n' > ssis.xml
 callboard validate ssis.xml | without_next | grep SSIS021
 #> Error    SSIS021 ssis.xml:1: unexpected `x` before the root element
@@ -141,6 +143,7 @@ callboard validate ssis.xml --show sources | grep -e '^warning\[' -e '^[0-9] |' 
 #>   = help: remove the `\` before each `<`: the example in the Microsoft documentation shows Markdown escapes that do not belong to the file; then restart SSIS
 
 ## The reason why the service rejects its file is the error in it, and not a warning above that
+# Tier: thorough
 take scenarios/estates/ssis-same-role.toml scenarios/estates/k2
 sed -i 's|<StopExecutingPackagesOnShutdown>true|<Owner/>&ish|' k2/MsDtsSrvr.ini.xml
 callboard what-if ssis-same-role.toml restart SSIS | grep -i 'boolean\|<owner'

@@ -1,7 +1,7 @@
-# Tier: thorough
 # What callboard says about TOML that is wrong.
 
 ## The advice fits the mistake, and a line that only resembles a common one gets the parser's words
+# Tier: thorough
 advise() { printf '%s\n' "$1" > estate.toml; callboard validate estate.toml | without_next | grep -A1 SYN001; }
 advise 'path = "S:\SSIS"'
 #> Error    SYN001 estate.toml:1: in double quotes a backslash begins an escape
@@ -32,12 +32,14 @@ advise 'name = N1 # the “old” one'
 #> Try      put it in quotes: `name = '...'`
 
 ## Lines that end with a carriage return alone are named as the cause
+# Tier: thorough
 printf "windows-server = '2019'\r[[node]]\rname = 'N1'\r" > estate.toml
 callboard validate estate.toml | without_next | grep -A1 SYN001
 #> Error    SYN001 estate.toml:1: lines end with a carriage return alone
 #> Try      save the file with the line endings of Windows or Unix
 
 ## A mistake is found wherever it stands: in a key, in a text, or as a second key before a list or a table
+# Tier: thorough
 mistake() { printf "windows-server = '2019'\n$1\n" > estate.toml; callboard validate estate.toml | labelled Error; }
 mistake 'na$me = "Harbor"'
 #> Error    SYN001 estate.toml:2: invalid unquoted key, expected letters, numbers, `-`, `_`
@@ -49,6 +51,7 @@ mistake 'cluster = {}\ncluster = {}'
 #> Error    SYN001 estate.toml:3: duplicate key
 
 ## A key that comes twice is found in a table of many keys too
+# Tier: thorough
 for keys in 24 25 26; do
   { echo '[timings.online]'; seq -f 'Type%g = 1' $keys; echo 'Type1 = 2'; } > estate.toml
   callboard validate estate.toml | labelled Error
@@ -58,6 +61,7 @@ done
 #> Error    SYN001 estate.toml:28: duplicate key
 
 ## Dotted keys mean what headers mean
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 cluster.same-subnet-delay = 1
@@ -68,6 +72,7 @@ callboard validate estate.toml | labelled Error
 #> Error    SYN003 estate.toml:3: expected a whole number from 0 to 4294967295, found the text "many"
 
 ## A table may get its header after a table in it, but only once
+# Tier: thorough
 printf "windows-server = '2019'\nnode = [{ name = 'N1' }]\n[timings.online]\n[timings]\n" > estate.toml
 callboard validate estate.toml | head -1
 #> FIX NEEDED  1 problem in estate.toml
@@ -76,6 +81,7 @@ callboard validate estate.toml | labelled Error
 #> Error    SYN001 estate.toml:5: duplicate key
 
 ## A header may have 80 parts and no more
+# Tier: thorough
 for parts in 80 81; do
   echo "[$(seq -s . $parts)]" > estate.toml
   callboard validate estate.toml | grep -e SYN001 -e SYN002
@@ -170,6 +176,7 @@ callboard validate estate.toml | labelled Error
 #> Error    SYN003 estate.toml:3: expected a number from 0 to 1, or a percentage such as "99.5%", found the text "150%"
 
 ## A word that is not in its list gets the list
+# Tier: thorough
 printf "windows-server = '2003'\nnode = [{ name = 'N1' }]\n" > estate.toml
 callboard validate estate.toml | labelled Error Fix Try
 #> Error    SYN003 estate.toml:1: `2003` is not a valid value for this key
@@ -177,6 +184,7 @@ callboard validate estate.toml | labelled Error Fix Try
 #> Try      add a second node, or accept it in callboard-accepted.toml
 
 ## A merge conflict in the first line is TOML with a mistake, not XML
+# Tier: thorough
 printf '<<<<<<< HEAD\n' > estate.toml
 callboard validate estate.toml | labelled Error Fix Try
 #> Error    SYN001 estate.toml:1: this line marks a merge conflict

@@ -1,5 +1,5 @@
-# Tier: thorough
 ## A fix that is one statement comes with it, in `report` and in `validate`
+# Tier: thorough
 trio
 sed -i '/"N2", failover/s/AUTOMATIC/MANUAL/' e.toml
 callboard report e.toml | labelled Fix Try
@@ -13,6 +13,7 @@ callboard validate e.toml | labelled Fix Try
 #>          if this is intended, accept it in callboard-accepted.toml
 
 ## A witness that is offline is not to be added
+# Tier: thorough
 trio
 sed -i 's/type = "Cloud Witness"/&, state = "Offline"/; /server-name = "N3"/d; s/, { name = "N3" }//' e.toml
 callboard validate e.toml | labelled Problem Cause Warning Fix Try
@@ -35,6 +36,7 @@ callboard what-if e.toml lose N1 | labelled Fix Try Recover Or
 #>              ALTER AVAILABILITY GROUP [Sales] FAILOVER
 
 ## The table has the recovery of `what-if`
+# Tier: thorough
 for keys in 'granted-to-system = []' "$suspended" 'reverting-databases = ["Orders"]'; do
     trio '' "$keys"
     callboard report e.toml | grep '^N1 is lost'
@@ -49,6 +51,7 @@ done
 #> N1 is lost                                                             manual: bring it back; Sales stays offline  until you act     since last backup
 
 ## A plan does not solve an outage that a suspended partner still causes afterwards
+# Tier: thorough
 trio '' "$suspended"
 sed -i '/"N2", failover/s/AUTOMATIC/MANUAL/; /server-name = "N3"/d' e.toml
 callboard plan e.toml --change fix | labelled Fixes Problem
@@ -81,6 +84,7 @@ callboard what-if e.toml lose N2 | labelled Recover Try
 #>              ALTER DATABASE [Cards] SET HADR RESUME; ALTER DATABASE [Orders] SET HADR RESUME
 
 ## A wrong SSIS file is one problem with one fix, although it does harm both now and after a failover
+# Tier: thorough
 cp -R "$PROJECT/scenarios/estates/k2" "$PROJECT/scenarios/estates/ssis-same-role.toml" .
 sed -i 's/<ServerName>SQLV1</<ServerName>.</' k2/MsDtsSrvr.ini.xml
 callboard report ssis-same-role.toml | labelled Verdict Problem Cause Fix Try

@@ -1,6 +1,7 @@
 # The fix of a fault starts at its root, and does nothing that cannot be reversed without need.
 
 ## The connection comes before the join, and the join before the resume, in report and what-if alike
+# Tier: thorough
 trio '' "$suspended, $unjoined, connect-error = 'error 10060'"
 callboard report e.toml 2> /dev/null | labelled Fix Try
 #> Try          check that N2 runs, and that it and the primary reach each other's endpoints; then seed or restore Cards on N2, and join the AG there; then correct the cause in its error log, such as a full disk, then run `ALTER DATABASE [Orders] SET HADR RESUME` on N2
@@ -34,6 +35,7 @@ callboard what-if e.toml lose N2 | labelled Recover Try
 #> Recover  bring N2 back; Sales is then online with no data loss (simulated)
 
 ## A group that cannot commit is called that, and still has a primary to lose
+# Tier: thorough
 trio '' "$suspended" "$unjoined" "$one_required"
 callboard report e.toml 2> /dev/null | grep -A1 'cannot commit'
 #> Problem      broken now: role Sales is Online, but cannot commit
@@ -49,6 +51,7 @@ callboard report e.toml 2> /dev/null | grep '^N1 is lost'
 #> N1 is lost                         manual: bring it back; Sales stays offline  until you act   since last backup
 
 ## Neither a recovery nor a fix plan resumes a node in the middle of an upgrade
+# Tier: thorough
 trio '' 'sql-server = "2022"'; sed -i 's/{ name = "N2"/&, state = "Paused"/' e.toml
 callboard what-if e.toml lose N1 | labelled Recover Try
 #> Recover  follow these steps; Sales is then online with no data loss (simulated):
@@ -58,6 +61,7 @@ callboard plan e.toml --change fix | grep -c 'Resume node'
 #> 0
 
 ## In a cloud, a Manual instance may have a startup task
+# Tier: thorough
 trio; sed -i 's/{ name = "N2"/&, service = [{ name = "MSSQLSERVER", start-type = "Manual" }]/' e.toml
 callboard plan e.toml --change fix | labelled Verdict
 #> READY  1 step, no outage, takes about 1 s, can be rolled back

@@ -1,7 +1,7 @@
-# Tier: thorough
 # The accounts and SPNs that `hop` derives from an estate, and the changes that it finds.
 
 ## With a domain, short names get their full form too, and full names stay as they are
+# Tier: thorough
 take scenarios/estates/ssis-own-role.toml scenarios/estates/k2d scenarios/estates/k2
 sed -i "/^computer = /a connects-to = 'isv1.contoso.example'" ssis-own-role.toml
 sed -i "/^type = \"SQL Server\"/a instance-name = 'mssqlserver'" ssis-own-role.toml
@@ -19,6 +19,7 @@ steps
 #>     6. s4u2proxy (TGS-REQ, S4U2Proxy): N2$ -> MSSQLSvc/sqlv1.contoso.example:1433 as dba, kerberos: refused: the service's account is not allowed to delegate to this SPN
 
 ## LocalSystem acts as the computer, and LocalService as nobody
+# Tier: thorough
 take scenarios/estates/ssis-own-role.toml scenarios/estates/k2d scenarios/estates/k2
 without_engine ssis-own-role.toml
 for account in localsystem LocalService; do
@@ -29,6 +30,7 @@ done
 #>     3. front-as (AS-REQ): N2$ -> krbtgt as N2$, kerberos: refused: the service runs as LocalService or a local user, which have no identity in the domain
 
 ## A service outside the domain can't open a ticket
+# Tier: thorough
 take scenarios/estates/ssis-own-role.toml scenarios/estates/k2d scenarios/estates/k2
 without_engine ssis-own-role.toml
 sed -i "s/^account = .*/account = 'LocalService'/; /^computer = /a authentication = 'kerberos'" ssis-own-role.toml
@@ -38,6 +40,7 @@ callboard hop ssis-own-role.toml --client C1 --target msdb --as-stated --show ex
 #>     System log of the SSIS node would show: Security-Kerberos event 4: KRB_AP_ERR_MODIFIED
 
 ## Resource-based delegation lets in an account by its name or a group, in any letter case, from Windows Server 2012 on
+# Tier: thorough
 take scenarios/estates/ssis-own-role.toml scenarios/estates/k2d scenarios/estates/k2
 without_engine ssis-own-role.toml
 sed -i "s/^account = .*/account = 'CONTOSO\\\\svc-ssis'/; /^type = \"SQL Server\"/a service-account = 'CONTOSO\\\\svc-sql'" ssis-own-role.toml
@@ -106,6 +109,7 @@ callboard hop ssis-own-role.toml --client C1 --target msdb --as-stated -v | sed 
 #> assumed about the programs: Management Studio lets the service delegate, and the service uses that; neither is documented (delegation:D-75)
 
 ## Protocol transition counts as a delegation right, and a name that ends in a dollar is a managed service account
+# Tier: thorough
 take scenarios/estates/ssis-own-role.toml scenarios/estates/k2d scenarios/estates/k2
 without_engine ssis-own-role.toml
 sed -i "s/^account = .*/account = 'CONTOSO\\\\ssis\$'/" ssis-own-role.toml
@@ -125,6 +129,7 @@ told
 #>     3. client-tgs (TGS-REQ): dba -> RPCSS/ISV1 as dba, kerberos: refused: KDC_ERR_S_PRINCIPAL_UNKNOWN: the SPN is not registered for any account (delegation:D-30, delegation:D-31)
 
 ## A user who is turned away before the second hop sees no anonymous logon
+# Tier: thorough
 take scenarios/estates/ssis-own-role.toml scenarios/estates/k2d scenarios/estates/k2
 without_engine ssis-own-role.toml
 echo "[directory]
@@ -147,6 +152,7 @@ callboard hop ssis-same-role.toml --client C1 --target msdb --as-stated --show e
 #>       the level that Management Studio requests is not documented
 
 ## Protocol transition carries a user who came by NTLM, however the service's account is spelled
+# Tier: thorough
 take scenarios/estates/ssis-own-role.toml scenarios/estates/k2d scenarios/estates/k2
 without_engine ssis-own-role.toml
 sed -i "s/^account = .*/account = 'CONTOSO\\\\svc-ssis'/; /^computer = /a authentication = 'ntlm'" ssis-own-role.toml
@@ -161,6 +167,7 @@ callboard hop ssis-own-role.toml --client C1 --target msdb --as-stated --show ex
 #>     credentials (KDC: windows): allowed by s4u2self+s4u2proxy: the server sees `dba`
 
 ## Samba finds a computer without SPNs by its name, so trusting it for delegation would do
+# Tier: thorough
 take scenarios/estates/ssis-own-role.toml scenarios/estates/k2d scenarios/estates/k2
 printf "[[directory.account]]\nname = 'ISV1\$'\nservice-principal-name = []\n" >> ssis-own-role.toml
 callboard hop ssis-own-role.toml --client C1 --target msdb --as-stated --mode samba-4.22 --show exchanges | grep -E 'client-tgs \(|TRUSTED_FOR'

@@ -1,7 +1,7 @@
-# Tier: thorough
 # Chains across domains: whose an account is, what tickets show, and where a fix is made.
 
 ## An exported account belongs to the domain of its distinguished name, beside its namesake
+# Tier: thorough
 across 'CHILD\ben' WS1.child.east.example child.east.example within-forest
 account 'WEB1$' "$LIST"
 ad_user ben DC=east,DC=example 'userAccountControl : 1049088' > east.txt
@@ -13,6 +13,7 @@ imported child.txt
 #> anonymous
 
 ## An exported account joins the table that the file has for it, and not that of its namesake
+# Tier: thorough
 across 'CHILD\ben' WS1.child.east.example child.east.example within-forest
 account ben
 account 'CHILD\ben'
@@ -28,6 +29,7 @@ sed -n '/directory.account/,$p' out/estate.toml
 #>
 
 ## A resource-based entry of another domain is not the front end, whether or not a trust names that domain
+# Tier: thorough
 across 'EAST\ben' WS1 child.east.example within-forest
 for domain in DC=east DC=child,DC=east DC=north; do
     ad_user svc-sql DC=east,DC=example "PrincipalsAllowedToDelegateToAccount : {CN=WEB1,OU=S,$domain,DC=example}" > sql.txt
@@ -38,6 +40,7 @@ done
 #> anonymous
 
 ## Without a trust, the import says that it takes two domains for one
+# Tier: thorough
 across 'EAST\ben' WS1
 ad_user svc-sql DC=east,DC=example 'PrincipalsAllowedToDelegateToAccount : {CN=WEB1,DC=child,DC=east,DC=example}' > sql.txt
 imported sql.txt
@@ -45,6 +48,7 @@ imported sql.txt
 #> as-user
 
 ## A user's domain that no trust names is unknown, and another prefix is that of the computer
+# Tier: thorough
 ask() { across "$@" west.example forest && account 'WEB1$' "$UNCONSTRAINED" && verdict my.toml; }
 ask ben@kid.west.example WS1.kid.west.example
 ask ben@kid.west.example WS1
@@ -103,6 +107,7 @@ grep TRUSTED out/estate.toml
 #> user-account-control = ["TRUSTED_FOR_DELEGATION"]
 
 ## Tickets of a namesake are left out, and one from an unexpected domain makes the chain unknown
+# Tier: thorough
 across 'EAST\ben' WS1
 tickets WEST 0x40e10000 EAST 0x40a50000
 imported klist.txt
@@ -120,6 +125,7 @@ callboard hop out/estate.toml | labelled Verdict Cause Unknown
 #>            setspn -T 'west.example' -Q 'HTTP/WEB1.east.example'
 
 ## Only a suffix that the server's forest can claim is routed; otherwise the host gets another name
+# Tier: thorough
 for host in shop.west.example shop.com shop.co.uk www.shop.test; do
     across 'WEST\ben' WS1 west.example forest
     account 'WEB1$' "$LIST"
@@ -186,6 +192,7 @@ done
 #>          the computer account WEB1$ has no constrained delegation (assumed)
 
 ## An observed protocol settles a short name and an external trust, but not delegation over the latter
+# Tier: thorough
 ask() {
     across 'WEST\ben' WS1 west.example "$1"
     account 'WEB1$' "$LIST"

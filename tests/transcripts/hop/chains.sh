@@ -86,6 +86,7 @@ callboard validate my.toml | labelled Error Fix Try
 #> Try      remove one of these calls; for a call back, add the service again under another name
 
 ## A computer account without its dollar sign means the computer
+# Tier: thorough
 callboard explain shipped:iis-to-sql-server | sed 's/^# \(\[\[directory\|ms-ds\)/\1/; s/^# name = .*/name = "WEB1"/' > my.toml
 callboard hop my.toml | head -1
 #> WORKS  Anna reaches Orders on DB1 as CONTOSO\anna

@@ -1,4 +1,3 @@
-# Tier: thorough
 ## A common name is not taken for another account, until the service's own SPNs are read
 chain --server DB1 --account 'CORP\svc-sql'
 search_spn 'SQL Service' > search.txt
@@ -21,6 +20,7 @@ callboard hop chain.toml --answer search.txt | labelled Path
 
 #> Path     anna (PC1) --Kerberos--> "SQL Server" (DB1)
 ## No delegation is a fact only when all three kinds were read, also for explain
+# Tier: thorough
 linked
 listed svc-mid 'ms-ds-allowed-to-delegate-to = []'
 causes 'ANONYMOUS LOGON' | head -1
@@ -96,6 +96,7 @@ callboard hop chain.toml -v | grep -c 'setspn -D'
 #> possible: CORP\svc-web has no AES keys, because its password is very old, and RC4 is no longer used
 #> 0
 ## A misplaced SPN is not called missing delegation
+# Tier: thorough
 linked
 listed svc-sql 'ms-ds-allowed-to-act-on-behalf-of-other-identity = ["svc-mid"]'
 listed svc-old "service-principal-name = ['$SPN']"
@@ -103,6 +104,7 @@ callboard hop chain.toml | labelled Cause
 
 #> Cause    the SPN MSSQLSvc/DB1.corp.example:1433 is on the wrong account, CORP\svc-old: "Linked server" decrypts tickets with the key of CORP\svc-sql
 ## A stated fault behind another is shown and fixed
+# Tier: thorough
 linked
 listed svc-old 'service-principal-name = ["MSSQLSvc/MID1.corp.example:1433"]'
 listed svc-mid 'ms-ds-allowed-to-delegate-to = ["MSSQLSvc/OLD1.corp.example:1433"]'
@@ -146,6 +148,7 @@ callboard explain delegation-fails shipped:ssis-same-role | head -1
 #> Fix      move `SSIS`, its disk and its configuration file into the role `SQLG`, and connect to `SQLV1`
 #> NO CAUSE FOUND  client C1 can manage packages in every store listed below
 ## The message of a linked server to Analysis Services leads to the double hop
+# Tier: thorough
 linked --to analysis-services
 causes 'OLE DB provider "MSOLAP" for linked server "CUBES" returned message "The peer prematurely closed the connection.".' | head -2
 

@@ -1,4 +1,3 @@
-# Tier: thorough
 # `hop verify`: tables of recorded answers, and what is wrong with them.
 
 ## A case can bring its own accounts, and spell known ones in any letter case

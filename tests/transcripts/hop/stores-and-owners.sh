@@ -5,6 +5,7 @@ callboard hop shipped:k2d --client C1 --target msdb --target SQLV1 --as-stated -
 #> sequenceDiagram
 
 ## A node that has a client gets no second one, and a node that is down owns nothing
+# Tier: thorough
 take scenarios/estates/ssis-own-role.toml scenarios/estates/k2d scenarios/estates/k2
 sed -i 's/"WS1"/"N2"/' ssis-own-role.toml
 printf "[[node]]\nname = 'N3'\nstate = 'Down'\n" >> ssis-own-role.toml

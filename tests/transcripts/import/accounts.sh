@@ -1,7 +1,7 @@
-# Tier: thorough
 # What `import` writes of the accounts of the domain.
 
 ## The directory is known only if every account has its SPNs and both kinds of delegation
+# Tier: thorough
 printf 'Name,Id,State\nN1,1,Up\n' > nodes.csv
 cat > whole.csv <<'END'
 SamAccountName,ServicePrincipalName,msDS-AllowedToDelegateTo,PrincipalsAllowedToDelegateToAccount,UserAccountControl
@@ -18,6 +18,7 @@ grep -m1 ^unknown imported/estate.toml
 #> unknown = ["checkpoint", "directory", "network", "resource", "windows-server"]
 
 ## The flags of an account come from its number and from the properties that stand for one bit
+# Tier: thorough
 cat > cluster.txt <<'END'
 Name       : N1
 NodeWeight : 1
@@ -82,6 +83,7 @@ grep ^name imported/estate.toml
 #> name = "svc-web"
 
 ## Other accounts and groups are named, whether a file has their SID or their distinguished name
+# Tier: thorough
 printf 'Name,Id,State\nN1,1,Up\n' > nodes.csv
 cat > accounts.json <<'END'
 [{ "SamAccountName": "svc-sql",
@@ -101,6 +103,7 @@ sed -n '/"svc-sql"/,/^$/p' imported/estate.toml
 #>
 
 ## Two people with the same surname stay two accounts
+# Tier: thorough
 printf 'Name,Id,State\nN1,1,Up\n' > nodes.csv
 cat > setspn.txt <<'END'
 Registered ServicePrincipalNames for CN=Doe\, Jo,OU=Staff,DC=corp,DC=example:
@@ -114,6 +117,7 @@ callboard import nodes.csv setspn.txt | labelled Verdict Warning Note Assumed Sk
 #>          assumed: the logon name of `Doe, Max` is the same as its common name (CN), which is all that the file has. If not, import `setspn -L LOGON-NAME` with its command line
 
 ## Of more than 500 accounts, those of the cluster and of SQL Server stay, and those that delegate
+# Tier: thorough
 cat > n1.json <<'END'
 { "schema": "collected/1",
   "computer": [{ "Name": "N1" }],
@@ -145,6 +149,7 @@ sed -n '/^\[\[directory/,$p' some/estate.toml | grep ^name
 #> name = "svc-web"
 
 ## A group of the directory is no account, and a comma in a name loses its escape
+# Tier: thorough
 printf 'Name,Id,State\nN1,1,Up\n' > nodes.csv
 printf 'dn: CN=Operators,DC=corp\nobjectClass: group\n\ndn: CN=Doe\\, Jo,DC=corp\nobjectClass: user\n' > accounts.ldf
 callboard import nodes.csv accounts.ldf --show not-understood | grep '^  [^ ]'; grep Doe imported/estate.toml

@@ -33,6 +33,7 @@ done
 #> SAME  no difference between plain/estate.toml and prod/estate.toml in 23 simulated cases
 
 ## A what-if and a plan say that they rest on answers
+# Tier: thorough
 callboard new cluster --servers N1,N2 --witness cloud > /dev/null
 callboard what-if cluster.toml lose N1 | labelled Caution
 callboard plan cluster.toml --change patch | labelled Caution

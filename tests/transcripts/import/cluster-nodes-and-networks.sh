@@ -1,7 +1,7 @@
-# Tier: thorough
 # What `import` writes of the cluster itself: its release, its quorum, its nodes and its networks.
 
 ## A list of nodes alone makes an estate, which says what nobody has read
+# Tier: thorough
 cat > nodes.txt <<'END'
 Name ID State
 ---- -- -----
@@ -38,6 +38,7 @@ cat imported/estate.toml
 #> unknown = ["node-weight", "service"]
 
 ## The settings of a cluster alone make an estate, and a key at its usual value is left out
+# Tier: thorough
 cat > cluster.txt <<'END'
 Name                      : PROD
 Domain                    : corp.example
@@ -91,6 +92,7 @@ sed -n '/^\[cluster/,$p' imported/estate.toml
 #> unknown = ["service", "state"]
 
 ## During an upgrade the estate has the release of its functional level, and newer nodes have their own
+# Tier: thorough
 release() {
     printf 'Name,Id,State,BuildNumber\nN1,1,Up,%s\nN2,2,Up,%s\n' "$1" "$2" > nodes.csv
     printf 'Name : PROD\nClusterFunctionalLevel : %s\n' "$3" > cluster.txt
@@ -116,12 +118,14 @@ release 14393 17763 10
 #> windows-server = "2019"
 
 ## A build that nobody knows names no release, and neither does the functional level
+# Tier: thorough
 printf 'Name,Id,State,BuildNumber\nN1,1,Up,99999\n' > nodes.csv
 printf 'Name : PROD\nClusterFunctionalLevel : 10\n' > cluster.txt
 callboard import nodes.csv cluster.txt --show not-understood | grep -i -e release -e upgrade
 #>   nodes.csv:2: the build 99999, which is no known release of Windows Server
 
 ## Of the types of quorum only "disk only" is written, and no witness is a fact too
+# Tier: thorough
 quorum() {
     printf 'Cluster : PROD\nQuorumResource : %s\nQuorumType : %s\n' "$1" "$2" > quorum.txt
     printf 'Name,State,OwnerGroup,ResourceType\nDisk Q,Online,Cluster Group,Physical Disk\n' > resources.csv
@@ -139,6 +143,7 @@ quorum '' Majority
 #> IMPORTED, WITH GAPS  cluster PROD: 1 resource
 
 ## A type of quorum that is a number contradicts no other file, because the numbers differ between releases
+# Tier: thorough
 echo '{ "Cluster": "PROD", "QuorumResource": "Disk Q", "QuorumType": 3 }' > quorum.json
 printf 'Cluster,QuorumResource,QuorumType\nPROD,Disk Q,DiskOnly\n' > quorum.csv
 printf 'Name,State,OwnerGroup,ResourceType\nDisk Q,Online,Cluster Group,Physical Disk\n' > resources.csv
@@ -149,6 +154,7 @@ grep '^quorum' imported/estate.toml
 #> quorum-type = "DiskOnly"
 
 ## Nodes are written in the order of their ids, which may have gaps
+# Tier: thorough
 printf 'Name,Id,State\nEAST,4,Up\nWEST,2,Up\n' > nodes.csv
 callboard import nodes.csv | head -1
 #> IMPORTED, WITH GAPS  a cluster: 2 nodes
@@ -159,6 +165,7 @@ grep -E '^(name|node-id) ' imported/estate.toml
 #> node-id = 4
 
 ## Where some ids are in no file, the others stay only if they are the positions of their nodes
+# Tier: thorough
 printf 'Name,State,OwnerNode\nSales,Online,N3\n' > roles.csv
 printf 'Name,Id,State\nN1,1,Up\nN2,2,Up\n' > first-two.csv
 callboard import first-two.csv roles.csv -o kept | head -1
@@ -239,6 +246,7 @@ grep -E '^(name|nodes|role|subnet) ' imported/estate.toml
 #> subnet = "West"
 
 ## The members of a network are unknown while a node has no adapter in any file, or the network has none
+# Tier: thorough
 printf 'Name,Id,State\nN1,1,Up\nN2,2,Up\n' > nodes.csv
 printf 'Name,State,Metric,Role\nLAN,Up,70000,3\nSpare,Up,30000,1\n' > networks.csv
 printf 'Node,Network\nN1,LAN\n' > first.csv
@@ -271,6 +279,7 @@ sed -n '/^\[\[network/,/^$/p' all/estate.toml
 #>
 
 ## A list of adapters, or one of networks, tells which networks there are
+# Tier: thorough
 printf 'Node,Network\nN1,LAN\n' > adapters.csv
 callboard import adapters.csv -o adapters | head -1
 #> IMPORTED, WITH GAPS  a cluster: 1 node
@@ -286,6 +295,7 @@ grep -e '^name' -e '^unknown.*windows-server' networks/estate.toml
 #> name = "LAN"
 
 ## A node may list its own networks and its site
+# Tier: thorough
 cat > nodes.txt <<'END'
 Name        : N1
 NodeWeight  : 1
@@ -309,6 +319,7 @@ grep -E '^(name|nodes|site) ' imported/estate.toml
 #> name = "N2"
 
 ## The site of a node is found above its chassis and its rack, and a rack is no site
+# Tier: thorough
 cat > domains.csv <<'END'
 Name,Id,State
 N1,1,Up
@@ -330,6 +341,7 @@ grep -E '^(name|site) ' imported/estate.toml
 #> name = "N2"
 
 ## A cluster may have 256 nodes and no more
+# Tier: thorough
 nodes() { echo Name,State,NodeWeight; seq -f 'N%g,Up,1' "$1"; }
 nodes 256 > most.csv
 callboard import most.csv -o most | head -1

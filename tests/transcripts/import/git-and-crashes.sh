@@ -1,7 +1,7 @@
-# Tier: thorough
 # An import folder after git has converted its line ends, and after an import was killed.
 
 ## Other line ends are no edit
+# Tier: thorough
 ssis() { collected N1 "$1" "\"Exists\": \"True\", \"Content\": \"<$2>\\n</$2>\\n\"" S > n1.json; callboard import n1.json -o prod | labelled Warning Exit; }
 ssis 2026-03-01 march
 sed -i 's/$/\r/' prod/estate.toml prod/last-import.state prod/files/*
@@ -11,6 +11,7 @@ cat prod/files/*
 #> </april>
 
 ## A file that stays against the export is an import warning, until it agrees or is accepted for this export
+# Tier: thorough
 ssis() { collected N1 "$1" "\"Exists\": \"True\", \"Content\": \"<$2/>\"" S > n1.json; callboard import n1.json -o prod > log; grep '^text' prod/estate.toml || echo none; }
 ssis 2026-03-01 march
 #> none
@@ -27,6 +28,7 @@ ssis 2026-05-01 may
 #> none
 
 ## An edited value leaves the verdict open once the export changes beneath it
+# Tier: thorough
 printf 'Name,State,Id,BuildNumber\nN1,Up,1,17763\n' > nodes.csv; callboard import nodes.csv -o prod > log
 warnings() { grep -E '^(text|could-decide) ' prod/estate.toml || echo none; }
 delay() { printf 'Name,SameSubnetDelay\nC1,%s\n' "$1" > cluster.csv; callboard import cluster.csv -o prod > log; warnings; }
@@ -44,6 +46,7 @@ delay 1500
 #> none
 
 ## The next import finishes one that was killed between two files, and keeps a later edit
+# Tier: thorough
 week() { printf 'Name,SameSubnetDelay\nC1,%s\n' "$1" > cluster.csv; }
 nodes() { printf 'Name,State,Id,BuildNumber\nN1,Up,1,17763\n' > nodes.csv; }
 entry() { printf '{"name": "%s", "old": "%s", "new": "%s"}' "$1" "$(tr -d '\r' < "prod/$1" | sha256sum | cut -c 1-64 | tr a-f A-F | basenc -d --base16 | base64)" "$(base64 -w 0 "whole/$1")"; }

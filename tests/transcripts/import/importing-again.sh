@@ -19,6 +19,7 @@ sed -n '/^\[cluster/,/^$/p' imported/estate.toml
 #>
 
 ## A table goes when it has nothing left to say
+# Tier: thorough
 printf 'Name,Id,State\nN1,1,Up\n' > nodes.csv
 printf 'Cluster : PROD\nQuorumResource :\n' > quorum.txt
 callboard import nodes.csv | head -1
@@ -41,6 +42,7 @@ sed 1d imported/estate.toml
 #> # Checked by Jo.
 
 ## What is unknown follows the new files, but what people struck out or added stays so
+# Tier: thorough
 printf 'Name,OwnerGroup,ResourceType\nDisk,Sales,Physical Disk\n' > march.csv
 printf 'Name,State,OwnerGroup,PendingTimeout\nDisk,Online,Sales,180000\n' > april.csv
 callboard import march.csv | head -1
@@ -59,6 +61,7 @@ sed -n '/^\[\[resource/,$p' imported/estate.toml
 #> pending-timeout = 180000
 
 ## A list of what is unknown stays as people wrote it while the files change nothing in it
+# Tier: thorough
 printf 'Name,State,OwnerNode\nSales,Online,N1\n' > roles.csv
 callboard import roles.csv | head -1
 #> IMPORTED, WITH GAPS  a cluster: 1 node and 1 role
@@ -69,6 +72,7 @@ tail -1 imported/estate.toml
 #> unknown = ["preferred-owners", "anti-affinity-class-names"] # ask Jo
 
 ## Nothing becomes unknown in the tables of an estate that people wrote, only in those that the import adds
+# Tier: thorough
 mkdir prod
 cat > prod/estate.toml <<'END'
 windows-server = "2019"
@@ -106,6 +110,7 @@ cat prod/estate.toml
 #> unknown = ["quorum-resource"]
 
 ## A role goes when a file of collect.ps1 lacks it, unless people have changed it
+# Tier: thorough
 collected() { printf '{ "schema": "collected/1", "groups": [%s] }\n' "$1"; }
 collected '{ "Name": "Edited" }, { "Name": "Gone" }, { "Name": "Kept" }, { "Name": "Struck" }' > march.json
 collected '{ "Name": "Kept" }, { "Name": "Struck" }' > april.json
@@ -127,6 +132,7 @@ sed -n '/^\[\[group/,$p' imported/estate.toml | grep -E '^(name|priority|owner-n
 #> name = "Planned"
 
 ## Files that describe no cluster add to the estate that is there, which forgets nothing
+# Tier: thorough
 cat > n1.json <<'END'
 { "schema": "collected/1",
   "nodes": [{ "Name": "N1", "Id": "1" }], "networks": [], "resources": [], "checkpoints": [] }
@@ -152,6 +158,7 @@ diff before.toml imported/estate.toml
 #> > unknown = ["file", "node-weight", "service", "state"]
 
 ## Accounts alone add to an estate that people wrote
+# Tier: thorough
 mkdir prod
 printf 'windows-server = "2019"\n\n[[node]]\nname = "N1"\n' > prod/estate.toml
 printf 'SamAccountName,ServicePrincipalName\nsvc-sql,MSSQLSvc/sales:1433\n' > accounts.csv
@@ -199,6 +206,7 @@ for node in n1 n2; do iconv -f UTF-16 -t UTF-8 imported/files/of-$node.reg | tr 
 #> @="S:\\SSIS\\140.xml"
 
 ## A node that has gone from the cluster does not give its name to a file
+# Tier: thorough
 collected() { printf '{ "schema": "collected/1", "nodes": [%s] }\n' "$1"; }
 collected '{ "Name": "N1", "Id": "1" }, { "Name": "N2", "Id": "2" }' > march.json
 collected '{ "Name": "N1", "Id": "1" }' > april.json
@@ -210,6 +218,7 @@ for file in march.json april.json N2.txt; do callboard import $file | labelled V
 #> Warning  N2.txt:1: the file does not say which node it is from; name it after the node, or add --node NAME
 
 ## A file beside the estate follows the export until people change it
+# Tier: thorough
 collected() {
     printf '{ "schema": "collected/1", "computer": [{ "Name": "N1" }], "nodes": [{ "Name": "N1", "Id": "1" }],\n'
     printf '  "ssis_files": [{ "Path": "C:\\\\SSIS\\\\ssis.xml", "Exists": "True", "Content": "<%s/>\\n" }] }\n' "$1"
@@ -228,6 +237,7 @@ again may
 #> <may/>
 
 ## The tables of a new node stay together, wherever people have moved the others
+# Tier: thorough
 collected() {
     printf '{ "schema": "collected/1", "computer": [{ "Name": "%s" }], "groups": [{ "Name": "Sales" }],\n' "$1"
     printf '  "services": [{ "Name": "On-%s", "StartMode": "Auto" }] }\n' "$1"
@@ -248,6 +258,7 @@ grep -A1 '^\[\[' imported/estate.toml | grep -v '^--' | paste - -
 #> [[node.service]]	name = "On-N1"
 
 ## A newly measured time brings its own line of the log, unless people wrote a comment there
+# Tier: thorough
 printf 'Name,OwnerGroup,ResourceType\nData,Sales,Physical Disk\nLogs,Sales,Physical Disk\n' > resources.csv
 log() {
     for disk in Data Logs; do
@@ -267,6 +278,7 @@ grep ^online-time imported/estate.toml
 #> online-time = "5000ms" # slow since the new array
 
 ## An estate keeps the encoding and the line ends with which it was saved
+# Tier: thorough
 printf 'Name,Id,State\nN1,1,Up\n' > first.csv
 printf 'Name,Id,State\nN2,2,Up\n' > second.csv
 callboard import first.csv -o unix | head -1
@@ -281,6 +293,7 @@ as_powershell_saves < unix/estate.toml | cmp - windows/estate.toml && echo 'the 
 #> the same but for the form
 
 ## A folder that holds another cluster is refused, also if people have renamed it in the estate
+# Tier: thorough
 printf 'Name : PROD\nSameSubnetDelay : 1000\n' > prod.txt
 printf 'Name : TEST\nSameSubnetDelay : 1000\n' > test.txt
 callboard import prod.txt | head -1
@@ -305,6 +318,7 @@ callboard import nodes.csv -o broken
 #> [exit 2]
 
 ## An id in a new file is resolved by what an earlier file has said
+# Tier: thorough
 printf 'Name,Id,State\nN1,1,Up\n' > nodes.csv
 printf 'SamAccountName : svc-ssis\nSID : S-1-5-21-1-2-3-1101\n' > first.txt
 printf 'SamAccountName : svc-sql\nPrincipalsAllowedToDelegateToAccount : {S-1-5-21-1-2-3-1101}\n' > second.txt
@@ -341,6 +355,7 @@ callboard validate imported/estate.toml | head -1
 #> 1 WARNING  in imported/estate.toml
 
 ## A folder is not shared by clusters without names, and a file of no known format does not count as imported
+# Tier: thorough
 printf 'Name,Id,State\nP1,1,Up\nP2,2,Up\n' > prod.csv
 sed 's/P/T/' prod.csv > test.csv
 callboard import prod.csv | head -1

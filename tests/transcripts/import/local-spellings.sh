@@ -1,6 +1,7 @@
 # Dates and numbers as spreadsheets and local settings write them. Each is read, or its column is named.
 
 ## A lag is the same in each spelling of its dates
+# Tier: thorough
 lag_with() { respelled "$1" && callboard import respelled -o prod | labelled Warning Exit; grep ^estimated-data-loss prod/estate.toml; rm -r prod; }
 lag_with '\1-\2-\3T\4:\5:\6'
 #> estimated-data-loss = 2398
@@ -35,6 +36,7 @@ callboard import respelled -o prod | labelled Warning
 #>          respelled/n1.txt:42: `fact_detail` of WAS_READ was not read, because its day and month could be swapped; import the file as it was first written, with whole columns
 
 ## Each number column is read with grouping and decimals, and is named if it is damaged
+# Tier: thorough
 respelled '\1-\2-\3T\4:\5:\6'
 callboard import respelled -o plain > log
 sed -i 's/\t30000\t/\t30.000,00\t/; s/\t1433\t/\t1 433\t/; s/\t20348/\t20,348/; s/\t10\t/\t10,0\t/' respelled/*

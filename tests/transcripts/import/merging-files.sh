@@ -1,7 +1,7 @@
-# Tier: thorough
 # How `import` tells what an object is, reads its values, and makes one cluster of several files.
 
 ## A value on which files disagree is unknown, and the difference is told once
+# Tier: thorough
 printf 'Name,State,OwnerNode\nSales,Online,N1\n' > roles.csv
 cat > resources.csv <<'END'
 Name,State,OwnerGroup,OwnerNode,ResourceType
@@ -16,6 +16,7 @@ grep '^[a-z].*owner-node' imported/estate.toml
 #> text = "`owner-node` of `Sales` is \"N2\" here, but \"N1\" at roles.csv:2, and it is not known which is newer; import only the newer file"
 
 ## The newest file of collect.ps1 wins, whatever its time zone and its place on the command line
+# Tier: thorough
 collected() {
     printf '{ "schema": "collected/1", "computer": [{ "Name": "%s", "Time": "%s" }],\n' "$1" "$2"
     printf '  "groups": [{ "Name": "Sales", "OwnerNode": "%s" }] }\n' "$1"
@@ -27,6 +28,7 @@ callboard import older.json newer.json | labelled Verdict Warning Note Assumed S
 #> Warning  older.json:2: `owner-node` of `Sales` is "N1" here, but "N2" at newer.json:2, which the estate has
 
 ## Files agree whatever their case, their order of a set, and their way to write a name or a list
+# Tier: thorough
 cat > first.json <<'END'
 [{ "Name": "Sales", "OwnerNode": "N1", "PreferredSite": ["Paris"], "AntiAffinityClassNames": ["Big SQL", "ETL", "ETL"],
    "PreferredOwners": ["N2.corp.example, N1"] }]
@@ -118,6 +120,7 @@ sed -n '/^\[\[group/,$p' imported/estate.toml
 #> unknown = ["anti-affinity-class-names", "preferred-owners"]
 
 ## A table with a cut name does not list all resources
+# Tier: thorough
 cat > resources.txt <<'END'
 Name          State  OwnerGroup ResourceType
 ----          -----  ---------- ------------
@@ -131,12 +134,14 @@ grep -m1 ^unknown imported/estate.toml
 #> unknown = ["checkpoint", "directory", "network", "node", "resource", "windows-server"]
 
 ## A question mark in a name may be a letter that the export has lost
+# Tier: thorough
 printf 'Name,State,OwnerNode\nB?ro,Online,N1\nK?che,Online,N1\n' > roles.csv
 callboard import roles.csv | labelled Verdict Warning Note Assumed Skipped
 #> IMPORTED, WITH GAPS  a cluster: 1 node and 2 roles
 #> Warning  roles.csv:2: a name has `?`: the export may have lost a letter; export with -Encoding UTF8
 
 ## A private property that is called like a common one does not replace it
+# Tier: thorough
 cat > cluster.csv <<'END'
 Name,OwnerGroup,ResourceType
 Loader,Sales,Generic Service
@@ -272,6 +277,7 @@ callboard import cluster.txt --show not-understood | grep '^  [^ ]'
 #>   cluster.txt:12: owners that may be a role's or a resource's; keep the command above them
 
 ## A row is no heading, even if its names are those of columns
+# Tier: thorough
 cat > cluster.csv <<'END'
 Name,OwnerGroup,State
 Network,Cluster,Online
@@ -322,6 +328,7 @@ grep ^name imported/estate.toml
 #> name = "svc-sql"
 
 ## A file that cannot be read stops the import if it was typed, and is a finding if it only lay in a folder
+# Tier: thorough
 mkdir exports
 printf 'Name,Id,State\nN1,1,Up\n' > exports/nodes.csv
 echo '[{ "Name": "Sales", "OwnerNode":' > exports/roles.json
@@ -333,6 +340,7 @@ callboard import exports | labelled Verdict Warning Note Assumed Skipped
 #> Warning  exports/roles.json: it was not read: the JSON is damaged or cut off at line 2
 
 ## One known file is enough for the exit code 0
+# Tier: thorough
 printf 'Name,Id,State\nN1,1,Up\n' > nodes.csv
 echo 'Ask Jo about the second node.' > notes.txt
 callboard import nodes.csv notes.txt | labelled Verdict Warning Exit
@@ -344,12 +352,14 @@ callboard import notes.txt -o other | labelled Verdict Warning Exit
 #> [exit 2]
 
 ## Of one file, 50,000 lines that are not understood are listed and the rest is counted
+# Tier: thorough
 { printf 'Name : N1\nNodeWeight : 1\n\n'; yes . | head -50002; } > noisy.txt
 callboard import noisy.txt --show not-understood | grep '^  noisy' | tail -2
 #>   noisy.txt:50003: a line outside any table or list
 #>   noisy.txt: further lines: 2
 
 ## In the JSON of a script, the key above an object tells what it is
+# Tier: thorough
 cat > inventory.json <<'END'
 { "Clusters": [{ "Name": "PROD" }],
   "ClusterGroups": [{ "Name": "Sales", "OwnerNode": "N1" }],
@@ -360,6 +370,7 @@ callboard import inventory.json --show not-understood | grep -e ^IMPORTED -e '^ 
 #>   inventory.json:3: an object of no kind that an estate has
 
 ## A name after -Cluster that only a role has is that of a cluster, and one that a node has is not
+# Tier: thorough
 cat > cluster.txt <<'END'
 PS C:\> Get-ClusterNode -Cluster N1
 Name ID State
@@ -374,6 +385,7 @@ callboard import cluster.txt | head -1
 #> IMPORTED, WITH GAPS  cluster SALES: 1 node and 1 role
 
 ## An empty dependency expression says that there is none, but an empty name names nothing
+# Tier: thorough
 cat > cluster.csv <<'END'
 Name,State,OwnerGroup,ResourceType
 Loader,Online,Sales,Generic Application
@@ -389,6 +401,7 @@ tail -1 imported/estate.toml
 #> unknown = ["possible-owners", "restart-action"]
 
 ## The node on which collect.ps1 ran is no list of the nodes
+# Tier: thorough
 echo '{ "schema": "collected/1", "computer": [{ "Name": "N1" }], "groups": [{ "Name": "Sales" }] }' > n1.json
 callboard import n1.json | head -1
 #> IMPORTED, WITH GAPS  a cluster: 1 node and 1 role
@@ -396,6 +409,7 @@ grep -m1 ^unknown imported/estate.toml
 #> unknown = ["checkpoint", "directory", "network", "node", "resource", "windows-server"]
 
 ## A node that is only named as an owner gives its name to a file
+# Tier: thorough
 printf 'Name,State,OwnerNode\nSales,Online,N1\n' > roles.csv
 printf 'Name : Spooler\nStartType : Manual\n' > N1.txt
 callboard import roles.csv N1.txt | labelled Verdict Warning Note Assumed Skipped
@@ -406,6 +420,7 @@ grep -A2 node.service imported/estate.toml
 #> start-type = "Manual"
 
 ## No plan is applied while the fresh exports disagree
+# Tier: thorough
 mkdir exports
 printf 'Name,Id,State,BuildNumber\nN1,1,Up,17763\nN2,2,Up,17763\n' > exports/nodes.csv
 printf 'Name,State,OwnerNode,Priority\nSales,Online,N1,2000\n' > exports/monday.csv

@@ -1,4 +1,3 @@
-# Tier: thorough
 # Files of collect.ps1 from different days: what has changed or gone since is as the newest says.
 
 ## Files that people described stay when the export finds one missing
@@ -27,6 +26,7 @@ callboard import march.json -o again | labelled Warning; grep -e Removed -e Adde
 #> name = "Removed"
 
 ## Of two copies of a file on a clustered disk, the newest counts
+# Tier: thorough
 collected N1 2026-03-01 '"Exists": "True", "Content": "<old/>"' S > march.json
 collected N2 2026-04-01 '"Exists": "True", "Content": "<new/>"' S > april.json
 callboard import march.json april.json -o together | labelled Warning; cat together/files/* && echo
@@ -43,6 +43,7 @@ callboard import march.json deleted.json -o deleted | head -1; grep -e '^looked-
 #> looked-for = ['S:\ssis.xml']
 
 ## A drive letter or a site that has gone in a new file of collect.ps1 goes from the estate
+# Tier: thorough
 collected N1 2026-03-01 '"Exists": "True", "Content": "<a/>"' S > march.json
 collected N1 2026-04-01 '"Exists": "True", "Content": "<a/>"' T > april.json
 callboard import march.json | head -1; callboard import april.json | labelled Warning

@@ -1,6 +1,7 @@
 # `import` of accounts without a cluster, and the rules for SPNs.
 
 ## Accounts alone make an estate with only a directory
+# Tier: thorough
 printf 'SamAccountName,ServicePrincipalName\nsvc-sql,MSSQLSvc/sql.corp.example:1433\n' > accounts.csv
 callboard import accounts.csv | head -1
 sed 1d imported/estate.toml
@@ -71,6 +72,7 @@ callboard import setspn.txt -o shop | labelled Warning | wc -l; grep MSSQLSvc sh
 #> 0
 #> service-principal-name = ["MSSQLSvc/db1.corp.example:1500"]
 ## Without its command, `setspn` gives only a common name
+# Tier: thorough
 printf 'Registered ServicePrincipalNames for CN=SQL Service,DC=corp,DC=example:\n\tMSSQLSvc/db1:1433\n' > setspn.txt
 callboard import setspn.txt | grep CN
 
@@ -168,6 +170,7 @@ callboard import all.csv -o shop > /dev/null; grep ^name shop/estate.toml
 #> name = "user7"
 
 ## An imported SPN on another account is found for a service, whose computer may be written without its dollar sign
+# Tier: thorough
 mkdir shop
 cat > shop/estate.toml <<'END'
 directory = { domain = "corp.example", account = [{ name = "WEB1", ms-ds-allowed-to-delegate-to = ["MSSQLSvc/DB1.corp.example:1433"] }] }

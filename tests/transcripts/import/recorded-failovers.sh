@@ -1,6 +1,7 @@
 # What a cluster.log adds: the measured times of resources, and a scenario for the last move of a role.
 
 ## A resource gets the time that was measured, or the range of several, and a stranger's time is listed
+# Tier: thorough
 printf 'Name,State,OwnerGroup,ResourceType\nDisk,Online,Sales,Physical Disk\n' > resources.csv
 sed 's|^|00000e1c.00001a40::2026/03/14-|' > N1_cluster.log <<'END'
 09:00:00.000 INFO  [RCM] TransitionToState(Disk) Offline-->OnlineCallIssued.
@@ -118,6 +119,7 @@ sed -n '/^\[\[change/,/^validate/p' imported/failover-*.toml
 #> validate = []
 
 ## A move without a start on the new node gets no scenario
+# Tier: thorough
 printf 'Name,Id,State,BuildNumber\nN1,1,Up,17763\nN2,2,Up,17763\n' > nodes.csv
 printf 'Name,State,OwnerGroup,OwnerNode,ResourceType\nDisk,Online,Sales,N2,Physical Disk\n' > resources.csv
 sed 's|^|00000e1c.00001a40::2026/03/14-|' > N1_cluster.log <<'END'
@@ -152,6 +154,7 @@ callboard run imported/failover-*.toml | grep -e ^FAIL -e exit
 #> [exit 1]
 
 ## Roles with similar names that move in the same second get a scenario each, and a move in two logs gets one
+# Tier: thorough
 cat > cluster.csv <<'END'
 Name,Id,State,BuildNumber
 N1,1,Up,17763

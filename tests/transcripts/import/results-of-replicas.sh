@@ -27,6 +27,7 @@ compare r
 #> unknown = ["needed"]
 
 ## The result of one replica shows a fix, and a later one a loss; an edit stays
+# Tier: thorough
 pair r
 compare r
 sed -i 's/^name = "CLU1"/& # ours/' prod/estate.toml
@@ -43,6 +44,7 @@ grep -c ours prod/estate.toml
 #> 2
 
 ## The folder of an earlier version takes the result of one replica, and says what it can't compare
+# Tier: thorough
 pair r
 compare r > /dev/null
 sed -i 's/,"listings":.*/}/' prod/last-import.state
@@ -86,6 +88,7 @@ compare r
 #> unknown = ["needed"]
 
 ## A sysadmin that works in a database is needed without a user
+# Tier: thorough
 pair r
 sed -i '/billing/s/HAS_USER/HAS_ADMIN_SESSION/' r/n1.txt
 compare r
@@ -109,6 +112,7 @@ compare r
 #> no difference
 
 ## The case of a login matters only on a case-sensitive instance
+# Tier: thorough
 pair r
 with_login Billing_App < r/n2.txt > n2.txt
 compare r/n1.txt n2.txt
@@ -120,6 +124,7 @@ compare n2.txt
 #> missing-on = ["N2"]
 
 ## A server is compared whatever its @@SERVERNAME is
+# Tier: thorough
 for name in TEMPLATE N1 NULL; do
     rm -rf r prod && pair r
     sed -i -E "s/^N2(\t(HAS_|WAS_|N2\t16))/$name\1/" r/n2.txt
@@ -136,6 +141,7 @@ done
 #> missing-on = ["N2"]
 
 ## Rows that fit no replica are reported
+# Tier: thorough
 pair r
 sed -i -n 's/^N2\(\t[HW]AS_\)/OLD\1/p' r/n2.txt
 compare r
@@ -186,6 +192,7 @@ compare r/n1.txt
 #> missing-on = ["N2"]
 
 ## A replica that was not read is neither better nor worse, and the report names it
+# Tier: thorough
 pair before && pair unread && pair fixed
 rm unread/n2.txt
 with_login < before/n2.txt > fixed/n2.txt

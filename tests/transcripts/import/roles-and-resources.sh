@@ -1,7 +1,7 @@
-# Tier: thorough
 # What `import` writes of roles, their resources, and what refers to them.
 
 ## Resources are written role by role, and a type that callboard does not know is named
+# Tier: thorough
 cat > resources.csv <<'END'
 Name,State,OwnerGroup,ResourceType
 Archive,Online,Sales,Acme Archiver
@@ -41,6 +41,7 @@ sed -n '/^\[\[group/,$p' imported/estate.toml
 #> unknown = ["depends-on", "possible-owners", "restart-action"]
 
 ## What is said of a resource whose role is in no file is listed, and the list of resources stays open
+# Tier: thorough
 cat > cluster.csv <<'END'
 Name,State,OwnerGroup,ResourceType
 Disk,Online,Sales,Physical Disk
@@ -78,6 +79,7 @@ callboard import part.reg --show not-understood | grep Loader
 #>   part.reg:5: `restart-threshold = 3` of the resource `Loader`, whose role is in no file; add the output of Get-ClusterResource
 
 ## The core group of a German server is found by its type, or by its witness, and keeps its real name
+# Tier: thorough
 printf 'Name,State,GroupType\nAblage,Online,FileServer\nClustergruppe,Online,Cluster\n' > roles.csv
 callboard import roles.csv -o by-type | head -1
 #> IMPORTED, WITH GAPS  a cluster: 1 role
@@ -105,6 +107,7 @@ sed -n '/^\[\[group/,$p' by-witness/estate.toml | grep -E '^(name|real-name|grou
 #> group = "Cluster Group"
 
 ## No role is renamed where one is called Cluster Group already
+# Tier: thorough
 cat > resources.csv <<'END'
 Name,State,OwnerGroup,ResourceType
 Cluster Name,Online,Cluster Group,Network Name
@@ -121,6 +124,7 @@ grep -E '^(name|real-name|group) ' imported/estate.toml
 #> group = "Leftovers"
 
 ## An offline role is meant to stay so, unless its file says otherwise
+# Tier: thorough
 cat > roles.csv <<'END'
 Name,State,OwnerNode,PersistentState
 Retired,Offline,N1,
@@ -138,6 +142,7 @@ grep -E '^(name|persistent-state) ' imported/estate.toml
 #> persistent-state = 1
 
 ## Without its state, a resource is offline only if it is meant to be
+# Tier: thorough
 cat > resources.csv <<'END'
 Name,OwnerGroup,ResourceType,PersistentState
 Retired,Sales,Generic Application,0
@@ -162,6 +167,7 @@ sed -n '/^\[\[resource/,$p' imported/estate.toml
 #> unknown = ["depends-on", "possible-owners", "restart-action", "state"]
 
 ## An offline address is meant to run if a name that is online may depend on it
+# Tier: thorough
 cat > cluster.csv <<'END'
 Name,State,OwnerGroup,ResourceType,PersistentState
 Listener,Online,Sales,Network Name,
@@ -197,6 +203,7 @@ sed -n '/^\[\[resource/,$p' imported/estate.toml | grep -E '^(name|persistent-st
 #> name = "Web Name"
 
 ## Possible owners are left out where they are all nodes, but only if a file lists the nodes
+# Tier: thorough
 cat > owners.txt <<'END'
 PS C:\> Get-ClusterResource | ConvertTo-Csv
 Name,State,OwnerGroup,ResourceType
@@ -226,6 +233,7 @@ sed -n '/^\[\[resource/,$p' both/estate.toml
 #> unknown = ["depends-on", "restart-action", "volumes"]
 
 ## The services of a clustered instance are not those of a node, and give the instance its account
+# Tier: thorough
 cat > n1.json <<'END'
 { "schema": "collected/1",
   "computer": [{ "Name": "N1" }],
@@ -301,6 +309,7 @@ sed -n '/^\[\[group/,$p' imported/estate.toml
 #> unknown = ["depends-on", "lease-timeout", "possible-owners", "restart-action"]
 
 ## The four columns of release 0.1.0 give replicas, whose modes decide whether the group fails over
+# Tier: thorough
 cat > replicas.csv <<'END'
 name,replica_server_name,availability_mode_desc,failover_mode_desc
 Orders,N1\SQL,SYNCHRONOUS_COMMIT,AUTOMATIC
@@ -343,6 +352,7 @@ grep possible-owners imported/estate.toml
 #> unknown = ["depends-on", "lease-timeout", "possible-owners", "restart-action"]
 
 ## A resource type is written only if it is in use and has an unusual value
+# Tier: thorough
 cat > n1.json <<'END'
 { "schema": "collected/1",
   "resources": [
@@ -394,6 +404,7 @@ sed -n '/^\[\[group-set/,$p' imported/estate.toml
 #> groups = ["Sales DB", "Web"]
 
 ## The volumes of a disk are its letters and mount points, and never the path of a volume without a letter
+# Tier: thorough
 cat > disks.csv <<'END'
 Name,State,OwnerGroup,ResourceType
 Data,Online,Sales,Physical Disk
@@ -451,6 +462,7 @@ sed -n -e '/^\[cluster/,/^$/p' -e '/^\[\[resource/,$p' imported/estate.toml
 #> text = "the parts that the collector did not run: quorum, networks, network_interfaces, possible_owners, checkpoints, parameters, shared_volumes, volumes, computer, services, accounts; `callboard import --collector` writes the whole script"
 
 ## A mistake of the cluster itself stays in the estate, where validate finds it
+# Tier: thorough
 cat > cluster.csv <<'END'
 Name,Id,State,BuildNumber
 N1,1,Up,17763

@@ -1,6 +1,7 @@
 # Where `import` puts the registry of a node, the configuration files of SSIS and their folders.
 
 ## The registry of a node is written again key by key, with its default values, texts and numbers
+# Tier: thorough
 printf 'Name,Id,State\nN1,1,Up\nN2,2,Up\n' > nodes.csv
 cat > N1.reg <<'END'
 Windows Registry Editor Version 5.00
@@ -36,6 +37,7 @@ iconv -f UTF-16 -t UTF-8 imported/files/of-n1.reg | tr -d '\r'
 #> "SP"=dword:0000001a
 
 ## A node on which collect.ps1 found no entry of SSIS has an empty registry, and not an unknown one
+# Tier: thorough
 cat > n1.json <<'END'
 { "schema": "collected/1",
   "nodes": [{ "Name": "SQL_N1", "Id": "1" }, { "Name": "SQL_N2", "Id": "2" }],
@@ -60,6 +62,7 @@ iconv -f UTF-16 -t UTF-8 imported/files/* | tr -d '\r'
 #> Windows Registry Editor Version 5.00
 
 ## A registry export belongs to the node that it or its folder is named after, or else to that of --node
+# Tier: thorough
 printf 'Name,Id,State\nN1,1,Up\nN2,2,Up\n' > nodes.csv
 mkdir -p N2/old
 cat > ssis.reg <<'END'
@@ -121,6 +124,7 @@ grep . imported/files/*
 #> imported/files/of-n1.ini.xml:<local/>
 
 ## Only C: is surely a node's own drive while a clustered disk may have any other letter
+# Tier: thorough
 collected() {
     cat <<END
 { "schema": "collected/1",
@@ -144,6 +148,7 @@ done
 #> path = 'C:\SSIS'
 
 ## A file that is not found is missing only if the node could have seen it
+# Tier: thorough
 cat > n1.json <<'END'
 { "schema": "collected/1",
   "computer": [{ "Name": "N1" }],
@@ -229,6 +234,7 @@ sed -n '/^\[\[node.f/,$p' imported/estate.toml
 #> path = 'C:\Shut'
 
 ## A configuration file by itself lies where the registry of its node says, or where all registries agree
+# Tier: thorough
 printf 'Name,Id,State\nN1,1,Up\nN2,2,Up\nN3,3,Up\n' > nodes.csv
 registry() {
     printf '%s\n' 'Windows Registry Editor Version 5.00' \
@@ -257,6 +263,7 @@ place N3.reg
 #> Warning  MsDtsSrvr.ini.xml:1: no file says on which node or disk `MsDtsSrvr.ini.xml` lies; run collect.ps1 on the node that owns SSIS
 
 ## The name of a copy has at most 60 characters of the name of its disk
+# Tier: thorough
 cat > n1.json <<'END'
 { "schema": "collected/1",
   "resources": [{ "Name": "Packages and configuration of the nightly loads for Europe and Africa",

@@ -1,5 +1,5 @@
-# Tier: thorough
 ## A fault that the cluster survives has its outage, the risk that stays, and one next step
+# Tier: thorough
 callboard what-if shipped:k2d lose N2
 #> YES, BUT  the cluster survives when N2 loses power only if nothing else fails
 #>
@@ -12,6 +12,7 @@ callboard what-if shipped:k2d lose N2
 #> Simulated from shipped:ssis-own-role; your cluster was not touched. Assumed: 1 default value. More: -v
 
 ## A patch has the steps around it, and the statement of its failover on a line of its own
+# Tier: thorough
 callboard what-if shipped:two-data-centers patch
 #> YES, BUT  you can start a rolling patch of N3, N2 and N1 only if nothing else fails
 #>
@@ -34,6 +35,7 @@ callboard what-if shipped:two-data-centers patch
 #> Simulated from shipped:two-data-centers; your cluster was not touched. Assumed: 11 default values. More: -v
 
 ## A forced failover has its warning about data, and its steps in order
+# Tier: thorough
 callboard what-if shipped:two-data-centers lose Main
 #> NO  the cluster does not survive if site Main loses power (N1 and N2 together)
 #>
@@ -72,6 +74,7 @@ callboard what-if shipped:contoso patch SQL1
 #> Simulated from shipped:contoso; your cluster was not touched. Assumed: 13 default values. More: -v
 
 ## A report has each problem once with its cause and its fix, the data at risk, and what else was tried
+# Tier: thorough
 callboard report shipped:contoso
 #> FIX NEEDED  Contoso does not survive the loss of SQL1
 #>
@@ -97,6 +100,7 @@ callboard report shipped:contoso
 #> Wrote contoso.html; open it in a browser.
 
 ## A healthy cluster has nothing to fix
+# Tier: thorough
 callboard report shipped:replica-pair
 #> NOTHING TO FIX  "Replica pair" survives the loss of any one server or the witness
 #>
@@ -114,6 +118,7 @@ callboard report shipped:replica-pair
 #> Wrote replica-pair.html; open it in a browser.
 
 ## A closed gate has its reason as the problem, apart from the warnings
+# Tier: thorough
 callboard plan shipped:contoso --change patch | sed '/^# /,/^$/d'
 #> NOT READY  blocked by a safety check; do not run this plan
 #>
@@ -173,6 +178,7 @@ callboard what-if prod lose ALMA1
 #> Simulated from prod/estate.toml, read on 2026-03-14; your cluster was not touched. Assumed: 14 default values. More: -v
 
 ## Notes are only counted beside errors, and the reason of an accepted finding is said once
+# Tier: thorough
 callboard validate shipped:contoso | cut -c 1-100
 #> 2 ERRORS  in shipped:contoso; -v adds 6 notes
 #>
@@ -190,6 +196,7 @@ callboard validate shipped:contoso --ignore SSIS | without_next | grep -A 1 CLU0
 #> Accepted the branch is for disasters only, and quorum is forced there by hand
 
 ## A chain that fails has its path, its cause, and its fix as numbered steps
+# Tier: thorough
 callboard example iis-to-sql-server -o my.toml > /dev/null
 callboard hop my.toml
 #> FAILS AT HOP 2  WEB1 cannot pass the user's credentials to DB1 (double hop), so Anna reaches Orders as NT AUTHORITY\ANONYMOUS LOGON
@@ -242,6 +249,7 @@ callboard explain shipped:logs
 #> Read 28 lines; your cluster was not touched. More: -v
 
 ## The brief format has the verdict, the reason, the warning about data and the next step
+# Tier: thorough
 callboard what-if shipped:two-data-centers lose Main --format brief
 #> no: the cluster does not survive if site Main loses power (N1 and N2 together)
 #> Problem  the whole cluster stops: role Orders stays offline until you act
@@ -268,6 +276,7 @@ callboard what-if shipped:k2d lose N2 --format brief
 #> Wrote lose.html; open it in a browser.
 
 ## The commands of the next step of a plan lead to its script, and the stored plan has no unhashed lines
+# Tier: thorough
 callboard plan shipped:k2-before shipped:k2 | sed -n '/^Next/,$s/^ *callboard /callboard /p' > next.sh
 . ./next.sh | grep -e '^READY' -e '^WRITTEN'
 #> READY  10 steps, with an outage, can be rolled back
@@ -276,6 +285,7 @@ grep -c '"parts"' plan.json
 #> 0
 
 ## Renaming the servers changes only their names
+# Tier: thorough
 take scenarios/estates/two-data-centers.toml
 sed 's/N1/ALPHA/g; s/N2/BRAVO/g; s/N3/CHARLIE/g' two-data-centers.toml > named.toml
 callboard plan two-data-centers.toml --change patch | labelled Risk
@@ -284,6 +294,7 @@ callboard plan named.toml --change patch | labelled Risk
 #> Risk     While BRAVO is paused or down, Orders could stop working if ALPHA fails, and a forced failover could lose data. Likewise for ALPHA in place of BRAVO.
 
 ## A service that starts at boot on every node is one cause
+# Tier: thorough
 take scenarios/estates/ssis-own-role.toml scenarios/estates/k2 scenarios/estates/k2d
 sed -i 's/start-type = "Manual"/start-type = "Automatic"/' ssis-own-role.toml
 callboard validate ssis-own-role.toml | labelled Verdict Cause

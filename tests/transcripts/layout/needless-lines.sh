@@ -1,15 +1,16 @@
-# Tier: thorough
 ## A move of Available Storage is no outage
 callboard what-if shipped:erp.json node-power-off ERPDB01 | labelled Outage
 #> Outage   "SQL Server (MSSQLSERVER)" is offline for about 50 s, ERPDB01 -> ERPDB02
 
 ## A move of the cluster's own name is no outage, but a name that stays offline is reported
+# Tier: thorough
 callboard plan shipped:erp.json --change patch | labelled Outage
 #> Outage   "SQL Server" is offline for about 25 s
 callboard what-if shipped:erp.json offline 'Cluster Name' | labelled Problem
 #> Problem  the cluster can't be reached by its name: "Cluster Name" is offline
 
 ## A blocked plan leaves its steps to -v
+# Tier: thorough
 take scenarios/estates/ssis-same-role.toml scenarios/estates/k2
 sed 's/\["SQL Server", "Disk S"\]/["Disk S"]/' ssis-same-role.toml > new.toml
 callboard plan ssis-same-role.toml new.toml | grep -e READY -e INTERRUPTS
@@ -18,6 +19,7 @@ callboard plan ssis-same-role.toml new.toml -v | grep -c '^steps'
 #> 1
 
 ## What is broken in one role is no warning for the move of another
+# Tier: thorough
 take scenarios/estates/replica-pair.toml
 sed '/^replica-server-name = "N2"/a synchronization-state = "NOT SYNCHRONIZING"' replica-pair.toml > e.toml
 printf '%s\n' '[[group]]' 'name = "Web"' '[[resource]]' 'name = "App"' 'type = "Generic Application"' 'group = "Web"' >> e.toml
@@ -32,6 +34,7 @@ for event in 1135 1069; do callboard explain "event $event" -v | grep -ci 'repla
 #> 1
 
 ## A fix plan does not warn of what it fixes
+# Tier: thorough
 callboard plan shipped:contoso --change fix | labelled Verdict Fixes Warning
 #> READY  1 step, no outage, takes about 1 s, can be rolled back
 #> Fixes    "Import service" comes back on SQL2 with the wrong configuration if SQL1 fails; it misses a recovery objective
@@ -55,6 +58,7 @@ callboard explain ERRORLOG | labelled Try Note
 #>          often routine: Windows could not verify the login ("untrusted domain") (1 time, last at 2026-03-02 10:15:01)
 
 ## The fixes for an export say once how to get a file with keys
+# Tier: thorough
 take tests/fixtures/exports/alma.collected.json
 callboard validate alma.collected.json | labelled Note
 #> Note     if a fix sets a key, first turn the export into an estate file:

@@ -1,4 +1,3 @@
-# Tier: thorough
 # An answer says what happens to which object.
 
 ## A mistyped XML tag does not send the reader to the collector
@@ -8,10 +7,12 @@ callboard validate ssis-same-role.toml | labelled Note Unknown
 #> Note     2 more rules can run once the XML is valid
 
 ## A resource that the question takes offline is the cause
+# Tier: thorough
 callboard what-if shipped:ssis-same-role offline 'SQL Server' | labelled Cause
 #> Cause    you took "SQL Server" offline, and whatever depends on it stops too
 
 ## A paused node reads differently in each direction
+# Tier: thorough
 take scenarios/estates/ssis-same-role.toml scenarios/estates/k2
 sed '0,/name = "N2"/s//&\nstate = "Paused"/' ssis-same-role.toml > paused.toml
 callboard diff ssis-same-role.toml paused.toml | labelled Verdict
@@ -38,6 +39,7 @@ callboard sweep shipped:contoso | labelled Verdict Table
 #> ... and 10 more rows (-v)
 
 ## A report that must be cut keeps the failures that need a person
+# Tier: thorough
 callboard report shipped:contoso | labelled Table
 #> FAILURE                          RECOVERY                                                     DOWNTIME (RTO)  DATA LOSS (RPO)
 #> SQL1 is lost                     Online, but not working                                      until you act   none

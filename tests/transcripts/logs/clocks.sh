@@ -33,6 +33,7 @@ callboard explain . | grep -e ^2026 -e ^Time
 #> Time     2026-04-10, in local time of N1
 
 ## cluster.log tells where and when the role of a stalled primary went
+# Tier: thorough
 file a/ERRORLOG; start 01:00:00 N1; primary 01:00:09; leaves 14:06:00 'the lease has expired'; secondary 14:06:05
 file cluster.log; trace 13:00:01 '[RCM] move of group Sales from N1(1) to N2(2) of type MoveType::Failover is about to succeed'
 callboard explain . | without_next
@@ -74,6 +75,7 @@ told
 #> Time     2026-03-10, in local time of "SQLV1\A", UTC+01:00
 
 ## A translated restart is neither a crash nor "nothing"
+# Tier: thorough
 file a/ERRORLOG.1; head_at 01:00:00; line 02:00:00 'SQL Server wird beendet, weil das System heruntergefahren wird.'
 file a/ERRORLOG; head_at 02:05:00; line 02:05:01 "Starting up database 'master'."
 told
@@ -89,6 +91,7 @@ told
 #>          most lines of "./monitor.log" are in a format that callboard does not know
 
 ## A folder without logs, a missing folder and the keyword of a cause are told apart
+# Tier: thorough
 mkdir logs; callboard explain logs; callboard explain oldlogs; callboard explain admin-move | head -1
 #> error: cannot read `logs`: it is a folder without logs; put ERRORLOG, cluster.log or an export of the event log into it
 #> [exit 4]

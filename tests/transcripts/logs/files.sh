@@ -69,5 +69,6 @@ callboard explain empty/; callboard explain KDC_ERR_BADOPTION | head -1 | cut -c
 #> KNOWN  KDC_ERR_BADOPTION
 
 ## A scenario that quotes a log is still a scenario
+# Tier: thorough
 printf '# 2026-03-10 02:00:00.12 spid7s      Recovery is complete.\ntitle = "t"\nestate = "shipped:ag2"\n' | callboard validate - | grep -c 'cannot read'
 #> 0

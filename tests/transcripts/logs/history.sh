@@ -1,4 +1,3 @@
-# Tier: thorough
 ## A patch night is told in order, and the restart of a secondary does not lead
 file a/ERRORLOG.1; start 01:00:00 N1; primary 01:00:09; leaves 22:30:00; secondary 22:30:04; no_quorum 22:34:00; shutdown 22:34:08
 file a/ERRORLOG; start 22:36:00 N1; secondary 22:36:05; waits 22:50:00 'of a user initiated failover'; primary 22:50:03
@@ -40,6 +39,7 @@ callboard explain . -v | grep -A 9 '^admin-move: Prob' | tail -n 9 | grep -v '^2
 #> 22:36:00  a/ERRORLOG line 1    SQL Server starts on N1
 
 ## A restart that moves several groups is one incident
+# Tier: thorough
 file a/ERRORLOG; start 01:00:00 N1; for group in Sales HR; do primary 01:00:09; done; for group in Sales HR; do leaves 03:00:00; done; no_quorum 03:00:01; shutdown 03:00:09
 file b/ERRORLOG; start 01:00:00 N2; group=Sales; waits 03:00:00; primary 03:00:02; group=HR; waits 03:00:02; primary 03:00:05
 told
@@ -51,6 +51,7 @@ told
 #> Time     2026-03-10, in local time of N1, UTC+01:00
 
 ## A cycled log is no crash, and belongs to the server of its neighbors
+# Tier: thorough
 file a/ERRORLOG.1; start 01:00:00 N1; primary 01:00:09
 file a/ERRORLOG; cycled 12:00:00; leaves 14:00:00; secondary 14:00:05
 file b/ERRORLOG; start 01:00:00 N2; waits 14:00:00; primary 14:00:02
@@ -61,6 +62,7 @@ told
 #> Time     2026-03-10, in local time of N1, UTC+01:00
 
 ## A missing file is no crash
+# Tier: thorough
 file a/ERRORLOG.2; start 01:00:00 N1; primary 01:00:09
 file a/ERRORLOG; start 14:05:00 N1; secondary 14:05:05
 file b/ERRORLOG; start 01:00:00 N2; waits 14:00:00; primary 14:00:02
@@ -72,6 +74,7 @@ told
 #> Time     2026-03-10, in local time of N1, UTC+01:00
 
 ## A primary that is stopped long after the takeover was not the cause by its stop
+# Tier: thorough
 file a/ERRORLOG; start 01:00:00 N1; primary 01:00:09; stop 14:20:00
 file b/ERRORLOG; start 01:00:00 N2; waits 14:00:00; primary 14:00:02
 told
@@ -111,6 +114,7 @@ told
 #> Time     2026-03-10, in local time of "N1\A", UTC+01:00
 
 ## A third replica whose log is missing is not skipped
+# Tier: thorough
 file a/ERRORLOG; start 01:00:00 N1; primary 01:00:09; leaves 10:00:00; secondary 10:00:05
 file b/ERRORLOG; start 01:00:00 N2; waits 10:00:00; secondary 10:00:05; waits 14:00:00; primary 14:00:02
 told
@@ -124,6 +128,7 @@ told
 #> Time     2026-03-10, in local time of N1, UTC+01:00
 
 ## A start in summer time does not put one server an hour ahead of the other
+# Tier: thorough
 file a/ERRORLOG; start 01:00:00 N1 1:00; primary 01:00:09; day=2026-04-10; leaves 10:00:00; secondary 10:00:05
 file b/ERRORLOG; day=2026-04-01; start 01:00:00 N2 2:00; day=2026-04-10; waits 10:00:00; primary 10:00:02
 told
@@ -134,6 +139,7 @@ told
 #> Time     2026-04-10, in local time of N1
 
 ## Servers in different time zones are put in order
+# Tier: thorough
 file a/ERRORLOG; start 01:00:00 N1 1:00; primary 01:00:09; stop 10:00:00
 file b/ERRORLOG; start 01:00:00 N2 -5:00; waits 04:00:00; primary 04:00:02
 told
@@ -190,6 +196,7 @@ told
 #> Time     2026-03-10, in local time of SQLV1, UTC+01:00
 
 ## cluster.log decides what an error log leaves open
+# Tier: thorough
 file a/ERRORLOG; start 01:00:00 N1; primary 01:00:09; leaves 10:00:00; secondary 10:00:05; waits 14:00:00; primary 14:00:02
 file b/ERRORLOG; start 01:00:00 N2; waits 10:00:00; primary 10:00:02; leaves 14:00:00
 file cluster.log; echo 'The logs were generated using Coordinated Universal Time (UTC).' > cluster.log
@@ -226,6 +233,7 @@ told
 #> Time     2026-03-10, in UTC, unless the log was made with local times
 
 ## A connection that is lost without missed heartbeats is a stop
+# Tier: thorough
 file cluster.log; trace 10:00:12 '[NETWORK] Lost connection to node N1'
 told
 #> 1 INCIDENT  probable cause: Windows or the Cluster service was stopped on N1
@@ -234,6 +242,7 @@ told
 #> Time     2026-03-10, in UTC, unless the log was made with local times
 
 ## Quarantine is named where the cluster logs it, and suspected at the third loss of quorum
+# Tier: thorough
 file cluster.log
 trace 10:00:00 "Cluster node 'N1' was removed from the active failover cluster membership."
 trace 10:00:01 "Cluster node 'N1' has been quarantined. The node experienced '3' consecutive failures within an hour."
@@ -261,6 +270,7 @@ told
 #> Time     2026-03-10, in local time of N1, UTC+01:00
 
 ## A shutdown long after a move did not cause the move
+# Tier: thorough
 file a/ERRORLOG; start 01:00:00 N1; primary 01:00:09; leaves 10:00:00; secondary 10:00:05; no_quorum 10:01:16; shutdown 10:01:24
 file b/ERRORLOG; start 01:00:00 N2; waits 10:00:00; primary 10:00:03
 told
@@ -283,6 +293,7 @@ told
 #> Time     2026-03-10, in local time of N1, UTC+01:00
 
 ## A partner that was a secondary or stopped all the time is not the old primary
+# Tier: thorough
 file a/ERRORLOG; start 01:00:00 N1; secondary 01:00:11; knows 01:00:12 N1 N2; waits 10:00:00; primary 10:00:02
 file b/ERRORLOG; start 01:00:00 N2; secondary 01:00:11; waits 10:00:00; secondary 10:00:04
 told
@@ -304,6 +315,7 @@ told
 #> 2026-03-10 08:00:00  b/ERRORLOG.1 line 6  sql-stopped  The SQL Server service was stopped on request on N2. It was a secondary replica at the time.
 
 ## A fatal exception speaks for a crash of the process only if the log ends with it
+# Tier: thorough
 file a/ERRORLOG.1; start 01:00:00 N1; primary 01:00:09; exception 11:20:31
 file a/ERRORLOG; start 11:40:00 N1; secondary 11:40:05
 file b/ERRORLOG; start 01:00:00 N2; waits 11:20:36; primary 11:20:43
@@ -321,6 +333,7 @@ told
 #> Time     2026-03-10, in local time of N1, UTC+01:00
 
 ## A session that ends with an exception is no stop of SQL Server
+# Tier: thorough
 file a/ERRORLOG; start 01:00:00 N1; primary 01:00:09
 line 08:00:00 'A user request from the session with SPID 61 generated a fatal exception. SQL Server is terminating this session.'
 told
@@ -331,6 +344,7 @@ told
 #> 2026-03-10 08:00:00  line 6  a session of SQL Server has a fatal exception on N1
 
 ## The log of a stalled primary alone does not date the takeover
+# Tier: thorough
 file a/ERRORLOG; start 01:00:00 N1; primary 01:00:09; leaves 03:07:42 'the lease has expired'; secondary 03:07:51; waits 06:00:00; primary 06:00:02
 told
 #> 2 FAILOVERS  1 of unknown cause, 1 unplanned: lease timeout on N1 at 2026-03-10 03:07:42

@@ -1,7 +1,7 @@
-# Tier: thorough
 # `explain` says FOUND only for what the evidence shows.
 
 ## A failover without an error is a failover
+# Tier: thorough
 for words in 'the AG failed over without any error in the log' 'the AG failed over, it was not a manual failover' 'the failover failed'; do
   callboard explain "$words" | head -1
 done
@@ -10,6 +10,7 @@ done
 #> LIKELY  symptom · a failover happened that nobody asked for
 #> LIKELY  symptom · the role did not fail over
 ## A normal state is called normal, unless the words tell of a fault
+# Tier: thorough
 for words in 'the second IP address of the multi-subnet listener shows offline' 'SQL Server service is stopped on the passive node' \
   'our async replica is always synchronizing' 'the async replica is not synchronizing' 'after the failover the IP address in the other subnet is offline'; do
   callboard explain "$words" | head -1
@@ -25,10 +26,12 @@ callboard explain cluster-down | labelled Caution
 
 #> Caution  if it is still down, collect on any node that runs; `callboard report` then gives the recovery steps
 ## A failed start after an update leads to the error log, and not to the other nodes
+# Tier: thorough
 callboard explain 'SQL Server does not start on N2 after a cumulative update' | labelled Try
 
 #> Try      for cause 1: read the last errors in the error log of that node; if it has error 912, do not update the other nodes until that is fixed
 ## A missing file of the installation is no matter of BULK INSERT
+# Tier: thorough
 callboard explain 'Cannot bulk load. The file "C:\Program Files\Microsoft SQL Server\MSSQL15.MSSQLSERVER\MSSQL\Install\SqlTraceCollect.dtsx" does not exist.' | head -1
 
 #> KNOWN  SQL error 4860, installation file · a file of SQL Server's own installation is missing, so an upgrade script fails
@@ -55,6 +58,7 @@ callboard explain stuck.txt | head -1
 #>            Get-Service ClusSvc; Get-ClusterNode
 #> NO INCIDENT  these lines show no failover and no failed role
 ## The log decides why SSISDB could not be upgraded
+# Tier: thorough
 cat > file.txt <<'END'
 2026-03-10 09:00:01.10 Server      Microsoft SQL Server 2019 (RTM-CU22) (KB5027702) - 15.0.4322.2 (X64) 
 2026-03-10 09:00:03.00 spid7s      Server name is 'SQLV1'. This is an informational message only. No user action is required.

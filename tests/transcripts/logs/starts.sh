@@ -1,5 +1,5 @@
-# Tier: thorough
 ## An instance that cannot start on the other node has not failed over
+# Tier: thorough
 file ERRORLOG.2 && clustered 08:00:00 N1 && stop 09:00:00
 file ERRORLOG.1 && clustered 09:00:10 N2 && no_tempdb 09:00:12
 callboard explain . | without_basis
@@ -63,6 +63,7 @@ callboard explain . | labelled Verdict Cause
 #>          SQL Server creates the files of tempdb at each start, but not their folder. A local folder must exist on every node, and a temporary disk in the cloud comes back empty.
 
 ## A known error in a long log is not headed NO INCIDENT
+# Tier: thorough
 file ERRORLOG && start 08:00:00 N1 && line 08:00:05 'Recovery is complete.'
 for n in $(seq 400); do line 09:00:00 "Log was backed up. Database: D$n."; done
 callboard explain . | labelled Verdict
@@ -73,6 +74,7 @@ callboard explain . | labelled Verdict Note
 #> Note     these lines show no failover and no failed role
 
 ## Requested stops are planned, and line 1 counts the failovers
+# Tier: thorough
 file a/ERRORLOG && start 08:00:00 N1 && primary 08:00:09 && leaves 12:00:00 && secondary 12:00:04
 file b/ERRORLOG.1 && start 08:00:00 N2 && secondary 08:00:09 && stop 09:00:00
 file b/ERRORLOG && start 09:05:00 N2 && secondary 09:05:09 && waits 12:00:00 && primary 12:00:03
@@ -80,6 +82,7 @@ callboard explain . | labelled Verdict
 #> 1 FAILOVER  1 probably planned; 1 other incident (1 planned); shown below: manual failover at 2026-03-10 12:00:03
 
 ## A clock that is behind, or is set back at a restart, makes no crash
+# Tier: thorough
 file fci/ERRORLOG.1 && clustered 08:00:00 N1 && stop 09:00:00
 file fci/ERRORLOG && clustered 08:59:50 N2
 callboard explain fci | labelled Verdict Impact Unknown
@@ -93,6 +96,7 @@ callboard explain one | labelled Verdict
 #> 1 INCIDENT  Windows was shut down or restarted on N1
 
 ## A saved answer and notes beside the logs add no incident
+# Tier: thorough
 file logs/ERRORLOG && start 08:00:00 N1 && primary 08:00:09 && stop 09:00:00
 callboard explain shipped:logs > logs/answer.txt
 echo '2026-03-10 14:00:00 Anna asks whether we saw Lease timeout detected' > logs/notes.txt

@@ -1,7 +1,7 @@
-# Tier: thorough
 # How `plan` keeps a plan, and what `apply` and `gate` make of the file.
 
 ## A plan goes into a JSON file that is new, empty or a plan, and never over an export
+# Tier: thorough
 : > plan.json
 callboard plan shipped:ag2 shipped:ag2 -o plan.json | head -n 1
 callboard plan shipped:ag2 shipped:ag2 -o plan.json | head -n 1
@@ -13,6 +13,7 @@ callboard plan shipped:ag2 shipped:ag2 -o nodes.json
 #> [exit 2]
 
 ## With a format, or another ending, the file gets what the screen would
+# Tier: thorough
 callboard plan shipped:ag2 shipped:ag2 -o plan.txt
 head -n 1 plan.txt
 #> NOTHING TO DO  the cluster is already in the desired state
@@ -26,6 +27,7 @@ head -n 1 plan.json
 #> yes: the cluster is already in the desired state
 
 ## A plan is for one cluster, and an override needs a reason in words
+# Tier: thorough
 printf '%s\n' "windows-server = '2019'" "cluster = { name = 'TEST' }" "node = [{ name = 'N1' }]" > test.toml
 sed s/TEST/PROD/ test.toml > prod.toml
 callboard plan test.toml prod.toml
@@ -35,6 +37,7 @@ callboard plan test.toml test.toml --override '...' | head -n 1
 #> error: invalid value '...' for '--override <REASON>': say why
 
 ## A plan without steps writes no script
+# Tier: thorough
 callboard plan shipped:ag2 shipped:ag2 -o plan.json > /dev/null
 callboard apply plan.json --backend script
 ls
@@ -56,6 +59,7 @@ callboard apply plan.json
 #> [exit 2]
 
 ## A rehearsal writes nothing, says how far an export has come, and takes no switch of the script
+# Tier: thorough
 take scenarios/estates/m2w.toml
 sed '/^type = /a restart-delay = 100' m2w.toml > new.toml
 callboard plan m2w.toml new.toml -o plan.json > /dev/null
@@ -79,6 +83,7 @@ callboard apply plan.json --backend script --undo
 #> [exit 2]
 
 ## A script that was signed and a check list that was ticked stay, and a script with more code is refused
+# Tier: thorough
 callboard plan shipped:m2w --change patch --update KB1 -o plan.json > /dev/null
 callboard apply plan.json --backend script > /dev/null
 printf '\r\n# SIG # Begin signature block\r\n# SIG # End signature block\r\n' >> apply.ps1
@@ -109,6 +114,7 @@ callboard apply plan.json --backend script
 #> [exit 2]
 
 ## The gate takes the approved hash in capitals too, and no other
+# Tier: thorough
 take scenarios/estates/m2w.toml
 sed '/^type = /a restart-delay = 100' m2w.toml > new.toml
 hash=$(callboard plan m2w.toml new.toml -o plan.json | sed -n 's/^Approve  *//p' | tr a-f A-F)
@@ -127,6 +133,7 @@ callboard gate plan.json --approved 0123abcd --current new.toml
 #> [exit 2]
 
 ## PowerShell is started only with --yes or --what-if, and gets the switches
+# Tier: thorough
 callboard plan shipped:m2w --change patch --update KB1 -o plan.json > /dev/null
 printf '%s\n' '#!/bin/sh' 'case "$*" in *" -All "*) echo "Access is denied." ;; *) echo "started with $*" >&2 ;; esac' > powershell
 chmod +x powershell
@@ -212,6 +219,7 @@ callboard gate plan.json --approved "$hash" --current now.toml
 #> The plan was simulated again; your cluster was not touched.
 
 ## What has broken since the plan is a warning, if no step relies on it
+# Tier: thorough
 take scenarios/estates/replica-pair.toml
 sed 's/^databases.*/databases = ["Orders", "Stock"]/' replica-pair.toml > now.toml
 threshold() { sed 's/^name = "Sales"/&\nfailover-threshold = 5/' "$1"; }

@@ -1,7 +1,7 @@
-# Tier: thorough
 # `gate` reads the progress file beside the plan.
 
 ## An export that is behind the progress file gets a warning
+# Tier: thorough
 callboard plan shipped:replica-pair --change patch --update KB1 -o plan.json > /dev/null
 hash=$(sed -n 's/^  "hash": "\(.*\)",$/\1/p' plan.json); short=$(echo "$hash" | cut -c 1-12)
 printf 'change 1=done\r\nchange 2=done\r\nmade=3\r\nway=on\r\n' > "progress-$short.txt"
@@ -10,6 +10,7 @@ callboard gate plan.json --approved "$hash" --current shipped:replica-pair | gre
 #> Warning  progress-HASH.txt records step 3 as done, which the export does not show; if the export is older than that run, export again
 
 ## After drift, a begun run is sent to its script, and not to a new plan
+# Tier: thorough
 callboard plan shipped:replica-pair --change patch --update KB1 -o plan.json > /dev/null
 hash=$(sed -n 's/^  "hash": "\(.*\)",$/\1/p' plan.json); short=$(echo "$hash" | cut -c 1-12)
 sed 's/^name = "N2"/&\nnode-weight = 0/' "$PROJECT/scenarios/estates/replica-pair.toml" > today.toml
@@ -28,6 +29,7 @@ callboard gate plan.json --approved "$hash" --current shipped:two-data-centers |
 #> Note     progress-HASH.txt records that this DR test finished at 2027-01-04 22:10:00Z; for another test, plan it again
 
 ## During an outage, a begun patch may bring its node back, even with an old export, and starts no further move
+# Tier: thorough
 sed '/^name = "N1"$/a read-at = "2023-12-31T23:00:00Z"' "$PROJECT/scenarios/estates/replica-pair.toml" > before.toml
 callboard plan before.toml --change patch --update KB1 -o plan.json > /dev/null
 hash=$(sed -n 's/^  "hash": "\(.*\)",$/\1/p' plan.json)

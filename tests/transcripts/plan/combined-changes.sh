@@ -1,5 +1,5 @@
-# Tier: thorough
 ## New servers with a newer version join with manual failover, and the listener's SPN follows the failover
+# Tier: thorough
 pair > now.toml
 pair -e 's/N1/N3/g; s/N2/N4/g; s/svc-old/svc-new/; /^sql-server/s/2019/2022/' > desired.toml
 plan_titles 'Start the script'
@@ -30,6 +30,7 @@ callboard plan now.toml desired.toml --format checklist | grep -E '^# |Right bef
 #> - [ ] Right before step 7, back up the databases of Ord. Afterwards only these backups lead back to SQL Server 2019, without the later commits.
 #> - [ ] Have somebody ready to do step 8 at once: Windows logons to ORDLSN fail until its SPNs have moved.
 ## Where four synchronous replicas are too many, the new primary joins before the only secondary leaves
+# Tier: thorough
 pair -e '/^sql-server/s/2019/2016/' > now.toml
 pair -e 's/N1/N3/g; s/N2/N4/g' > desired.toml
 plan_titles | grep -E 'READY|the replica|Fail'
@@ -41,6 +42,7 @@ plan_titles | grep -E 'READY|the replica|Fail'
 #>   Fail Ord over to N3
 #>   Remove the replica N1 from Ord
 ## A pair that requires its secondary can migrate, but not to an older version
+# Tier: thorough
 pair -e 's/databases = /required-synchronized-secondaries-to-commit = 1, &/' > now.toml
 for version in 2022 2017; do
     sed "s/N1/N3/g; s/N2/N4/g; /^sql-server/s/2019/$version/" now.toml > desired.toml
@@ -51,6 +53,7 @@ done
 #> NOT READY  blocked by a safety check; do not run this plan
 #> Problem  SQL Server 2017 cannot follow 2019: an older version cannot open the databases (error 948).
 ## Nobody is told to register an SPN that the next step registers
+# Tier: thorough
 pair > now.toml
 pair -e 's/N1/N3/g; s/N2/N4/g; s/svc-old/svc-new/; s/ORDLSN/APPDB/g' > desired.toml
 plan_titles NTLM | grep -E 'READY|SPN'
@@ -76,6 +79,7 @@ plan_titles
 #>   Evict the node N1
 
 ## In another subnet that takes two plans, or an override
+# Tier: thorough
 pair > now.toml
 pair -e 's/N1/N3/g; s/N2/N4/g; s/svc-old/svc-new/; s/ORDLSN/APPDB/; s/192.0.2/198.51.100/g; s/"Net"/"New"/' > desired.toml
 callboard plan now.toml desired.toml | labelled Verdict Problem
@@ -103,6 +107,7 @@ plan_titles
 #>   Fail Ord over to N1
 
 ## Instances whose ports cannot be told apart restart together
+# Tier: thorough
 gzip -dc "$PROJECT/tests/tables/lived-in/dwh.json.gz" > dwh.json
 callboard import dwh.json -o . > /dev/null && mv estate.toml now.toml
 sed 's/svc-sql/svc-new/' now.toml > desired.toml
@@ -157,6 +162,7 @@ plan_titles
 #>   Set replica N2 of Ord to automatic failover
 
 ## A database leaves its group on the server that stays
+# Tier: thorough
 pair > now.toml
 pair -e 's/N1/N3/g; s/, "Archive"//' > desired.toml
 plan_titles Archive.stays
@@ -173,6 +179,7 @@ plan_titles Archive.stays
 #>   Remove old SPNs from the account svc-old
 
 ## A plan says so if it evicts the last writable copy
+# Tier: thorough
 pair -e '/server-name = "N1"/s/ }/, other-databases = ["Tools"] }/' > now.toml
 pair -e 's/N1/N3/g' > desired.toml
 callboard plan now.toml desired.toml | grep -E 'READY|last writable'
@@ -246,6 +253,7 @@ callboard plan now.toml desired.toml | grep 'second plan'
 #> Problem  A node joins a failover cluster instance only with its version. First replace the nodes with SQL Server 2016, and leave the upgrade to 2017 for a second plan.
 
 ## Stored migrations with a harmful order are stale, and can be planned again
+# Tier: thorough
 for name in automatic build last-copy spns; do
     gzip -dc "$PROJECT/tests/fixtures/migration/plan-$name.json.gz" > $name.json
     callboard apply $name.json | labelled Verdict Problem Exit | grep -v '^           '
@@ -273,6 +281,7 @@ done
 #> READY  13 steps, with an outage, no full rollback
 
 ## A setting that is left out is also in not_included, and is printed once
+# Tier: thorough
 pair > now.toml
 pair -e 's/name = "Ord IP"/&, persistent-state = 0/' > desired.toml
 callboard plan now.toml desired.toml --format json | grep -A 1 '"not_included"'
@@ -308,6 +317,7 @@ callboard plan now.toml desired.toml | labelled Verdict Problem
 #> Problem  Ord has no secondary while a new one is seeded, in any order of steps, because a basic AG has at most two replicas. If the primary is lost meanwhile, only backups remain. Take backups before each removal, and accept this with `--override`. To keep a standby throughout, use log shipping to the new servers instead.
 
 ## Replicas that name each other in their routing lists can all be added again
+# Tier: thorough
 gzip -dc "$PROJECT/tests/tables/lived-in/shop.json.gz" > shop.json
 callboard import shop.json -o . > /dev/null && mv estate.toml now.toml
 sed -E 's/SHOP([12]|RPT)/NEW\1/g; /^node-id/d' now.toml > desired.toml
@@ -319,6 +329,7 @@ callboard plan now.toml desired.toml --format checklist | sed -n '/^## Rollback 
 #> MODIFY REPLICA ON N'SHOP2' = (N'SHOPRPT', N'SHOP1')
 
 ## An account that leaves the file loses the SPNs of a name that stays, or of its old port
+# Tier: thorough
 pair > now.toml
 migration='s/N1/N3/g; s/N2/N4/g; s/svc-old/svc-new/'
 pair -e "$migration" -e 's/, "MSSQLSvc.ORDLSN[^"]*"//' > desired.toml
@@ -349,6 +360,7 @@ plan_titles
 #>   Move the SPNs of N2 from web-old to web-new
 
 ## In mixed mode, the script goes on from the first node with the newer Windows
+# Tier: thorough
 pair > now.toml
 pair -e 's/N1/N3/g; s/N2/N4/g; /^windows-server/s/2019/2022/' > desired.toml
 plan_titles 'Start the script' | head -n 5
@@ -359,6 +371,7 @@ plan_titles 'Start the script' | head -n 5
 #>   Add the node N4
 
 ## A listener restarts for its new TTL after the failover, which needs a primary
+# Tier: thorough
 pair > now.toml
 pair -e 's/N1/N3/g; s/N2/N4/g; s/svc-old/svc-new/; s/dns-name = "ORDLSN"/&, host-record-ttl = 300/' > desired.toml
 plan_titles | grep -E 'READY|Fail|SPN|line$'
@@ -377,6 +390,7 @@ plan_titles | grep -E 'READY|Fail|SPN|port'
 #>   Set the port of the listener ORDLSN to 1500
 
 ## SPNs that fail today move first
+# Tier: thorough
 pair -e '/subnet/s/svc-old/svc-new/' > now.toml
 pair -e 's/N2/N4/g; s/svc-old/svc-new/' > desired.toml
 plan_titles | head -n 4
@@ -386,6 +400,7 @@ plan_titles | head -n 4
 #>   Add the node N4
 
 ## The SSIS catalog needs work of its own on servers with a newer version
+# Tier: thorough
 pair -e 's/"Archive"/"SSISDB"/' > now.toml
 sed 's/N1/N3/g; s/N2/N4/g; /^sql-server/s/2019/2022/' now.toml > desired.toml
 callboard plan now.toml desired.toml -v | grep SSISDB | sed 's/^[A-Za-z ]\{9\}//' | sort -u
@@ -403,6 +418,7 @@ plan_titles | grep -E '^[A-Z]|Switch|Fail'
 #>   Switch the network in Azure to the address 198.51.100.50 on NEW2
 
 ## A node leaves only after the failovers for a new account, which need its vote
+# Tier: thorough
 pair > now.toml
 pair -e 's/N2/N4/g; s/svc-old/svc-new/; s/{ name = "N4",/& node-weight = 0,/' > desired.toml
 plan_titles | grep -E 'READY|Problem|Fail|Evict'

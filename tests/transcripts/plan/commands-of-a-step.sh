@@ -56,6 +56,7 @@ callboard plan ag3.toml new.toml --format checklist | grep -e 'SQL Server' -e FA
 #> - [ ] **Do:** Owner node of Role: N2 -> N1. Fail the availability group of the role Role over to N1: ALTER AVAILABILITY GROUP ... FAILOVER, on that node.
 
 ## A name with a bracket stands in a dependency by its id, and one list of alternatives stays a list
+# Tier: thorough
 cat > now.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }]
@@ -77,6 +78,7 @@ grep -h 'Join-Resource -All\|^Get-ClusterResource' apply.ps1 checklist.md | tr -
 #> Get-ClusterResource -Name 'App' | Set-ClusterResourceDependency -Dependency ('([{0}])' -f (Get-ClusterResource | Where-Object { $_.Name.Equals('Disk [old]') }).Id)
 
 ## A name that is offline needs no look at DNS
+# Tier: thorough
 cat > now.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }]
@@ -94,6 +96,7 @@ callboard plan now.toml new.toml | labelled Verdict Change Problem Warning 'To d
 #>          a problem afterwards: the whole cluster can stop if N1 fails, because it has no other server
 
 ## A file keeps its encoding, a right is taken away, a value is named, and a text is emptied
+# Tier: thorough
 echo '<DtsServiceConfiguration/>' | as_powershell_saves > a.xml
 printf '%s\n' 'Windows Registry Editor Version 5.00' '[HKEY_LOCAL_MACHINE\SOFTWARE\Microsoft\MSDTS]' '"Mode"="old"' > old.reg
 sed s/old/new/ old.reg > new.reg

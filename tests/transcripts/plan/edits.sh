@@ -1,4 +1,5 @@
 ## A setting without a step is in line 1, in the checklist and on the page
+# Tier: thorough
 take tests/fixtures/edits/instance.toml
 sed "s/'E:.Temp'/'T:\\\\Temp'/" instance.toml > moved.toml
 sed 's/name = "Finance"/&, failover-threshold = 5/' moved.toml > both.toml
@@ -15,6 +16,7 @@ grep -l 'Left out.*tempdb' checklist.md page.html
 #> checklist.md
 #> page.html
 ## States and inputs are counted in one line, and readings are skipped
+# Tier: thorough
 take tests/fixtures/edits/group.toml
 sed '/server-name = "RPT"/s/ }/, redo-time = 9, estimated-data-loss = 12 }/' group.toml > later.toml
 callboard plan group.toml later.toml | grep 'NOTHING\|differ'
@@ -36,6 +38,7 @@ callboard plan instance.toml new.toml --show steps | grep -E '^ +[0-9]+\. |^To d
 #>   4. Move the SPNs of SQLFIN from svc-old to svc-new (manual, 1 s)
 #>   5. Bring SQL Server online (script, 16 s)
 ## An account in use cannot be deleted, and a copy without a directory removes nothing
+# Tier: thorough
 take tests/fixtures/edits/instance.toml
 sed '/^account/d' instance.toml > deleted.toml
 callboard plan instance.toml deleted.toml | labelled Verdict Problem Exit
@@ -48,6 +51,7 @@ callboard plan instance.toml without.toml | grep 'NOTHING\|omits'
 #> NOTHING TO DO  the cluster has all that the desired estate states
 #> Note     kept, although the desired estate omits it: domain of directory and account svc-old
 ## A service account in Protected Users gets a warning
+# Tier: thorough
 take tests/fixtures/edits/instance.toml
 sed 's/name = "svc-old"/&, member-of = ["Protected Users"]/' instance.toml > new.toml
 callboard plan instance.toml new.toml | labelled Warning
@@ -126,6 +130,7 @@ callboard run test.toml | labelled Verdict Warning Exit
 #> PASS  A misplaced key: 3 of 3 expectations met
 #> Warning  test.toml:3: `address` has no effect on `Sales_SALESLSN`, whose type is Network Name (SYN013)
 ## A stored plan that takes away an account in use, or copies what is not needed, is stale, and can be planned again
+# Tier: thorough
 for name in account copies spns; do
     gzip -dc "$PROJECT/tests/fixtures/edits/plan-$name.json.gz" > plan.json
     callboard apply plan.json | labelled Verdict Problem Exit | grep -v '^           '

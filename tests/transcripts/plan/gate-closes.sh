@@ -1,4 +1,3 @@
-# Tier: thorough
 # What closes the gate of a plan, and what only seems to.
 
 ## Each old value that was not read is named once, with the command that reads it
@@ -42,6 +41,7 @@ callboard plan now.toml new.toml --format json | sed -En '/"unread": \[/,/]/s/^ 
 #> Node N1
 
 ## A witness that was not read, or whose path was not, is not replaced
+# Tier: thorough
 cat > new.toml <<'END'
 windows-server = '2019'
 quorum = { quorum-resource = 'FSW' }
@@ -124,6 +124,7 @@ callboard plan now.toml new.toml --format json | sed -En '/"unread": \[/,/^    ]
 #> Registry key SOFTWARE\\Microsoft\\Microsoft SQL Server\\130\\SSIS\\ServiceConfigFile on N3
 
 ## A stop needs the dependencies of the others in its role, and a start its own
+# Tier: thorough
 cat > online.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }]
@@ -210,6 +211,7 @@ callboard plan now.toml --change patch --update KB1 --show gate | sed -n '/^gate
 #> [exit 1]
 
 ## An error that the plan brings closes the gate, even if it is acknowledged
+# Tier: thorough
 cat > now.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }]
@@ -225,6 +227,7 @@ callboard plan now.toml new.toml | labelled Unknown Problem
 #> Problem  The plan introduces the error CLU016: Network Name `Name` cannot come online, because it depends on no IP Address.
 
 ## A role that fails on a node already today closes no gate
+# Tier: thorough
 cat > now.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1', service = [{ name = 'Web', start-type = 'Manual' }] }, { name = 'N2', service = [{ name = 'Web', start-type = 'Disabled' }] }]
@@ -236,6 +239,7 @@ callboard plan now.toml new.toml | head -n 1
 #> READY  1 step, no outage, takes about 1 s, can be rolled back
 
 ## A promise about two faults is tried with two, and one about any number stays open
+# Tier: thorough
 cat > now.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }, { name = 'N2' }, { name = 'N3' }, { name = 'N4' }, { name = 'N5' }]
@@ -270,6 +274,7 @@ callboard plan now.toml new.toml --show gate | sed -n '/^gate/,$p'
 #> [exit 1]
 
 ## The limit is 1,000 settings
+# Tier: thorough
 roles() {
     echo "windows-server = '2019'"
     echo "node = [{ name = 'N1' }]"
@@ -288,6 +293,7 @@ callboard plan now.toml new.toml | labelled Verdict Problem
 #> Problem  The step "Change 7 settings of G1" cannot be done: the cluster is down.
 
 ## Unread class names say nothing against a role whose other properties were read
+# Tier: thorough
 cat > now.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }]
@@ -318,6 +324,7 @@ callboard plan now.toml new.toml --show gate | sed -n '/^gate/,$p'
 #> [exit 1]
 
 ## Steps that do not end in the desired estate close the gate for good
+# Tier: thorough
 cat > now.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }, { name = 'N2', state = 'Up' }]
@@ -343,6 +350,7 @@ callboard plan shipped:m2 --change patch --update KB1 --show gate | sed -n '/^ga
 #> [exit 1]
 
 ## A new role is not blamed for the wrong configuration of SSIS in another
+# Tier: thorough
 take scenarios/estates/ssis-same-role.toml scenarios/estates/k2
 cp k2/server-is-dot.ini.xml k2/MsDtsSrvr.ini.xml
 { cat ssis-same-role.toml; printf '%s\n' '[[group]]' "name = 'Reports'"; } > new.toml
@@ -350,6 +358,7 @@ callboard plan ssis-same-role.toml new.toml | head -n 1
 #> READY  1 step, no outage, takes about 1 s, can be rolled back
 
 ## A step in the role of SSIS that breaks a promise to a client says so
+# Tier: thorough
 take scenarios/estates/ssis-own-role.toml scenarios/estates/k2d scenarios/estates/k2
 printf '%s\n' '[[promise]]' "client = 'C1'" "can = 'list-file-system'" "after = 'any-one-loss'" >> ssis-own-role.toml
 sed "/^name = \"SSIS\"/a possible-owners = ['N2']" ssis-own-role.toml > new.toml
@@ -358,6 +367,7 @@ callboard plan ssis-own-role.toml new.toml --show failures | grep -A1 'If you st
 #>        A recovery objective is missed: C1 can list packages in the package folder eventually after losing a node.
 
 ## An error that a plan brings names the file as the user knows it
+# Tier: thorough
 echo '<a/>' > a.xml
 printf '%s\n' "windows-server = '2019'" "node = [{ name = 'N1' }]" > current.toml
 cat > new.toml <<'END'
@@ -368,6 +378,7 @@ callboard plan current.toml new.toml | grep SSIS021
 #> Problem  The plan introduces the error SSIS021: `C:\Store\a.xml` is not a configuration file of the SSIS service.
 
 ## A step that breaks a chain of calls blocks the plan, with the client and the cause
+# Tier: thorough
 take scenarios/estates/double-hop/listener-with-two-accounts.toml
 # Step 6 fails over to N2, whose account does not have the listener's SPN.
 callboard plan listener-with-two-accounts.toml --change patch | labelled Verdict Problem Cause

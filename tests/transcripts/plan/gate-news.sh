@@ -1,5 +1,5 @@
-# Tier: thorough
 ## A database that was suspended and is now unjoined is worse in every command, and the way back is not
+# Tier: thorough
 group_estate 2019 > sound.toml
 on_n2() { sed "s/replica-server-name = \"N2\"/&, $1/" sound.toml; }
 on_n2 'synchronization-state = "NOT SYNCHRONIZING", suspended-databases = ["Orders"]' > suspended.toml
@@ -67,6 +67,7 @@ callboard gate plan.json --approved "$hash" --current today.toml
 #> [exit 2]
 
 ## A failover is not taken for a finished patch, and a half-finished one goes on
+# Tier: thorough
 group_estate 2019 > now.toml
 hash=$(callboard plan now.toml --change patch -o plan.json | sed -n 's/^Approve  *//p')
 sed 's/owner-node = "N1"/owner-node = "N2"/' now.toml > failed-over.toml

@@ -1,7 +1,7 @@
-# Tier: thorough
 # Changes that Windows or SQL Server refuses block the plan, and their harmless neighbors do not.
 
 ## The cluster's own name is never removed, but can be renamed, and a second name in its role can go
+# Tier: thorough
 core_estate > now.toml
 sed '/"Cluster Name", type/d' now.toml > without.toml
 callboard plan now.toml without.toml --override 'in a hurry' | labelled Verdict Problem
@@ -19,6 +19,7 @@ echo '{"do":"remove-resource","name":"Cluster Name"}' | callboard serve now.toml
 #> "error":"Cluster Name is the cluster's own name, a core resource that Windows does not remove (error 5026)."
 
 ## No dependency leads to or from the witness, or names a resource twice
+# Tier: thorough
 core_estate > now.toml
 with() { sed "$1" now.toml > new.toml; callboard plan now.toml new.toml | labelled Verdict Problem; }
 monitor='/^resource/a { name = "Monitor", type = "Generic Application", command-line = "m.exe", group = "Cluster Group", depends-on ='

@@ -1,4 +1,3 @@
-# Tier: thorough
 # What a rollback restores, what is copied before it is lost, and which stored plans are refused for that.
 
 ## A replaced object is named as lost, and a copied or enabled one is not
@@ -35,6 +34,7 @@ callboard what-if shipped:other-side lose N1 | grep Copy-Dba
 #>            Copy-DbaLogin -Source (Connect-DbaInstance 'N1' -TrustServerCertificate) -Destination (Connect-DbaInstance 'N2' -TrustServerCertificate) -Login 'shop_app' -Force # requires the dbatools module
 
 ## A job of change data capture is created on the primary, so only after a failover
+# Tier: thorough
 with() { group_estate 2022; echo "server-object = [{ availability-group = 'Sales', kind = 'job', name = '$1', needed = true, missing-on = ['$2'] }]"; }
 for name in cdc.Orders_capture CDC.Old_Orders_cleanup.A1ACBDED-13FC-428C-8302-10100EF74F52 cdc.Orders_export; do
     with $name N2 > now.toml
@@ -78,6 +78,7 @@ sed -n '/^### Roll back/,$p' checklist.md | grep -oE 'On [^ ]*, in master:$|^(DR
 #> ALTER AVAILABILITY GROUP [Sales] MODIFY REPLICA ON N'N2' WITH (SEEDING_MODE = MANUAL);
 
 ## Packages are moved while SSIS is stopped, and before their disk goes offline
+# Tier: thorough
 callboard plan shipped:k2d shipped:k2 -o plan.json | grep -E '^ ?[0-9]+ .*(Disk P|SSIS (off|on)line|Packages)' | sed -E 's/^ ?[0-9]+ +//; s/  .*//'
 #> Create the folder S:\Packages, and set its permissions
 #> Take SSIS offline
@@ -90,6 +91,7 @@ grep -oE -m 1 'Move all files from[^"]*' plan.json
 #> Move all files from Disk P (P:) to Disk S (S:), with their rights: copy them (robocopy /E /COPYALL), compare, and rename the originals. The packages in P:\\Packages belong in S:\\Packages. Do not overwrite S:\\SSIS\\MsDtsSrvr.ini.xml, which the plan writes. Disk P is online on N2, and the other disk on N1, so copy over the network. A disk without a drive letter gets a free one meanwhile. Change the shares, mount points and settings that name a path which goes away.
 
 ## A resource that leaves one stopped provider for another is restarted
+# Tier: thorough
 take scenarios/estates/k2a.toml scenarios/estates/k2
 sed -i 's/"Disk S", "ISV1"\]/"Disk S"]/' k2a.toml
 callboard plan shipped:k2 k2a.toml | grep -E '^[A-Z ]+  [0-9a-z]|^ ?[0-9]+ .*SSIS' | sed -E '1!s/^ ?[0-9]+ +//; 1!s/  .*//' | sed -n '1p; /SSIS/p'
@@ -99,6 +101,7 @@ callboard plan shipped:k2 k2a.toml | grep -E '^[A-Z ]+  [0-9a-z]|^ ?[0-9]+ .*SSI
 #> Bring SSIS online
 
 ## A stored plan with a harmful step is stale, and is planned again without that step, or blocked with the reason
+# Tier: thorough
 for stored in removes-cluster-name depends-on-witness loses-packages empty-contained-group nested-routing copies-cdc-job; do
     take tests/fixtures/stored-plans/$stored.json
     callboard apply $stored.json | labelled Problem Exit | grep -vE 'first difference|this version has|^           '
@@ -120,11 +123,13 @@ done
 #> [exit 3]
 #> NO STEPS  nothing to change by script; the rest is manual work
 ## No packages are copied to the local folder of a node whose registry is stale.
+# Tier: thorough
 take scenarios/estates/ssis-same-role.toml scenarios/estates/k2 scenarios/estates/ssis-own-role.toml scenarios/estates/k2d
 sed -i 's|"k2d\?/n2.reg"|"k2/default.reg"|' ssis-same-role.toml ssis-own-role.toml
 callboard plan ssis-same-role.toml ssis-own-role.toml --format json | grep -c '"title": "Copy.* to C:'
 #> 0
 ## The script repeats that a client is cut off, for as long as it is.
+# Tier: thorough
 gzip -dc "$PROJECT/tests/tables/lived-in/erp.json.gz" > erp.json
 callboard plan erp.json --change patch --format json | grep '"now"' | uniq
 #>   "now": "No step is done.",

@@ -1,5 +1,5 @@
-# Tier: thorough
 ## A migration to a newer release keeps the backups on the primary, and asks for SSISDB and TRUSTWORTHY before the failover
+# Tier: thorough
 pair -e 's/"Archive"/"SSISDB"/' > now.toml
 sed 's/N\([12]\)/NEW\1/g; s/^sql-server = .*/sql-server = "2022"/' now.toml > desired.toml
 callboard plan now.toml desired.toml -o plan.json | grep '^READY\|BACKUP_PREFERENCE\|may take over'
@@ -13,6 +13,7 @@ grep -o 'Before this failover, [a-z]* [A-Za-z]* [A-Za-z]*' apply.ps1
 #> Before this failover, install Integration Services
 
 ## A person adds the first node with a newer Windows, on that node
+# Tier: thorough
 pair > now.toml
 pair -e 's/N\([12]\)/NEW\1/g; s/^windows-server = .*/windows-server = "2022"/' > desired.toml
 callboard plan now.toml desired.toml -v | grep -E '^[0-9]+ +Add (the node )?NEW[12]( to the cluster)?  ' | tr -s ' '
@@ -34,6 +35,7 @@ upgraded SUSPECT
 #> damaged
 
 ## Gate names the unfinished step of a migration, and does not wait for an old node that is down
+# Tier: thorough
 export CALLBOARD_NOW=2027-01-05T12:00Z
 for name in before seeding; do gunzip < "$PROJECT/tests/fixtures/migration/$name.json.gz" > $name.json; done
 callboard import before.json -o prod > /dev/null
@@ -52,6 +54,7 @@ callboard gate plan.json --approved "$hash" --current down.json | labelled Verdi
 #> GO  the export matches the plan; next is step 8 of 16: Add the replica NEW2 to Sales
 
 ## No step restarts an instance on a server that is down
+# Tier: thorough
 group_estate 2019 '' "account = 'CORP\\svc-old'" | sed 's/{ name = "N2"/&, state = "Down"/' > now.toml
 sed 's/svc-old/svc-new/' now.toml > desired.toml
 callboard plan now.toml desired.toml | labelled Verdict Problem Exit
@@ -70,12 +73,14 @@ callboard plan now.toml desired.toml | labelled Verdict Problem Exit
 #> [exit 1]
 
 ## A new server does not get the address of the one that it replaces
+# Tier: thorough
 pair -e '/name = "N2"/s/subnet/addresses = ["192.0.2.12"], subnet/' > now.toml
 sed 's/N2/NEW2/g' now.toml > desired.toml
 callboard plan now.toml desired.toml | grep -o 'give NEW2 another.*'
 #> give NEW2 another address than 192.0.2.12, which N2 has.
 
 ## A subnet move says that a lower HostRecordTTL needs a new plan, and that plan passes the gate
+# Tier: thorough
 pair -e 's/dns-name = "ORDLSN"/&, host-record-ttl = 1200/' > now.toml
 sed 's/192\.0\.2\./10.20.30./g' now.toml > desired.toml
 callboard plan now.toml desired.toml -v | grep -m1 -o 'If clients must follow.*'
@@ -86,6 +91,7 @@ callboard gate plan.json --approved "$hash" --current now.toml | labelled Verdic
 #> If clients must follow quickly, lower HostRecordTTL, export again, and make a new plan.
 #> GO  the export matches the plan; next is step 1 of 10: Rename the network Net to Net (old)
 ## A subnet move beside a new node takes two plans
+# Tier: thorough
 pair > now.toml
 sed 's/N2/N3/g' now.toml > first.toml
 sed 's/192\.0\.2\./10.20.30./g' first.toml > desired.toml
@@ -131,6 +137,7 @@ plan_titles
 #>   Fail Stock over to N1
 
 ## The disk with the SSIS file can be swapped, or get another letter without a copy of its packages
+# Tier: thorough
 cat > ssis.reg <<'END'
 Windows Registry Editor Version 5.00
 
@@ -191,6 +198,7 @@ grep -o "[A-Za-z]*Check = 'Before SQL Server goes offline.* drive letter" apply.
 #> UndoCheck = 'Before SQL Server goes offline, give master and the error log their old drive letter
 
 ## The rollback of a removed replica begins with the start of its server, if that is down
+# Tier: thorough
 group_estate 2019 | sed 's/{ name = "N2"/&, state = "Down"/' > now.toml
 grep -v 'server-name = "N2"' now.toml > desired.toml
 callboard plan now.toml desired.toml --override test -o plan.json > /dev/null

@@ -1,7 +1,7 @@
-# Tier: thorough
 # Which differences between a plan and a fresh export make the plan stale.
 
 ## A setting of the plan fits its old or its new value, and must have been read
+# Tier: thorough
 cat > now.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }]
@@ -37,6 +37,7 @@ with "s/priority.* 1 /unknown = ['priority'], failover-period = 9 /" --format js
 #>   ],
 
 ## A command line that differs is not shown, and one that the export lacks is none unless it was not read
+# Tier: thorough
 cat > now.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }]
@@ -60,6 +61,7 @@ with "s/command-line = '[^']*'/unknown = ['command-line']/" | head -n 1
 #> STALE  the export does not show how far the plan has come
 
 ## What else both tell must be the same, but for the owner of a role that the plan leaves alone
+# Tier: thorough
 cat > now.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }, { name = 'N2' }]
@@ -91,6 +93,7 @@ with "s/{ name = 'N2' }/&, { name = 'N3', node-weight = 0 }/; s/^group = \[/&{ n
 #>          Role Extra: should be none, is present
 
 ## A role that the plan has added may have other defaults than the rehearsal
+# Tier: thorough
 printf '%s\n' "windows-server = '2019'" "node = [{ name = 'N1' }]" > now.toml
 { cat now.toml; echo "group = [{ name = 'G' }]"; } > new.toml
 { cat now.toml; echo "group = [{ name = 'G', failover-period = 1 }]"; } > export.toml
@@ -99,6 +102,7 @@ callboard apply plan.json --current export.toml | labelled Problem Note | head -
 #> Note     the export matches the plan; next is step 1 of 1: Create the role G on N1
 
 ## The nodes of a network count only if the export lists all nodes and networks
+# Tier: thorough
 cat > now.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }, { name = 'N2' }]
@@ -121,6 +125,7 @@ callboard apply plan.json --current export.toml | labelled Problem Note | head -
 #> Note     the export matches the plan; next is step 1 of 1: Set Priority of G to 3000
 
 ## No export tells whether a node was updated, or whether a folder is missing
+# Tier: thorough
 callboard plan shipped:m2w --change patch --update KB1 -o plan.json > /dev/null
 callboard apply plan.json --current shipped:m2w | labelled Problem Note | head -n 1
 #> Note     the export matches the plan; next is step 1 of 6: Drain N2
@@ -139,6 +144,7 @@ callboard apply plan.json --current export.toml | labelled Problem Note | head -
 #> Note     the export matches the plan; next is step 2 of 2: Delete the empty folder C:\Old on N1
 
 ## An export without the services of a node says nothing of their accounts
+# Tier: thorough
 cat > now.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1', service = [{ name = 'Web', account = 'CONTOSO\web' }, { name = 'Agent', account = 'CONTOSO\agent' }] }]
@@ -153,6 +159,7 @@ with s/agent/other/
 #> Problem  Account of Agent on N1: should be CONTOSO\agent, is CONTOSO\other
 
 ## An export that lacks the restart policy of a resource does not show its default delay
+# Tier: thorough
 cat > now.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }]
@@ -172,6 +179,7 @@ callboard apply plan.json --current export.toml
 #> [exit 3]
 
 ## A failed resource is not called Offline, and a replica goes by its name
+# Tier: thorough
 cat > now.toml <<'END'
 windows-server = '2019'
 sql-server = '2019'

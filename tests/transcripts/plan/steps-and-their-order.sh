@@ -26,6 +26,7 @@ callboard plan now.toml new.toml | without_basis
 #> Next     make these changes by hand, or take them out of the desired estate
 
 ## The same share under another name is the same witness
+# Tier: thorough
 cat > now.toml <<'END'
 windows-server = '2019'
 quorum = { quorum-resource = 'FSW' }
@@ -47,6 +48,7 @@ callboard plan now.toml moved.toml --show steps | sed -n '1p; /^steps/,$p'
 #>      Interrupts nothing. Rollback: back to the share \\FS1\old.
 
 ## A new disk becomes the witness from Available Storage, and one that is there needs no move
+# Tier: thorough
 cat > now.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }, { name = 'N2' }]
@@ -83,6 +85,7 @@ callboard plan now.toml new.toml | sed -n '1p; /^[0-9]/p'
 #> 3  Disconnect the network Old  manual  not simulated  add it again
 
 ## A role without a stated owner stays on a node that was paused, and leaves one that is to be
+# Tier: thorough
 cat > up.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1', state = 'Up' }, { name = 'N2' }, { name = 'N3' }]
@@ -113,6 +116,7 @@ callboard plan now.toml new.toml | head -n 1
 #> NOTHING TO DO  the cluster is already in the desired state
 
 ## Patching skips a node that is down, and without a named update has no way back
+# Tier: thorough
 cat > now.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }, { name = 'N2' }, { name = 'N3' }, { name = 'N4', state = 'Down' }]
@@ -176,6 +180,7 @@ callboard plan now.toml new.toml --show steps | sed -n '/^steps/,$p'
 #>      Interrupts nothing. Rollback: delete it if it is empty.
 
 ## A separate monitor needs a restart, and what has lost its last alternative stops too
+# Tier: thorough
 cat > now.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }]
@@ -197,6 +202,7 @@ callboard plan now.toml new.toml | sed -n '1p; /^Outage/p; /^[0-9]/p'
 #> 5  Bring Name online              script  Name (7 s)  stop it
 
 ## An alternative goes without an outage only while another one that stays is online
+# Tier: thorough
 cat > now.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }]
@@ -271,6 +277,7 @@ callboard plan now.toml new.toml | labelled Problem Unknown Table
 #>          The step "Move App into the role G" cannot be done: the resource App already exists.
 
 ## The undo of a removal sets again only what is no default
+# Tier: thorough
 cat > now.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }]
@@ -316,6 +323,7 @@ callboard plan now.toml new.toml | sed -n '1p; /^[0-9]/p'
 #> 11  Start MsDtsServer130 on N3                                script on N3  -           stop it
 
 ## A plan carries the registry keys of SSIS and of checkpoints, and no others
+# Tier: thorough
 cat > node.reg <<'END'
 Windows Registry Editor Version 5.00
 [HKEY_LOCAL_MACHINE\SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS]
@@ -337,6 +345,7 @@ callboard plan estate.toml estate.toml --format json | grep -oE '(Version|Count|
 #> Version\"=
 
 ## A node that is evicted leaves its networks by itself
+# Tier: thorough
 cat > now.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }, { name = 'N2' }, { name = 'N3' }]

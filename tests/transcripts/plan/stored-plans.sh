@@ -1,5 +1,5 @@
-# Tier: thorough
 ## Each released plan keeps its approval, or is STALE and can be planned again
+# Tier: thorough
 for file in "$PROJECT"/tests/released/files/written-*/*plan.json*; do
     gzip -dcf "$file" > plan.json
     verdict=$(callboard apply plan.json | labelled Verdict | cut -d ' ' -f 1)
@@ -43,6 +43,7 @@ done
 #> f0f2a432/patch-plan.json.gz: READY
 
 ## A stale plan names the first difference, and the command that plans it again with its scenarios
+# Tier: thorough
 gzip -dc "$PROJECT/tests/released/files/written-d0b8ea07/ssis-plan.json.gz" > plan.json
 callboard apply plan.json | without_basis
 callboard plan plan.json -o new-plan.json | labelled Verdict Result
@@ -63,6 +64,7 @@ callboard plan plan.json -o new-plan.json | labelled Verdict Result
 #> Result       your scenario fails today, and passes after the change
 
 ## A begun run of a stale plan is sent to its own script, which stays
+# Tier: thorough
 gzip -dc "$PROJECT/tests/released/files/written-d0b8ea07/ssis-plan.json.gz" > plan.json
 gzip -dc "$PROJECT/tests/fixtures/stored-plans/ssis-apply.ps1.gz" | tee approved.ps1 > apply.ps1
 take tests/released/files/written-d0b8ea07/progress/progress-947098aef47e.txt
@@ -81,6 +83,7 @@ cmp apply.ps1 approved.ps1
 #> [exit 2]
 
 ## The page and a new plan name the begun run too
+# Tier: thorough
 gzip -dc "$PROJECT/tests/released/files/written-d0b8ea07/ssis-plan.json.gz" > plan.json
 take tests/released/files/written-d0b8ea07/progress/progress-947098aef47e.txt
 callboard report plan.json -o page.html
@@ -129,6 +132,7 @@ ls
 #> plan.json
 
 ## Those commands have no value that may hold a password
+# Tier: thorough
 gzip -dc "$PROJECT/tests/fixtures/stored-plans/changes-password.json.gz" > plan.json
 callboard apply plan.json --backend script | grep -E 'hunter|password'
 callboard apply plan.json --backend script --format json | grep -c hunter

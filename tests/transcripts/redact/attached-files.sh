@@ -53,6 +53,7 @@ callboard redact estate.toml > log; iconv -f WINDOWS-1252 redacted/file-1.ini.xm
 #> <!-- § -->
 
 ## A file of another kind is not copied, and an empty one stays empty
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'ALDER', registry = 'notes.txt' }, { name = 'BIRCH', registry = 'empty.reg' }]

@@ -1,4 +1,3 @@
-# Tier: thorough
 # What `redact` takes, where it writes, and how its private list translates an answer back.
 
 ## The copy and the list need places on disk
@@ -15,6 +14,7 @@ ls
 #>
 
 ## Only an estate is redacted: neither a scenario nor the settings of another program
+# Tier: thorough
 printf "title = 'A test'\nestate = 'shipped:bare'\n[cluster]\nname = 'HARBOR'\n" > scenario.toml
 printf "[package]\nname = 'harbor'\n" > settings.toml
 callboard redact scenario.toml | grep -e ^error -e exit
@@ -30,12 +30,14 @@ ls
 #> settings.toml
 
 ## An estate can come from standard input
+# Tier: thorough
 printf "windows-server = '2019'\nnode = [{ name = 'ALDER' }]\n" | callboard redact - | grep finding; cat redacted/estate.toml
 #> Note     it has the same 1 finding as the original
 #> windows-server = "2019"
 #> node = [{ name = "node-1" }]
 
 ## The names of files come back too
+# Tier: thorough
 cat > harbor.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'ALDER', registry = 'exports/alder.reg' }]
@@ -64,6 +66,7 @@ callboard redact --restore list.json answer.txt
 #> "Down:\nALDER"
 
 ## An entry of an edited list is ignored if its stand-in is empty, and used if it is a single letter
+# Tier: thorough
 cat > list.json <<'END'
 { "schema": "private-list/1", "replacements": [
   { "stand_in": "", "original": "BIRCH" },

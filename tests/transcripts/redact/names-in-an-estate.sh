@@ -1,7 +1,7 @@
-# Tier: thorough
 # Which names of an estate `redact` replaces, and by what.
 
 ## A node keeps the word "node" in every text that names it, also in one that stands above the node
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 share = [{ path = '\\ALDER\etl' }, { path = '\\FILER\etl' }]
@@ -28,6 +28,7 @@ cat redacted/estate.toml
 #> node = [{ name = "node-1" }, { name = "node-2" }]
 
 ## Nodes are counted in the order of their tables, whichever is mentioned first
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 group = [{ name = 'Billing', owner-node = 'BIRCH' }]
@@ -57,6 +58,7 @@ callboard redact estate.toml > log; grep -o 'connects-to.*' redacted/estate.toml
 #> connects-to = "host-3" },
 
 ## An SPN keeps its class only if that is one of Windows
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'ALDER' }]
@@ -98,6 +100,7 @@ callboard redact estate.toml > log; grep path redacted/estate.toml
 #> path = '\\host-1.path-4.path-5\path-6'
 
 ## What Windows counts stays up to three digits, and a longer number or a word may be somebody's own
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'ALDER' }]
@@ -136,6 +139,7 @@ callboard redact estate.toml | grep -i finding; tail -6 redacted/estate.toml
 #> checkpoint = [{ resource = "a3-service", key = 'SOFTWARE\Microsoft\Microsoft SQL Sever\150\SSIS\ServiceConfigFiles' }]
 
 ## The display name of SSIS keeps its version, and a name of other numbers or of punctuation does not stay
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'ALDER' }]
@@ -154,6 +158,7 @@ callboard redact estate.toml > log; tail -5 redacted/estate.toml
 #> ]
 
 ## Well-known SIDs stay, and other SIDs and GUIDs keep only their form
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 cluster = { id = '3f2504e0-4f89-11d3-9a0c-0305e82c3301' }
@@ -203,6 +208,7 @@ callboard redact estate.toml > log; grep -o 'address.*' redacted/estate.toml
 #> address = "2001:db8:ffff:3::/64" },
 
 ## No stand-in comes from a subnet that the estate itself uses
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'ALDER' }]
@@ -249,6 +255,7 @@ callboard redact estate.toml > log; tail -4 redacted/estate.toml
 #> ]
 
 ## A name that looks like a stand-in is never used as one
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'node-2' }, { name = 'Node-1' }]
@@ -259,6 +266,7 @@ callboard redact estate.toml > log; tail -2 redacted/estate.toml
 #> group = [{ name = "a1x-role" }]
 
 ## Stand-ins sort as the names do, also between names that stay
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'ALDER' }]
@@ -301,6 +309,7 @@ callboard redact estate.toml > log; tail -5 redacted/estate.toml
 #> ]
 
 ## Where the stand-ins sort otherwise than the names, the answer says so
+# Tier: thorough
 # The second name is replaced as a whole, so it no longer stands between the other two.
 order_of() {
   printf "windows-server = '2019'\ngroup = [{ name = 'G' }]\n[[node]]\nname = 'ALDER'\n" > $1.toml
@@ -375,6 +384,7 @@ callboard plan copy --change patch --override test | grep -o 'error 912'
 #> name = "cdc.Zorblat_capture"
 #> error 912
 ## A reply with T-SQL gets its names back
+# Tier: thorough
 callboard redact shipped:replica-pair -o copy > /dev/null
 callboard plan copy --change patch --show steps | grep -m 1 -o 'ALTER AVAILABILITY GROUP .* FAILOVER;\?$' > reply.txt
 grep -c Sales reply.txt

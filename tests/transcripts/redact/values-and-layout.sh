@@ -40,6 +40,7 @@ callboard redact estate.toml > log; tail -3 redacted/estate.toml
 #> type-1 = { restart-threshold = 0, cluster = { name = "removed-1" }, type-2 = 0 }
 
 ## A release stays only if nothing else is written with it
+# Tier: thorough
 for line in "profile = 'sql2008r2'" "profile = 'sql2016 of Harbor'" "profile = 'sqlHarbor'" \
   "sql-server = '2008 R2'" "sql-server = 'Harbor'" "cluster.windows-server = ['2019 at Harbor']"; do
   printf "%s\nwindows-server = '2019'\nnode = [{ name = 'ALDER' }]\n" "$line" > estate.toml
@@ -190,6 +191,7 @@ callboard redact estate.toml > log; tail -n +3 redacted/estate.toml
 #> type-5 = "removed-3"
 
 ## Every line keeps its number, also below a text of several lines
+# Tier: thorough
 cat > estate.toml <<'END'
 name = '''
 The cluster
@@ -205,6 +207,7 @@ callboard redact estate.toml > log; grep -n '' redacted/estate.toml
 #> 5:node = [{ name = "node-1" }]
 
 ## A path with a control character or an apostrophe is still valid TOML in the copy
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'ALDER' }]

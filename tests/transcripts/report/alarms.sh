@@ -1,5 +1,5 @@
-# Tier: thorough
 ## In a plain listing, a standby address and telemetry may be Offline, but an address may not be Failed
+# Tier: thorough
 cat > pasted.txt <<'END'
 Name State Type
 ---- ----- ----
@@ -23,6 +23,7 @@ callboard report pasted.txt --windows-server 2022 | labelled Verdict Problem
 #> Problem  broken now: "Sales_198.51.100.50" of role Sales is offline
 
 ## Without Agent, a group whose log backups are jobs does not stay protected
+# Tier: thorough
 pair 's/{ name = "N2"/&, service = [{ name = "MSSQLSERVER" }, { name = "SQLSERVERAGENT", start-type = "Disabled" }]/' \
     's/"AUTOMATIC"/&, log-backup-jobs = ["Log backup"], product-version = "16.0.4165.4"/'
 callboard report e.toml --format json | grep -m 1 -A 3 '"stays-protected"' | tr -s ' '
@@ -32,12 +33,14 @@ callboard report e.toml --format json | grep -m 1 -A 3 '"stays-protected"' | tr 
 #>  "SQL Server Agent is disabled on N2, so no job runs there, not even a backup"
 
 ## The queues of a replica with a suspended database prove no lag of the others
+# Tier: thorough
 pair '/"N2", availability-mode/s/ }/, synchronization-state = "NOT SYNCHRONIZING", suspended-databases = ["Old"], moving-state = "SYNCHRONIZED", send-queue = 9000000, redo-time = 9000 }/'
 callboard report e.toml | labelled Verdict Problem
 #> BROKEN NOW  "e" has 1 active problem
 #> Problem      broken now: replica N2 of Sales is not synchronizing
 
 ## diff names the risk of two primaries beside a longer outage
+# Tier: thorough
 pair && mv e.toml before.toml
 pair 's/name = "AG"/&, lease-timeout = 60000/'
 callboard diff before.toml e.toml | labelled Verdict Warning

@@ -1,5 +1,5 @@
-# Tier: thorough
 ## SQL Server fails with the shared volume of its databases, but not when that changes its owner
+# Tier: thorough
 take tests/fixtures/shared-volume.toml
 for step in 'lose Volume1' 'offline Volume1' 'lose N2' 'move Volume1 to=N1' 'lose N1'; do callboard what-if shared-volume.toml $step | sed -n 1p; done
 #> NO  if all nodes lose Volume1, Sales and Volume1 stay offline

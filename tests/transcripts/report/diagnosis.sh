@@ -1,5 +1,5 @@
-# Tier: thorough
 ## A site that is only for recovery is a limit of the design, and nobody is told to move votes
+# Tier: thorough
 cp "$PROJECT/scenarios/estates/two-data-centers.toml" e.toml
 diagnose
 callboard validate e.toml --only CLU007 | labelled Note Fix Try
@@ -14,6 +14,7 @@ callboard validate e.toml --only CLU007 | labelled Note Fix Try
 #> Try      practice forcing quorum; recovery from that loss is manual by design
 
 ## A site from which a role fails over by itself must be survived
+# Tier: thorough
 pair 's/{ name = "N1" }/{ name = "N1", site = "A" }, { name = "N3", site = "A" }/' 's/{ name = "N2" }/{ name = "N2", site = "B" }/' '/Witness/d'
 diagnose
 #> FIX NEEDED  "e" does not survive the loss of site A
@@ -29,6 +30,7 @@ diagnose
 #> any other component fails          automatic            up to about 75 s  none
 
 ## A replica that gets no data comes first, with its lag
+# Tier: thorough
 cp "$PROJECT/scenarios/estates/two-data-centers.toml" e.toml
 sed -i 's/^estimated-data-loss = .*/estimated-data-loss = "9d"\nsynchronization-state = "NOT SYNCHRONIZING"/' e.toml
 diagnose
@@ -44,6 +46,7 @@ diagnose
 #> any other component fails                     automatic              up to about 80 s  none
 
 ## A suspended partner is no mistake of the setup, and a patch plan names it
+# Tier: thorough
 pair '/server-name = "N2"/s/ }/, synchronization-state = "NOT SYNCHRONIZING" }/'
 diagnose
 callboard plan e.toml --change patch | labelled Problem Cause
@@ -64,6 +67,7 @@ callboard plan e.toml --change patch | labelled Problem Cause
 #> Cause    SQL Server refuses (41142): N2 is NOT SYNCHRONIZING; Sales stays online on N1
 
 ## A node that is down does not hide the mistake behind it
+# Tier: thorough
 pair 's/{ name = "N2" }/{ name = "N2", state = "Down" }/' 's/"IP Address"/&, possible-owners = ["N1"]/'
 diagnose
 #> BROKEN NOW  "e" has 1 active problem, and 1 more in its configuration
@@ -82,6 +86,7 @@ diagnose
 #> ... and 4 more rows (-v)
 
 ## A failed witness is broken now
+# Tier: thorough
 pair 's/"Cloud Witness"/&, state = "Failed"/'
 diagnose | labelled Verdict Problem Risk
 #> BROKEN NOW  "e" has 1 active problem
@@ -89,6 +94,7 @@ diagnose | labelled Verdict Problem Risk
 #> Risk         until what is broken now is repaired, the loss of N1 or N2 needs manual recovery
 
 ## A role whose resources all have one owner is meant for one node
+# Tier: thorough
 pair '/group = "Files" }/s/ }/, possible-owners = ["N1"] }/'
 diagnose
 #> NOTHING TO FIX  "e" survives the loss of N2 or the witness; review 1 warning
@@ -100,6 +106,7 @@ diagnose
 #> any other component fails                                      automatic                                   up to about 75 s  none
 
 ## A role for one node does not hide that the cluster needs a witness
+# Tier: thorough
 pair '/group = "Files" }/s/ }/, possible-owners = ["N1"] }/' '/Witness/d'
 diagnose | labelled Problem Cause Fix Try
 #> Problem      the whole cluster can stop if N1 or N2 fails
@@ -108,6 +115,7 @@ diagnose | labelled Problem Cause Fix Try
 #>              the cluster then keeps quorum (simulated)
 
 ## Manual failover is a mistake until it is acknowledged
+# Tier: thorough
 pair '/server-name = "N2"/s/AUTOMATIC/MANUAL/'
 diagnose | labelled Problem Cause Fix Try
 echo 'acknowledge = [{ rule = "CLU042", reason = "the DBA decides" }]' >> e.toml
@@ -127,6 +135,7 @@ diagnose
 #> any other component fails                                      automatic              up to about 35 s  none
 
 ## Synchronous commit to another site is a decision, and is not planned
+# Tier: thorough
 pair 's/{ name = "N2" }/{ name = "N2", subnet = "far" }/' '/server-name = "N2"/s/"SYNC.*"/"ASYNCHRONOUS_COMMIT", failover-mode = "MANUAL"/'
 callboard plan e.toml --change fix | labelled Verdict Problem Cause Fix Try
 #> NO STEPS  nothing can be scripted: the problems need a manual fix or a decision
@@ -138,6 +147,7 @@ callboard plan e.toml --change fix | labelled Verdict Problem Cause Fix Try
 #>          side effect: commit latency rises, because commits wait for the secondary
 
 ## Quorum counts in a cluster without roles
+# Tier: thorough
 printf 'node = [{ name = "N1" }, { name = "N2" }]\nwindows-server = "2022"\n' > e.toml
 diagnose | labelled Verdict Problem Cause
 #> FIX NEEDED  "e" does not survive the loss of N1 or N2
@@ -145,6 +155,7 @@ diagnose | labelled Verdict Problem Cause
 #> Cause    too few votes are left for quorum, and there is no witness
 
 ## An unread fact is never "nothing to fix"
+# Tier: thorough
 pair 's/"IP Address"/&, unknown = ["possible-owners"]/'
 diagnose
 callboard plan e.toml --change fix | labelled Verdict Caution Unknown
@@ -162,6 +173,7 @@ callboard plan e.toml --change fix | labelled Verdict Caution Unknown
 #> Caution  Unknown: whether the cluster survives the loss of N1. That depends on a fact that was not collected (`possible-owners` of "IP").
 
 ## `sweep` names the cure of a broken promise
+# Tier: thorough
 pair 's/"IP Address"/&, possible-owners = ["N1"]/'
 echo 'promise = [{ group = "Files", is = "Online", after = "any-one-loss" }]' >> e.toml
 callboard sweep e.toml | labelled Fix Try 'To do' Next

@@ -1,4 +1,3 @@
-# Tier: thorough
 ## Two faults of a role each get their own fix, and the result is that of both
 take scenarios/estates/second-node.toml
 sed 's/^name = "Data Disk"/&\npossible-owners = ["SQL1"]/' second-node.toml > both.toml
@@ -17,6 +16,7 @@ callboard diff both.toml second-node.toml | labelled Verdict Caution
 #> BETTER  fixed in second-node.toml: Ledger on SQL2 had a problem: the node is not a possible owner of every resource
 
 ## A fix claims no failover while a fault without a simulated fix remains
+# Tier: thorough
 take scenarios/estates/replica-pair.toml
 sed -i 's/^name = "N2"/&\nsubnet = "198.51.100.0\/24"/; $a granted-to-system = []' replica-pair.toml
 callboard report replica-pair.toml | labelled Problem Cause Fix Try
@@ -43,6 +43,7 @@ callboard plan moved.toml --change fix | labelled Verdict
 #> READY  1 step, no outage, can be rolled back; it ends an outage: login "shop_app" is already locked out
 
 ## A planned failover makes no fault new or fixed
+# Tier: thorough
 take scenarios/estates/replica-pair.toml
 sed -i 's/AUTOMATIC/MANUAL/; s/^replica-server.*/&\nlog-backups = []/; $a endpoint-certificate = "expired"' replica-pair.toml
 sed 's/owner-node = "N1"/owner-node = "N2"/' replica-pair.toml > moved.toml
@@ -85,6 +86,7 @@ callboard report replica-pair.toml | labelled Problem Cause Fix Try Risk
 #>              replication or CDC waits for replica N2 of Sales, and reads no changes of Stock until it synchronizes
 
 ## A node whose own SSIS service lists other stores is a problem
+# Tier: thorough
 take scenarios/estates/ssis-before.toml scenarios/estates/k2
 sed -i '0,/shipped-default/s//relative-store/' ssis-before.toml
 callboard report ssis-before.toml | labelled Verdict Problem Cause Fix Try
@@ -99,6 +101,7 @@ callboard report ssis-before.toml | labelled Verdict Problem Cause Fix Try
 #>          this resolves it (simulated)
 
 ## Wrong possible owners hide neither the startup type of SSIS nor its DCOM access
+# Tier: thorough
 take scenarios/estates/ssis-same-role.toml scenarios/estates/k2
 sed -i 's/^name = "SSIS"/&\npossible-owners = ["N1"]/; /^name = "N2"/,$ { s/"Manual"/"Automatic"/; s/^dcom-access.*/dcom-access = []/ }' ssis-same-role.toml
 callboard report ssis-same-role.toml | labelled Problem Cause Fix Try
@@ -112,6 +115,7 @@ callboard report ssis-same-role.toml | labelled Problem Cause Fix Try
 #> Try      on every node, add the users to Distributed COM Users and grant launch, activation and access for SSIS in dcomcnfg
 
 ## A group that waits for its clustered instance has the problem of that instance
+# Tier: thorough
 take scenarios/estates/clustered-replica.toml
 sed -i '0,/^possible-owners.*/s//possible-owners = ["N1"]/' clustered-replica.toml
 callboard report clustered-replica.toml | labelled Problem Cause Fix Try
@@ -125,6 +129,7 @@ callboard what-if clustered-replica.toml lose N1 | labelled Cause
 #> Cause    the possible owners of Data are limited to N1
 
 ## A second wrong folder in the file of SSIS is new, and a malformed file fixes neither
+# Tier: thorough
 take scenarios/estates/ssis-same-role.toml scenarios/estates/k2
 sed 's/<\/TopLevelFolders>/<Folder xsi:type="SqlServerFolder"><Name>Old<\/Name><ServerName>N1<\/ServerName><\/Folder>&/' k2/server-is-dot.ini.xml > k2/two.ini.xml
 for name in server-is-dot two unclosed; do sed "s/k2\/MsDtsSrvr/k2\/$name/" ssis-same-role.toml > $name.toml; done
@@ -142,6 +147,7 @@ changes unclosed.toml two.toml
 #> BETTER  since week.json: of 1 cluster, 1 has improved; 1 is still broken
 
 ## A restart policy is no fix for two resources of one service
+# Tier: thorough
 take scenarios/estates/ssis-same-role.toml scenarios/estates/k2
 printf '[[resource]]\nname = "SSIS 2"\ntype = "Generic Service"\ngroup = "SQLG"\nservice-name = "MsDtsServer130"\ndepends-on = ["SQL Server", "Disk S"]\n' >> ssis-same-role.toml
 callboard report ssis-same-role.toml | labelled Problem Cause Fix Try | grep -A 1 SSIS023
@@ -149,6 +155,7 @@ callboard report ssis-same-role.toml | labelled Problem Cause Fix Try | grep -A 
 #> Try      keep one SSIS resource, and list the folders of both in its configuration file
 
 ## A second hop that fails is new, with a cluster or without one
+# Tier: thorough
 cat > calls.toml <<'END'
 name = "Shop"
 client = [{ name = "Anna", computer = "WS1", user = 'CONTOSO\anna' }]
@@ -186,6 +193,7 @@ for files in 'e.toml up.toml' 'up.toml e.toml' 'e.toml slow.toml'; do callboard 
 #> PARTLY WORSE  Disk would be offline for 94.5 s instead of 7.5 s if N1 loses its path to Disk
 
 ## A failover threshold of 0 is worse in diff, although the group did not fail over before
+# Tier: thorough
 pair 's/AUTOMATIC/MANUAL/'
 sed 's/name = "Sales",/& failover-threshold = 0,/' e.toml > both.toml
 callboard diff e.toml both.toml | labelled Verdict

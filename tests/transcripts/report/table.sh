@@ -1,5 +1,5 @@
-# Tier: thorough
 ## The table, the replay and sweep count an outage from the first service that stops to the last that is back
+# Tier: thorough
 sales '{ name = "N1", service = [{ name = "Loader" }] }, { name = "N2", service = [{ name = "Loader" }] }' \
     '{ name = "Loader", type = "Generic Service", group = "Sales", service-name = "Loader", depends-on = ["SQL Server"], online-time = "2min" }'
 callboard what-if estate.toml service-hang "SQL Server" --format json | grep -m 1 offline_ms
@@ -10,6 +10,7 @@ row "SQL Server"
 #> any other component fails affects Sales automatic up to about 3 min none Network of N1 Network of N2 4 more SQL Server Cluster service of N1 IP SQLV1
 
 ## A fact that was not read leaves only the rows unknown that it can change
+# Tier: thorough
 sales '{ name = "N1", service = [{ name = "Loader" }] }, { name = "N2", unknown = ["service"] }, { name = "N3", node-weight = 0 }' \
     '{ name = "Loader", type = "Generic Service", group = "Sales", service-name = "Loader", possible-owners = ["N1", "N2"] }'
 row 'N1 is'; row N3
@@ -17,11 +18,13 @@ row 'N1 is'; row N3
 #> N2, N3 or the witness is lost automatic none unknown N2 N3
 
 ## A node that is down has no row, and neither has a site whose nodes are all down
+# Tier: thorough
 sales '{ name = "N1", site = "A" }, { name = "N2", site = "A" }, { name = "N3", site = "Far", state = "Down" }'
 row 'N1 is'; row N3; row Far
 #> N1 is lost affects Sales automatic about 45 s none N1
 
 ## The telemetry service has a replay of its own, and is no part of the database's outage, whatever it is called
+# Tier: thorough
 sales '{ name = "N1", service = [{ name = "SqlTelemetry$A" }] }, { name = "N2", service = [{ name = "SqlTelemetry$A" }] }' \
     '{ name = "Usage", type = "Generic Service", group = "Sales", service-name = "SqlTelemetry$A" }'
 row Data; row Usage
@@ -31,6 +34,7 @@ callboard report estate.toml | labelled Verdict Problem Table | grep -c Usage
 #> 0
 
 ## Each page says when and where its facts were read, and a later reading alone is no difference
+# Tier: thorough
 sales '{ name = "N1", read-at = "2026-03-14T20:00:00Z" }, { name = "N2", read-at = "2026-03-16T08:00:00+01:00" }'
 callboard report estate.toml -o - | grep -o '<b>Facts read.*'
 callboard what-if estate.toml lose N1 --format html | grep -o '<b>Facts read.*'
@@ -44,6 +48,7 @@ callboard report estate.toml -o - | grep -o 'The file does not say.*'
 #> The file does not say when its facts were read.
 
 ## A resource that fails on an isolated node is not restarted there
+# Tier: thorough
 sales '{ name = "N1" }, { name = "N2" }' '{ name = "VM", type = "Virtual Machine", group = "Sales" }'
 callboard what-if estate.toml network-cut N1 lasts=60s then fail IP at=40s | labelled Verdict Outage
 callboard sweep estate.toml --only nodes,networks,resources --faults 2 --max-states 300 | grep -c panicked
@@ -52,12 +57,14 @@ callboard sweep estate.toml --only nodes,networks,resources --faults 2 --max-sta
 #> 0
 
 ## A role with a virtual machine fails over if its address is being restarted when its node is cut off
+# Tier: thorough
 sales '{ name = "N1" }, { name = "N2" }' '{ name = "VM", type = "Virtual Machine", group = "Sales" }'
 callboard what-if estate.toml network-cut N1 | labelled Verdict Outage
 #> YES, BUT  the cluster survives when the network of N1 fails only if nothing else fails
 #> Outage       Sales is offline for about 45 s, N1 -> N2
 
 ## The downtime of every failover includes the redo, in the answer and on the page
+# Tier: thorough
 sed 's/replica-server-name = "N2"/&\nredo-time = 200/' "$PROJECT/scenarios/estates/replica-pair.toml" > estate.toml
 callboard report estate.toml | labelled Table
 grep -o 'Downtime (RTO)">[^<]*' estate.html | head -1

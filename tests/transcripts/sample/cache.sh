@@ -1,6 +1,7 @@
 # `sample` reuses what followed a failure; `--run` simulates every step. Both must come to the same.
 
 ## A failure at the moment at which the cluster forms comes before its roles start, so the outage goes on
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2012 R2'
 node = [{ name = 'N1' }]
@@ -101,6 +102,7 @@ callboard sample estate.toml --run 0 --years 0.01 --format json | grep -m1 '"dow
 #>   "down_ms": 28421908,
 
 ## A node that fails three times within an hour is quarantined, however often it has failed alone before
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }, { name = 'N2' }, { name = 'N3' }]

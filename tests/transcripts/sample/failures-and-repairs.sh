@@ -1,7 +1,7 @@
-# Tier: thorough
 # When things break and are repaired in `sample`: crews, failures that overlap, and the end of a run.
 
 ## One crew repairs one node after the other, and is free again afterwards
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }, { name = 'N2' }, { name = 'N3' }]
@@ -53,6 +53,7 @@ callboard sample estate.toml --run 0 --years 0.028 --show timeline | grep 'node-
 #>      220 h  N3   node-start N3
 
 ## A node that is down for two reasons fails once, and starts when both are repaired
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }, { name = 'N2' }, { name = 'N3' }]
@@ -69,6 +70,7 @@ callboard sample estate.toml --run 0 --years 0.02 --show timeline | grep 'node-p
 #>      125 h  N2   node-start N2
 
 ## A failure with separate repairs skips what is down, and what it broke cannot fail again by itself
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }, { name = 'N2' }, { name = 'N3' }]
@@ -102,6 +104,7 @@ callboard sample estate.toml --run 0 --years 0.02 --show timeline | grep 'node-p
 #>      125 h  N2   node-start N2
 
 ## A failure that needs no repair recurs, whatever `repair` says
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }]
@@ -113,6 +116,7 @@ callboard sample estate.toml --run 0 | head -1
 #> RESULT  simulated run 0 has 4.5 s of downtime in 3 outages, over 365 days
 
 ## A failure at the last moment of a run is part of it, and an outage is cut at the end
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }]

@@ -1,4 +1,3 @@
-# Tier: thorough
 # Recurring packages in `sample`: which runs are aborted, and which cannot start.
 
 ## Aborted package runs and those that could not start are counted for each year
@@ -16,6 +15,7 @@ callboard sample ssis-same-role.toml --runs 3 --threads 1 --show packages | grep
 #>     aborted: 2.0000 runs (95 % between 2.0000 and 2.0000), after 2 h 19 min of work
 
 ## Shards add up their packages to what one process finds
+# Tier: thorough
 take scenarios/estates/ssis-same-role.toml scenarios/estates/k2
 cat >> ssis-same-role.toml <<'END'
 [rates]
@@ -35,6 +35,7 @@ callboard merge parts.json --show packages | tail -5 | tee merged
 callboard sample ssis-same-role.toml --runs 4 --show packages | tail -5 | cmp - merged
 
 ## The timeline of a run shows each package that is aborted or finds the service down
+# Tier: thorough
 take scenarios/estates/ssis-same-role.toml scenarios/estates/k2
 cat >> ssis-same-role.toml <<'END'
 [rates]
@@ -50,6 +51,7 @@ callboard sample ssis-same-role.toml --run 0 --years 0.0002 --show timeline | gr
 #> Load through SSIS: 314 runs started, 2 could not start, 1 aborted after 16.4 s of work
 
 ## A package that ends as the service stops has finished
+# Tier: thorough
 take scenarios/estates/ssis-same-role.toml scenarios/estates/k2
 cat >> ssis-same-role.toml <<'END'
 [rates]
@@ -91,6 +93,7 @@ callboard sample ssis-not-clustered.toml --run 0 --years 0.1 --show timeline | g
 #> Export through MsDtsServer130 on N2: 219 runs started, 0 could not start, 0 aborted after 0 s of work
 
 ## A run with too much to show stops, and says where
+# Tier: thorough
 take scenarios/estates/ssis-same-role.toml scenarios/estates/k2
 cat >> ssis-same-role.toml <<'END'
 [rates]
@@ -106,6 +109,7 @@ callboard sample ssis-same-role.toml --run 0 --years 0.008 | grep INCOMPLETE
 #> INCOMPLETE: stopped at 70h 4m 48s, after 200015 records; a run shows at most 200000
 
 ## Packages that never meet an outage are reported as 0
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1', service = [{ name = 'MsDtsServer130' }] }]

@@ -1,7 +1,7 @@
-# Tier: thorough
 # `sample --rare`: cycles with more failures than normal, weighted back.
 
 ## The estimate for a node that is off for 10 h in 1,010 is near the exact 0.0099
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }]
@@ -16,6 +16,7 @@ callboard sample estate.toml --rare --runs 8 --threads 1 --show statistics | sed
 #> downtime per year      3 days 14 h
 
 ## Cycles and plain runs agree on a role that sometimes needs help after a failover
+# Tier: thorough
 take scenarios/estates/m2w.toml
 cat >> m2w.toml <<'END'
 [rates]
@@ -31,6 +32,7 @@ callboard sample m2w.toml --runs 8 --years 10 --threads 1 --show statistics | gr
 #> downtime per year      21 h 30 min
 
 ## Repairs that wait for a crew are part of the cycle
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }, { name = 'N2' }, { name = 'N3' }]
@@ -50,6 +52,7 @@ callboard sample estate.toml --rare --runs 2 --show statistics | grep cycles
 #> 149 cycles of failure and repair in 2 runs, seed 0; 149 of the accelerated cycles had an outage
 
 ## --precision ends a sample of cycles only when the interval is narrow enough
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }]
@@ -103,6 +106,7 @@ callboard sample estate.toml --rare --runs 2
 #> [exit 2]
 
 ## One run is too few for an estimate from cycles
+# Tier: thorough
 callboard sample shipped:k2d-rates --rare --runs 1 | tail -1
 #> [exit 2]
 
@@ -120,6 +124,7 @@ callboard sample estate.toml --rare --runs 2 --threads 1 --of quorum --show stat
 #> downtime per year      3 days 15 h
 
 ## Cycles without an outage do not prove that there is none
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }]
@@ -134,6 +139,7 @@ callboard sample estate.toml --rare --runs 4 | labelled Verdict Result Outage No
 #> Note     no outage in 4000 cycles, so there is no upper bound; raise --runs
 
 ## `--rare` warns of its figures where no failure has a repair
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }]
@@ -147,6 +153,7 @@ callboard sample estate.toml --rare --runs 4 | labelled Verdict Result Outage No
 #> Note     the 95 % confidence interval is 0 s to 72.9 s
 
 ## --rare with one run says that it needs two
+# Tier: thorough
 callboard sample shipped:k2d-rates --rare --runs 1
 #> error: invalid `--runs`: `--rare` needs 2 or more
 #> [exit 2]

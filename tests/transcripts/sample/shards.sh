@@ -1,7 +1,7 @@
-# Tier: thorough
 # `sample --shard` and `merge`: what fits together, and when the result is incomplete.
 
 ## A sample is incomplete while a shard is missing or was interrupted
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }]
@@ -22,6 +22,7 @@ merge part0.json interrupted.json
 #> INCOMPLETE: stopped early; the figures cover only the finished runs
 
 ## A missing shard is missed even if it had no run to simulate
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }]
@@ -42,6 +43,7 @@ callboard merge $(grep -l '"lives":0' part?.json)
 #> [exit 2]
 
 ## Shards that hold fewer runs than were asked for are incomplete, whatever they say
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }]
@@ -52,6 +54,7 @@ callboard merge part.json | grep INCOMPLETE
 #> INCOMPLETE  an estimated 2 days 3 h of downtime a year for a node: 99.42 % available
 
 ## Shards without an outage can be merged
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }]
@@ -67,6 +70,7 @@ callboard merge edited.json
 #> [exit 2]
 
 ## What does not belong to the sample is named
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }]
@@ -101,6 +105,7 @@ callboard merge part.json | tail -1
 #> [exit 2]
 
 ## A shard of another version is called that
+# Tier: thorough
 callboard sample shipped:k2d-rates --runs 2 --threads 1 --shard 0/1 | sed 's|shard/1|shard/2|' > shard.json
 callboard merge shard.json
 #> error: cannot read `shard.json`: entry 1 is `shard/2`, and this version reads `shard/1`

@@ -1,6 +1,7 @@
 # What `sample` counts as downtime, and how it says so. Fixed rates make the right figures easy to work out.
 
 ## With --any only the time counts in which all the roles are down together
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }]
@@ -36,6 +37,7 @@ callboard sample estate.toml --runs 1 --of nodes | head -1
 #> SAMPLED  an estimated 12 h 1 min of downtime a year for a node: 99.86 % available
 
 ## Without --of, empty roles and roles that are switched off are left out, and more than three are not listed
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }]
@@ -55,6 +57,7 @@ callboard sample estate.toml --runs 1 | head -1
 #> SAMPLED  an estimated 4 h 1 min of downtime a year in which at least one role is offline: 99.954 % available
 
 ## Where every role is switched off, they are down from the start
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }]
@@ -153,6 +156,7 @@ callboard sample estate.toml --runs 2 --years 2 --show statistics --show causes 
 #>   100.0 %  fail Site: 14 outages of 1.5 s on average
 
 ## A run needs a length from one millisecond to 139 years
+# Tier: thorough
 sample() { callboard sample shipped:k2d-rates "$@" | head -2; }
 sample --years 0
 #> error: invalid `--years`: write the length of a run, such as 1 or 0.5
@@ -168,6 +172,7 @@ sample --runs 0
 #> [exit 2]
 
 ## --precision stops at the first check at which the interval is narrow enough
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }]
@@ -187,6 +192,7 @@ runs --precision=-1
 #> error: invalid value '-1' for '--precision <PERCENT>': write a percentage, such as 5
 
 ## No outage at all is never precise enough to stop
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }]
@@ -206,6 +212,7 @@ callboard sample estate.toml --runs 600 --threads 1 --precision 0 --show statist
 #> 256 runs of a year each, seed 0
 
 ## Every outage counts, even where one run has more than 70,000
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2012 R2'
 node = [{ name = 'N1' }]
@@ -216,6 +223,7 @@ callboard sample estate.toml --runs 1 --years 16 --show causes | tail -1
 #>   100.0 %  N1: 70080 outages of 11 min on average
 
 ## One run of --of nodes has the downtime that the statistics give
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }, { name = 'N2' }]
@@ -249,6 +257,7 @@ subject
 #> for "nodes", "Red or Blue" or "Sales and HR"
 
 ## A spare disk is no role
+# Tier: thorough
 cat > spare.toml <<'END'
 windows-server = "2022"
 quorum = { quorum-resource = "Witness" }

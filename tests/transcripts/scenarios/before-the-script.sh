@@ -1,6 +1,7 @@
 # `apply` and `gate` test today's cluster, and strand no change that has begun.
 
 ## A collector that hangs is reported, and no scenario is said to pass
+# Tier: thorough
 pair; callboard what-if pair.toml lose N1 --save-scenario s.toml > /dev/null
 callboard plan pair.toml moved.toml --scenarios s.toml -o plan.json > /dev/null
 printf '%s\n' '#!/bin/sh' 'case "$*" in *" -All "*) exec tail -f /dev/null ;; *) touch started ;; esac' > powershell; chmod +x powershell
@@ -26,6 +27,7 @@ callboard apply plan.json --current pair.toml | labelled Verdict Warning
 #> Warning      synchronization or redo is behind on N2; these results hold once it has caught up
 
 ## Halfway, a failing scenario stops the next failover, and neither a resume nor automatic failover
+# Tier: thorough
 pair; callboard what-if pair.toml lose N1 --save-scenario s.toml > /dev/null
 callboard plan pair.toml --change patch --update KB1 --scenarios s.toml -o plan.json > /dev/null
 halfway() { sed "s/AUTOMATIC/MANUAL/; s/^name = .$1./&\nstate = 'Paused'/; s/owner-node = .*/owner-node = '$2'/; s/^name = .SALESLSN./&\nonline-time = '2min'/" pair.toml > now.toml; }
@@ -40,6 +42,7 @@ halfway N1 N2; callboard apply plan.json --current now.toml | labelled Verdict W
 #>              Sales should be back within 50 s, but it is down for 2 min 22.6 s, including 2 min to start SALESLSN and 20.6 s before the cluster starts it again, starting with Sales on N1 (s.toml:16)
 
 ## The script of another plan is named, and the next step avoids it
+# Tier: thorough
 callboard plan shipped:m2w --change patch --update KB1 -o plan.json > /dev/null; callboard apply plan.json --backend script > /dev/null
 callboard plan shipped:m2w --change patch --update KB1 -o plan.json | grep -c 'another plan'
 #> 0

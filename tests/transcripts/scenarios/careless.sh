@@ -12,6 +12,7 @@ callboard run tests --estate tests/pair.toml | grep skipped
 #>              skipped `tests/notepad.toml.txt`, which is not tested: a scenario is a TOML file whose name ends in .toml
 
 ## A plan does not count a scenario without expectations
+# Tier: thorough
 scenario s.toml "{ do = 'lose', target = 'N1' }"
 callboard plan shipped:replica-pair --change dr-test --scenarios s.toml | labelled Result Exit
 #> error: no expectation in `s.toml`

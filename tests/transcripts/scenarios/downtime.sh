@@ -48,11 +48,13 @@ callboard run s.toml | labelled Problem
 #> Problem  G should be back within 1 h, but it does not work even before the first step (s.toml:4)
 
 ## A limit needs a unit
+# Tier: thorough
 printf "title = 'A'\nestate = 'shipped:m3'\nexpect.downtime = [{ object = 'G', at-most = 60 }]\n" > s.toml
 callboard run s.toml | grep '^error\['
 #> error[SYN003]: `60` is not a duration with a unit
 
 ## States that hide an outage, and a refused step, fail with `--fail-on warning` unless they are deliberate
+# Tier: thorough
 write() { printf "title = '$1'\nestate = 'shipped:k2'\nscript = [$2]\n[expect]\n$3\n" > $1.toml; }
 write early "{ at = '1min', do = 'lose', target = 'N1' }" "by = [{ object = 'SQLG', state = 'Online', within = '30s' }]"
 write hung "{ do = 'service-hang', target = 'SSIS' }" "final.SSIS = 'Online'"

@@ -1,6 +1,7 @@
 # A test fails if its steps are not carried out, and keeps its meaning when roles move.
 
 ## A refused step meets no `downtime`, `works` or `data-loss`, unless the scenario expects the refusal
+# Tier: thorough
 pair; sed 's/SYNCHRONOUS/ASYNCHRONOUS/; s/AUTOMATIC/MANUAL/' pair.toml > async.toml
 try() { scenario s.toml "{ do = 'failover', target = 'Sales', to = 'N2' }" "$@"; callboard run s.toml --estate async.toml | head -1; }
 try "expect.downtime = [{ object = 'Sales', at-most = '60s' }]" "expect.works = ['Sales']"
@@ -36,6 +37,7 @@ callboard run s.toml --estate moved.toml --fail-on warning | labelled Verdict Wa
 #> PASS  You can fail over Sales to N2: 4 of 4 expectations met
 
 ## A role that stays down on its new node fails the test, with the fix of `what-if`
+# Tier: thorough
 pair; sed -i 's/AUTOMATIC/MANUAL/' pair.toml moved.toml
 scenario s.toml "{ do = 'lose', target = 'N2' }" "estate = 'pair.toml'" "expect.final.Sales = 'Online@N1'"
 callboard run s.toml | head -1; callboard run s.toml --estate moved.toml | labelled Verdict Problem Note

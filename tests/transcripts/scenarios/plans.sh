@@ -1,7 +1,7 @@
-# Tier: thorough
 # `plan`, `apply` and `gate` run scenarios on the cluster as the plan leaves it.
 
 ## A scenario that would fail blocks the plan until it is overridden
+# Tier: thorough
 take scenarios/estates/replica-pair.toml; cp replica-pair.toml slow.toml; printf '[cluster]\nsame-subnet-threshold = 100\ncross-subnet-threshold = 100\n' >> slow.toml
 callboard what-if replica-pair.toml lose N1 --save-scenario tests/n1.toml > /dev/null
 callboard plan replica-pair.toml slow.toml --scenarios tests -o plan.json | labelled Problem Cause Result
@@ -28,6 +28,7 @@ callboard plan shipped:replica-pair --change dr-test --scenarios old.toml --over
 #> [exit 1]
 
 ## A fix plan says which scenarios it repairs, and shows their warnings
+# Tier: thorough
 callboard what-if shipped:tutorial/before.json lose SQL1 --save-scenario s.toml > /dev/null
 echo "by = [{ object = 'Sales', state = 'Online', within = '5s' }]" >> s.toml
 callboard plan shipped:tutorial/before.json --change fix --scenarios s.toml | labelled Result Warning
@@ -35,6 +36,7 @@ callboard plan shipped:tutorial/before.json --change fix --scenarios s.toml | la
 #> Warning  s.toml:25: `by: Sales is Online within 5s` is met although `Sales` is not working from 0 s to 33.6 s (EXP002); to limit an outage, expect `downtime = [{ object = "Sales", at-most = "60s" }]`; if you test this state on purpose, add `tolerate = ["EXP002"]`.
 
 ## The plan file stands alone, its hash covers the scenarios, and `gate` uses the facts of the export
+# Tier: thorough
 take scenarios/estates/replica-pair.toml; sed 's/^name = "Sales"$/&\npriority = 3000/' replica-pair.toml > new.toml
 callboard what-if replica-pair.toml lose N1 --save-scenario s.toml > /dev/null
 callboard plan replica-pair.toml new.toml --scenarios s.toml -o plan.json > /dev/null; rm s.toml
@@ -57,6 +59,7 @@ sed -i 's/at-most = /&1/' plan.json; callboard apply plan.json
 #> [exit 2]
 
 ## The plan carries the files that a scenario names
+# Tier: thorough
 take scenarios/estates/k2/MsDtsSrvr.ini.xml
 callboard what-if shipped:k2 file-edit 'S:\SSIS\MsDtsSrvr.ini.xml' from=MsDtsSrvr.ini.xml then restart SSIS --save-scenario tests/s.toml > /dev/null
 callboard plan shipped:k2 --change patch --update KB1 --scenarios tests -o plan.json > /dev/null; rm -r tests MsDtsSrvr.ini.xml

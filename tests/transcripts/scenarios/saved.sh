@@ -1,4 +1,3 @@
-# Tier: thorough
 # `what-if --save-scenario` keeps a rehearsal as a test.
 
 ## The file expects what users notice, and is never replaced
@@ -36,6 +35,7 @@ callboard what-if shipped:k2 lose N2 --save-scenario tests/s.toml
 #> [exit 2]
 
 ## A bad outcome is saved with the good expectation, and passes after the repair
+# Tier: thorough
 callboard what-if shipped:tutorial/before.json lose SQL1 --save-scenario s.toml | labelled Note
 #> Note     the saved test s.toml fails for now, because it expects the good outcome
 callboard run s.toml | labelled Problem Cause
@@ -56,6 +56,7 @@ callboard run s.toml --estate bare.toml | grep -E '^(PASS|FAIL|error )'
 #> error   s.toml:19: no role or resource is named `SALESLSN` (SYN006)
 
 ## A role that has moved away is tested on its old node too
+# Tier: thorough
 callboard what-if shipped:replica-pair lose N1 --save-scenario s.toml > /dev/null
 take scenarios/estates/replica-pair.toml; sed 's/owner-node = "N1"/owner-node = "N2"/' replica-pair.toml > moved.toml
 callboard run s.toml --estate moved.toml | grep -E '^PASS|written'

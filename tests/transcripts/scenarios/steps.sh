@@ -1,7 +1,7 @@
-# Tier: thorough
 # A scenario takes the verbs and the estates of `what-if`.
 
 ## Each everyday verb gives the trace that it gives on the command line
+# Tier: thorough
 same() {
   estate=$1; shift; rm -f s.toml
   "$PROGRAM" what-if "$estate" "$@" --horizon 1h --save-scenario s.toml --show timeline 2> log | sed -n '/^timeline/,$p' | tr -d '"' > asked
@@ -42,6 +42,7 @@ callboard run tests --confine-to tests | head -1
 #> FAIL  2 scenarios: 0 passed, 0 failed, 2 not simulated
 
 ## An estate is not a scenario
+# Tier: thorough
 callboard run shipped:k2
 #> error: cannot read `shipped:estates/ssis-same-role.toml`: it is not a scenario; to test an estate, use `callboard run SCENARIOS --estate shipped:estates/ssis-same-role.toml` or `callboard validate shipped:estates/ssis-same-role.toml`
 #> [exit 2]

@@ -1,7 +1,7 @@
-# Tier: thorough
 # One typo gives one error, and hides no other finding.
 
 ## In an estate
+# Tier: thorough
 take scenarios/estates/ssis-same-role.toml scenarios/estates/k2
 errors() { sed "$1" ssis-same-role.toml > e.toml; callboard validate e.toml --show sources | grep -E '^error\[|help: did'; }
 errors 's/\[\[group\]\]/[[role]]/'
@@ -22,6 +22,7 @@ errors 's/service-name/servicename/; /depends-on = \["SQL IP"/d'
 #> error[CLU016]: Network Name `SQLV1` cannot come online, because it depends on no IP Address
 
 ## In a scenario
+# Tier: thorough
 errors() { printf "title = 'A'\nestate = 'shipped:k2'\n$1\n" > s.toml; callboard run s.toml | grep -E '^error\[|help: did'; }
 errors "script = [{ do = 'lose', taget = 'N1' }]"
 #> error[SYN002]: unknown key `taget`

@@ -1,5 +1,5 @@
-# Tier: thorough
 ## A what-if has each statement as a sentence on one line
+# Tier: thorough
 callboard what-if shipped:two-data-centers lose Main
 #> No: the cluster does not survive if site "Main" loses power (N1 and N2 together).
 #> The whole cluster stops: role "Orders" stays offline until you act.
@@ -10,6 +10,7 @@ callboard what-if shipped:two-data-centers lose Main
 #> Simulated from shipped:estates/two-data-centers.toml; your cluster was not touched.
 
 ## So has a report
+# Tier: thorough
 callboard report shipped:m2 -o report.html
 #> Fix needed: "M2" does not survive the loss of N1 or N2.
 #> The whole cluster can stop if N1 or N2 fails.
@@ -21,6 +22,7 @@ callboard report shipped:m2 -o report.html
 #> Wrote report.html; open it in a browser.
 
 ## Findings have their severity, code and place
+# Tier: thorough
 callboard validate shipped:k2
 #> 2 warnings in shipped:estates/ssis-same-role.toml; -v adds 3 notes.
 #> Warning: SSIS001 shipped:estates/ssis-same-role.toml:123: Integration Services is clustered (resource `SSIS`), which Microsoft does not recommend
@@ -65,6 +67,7 @@ callboard apply plan.json --backend script
 #> Wrote apply.ps1, checklist.md and ansible.yml.
 
 ## An import names the files that it wrote
+# Tier: thorough
 printf 'Name,State,Id\nN1,Up,1\nN2,Down,2\n' > nodes.csv
 callboard import nodes.csv --windows-server 2019
 #> Imported, with gaps: a cluster: 2 nodes.
@@ -76,6 +79,7 @@ callboard import nodes.csv --windows-server 2019
 #> Wrote imported/estate.toml and imported/last-import.state.
 
 ## A chain that fails has its cause and the commands of its fix
+# Tier: thorough
 callboard hop shipped:iis-to-sql-server
 #> Fails at hop 2: WEB1 cannot pass the user's credentials to DB1 (double hop), so Anna reaches "Orders" as NT AUTHORITY\ANONYMOUS LOGON.
 #> Path: Anna (WS1) --Kerberos--> Shop (WEB1) --NTLM, anonymous--> Orders (DB1)
@@ -92,6 +96,7 @@ callboard hop shipped:iis-to-sql-server
 #> Simulated from shipped:estates/double-hop/iis-to-sql-server.toml; nothing was changed.
 
 ## The other commands begin with a sentence too
+# Tier: thorough
 callboard run shipped:s02-different-group-failover | head -n 2
 #> PASS  In its own role, SSIS fails over with the intended configuration, and the double hop remains: 14 of 14 expectations met
 #> Client C1 can't list packages in msdb (double hop).
@@ -105,6 +110,7 @@ callboard explain event 1135 | head -n 1
 #> KNOWN  event 1135 · a node was removed from cluster membership
 
 ## An empty variable asks for nothing
+# Tier: thorough
 CALLBOARD_SENTENCES=
 callboard what-if shipped:m3 pause N3 | head -n 1
 #> YES  you can pause N3
@@ -120,6 +126,7 @@ callboard what-if shipped:k2d lose N2 --format brief
 #> Simulated from shipped:estates/ssis-own-role.toml; your cluster was not touched.
 
 ## A brief answer has at most 2,000 characters: the ends of long sentences give way
+# Tier: thorough
 brief() {
   printf "title = 'Long'\nestate = 'shipped:m3'\nlesson.text = '%s'\n" "$(printf 'x%.0s' $(seq $1))" > long.toml
   "$PROGRAM" run long.toml --format brief > answer
@@ -131,6 +138,7 @@ brief 1870
 #> 1622 characters, 1 cut
 
 ## A brief answer ends after 30 lines
+# Tier: thorough
 printf "windows-server = '2019'\nnode = [{ name = 'N1' }]\n" > now.toml
 printf "[[group]]\nname = 'R%s'\npriority = 1000\n" $(seq 26) >> now.toml
 sed 's/1000/3000/' now.toml > desired.toml

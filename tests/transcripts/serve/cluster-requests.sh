@@ -33,11 +33,13 @@ END
 #> "error":"The resource disk s already exists."
 
 ## Evicting a node that is no member does not add it
+# Tier: thorough
 echo '{"do":"remove-node","name":"N9"}' | callboard serve shipped:ag2 | grep -oE '"ClusterNode/[0-9]*"'
 #> "ClusterNode/1"
 #> "ClusterNode/2"
 
 ## An evicted node leaves every list, and the others keep their ids
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 cluster = { lower-quorum-priority-node-id = 2 }
@@ -72,6 +74,7 @@ grep . now/estate.toml
 #> type = "Physical Disk"
 
 ## A new node joins the networks of its spare, or of the first node, and one that returns those that it had
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }, { name = 'N2' }]
@@ -109,6 +112,7 @@ END
 #> "ClusterNetworkInterface/N2 - West":{
 
 ## A removed resource leaves the dependencies of others, and takes its checkpoints along
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }]
@@ -133,6 +137,7 @@ grep -E '^(depends-on|key)' now/estate.toml
 #> key = 'SOFTWARE\App'
 
 ## A dependency may name a resource by its id, in capitals too
+# Tier: thorough
 id=$(echo '{"do":"sync"}' | callboard serve shipped:k2 | sed -E 's/.*"Id":"([^"]*)"[^{}]*"Name":"SQLV1".*/\U\1/')
 printf '%s\n' '{"do":"sync"}' '{"do":"dependencies","name":"SSIS","expression":"[disk s] and ['$id']"}' |
     callboard serve shipped:k2 | sed 1d | grep -oE '"Dependencies":[^"]*("[^"]*"[][,]*)*\]\]|"error":.*'
@@ -197,6 +202,7 @@ grep -E '^(quorum-resource|share-path)' now/estate.toml
 #> share-path = '\\FS2\new'
 
 ## A property that is only stored can be taken away, and an emptied one leaves the estate
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1', site = 'East' }]
@@ -218,6 +224,7 @@ sed -n '/^\[\[group/,$p' now/estate.toml
 #> owner-node = "N1"
 
 ## A key that was not read is known once it is set, even to its default
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }, { name = 'N2' }]
@@ -229,6 +236,7 @@ grep unknown now/estate.toml
 #> unknown = ["priority"]
 
 ## Only a spare disk that is not in the cluster is offered
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }]
@@ -243,6 +251,7 @@ echo '{"do":"sync"}' | callboard serve estate.toml --spare spare.toml | grep -o 
 #> "ClusterDiskInfo/Logs":{"Id":"Logs","Name":"Logs","Number":2}
 
 ## A new address is in no network until it has a value
+# Tier: thorough
 callboard serve shipped:ag2 <<'END' | grep -oE '"Parameters":\{"Address[^}]*}'
 {"do":"add-resource","name":"IP","type":"IP Address","role":"Role"}
 {"do":"set","of":"ClusterResource","name":"IP","property":"Address","private":true,"value":"192.0.2.7"}
@@ -251,6 +260,7 @@ END
 #> "Parameters":{"Address":"192.0.2.7","EnableDhcp":0,"EnableNetBIOS":0,"Network":"Cluster Network 1","OverrideAddressMatch":0,"ProbePort":0,"SubnetMask":""}
 
 ## The only network is exported if it has a key of its own
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }]
@@ -269,11 +279,13 @@ grep . now/estate.toml
 #> name = "N1"
 
 ## An estate without a table for the cluster has the defaults of its release
+# Tier: thorough
 echo '{"do":"sync"}' | callboard serve shipped:ag2 | grep -oE '"SameSubnet[^,]*'
 #> "SameSubnetDelay":1000
 #> "SameSubnetThreshold":10
 
 ## A promise about a role that is gone is left out of an export
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }]
@@ -289,6 +301,7 @@ sed -n '/^\[\[promise/,$p' now/estate.toml
 #> is = "Online"
 
 ## A cluster whose last member is frozen answers no cmdlet
+# Tier: thorough
 callboard serve shipped:k2 <<'END' | grep -o '"Runs":[a-z]*,"SameSubnet'
 {"do":"step","words":["node-power-off","N2"],"wait":-1}
 {"do":"step","words":["node-hang","N1"],"wait":-1}

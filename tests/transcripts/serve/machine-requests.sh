@@ -1,6 +1,7 @@
 # Services, the registry, files and restarts of the nodes of a simulated cluster.
 
 ## A named instance has its own service, and a listed service of SQL Server appears once
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1', service = [{ name = 'mssql$sales', start-type = 'Manual', account = 'CONTOSO\sql' }] }]
@@ -11,6 +12,7 @@ echo '{"do":"sync"}' | callboard serve estate.toml | grep -o '"Services":[^]]*]'
 #> "Services":[{"Account":"LocalSystem","Name":"ClusSvc","Runs":true,"StartType":"Automatic"},{"Account":"CONTOSO\\sql","Name":"MSSQL$SALES","Resource":"SQL","Runs":true,"StartType":"Manual"}]
 
 ## A killed application is gone from the processes before the cluster notices
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }]
@@ -67,6 +69,7 @@ END
 #> "Keys":["SOFTWARE\\Contoso","SOFTWARE\\Fabrikam"]
 
 ## A checkpoint stops saving when its key is deleted on the owner, until it is added again
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1', registry = 'node.reg' }, { name = 'N2', registry = 'node.reg' }]
@@ -131,6 +134,7 @@ iconv -f UTF-16 -t UTF-8 now/files/3.ini.xml
 #> <?xml version='1.0' encoding='UTF-16'?><Genève/>
 
 ## Each file has its own text, and a folder stays when its last file goes
+# Tier: thorough
 callboard serve shipped:ag2 <<'END' | grep -oE '"Contents":\[[^]]+]'
 {"do":"write-file","on":"N1","path":"C:\\In\\a.txt","text":"first"}
 {"do":"write-file","on":"N1","path":"C:\\Out\\b.txt","text":"second"}
@@ -141,6 +145,7 @@ END
 #> "Contents":[{"Path":"C:\\In"},{"Path":"C:\\Out\\b.txt","Text":"second"}]
 
 ## An export lists a folder that was made for packages, and not one that only holds files or held them
+# Tier: thorough
 callboard serve shipped:ag2 --state state > /dev/null <<'END'
 {"do":"create-folder","on":"N1","path":"C:\\Packages"}
 {"do":"create-folder","on":"N1","path":"C:\\Config"}
@@ -154,6 +159,7 @@ grep -E '^(file|folder)' now/estate.toml
 #> folder = [{ path = 'C:\Packages' }]
 
 ## An export keeps the folders that the estate lists, and its word that there are none
+# Tier: thorough
 echo '<a/>' > a.xml
 cat > estate.toml <<'END'
 windows-server = '2019'

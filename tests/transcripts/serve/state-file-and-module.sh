@@ -1,6 +1,7 @@
 # How `serve` shares one cluster through a state file, exports it, and writes its modules.
 
 ## A later process finds the cluster as the earlier ones left it
+# Tier: thorough
 printf '%s\n' '{"do":"move","name":"Role","to":"N2","wait":-1}' '{"do":"pause","name":"N1"}' |
     callboard serve shipped:ag2 --state state > /dev/null
 echo '{"do":"set","of":"ClusterGroup","name":"Role","property":"Priority","value":3000}' |
@@ -19,6 +20,7 @@ grep -A3 -e '^name = "N1"' -e '^name = "Role"' now/estate.toml
 #>
 
 ## A running process does what another has asked before it answers, and does it once
+# Tier: thorough
 mkfifo requests answers
 callboard serve shipped:ag2 --state state < requests > answers &
 exec 3> requests 4< answers
@@ -54,6 +56,7 @@ cat <&4
 #> [exit 2]
 
 ## What a killed process left of a line does not spoil the next request
+# Tier: thorough
 echo '{"do":"sleep","elapsed":1000}' | callboard serve shipped:ag2 --state state > /dev/null
 printf '\n{"do":"sleep","elap' >> state
 echo '{"do":"sleep","elapsed":200}' | callboard serve shipped:ag2 --state state > /dev/null
@@ -61,6 +64,7 @@ echo '{"do":"sync"}' | callboard serve shipped:ag2 --state state | grep -o '"clo
 #> "clock":1200
 
 ## Looking is kept in the state file, and lets time pass, only while something is under way
+# Tier: thorough
 callboard serve shipped:ag2 --state state <<'END' | grep -o '"clock":[0-9]*'
 {"do":"sync","elapsed":5}
 {"do":"move","name":"Role","to":"N2"}
@@ -74,6 +78,7 @@ grep '"do"' state
 #> {"do":"sync","elapsed":70}
 
 ## A look shows what has changed by itself in the meantime, and nothing twice
+# Tier: thorough
 callboard serve shipped:ag2 <<'END' | sed -E '1,2d; s/.*("Name":"Role","OwnerNode":"[^"]*").*("State":"[^"]*").*/\1 \2/'
 {"do":"sync"}
 {"do":"move","name":"Role","to":"N2"}
@@ -84,6 +89,7 @@ END
 #> {"changed":{},"clock":60000,"result":null}
 
 ## The state of another estate is refused, and so is what is no file
+# Tier: thorough
 callboard serve shipped:ag2 --state state
 callboard serve shipped:ag3 --state state
 #> error: cannot read `state`: it is not the state of this estate with this --spare; name a new file
@@ -94,6 +100,7 @@ callboard serve shipped:ag2 --state pipe
 #> [exit 2]
 
 ## An export needs a state that exists, and never replaces an estate
+# Tier: thorough
 callboard serve shipped:ag2 --state state --export now
 #> error: cannot read `state`: there is no such file
 #> [exit 2]
@@ -104,6 +111,7 @@ callboard serve shipped:ag2 --state state --export now
 #> [exit 2]
 
 ## A request without an end is refused at 16 MiB
+# Tier: thorough
 head -c 16777216 /dev/zero | callboard serve shipped:ag2
 #> error: a request is longer than 16 MiB
 #> [exit 2]

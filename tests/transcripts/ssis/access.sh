@@ -1,5 +1,5 @@
-# Tier: thorough
 ## A local group grants nothing after a failover
+# Tier: thorough
 grant 'NODE1\\Etl' '"Modify"'
 problems Fix Try
 verdict what-if estate.toml lose NODE1
@@ -10,6 +10,7 @@ verdict what-if estate.toml lose NODE1
 #> NO  if NODE1 loses power, PC loses access to packages
 
 ## The Administrators of one node are those of every node
+# Tier: thorough
 grant 'NODE1\\Administrators' '"Modify"'
 problems
 verdict hop estate.toml
@@ -23,6 +24,7 @@ callboard what-if estate.toml lose NODE1 | labelled Impact
 #>              opening packages in the file system from PC: denied (folder permissions), as before
 
 ## A client that connects to a node is told the name of the role, whether or not SSIS runs there today
+# Tier: thorough
 edit "1a client = [{ name = 'PC', connects-to = 'NODE1' }]"
 problems Fix Try
 callboard hop estate.toml | labelled Verdict 'To do' Try Next
@@ -44,6 +46,7 @@ problems
 #>              this resolves it, and causes no new problem (simulated)
 #> NOTHING TO FIX  CLU1 survives the loss of any one server or the witness; review 2 warnings
 ## A user who works on a node loses nothing with that node
+# Tier: thorough
 edit "1a client = [{ name = 'PC', computer = 'NODE2' }]"
 problems
 verdict what-if estate.toml lose NODE2
@@ -51,6 +54,7 @@ verdict what-if estate.toml lose NODE2
 #> NOTHING TO FIX  CLU1 survives the loss of any one server or the witness; review 2 warnings
 #> YES, BUT  the cluster survives when NODE2 loses power only if nothing else fails
 ## A user whom no node admits does not hide that one node refuses another
+# Tier: thorough
 edit "1a client = [{ name = 'PC', user = 'ops@corp.example' }, { name = 'PC2', user = 'guest@corp.example' }]"
 edit "/^name = \"NODE1\"/a dcom-access = ['ops@corp.example']"
 on_node2 "dcom-access = []"

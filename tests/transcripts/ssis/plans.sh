@@ -1,5 +1,5 @@
-# Tier: thorough
 ## A fix copies the folder of a shared file that SSIS has not loaded
+# Tier: thorough
 sed -i 's/P:/D:/' shared.xml
 edit 's/Manual/Automatic/; s/"Daily"//'
 on_node2 "folder = [{ path = 'D:\Packages', packages = ['Daily'] }]"
@@ -7,6 +7,7 @@ problems Fix Try | grep -o 'copy any.*'
 #> copy any packages from D:\Packages on NODE2 to P:\Packages
 
 ## Local packages get a shared folder if the shared file lists only msdb
+# Tier: thorough
 without_folder
 with_local_entry
 edit 's/owner-node = "NODE1"/owner-node = "NODE2"/g'
@@ -16,6 +17,7 @@ problems Fix Try | grep -oE '(copy any|add a folder).*'
 #> copy any packages from C:\Program Files\Microsoft SQL Server\150\DTS\Packages on NODE2 and NODE1 to P:\Packages
 
 ## The store in use keeps its name beside that of an old file
+# Tier: thorough
 cp shared.xml local.xml
 sed -i 's/P:\\Packages/P:\\Old/' shared.xml
 sed -i 's/P:/C:/' node.reg
@@ -31,6 +33,7 @@ callboard plan estate.toml --change fix | labelled Verdict Problem Fix Try
 #> Try      remove the resource "SSIS old", and do not bring it online
 
 ## The rollback restores Setup's file, which a typed estate leaves out
+# Tier: thorough
 callboard plan estate.toml --change ssis --ssis not-clustered -o plan.json | grep 'Write C:' | tr -s ' '
 verdict gate plan.json --approved "$(sed -n 's/^  "hash": "\(.*\)",/\1/p' plan.json)" --current estate.toml
 #> 1 Write C:\Program Files\Microsoft SQL Server\150\DTS\Binn\MsDtsSrvr.... script on NODE1 - the old content
@@ -38,6 +41,7 @@ verdict gate plan.json --approved "$(sed -n 's/^  "hash": "\(.*\)",/\1/p' plan.j
 #> GO  the export matches the plan; next is step 1 of 11: Write C:\Program Files\Microsoft SQL Server\150\DTS\Binn\MsDtsSrvr.ini.xml on NODE1
 
 ## A plan from the user's own estate names a store that it gives up
+# Tier: thorough
 sed 's/SALESSQL</DWHOST</; s/MSDB/Warehouse/' shared.xml | grep DWHOST > line
 sed '/SqlServerFolder/r line' shared.xml > two.xml
 sed 's/shared.xml/two.xml/' estate.toml > today.toml
@@ -46,6 +50,7 @@ callboard plan today.toml estate.toml | labelled Verdict Warning
 #> Warning  Afterwards SSIS no longer serves msdb of DWHOST, and no step copies its packages.
 
 ## A stored fix that loses a folder is stale, and the fix that is derived again copies that folder
+# Tier: thorough
 gunzip < "$PROJECT/tests/fixtures/ssis-shop/plan-of-0.2.6.json.gz" > plan.json
 callboard apply plan.json | labelled Verdict Next Exit
 callboard plan plan.json | labelled Verdict
@@ -58,6 +63,7 @@ callboard plan plan.json --format checklist | grep -o -m 1 'NODE2 and D:.Package
 #> NODE2 and D:\Packages on NODE1
 
 ## A stored start into an unread checkpoint is stale, and the new plan renews the checkpoint
+# Tier: thorough
 gunzip < "$PROJECT/tests/fixtures/ssis-shop/start-of-0.2.5.json.gz" > plan.json
 callboard apply plan.json | labelled Verdict Exit
 callboard plan plan.json -o new-plan.json > /dev/null
@@ -78,6 +84,7 @@ callboard plan ssis-own-role.toml --change ssis --ssis own-role | labelled Verdi
 #> [exit 2]
 
 ## A client that names the server follows SSIS into its own role, unless the desired estate keeps the old name
+# Tier: thorough
 edit 's/\["SALESSQL", "Disk"\]/["SALESSQL", "Data"]/; /name = "Address"/i { name = "Data", type = "Physical Disk", group = "Sales", volumes = ["S:"] },'
 edit "1a client = [{ name = 'PC', user = 'ops@corp.example', connects-to = 'SALESSQL' }]"
 callboard plan estate.toml --change ssis --ssis own-role --ssis-name ETL --ssis-address 192.0.2.40 | grep -o -e '^READY.*' -e 'Tell.*'

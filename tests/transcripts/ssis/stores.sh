@@ -1,16 +1,18 @@
-# Tier: thorough
 ## An empty folder that no file lists raises no alarm
+# Tier: thorough
 without_folder
 problems
 #> NOTHING TO FIX  CLU1 survives the loss of any one server or the witness; review 2 warnings
 
 ## A folder with packages that no file lists is a problem
+# Tier: thorough
 sed -i '/FileSystemFolder/d' shared.xml
 problems Warning | grep -E 'BROKEN|SSIS016'
 #> BROKEN NOW  CLU1 has 1 active problem, and 1 more in its configuration
 #>              "P:\Packages" holds packages, but no StorePath leads to it (SSIS016)
 
 ## Setup's empty folder beside the shared one fails neither report nor hop
+# Tier: thorough
 sed -i '/FileSystemFolder/{p;s/File System/Old/;s/P:/../}' shared.xml
 problems
 verdict hop estate.toml
@@ -34,6 +36,7 @@ problems Fix Try
 #> Try          copy the file to a local disk of every node, set the ServiceConfigFile entry to that copy, then restart the SSIS service; `plan` with `--change ssis --ssis not-clustered` has the steps
 
 ## Unclustered SSIS whose entry names a missing file is a problem
+# Tier: thorough
 without_resource
 sed -i 's/P:/C:/' node.reg
 edit '/^registry/a file = []'
@@ -43,6 +46,7 @@ problems
 #>              the ServiceConfigFile entry on NODE2 names the missing file "C:\SSIS\MsDtsSrvr.ini.xml", so SSIS uses its defaults (event 272) (SSIS017)
 
 ## Unclustered SSIS that is disabled on the active node is broken now
+# Tier: thorough
 without_resource
 sed -i 's/P:/C:/' node.reg
 edit "0,/Automatic/s//Disabled/; /^registry/a file = [{ path = 'C:\\\\SSIS\\\\MsDtsSrvr.ini.xml', from = 'shared.xml' }]"
@@ -56,6 +60,7 @@ problems Fix Try Next
 #>                callboard plan estate.toml --change fix
 
 ## A corrected ServerName has the instance that the resource is named after
+# Tier: thorough
 edit 's/, instance-name = "MSSQLSERVER"//; s/name = "SQL Server"/name = "SQL Server (BOOKS)"/; s/\["SQL Server"/["SQL Server (BOOKS)"/'
 sed -i 's/SALESSQL/.\\BOOKS/' shared.xml
 problems | grep -o 'expected .*'
@@ -65,6 +70,7 @@ problems | grep -o 'expected .*'
 #> expected SALESSQL (SSIS015)
 
 ## The name of the default instance needs a port
+# Tier: thorough
 sed -i 's/SALESSQL/&\\MSSQLSERVER/' shared.xml
 problems
 sed -i 's/MSSQLSERVER/&,1433/' shared.xml
@@ -85,6 +91,7 @@ problems Fix Try
 #> Try          move the packages of each such folder to shared storage of the role, and correct its StorePath; `plan` with `--change ssis --ssis same-role` has the steps
 
 ## SSIS in its own role stays online without its msdb
+# Tier: thorough
 callboard what-if shipped:ssis-own-role offline 'SQL Server' | labelled Impact
 #> Impact   SSIS stays online, but cannot reach its packages in msdb while "SQL Server" is offline
 callboard what-if shipped:ssis-own-role restart 'SQL Server' | grep -c 'cannot reach'
@@ -106,6 +113,7 @@ callboard plan estate.toml --change fix | labelled Verdict Table
 #> 2  Start MsDtsServer150 on NODE2                               script on NODE2  -           stop it
 
 ## A client that types the name of a node is told to use a network name
+# Tier: thorough
 without_resource
 sed -i 's/P:/C:/' node.reg
 edit "/^registry/a file = [{ path = 'C:\\\\SSIS\\\\MsDtsSrvr.ini.xml', from = 'shared.xml' }]"

@@ -1,6 +1,7 @@
 # What `sweep` says, in each of its formats.
 
 ## The counterexample is told from the first fault to the breach, and no further
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }]
@@ -62,6 +63,7 @@ callboard sweep estate.toml --only resources --mode settled --format lines | sed
 #> [exit 1]
 
 ## Faults after which SSIS runs with the wrong configuration come first
+# Tier: thorough
 take scenarios/estates/ssis-same-role.toml scenarios/estates/k2
 # Without the checkpoint N2 keeps the configuration that setup installed.
 sed -i '/^\[\[checkpoint/,/^key/d; s|k2/n2.reg|k2/default.reg|' ssis-same-role.toml
@@ -72,6 +74,7 @@ callboard sweep ssis-same-role.toml --only nodes --show outages | grep -i 'wrong
 #>   online, wrong configuration: wrong-file SSIS             after node-power-off N1 lasts 1s [wsfc:W-HB-02]
 
 ## A wrong configuration on one of the nodes that Windows could pick is found
+# Tier: thorough
 take scenarios/estates/ssis-same-role.toml scenarios/estates/k2
 without_engine ssis-same-role.toml
 sed -i '/^\[\[checkpoint/,/^key/d' ssis-same-role.toml
@@ -87,6 +90,7 @@ callboard sweep ssis-same-role.toml --only nodes --show outages | grep 'SSIS  *a
 #>   online, wrong configuration: wrong-file SSIS             after node-power-off N1 lasts 1s [wsfc:W-HB-02]
 
 ## The command that is suggested names the keys of the fault
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }]
@@ -97,6 +101,7 @@ callboard sweep estate.toml --only disks | grep what-if
 #>            callboard what-if estate.toml disk-path-loss 'Disk F' node=N1
 
 ## Three roles are "all 3" only if there is no fourth
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }, { name = 'N2' }, { name = 'N3' }]
@@ -202,6 +207,7 @@ sweep
 #> note: an earlier run was interrupted before it changed `case-2.toml`
 
 ## A sweep that skips a start is incomplete
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }]

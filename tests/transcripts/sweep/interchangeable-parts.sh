@@ -1,7 +1,7 @@
-# Tier: thorough
 # Of nodes and roles that differ only in their names, `sweep` tries the first. Anything else tells them apart.
 
 ## Spare nodes are interchangeable until something sets one of them apart
+# Tier: thorough
 # What both spare nodes state, what N3 states besides, and further keys of the estate. Each node has two faults.
 skipped() {
   cat > estate.toml <<END
@@ -34,6 +34,7 @@ skipped '' '' "client = [{ name = 'Admin', connects-to = 'N1' }]"
 #> 2 equivalent faults skipped
 
 ## The configuration of SSIS on another node does not tell spare nodes apart, even if it is damaged
+# Tier: thorough
 take scenarios/estates/k2/server-is-dot.ini.xml
 cat > estate.toml <<'END'
 windows-server = '2019'
@@ -51,6 +52,7 @@ skipped
 #> 2 equivalent faults skipped
 
 ## Roles are interchangeable until something sets one of them apart
+# Tier: thorough
 # The type of the resource of both roles, and further tables of the estate.
 skipped() {
   cat > estate.toml <<END
@@ -130,6 +132,7 @@ tried --only nodes,resources,disks --faults 2
 #>   states    13 visited, 1 repeated, 92 equivalent faults skipped
 
 ## Spare nodes stand for each other only while the same has happened to both
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }, { name = 'N2' }, { name = 'N3' }, { name = 'N4' }, { name = 'N5' }]
@@ -164,6 +167,7 @@ callboard sweep estate.toml --mode settled --only nodes,resources --faults 2 --s
 #>   states    16 visited, 0 repeated, 12 equivalent faults skipped
 
 ## Roles whose disks hold files are not interchangeable
+# Tier: thorough
 take scenarios/estates/k2/MsDtsSrvr.ini.xml
 cat > estate.toml <<'END'
 windows-server = '2019'

@@ -1,7 +1,7 @@
-# Tier: thorough
 # When `sweep` finds a promise kept or broken, and which faults it tries.
 
 ## Of the faults that break a promise, the one that breaks it earliest is shown
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }, { name = 'N2' }, { name = 'N3' }]
@@ -63,6 +63,7 @@ callboard sweep estate.toml --only nodes --mode settled | labelled Problem Next
 #>            callboard what-if estate.toml node-power-off N1
 
 ## A network that the cluster does not use is not cut, nor a node that has the name of a network
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }, { name = 'Backup' }]
@@ -73,6 +74,7 @@ callboard sweep estate.toml --only networks --show search | grep '^  faults'
 #>   faults    4, of networks
 
 ## A retry that begins in the first minute is over before the first fault
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }]
@@ -99,6 +101,7 @@ callboard sweep estate.toml --only directory --max-states 2 --show search | grep
 #>   tried     8 sequences, 8 runs
 
 ## A fault after which a resource restarts without end leaves its role offline
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }]
@@ -136,6 +139,7 @@ callboard sweep estate.toml --only resources --max-states 3 | labelled Verdict C
 #> Result   the objective is met, for the faults that it names
 
 ## Two faults during a recovery of random length come to the same on any number of threads
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }, { name = 'N2' }]
@@ -157,6 +161,7 @@ sweep 1 | tee one | grep ' met\|^  [^ ]'
 sweep 2 | cmp - one
 
 ## An estate with more than 60,000 faults is refused, short interruptions included
+# Tier: thorough
 estate() {
   echo "windows-server = '2019'"
   printf "[[node]]\nname = 'N%s'\n" $(seq 64)
@@ -174,6 +179,7 @@ callboard sweep estate.toml --only disks --faults 2
 #> [exit 2]
 
 ## The advice begins with the fault that breaks a promise, although another fault needs a person
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }]

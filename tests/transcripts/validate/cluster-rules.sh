@@ -1,7 +1,7 @@
-# Tier: thorough
 # What validate says of roles, resources, the witness and the registry of a cluster, whatever it runs.
 
 ## A failback window needs hours from 0 to 23, and failback counts however it is allowed
+# Tier: thorough
 check CLU006 shipped:bare <<'END' | grep -vE '^(Fix|Try)'
 change.group = [
     { name = 'G', failback-window-start = 22, failback-window-end = 24 },
@@ -15,6 +15,7 @@ END
 #>          CLU006 s.toml:6: role `I` allows failback, which has no effect because it has no preferred owners
 
 ## A failback window with the hour 24 is no window, so the role fails back at once
+# Tier: thorough
 scenario shipped:n3 <<'END'
 change.group = [{ name = 'A', preferred-owners = ['N1'], auto-failback-type = 1, failback-window-start = 22, failback-window-end = 24 }]
 script = [{ at = '0s', do = 'node-power-off', target = 'N1', lasts = '1min' }]
@@ -24,6 +25,7 @@ callboard run s.toml | head -1
 #> PASS  A test: 1 of 1 expectation met
 
 ## FailureConditionLevel 0 is excused only by a maintenance mode other than 0
+# Tier: thorough
 for mode in 0 1; do
     check CLU023 shipped:k2 "change.resource = [{ name = 'SQL Server', failure-condition-level = 0, maintenance-mode = $mode }]"
 done
@@ -33,6 +35,7 @@ done
 #> NO ERRORS
 
 ## A role with one owner gets the advice for availability groups only if the group itself is the limit
+# Tier: thorough
 with_owners() {
     check CLU003 shipped:bare "change.resource = [{ name = 'AG', type = 'SQL Server Availability Group', group = 'G', possible-owners = [$1] }," \
         "{ name = 'IP', type = 'IP Address', group = 'G', possible-owners = ['N1'] }]"
@@ -74,6 +77,7 @@ END
 #> Try      add capacity to the node, lower the load, or keep a role off this node
 
 ## A network name in the core group is foreign only if the cluster's own name is there too
+# Tier: thorough
 names() {
     scenario shipped:bare "change.resource = [{ name = 'Files', type = 'Network Name', group = 'Cluster Group' }," \
         "{ name = 'Clustername', type = 'Network Name', dns-name = '$1', group = '$2' }]"
@@ -88,6 +92,7 @@ names bare G
 #> NO ERRORS
 
 ## PendingTimeout is compared with the DeadlockTimeout of the resource's own type
+# Tier: thorough
 check CLU013 shipped:bare <<'END'
 change.resource-type = [{ name = 'Physical Disk', deadlock-timeout = '1min' }]
 change.resource = [{ name = 'App', type = 'Generic Service', service-name = 'App', group = 'G', pending-timeout = '4min' }]
@@ -96,6 +101,7 @@ END
 #> Try      raise DeadlockTimeout to the same value, or lower PendingTimeout
 
 ## A retry period of 0 is always too short, and one of "never" is long enough for any restart period
+# Tier: thorough
 check CLU014 shipped:k2 <<'END'
 change.resource = [
     { name = 'SSIS', retry-period-on-failure = 0, restart-period = 0 },
@@ -107,6 +113,7 @@ END
 #> Try      set RetryPeriodOnFailure to at least RestartPeriod, in whole minutes
 
 ## A distributed network name serves a transaction coordinator as its name
+# Tier: thorough
 check CLU016 shipped:bare <<'END'
 change.resource = [
     { name = 'DNN', type = 'Distributed Network Name', group = 'G' },
@@ -117,6 +124,7 @@ END
 #> Try      add a Physical Disk of the same role to its dependencies
 
 ## An address without a network counts unless it is stated to be offline
+# Tier: thorough
 with_state() {
     check CLU028 shipped:bare "change.network = [{ name = 'Public', nodes = ['N1'] }, { name = 'Private', role = 1 }]" \
         "change.resource = [{ name = 'IP', type = 'IP Address', group = 'G', state = '$1' }]"
@@ -128,10 +136,12 @@ with_state Offline
 #>
 
 ## An unused disk in the role of SQL Server is not said to stay behind
+# Tier: thorough
 check CLU027 shipped:stand-alone "change.resource = [{ name = 'SQL Server', depends-on = ['SQLV1'] }]"
 #> NO ERRORS
 
 ## A service that SQL Server depends on is no side service
+# Tier: thorough
 check CLU030 shipped:stand-alone <<'END'
 change.resource = [
     { name = 'Keys', type = 'Generic Application', group = 'SQLG' },
@@ -158,6 +168,7 @@ END
 #> Try      add a node, or set ClusterEnforcedAntiAffinity to 0 so that they can share one
 
 ## A disk witness must be in the core group, have NTFS or ReFS, and hold no files
+# Tier: thorough
 check CLU017 shipped:k2 <<'END'
 change.resource = [{ name = 'Witness', group = 'SQLG', file-system = 'FAT32', folder = [{ path = 'Q:\Packages' }] }]
 END
@@ -169,6 +180,7 @@ END
 #> Try      move the files to a disk of their role
 
 ## The site of a witness is that of its own share, and matters to a cluster of two sites
+# Tier: thorough
 with_sites() {
     check CLU007,CLU017 shipped:m4w <<END
 change.windows-server = '2019'
@@ -187,6 +199,7 @@ with_sites South
 #> Try      move the witness to a separate site
 
 ## The loss of quorum is reported at the step that causes it, not at a client's request in between
+# Tier: thorough
 check CLU007 shipped:k2 <<'END'
 script = [
     { at = '0s', do = 'witness-loss' },
@@ -198,6 +211,7 @@ END
 #> Try      keep the witness online, reorder the steps, or leave more time between them
 
 ## Registry settings that differ are shown only if both are numbers, because text may be a secret
+# Tier: thorough
 key='SYSTEM\CurrentControlSet\Services\App\Parameters'
 registry n1.reg "$key" '@="a"' "$key" '"Port"=dword:50' "$key" '"Pin"="1234"' "$key" '"Code"=dword:1' \
     "$key" '"Key"=hex:0a,0b' "$key" '"Host"="web"'
@@ -218,6 +232,7 @@ with_checkpoint_of App
 #> NO ERRORS
 
 ## The key of an instance is found under any instance ID, and one that nothing names is not dropped
+# Tier: thorough
 sql='SOFTWARE\Microsoft\Microsoft SQL Server'
 with_key() {
     key=$1 && shift
@@ -246,10 +261,12 @@ check CLU029 shipped:stand-alone "$OWN_EXPORTS"
 #> Try      make `SOFTWARE\Microsoft\Microsoft SQL Server\MSSQL13.MSSQLSERVER\MSSQLServer` the same on every possible owner, or add it as a registry checkpoint
 
 ## A rule is explained by its name in any letter case
+# Tier: thorough
 callboard explain Double-Hop | head -1
 #> # DEL001 · double-hop
 
 ## An acknowledgment counts in any letter case; one that can't apply or names no rule is reported
+# Tier: thorough
 check SYN,CLU003,CLU016 shipped:bare <<'END'
 change.resource = [{ name = 'Files', type = 'Network Name', group = 'G', possible-owners = ['N1'] }]
 change.acknowledge = [
@@ -277,6 +294,7 @@ notes SYN012,CLU009,CLU016,CLU003
 #>    = help: acknowledged: a test system
 
 ## An address without a network fails a scenario only with a stricter --fail-on, because the run shows it
+# Tier: thorough
 scenario shipped:bare "change.network = [{ name = 'Private', role = 1 }]" "expect.final = { N1 = 'Up' }" \
     "change.resource = [{ name = 'IP', type = 'IP Address', group = 'G' }]"
 callboard run s.toml | head -1
@@ -286,6 +304,7 @@ callboard run s.toml --fail-on warning | grep -e ^FAIL -e CLU028
 #> Error    role G cannot come online on any node, because N1 has no client network for IP (CLU028)
 
 ## The default RestartPeriod is that of the release
+# Tier: thorough
 check CLU014 shipped:k2 "change.windows-server = '2025'" "change.resource = [{ name = 'SSIS', retry-period-on-failure = '10min' }]"
 #>
 
@@ -300,6 +319,7 @@ done
 #> Try      use a share on a file server outside the cluster
 
 ## The site of a witness is not that of a share whose name begins alike
+# Tier: thorough
 check CLU007,CLU017 shipped:m4w <<'END'
 change.windows-server = '2019'
 change.node = [{ name = 'N1', site = 'East' }, { name = 'N2', site = 'East' }, { name = 'N3', site = 'West' }, { name = 'N4', site = 'West' }]
@@ -312,6 +332,7 @@ END
 #> Try      move the witness to a separate site
 
 ## Each repeated checkpoint is reported, also after another resource has taken the key
+# Tier: thorough
 cat > k.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }]

@@ -1,6 +1,7 @@
 # Every mistake in the names and values of an estate is reported at its line, with what to do.
 
 ## Nodes need different NodeIDs, and their services need different names
+# Tier: thorough
 check SYN,CLU011,CLU022 shipped:bare <<'END'
 change.resource = [{ name = 'Web', type = 'Generic Service', group = 'G', service-name = 'W3SVC' }]
 [[change.node]]
@@ -57,11 +58,13 @@ END
 #> Try      use one of series, once
 
 ## An unknown resource type is a warning, with the nearest name
+# Tier: thorough
 check SYN shipped:k2 "change.resource = [{ name = 'Backup', type = 'Generic Aplication', group = 'SQLG' }]"
 
 #> Warning  SYN006 s.toml:3: `Generic Aplication` is not a resource type that callboard simulates
 #> Try      did you mean `Generic Application`?
 ## Values that Windows shows for "none" are no mistake
+# Tier: thorough
 check SYN shipped:k2 "change.cluster.lower-quorum-priority-node-id = 0" "change.group = [{ name = 'SQLG', default-owner = -1 }]"
 #> NO ERRORS
 
@@ -99,6 +102,7 @@ callboard run s.toml | head -1
 #> PASS  A test: 2 of 2 expectations met
 
 ## The quorum type must fit the witness, and Majority fits every one
+# Tier: thorough
 quorum() { check SYN shipped:"$1" "change.quorum = { $2 }"; }
 quorum k2 "quorum-type = 'Majority'"
 #> NO ERRORS
@@ -118,6 +122,7 @@ quorum m2w "quorum-resource = 'App'"
 #> Try      a witness is a Physical Disk, a File Share Witness or a Cloud Witness
 
 ## Keys of a later release are reported and do nothing
+# Tier: thorough
 scenario shipped:m2 <<'END'
 change.windows-server = '2008 R2'
 change.cluster = { cluster-group-wait-delay = 5, group-dependency-timeout = 5, hang-recovery-action = 5 }
@@ -136,6 +141,7 @@ callboard run s.toml | head -1
 #> PASS  A test: 1 of 1 expectation met
 
 ## Health properties of SQL Server came with 2012, which waits 60 s for a silent server
+# Tier: thorough
 for release in '2008 R2' 2012; do
     check SYN011 shipped:stand-alone "change.sql-server = '$release'" "change.resource = [{ name = 'SQL Server', failure-condition-level = 3 }]"
 done
@@ -260,6 +266,7 @@ check SYN shipped:k2 "change.rates = { mttf = 0, mttr = '1h' }"
 #> Try      a mean such as "1000h", or { fixed = "4h" }, { uniform = ["3h", "8h"] }, { exponential = "4h" }, from a millisecond to ten thousand years
 
 ## A recurring package needs a schedule within the limits
+# Tier: thorough
 runs() { check SYN shipped:k2 "change.rates.package-run = [" "$@" "]"; }
 load="target = 'SSIS', package = 'Load'"
 runs "{ $load, lasts = { uniform = ['1d', '31d'] } },"
@@ -274,6 +281,7 @@ runs "{ $load, every = '1s', lasts = '30d' }," "{ $load, every = '1s', lasts = '
 #> Try      remove those that matter least
 
 ## A question of a lesson needs 2 to 8 choices, one explanation, and something to simulate
+# Tier: thorough
 # Writes a lesson whose question has the keys $1 and $2 choices.
 lesson() {
     printf "title = 'T'\nabout = 'A'\n[[step]]\nheading = 'H'\n[step.question]\ntext = 'Q'\n$1\nchoice = [\n" > l.toml
@@ -293,6 +301,7 @@ lesson "scenario = 's.toml'\nstate-of = 'N1'\nat = 'soon'" 2
 #> Error    SYN003 l.toml:5: a question needs `scenario` with `client` or `state-of` (and `at`), or `table` with `case`
 
 ## A wrong timing that no resource uses gets a warning
+# Tier: thorough
 cat > estate.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }]

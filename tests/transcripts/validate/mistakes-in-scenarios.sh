@@ -9,11 +9,13 @@ callboard validate a.toml b.toml --format github | grep ^::error | cut -d% -f1
 #> ::error file=b.toml,line=3,col=10,title=SYN003 wrong-value::`change` must be a table of estate keys, found a string
 
 ## A scenario that says `step` for `script` is still read as a scenario
+# Tier: thorough
 check SYN shipped:bare "step = [{ at = '0s', do = 'witness-loss' }]"
 #> Error    SYN002 s.toml:3: unknown key `step`
 #> Try      did you mean `script`?
 
 ## An estate is not taken for a scenario, nor a scenario for an estate
+# Tier: thorough
 scenario shipped:bare
 echo "windows-server = '2019'" > e.toml
 callboard run e.toml
@@ -122,6 +124,7 @@ END
 #> Try      start with the drive letter
 
 ## A script has at most eight settings
+# Tier: thorough
 cat > e.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }]
@@ -196,6 +199,7 @@ END
 #> Try      did you mean `N1`?
 
 ## A node may be called Witness, and is then the one that `votes` means
+# Tier: thorough
 cat > e.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }, { name = 'N2' }, { name = 'Witness' }]
@@ -212,6 +216,7 @@ check SYN shipped:bare "choice = [{ number = 0, what = 'placement' }, { number =
 #> Try      did you mean `placement`?
 
 ## The horizon is a time from the last step up to 100 years
+# Tier: thorough
 for horizon in 1min 59s 100years soon; do
     check SYN shipped:bare "horizon = '$horizon'" "script = [{ at = '1min', do = 'pause', target = 'N1' }]"
 done
@@ -223,22 +228,26 @@ done
 #> Try      for example "10min"
 
 ## Healing one network leaves another cut
+# Tier: thorough
 printf "windows-server = '2019'\nnode = [{ name = 'N1' }, { name = 'N2' }]\nnetwork = [{ name = 'Public' }, { name = 'Private', role = 1 }]\n" > e.toml
 callboard what-if e.toml network-cut Public then network-heal on=Private | labelled Verdict Caution Problem Outage
 #> YES  the cluster survives if network Public fails and network Private is back
 #> Outage   no role is interrupted
 
 ## `target` beside `targets` gets a warning
+# Tier: thorough
 check SYN shipped:k2 "change.rates.failure = [{ do = 'fail', target = 'Nonsense', targets = ['SSIS'], mttf = '1h' }]"
 #> Warning  SYN002 s.toml:3: `target` is ignored, because the failure has `targets`
 #> Try      put every name into `targets`
 
 ## An acknowledgment in small letters is told that it does not apply to an error
+# Tier: thorough
 check SYN shipped:bare "change.resource = [{ name = 'Files', type = 'Network Name', group = 'G' }]" "change.acknowledge = [{ rule = 'clu016', reason = 'x' }]"
 #> Note     SYN012 s.toml:4: the acknowledgment of clu016 does not apply to an error
 #> Try      you can acknowledge only warnings; fix the error, or skip the rule with --ignore
 
 ## A failure without a rate, a step without a verb and a cut with one side are each named for what they lack
+# Tier: thorough
 check SYN shipped:k2 <<'END'
 change.rates.failure = [{ do = 'fail', target = 'SSIS' }]
 script = [{ at = 0, target = 'N1' }, { at = 0, do = 'network-cut', between = ['N1'] }]

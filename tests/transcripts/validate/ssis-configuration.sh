@@ -27,6 +27,7 @@ check SSIS015 shipped:k2 "change.resource = [$OWN_FILE, { name = 'SQL Server', i
 #> Warning  SSIS015 c.xml:5: `ServerName` `192.0.2.10` is the IP address of SQL Server, not its name; expected `SQLV1`
 
 ## The address of SQL Server is a warning, any other address of the cluster an error
+# Tier: thorough
 configuration c.xml server=192.0.2.10 server=192.0.2.11
 check SSIS015 shipped:k2 "change.resource = [$OWN_FILE, { name = 'Backup IP', type = 'IP Address', group = 'SQLG', address = '192.0.2.11' }]"
 #> Error    SSIS015 c.xml:4: `ServerName` `192.0.2.11` leads to `Backup IP`, where no SQL Server listens; expected `SQLV1`
@@ -47,6 +48,7 @@ END
 #> Try      set `ServerName` to `SQLV1`, then restart the SSIS resource
 
 ## A configuration without a folder for SQL Server is an error
+# Tier: thorough
 configuration c.xml 'store=S:\Packages'
 check SSIS015 shipped:k2 "change.resource = [$OWN_FILE]"
 #> Error    SSIS015 c.xml:1: the configuration file has no `SqlServerFolder`, so nobody can reach msdb through SSIS
@@ -81,6 +83,7 @@ findings s.toml --only SSIS002 --show skipped
 #>   SSIS002  unknown          N3: `service` was not read
 
 ## Outside the cluster, an empty entry and other values leave SSIS with the file that setup installed
+# Tier: thorough
 registry n1.reg "$SSIS_KEY" '"Log"="S:\\Logs\\ssis.log"' "$ENTRY" '@=""'
 check SSIS012,SSIS015 shipped:k2-before "change.node = [{ name = 'N1', registry = 'n1.reg' }]" | grep -vE '^(Fix|Try)'
 #> Error    SSIS015 shipped:k2/shipped-default.ini.xml: SSIS cannot reach msdb: in its configuration file, `ServerName` `.` points to `N1`, which has no stand-alone instance `MSSQLSERVER`
@@ -97,6 +100,7 @@ check SSIS016 shipped:k2 "change.resource = [$OWN_FILE]"
 #> Try      use a folder on a shared disk of the role, or check the share with `callboard hop` and accept it in callboard-accepted.toml
 
 ## A folder without a store path is reported once, as a damaged file
+# Tier: thorough
 configuration c.xml server=SQLV1 store=
 sed -i 's|<StorePath></StorePath>||' c.xml
 check SSIS016,SSIS021 shipped:k2 "change.resource = [$OWN_FILE]"
@@ -104,6 +108,7 @@ check SSIS016,SSIS021 shipped:k2 "change.resource = [$OWN_FILE]"
 #> Try      add `<StorePath>`; then restart SSIS
 
 ## The package folder is found in any letter case, and proposed only if there is just one
+# Tier: thorough
 configuration c.xml server=SQLV1 'store=D:\Packages'
 with_folders() {
     check SSIS013,SSIS016 shipped:k2 "[[change.resource]]" "name = 'Disk S'" "file = [{ path = 'S:\SSIS\MsDtsSrvr.ini.xml', from = 'c.xml' }]" \
@@ -125,6 +130,7 @@ with_folders "{ path = 'S:\Old\Packages' }"
 #>            .\collect.ps1
 
 ## A package folder is not called missing on a disk that lists no folders
+# Tier: thorough
 configuration c.xml server=SQLV1 'store=T:\Packages'
 check SSIS013 shipped:k2 "change.resource = [{ name = 'Disk T', type = 'Physical Disk', group = 'SQLG', volumes = ['T'] }," \
     "{ name = 'Disk S', file = [{ path = 'S:\SSIS\MsDtsSrvr.ini.xml', from = 'c.xml' }], unset = ['folder'] }]"
@@ -161,6 +167,7 @@ findings s.toml --only SSIS016 --show skipped | tail -1
 #>   SSIS016  unknown          SSIS 2014: its configuration file is not in the estate
 
 ## Rights on the package folder are judged for each stated user, or else for anybody
+# Tier: thorough
 with_rights() {
     check SSIS014 shipped:k2 "$2" "[[change.resource]]" "name = 'Disk S'" "[[change.resource.folder]]" "path = 'S:\Packages'" \
         "grant = [{ to = 'CONTOSO\OPS', rights = [$1] }, { to = 'NT SERVICE\MsDtsServer130', rights = ['Read'] }]" | grep -v 'service account\|grant both'
@@ -173,6 +180,7 @@ with_rights "'List Folders', 'Read'" "change.client = [{ name = 'C1', remove = t
 #> Try      grant List Folders, Read and Write on the folder to a domain group of the users
 
 ## Configuration files side by side are compared without the one that can't be read, which is reported once
+# Tier: thorough
 configuration a.ini.xml server=SQLV1
 configuration b.ini.xml server=SQLV1 server=SQLV2
 echo '<DtsServiceConfiguration>' > c.ini.xml
@@ -186,6 +194,7 @@ findings a.ini.xml a.reg --only SYN
 #> Try      write a key as `[HKEY_LOCAL_MACHINE\...]`, and a value as `"name"=data` or `@=data`
 
 ## An instance in the connect box is reported, but not a node written with two backslashes
+# Tier: thorough
 check SSIS030 shipped:k2 "change.client = [{ name = 'C1', connects-to = 'SQLV1\DWH' }, { name = 'C2', connects-to = '\\\\N1' }]" | grep SSIS030
 #> Error    SSIS030 s.toml:3: client `C1` cannot connect to SSIS as `SQLV1\DWH`, because SSIS has no instances (0xC00060AB)
 
@@ -194,6 +203,7 @@ check SSIS026 shipped:k2 "change.resource = [{ name = 'SSIS', group = 'Cluster G
 #>
 
 ## RestartAction counts by name as by number
+# Tier: thorough
 check SSIS028,CLU004 shipped:k2 <<'END'
 change.resource = [
     { name = 'SSIS', depends-on = ['SQL Server Agent'], restart-action = 'restartnotify' },
@@ -208,6 +218,7 @@ notes SSIS028
 #>   = help: set `restart-action = 1` for Agent (restart, but do not fail over), as Microsoft recommends
 
 ## Two resources for one SSIS service collide only on a common node
+# Tier: thorough
 second() {
     check SSIS023 shipped:k2 "change.resource = [{ name = 'SSIS', possible-owners = ['N1'] }," \
         "{ name = 'SSIS 2', type = 'Generic Service', group = 'SQLG', $1 }]" | head -1
@@ -220,6 +231,7 @@ second "command-line = 'MsDtsSrvr.exe'"
 #>
 
 ## Dependencies that can't be understood are not judged further
+# Tier: thorough
 scenario shipped:k2 "change.resource = [{ name = 'SSIS', depends-on = '[SQL Server] and' }]"
 findings s.toml --only CLU001,SSIS006,SSIS007 --show skipped
 #> Error    CLU001 s.toml:3: the dependency expression of `SSIS` is invalid: expected a name in square brackets or `(`, found the end
@@ -242,10 +254,12 @@ check SYN shipped:k2 "change.ssis.intended = { configuration-file = 'C:\a.xml', 
 #> Try      did you mean `SQLV1`?
 
 ## Without an SSIS resource only the intended server counts
+# Tier: thorough
 check SYN shipped:stand-alone "change.ssis.intended = { store-path = 'S:\Packages', server-name = 'SQLV1' }"
 #> Note     SYN003 s.toml:3: `S:\Packages` is not checked, because no resource runs SSIS
 #> Try      for SSIS outside the cluster, state only `server-name`, with a failover cluster instance of the estate
 ## An instance name that only the name of the resource shows is no mistake
+# Tier: thorough
 take scenarios/estates/ssis-same-role.toml scenarios/estates/k2
 without_engine ssis-same-role.toml
 sed -i 's/name = "SQL Server"/name = "SQL Server (FIN)"/; /depends-on/s/"SQL Server"/"SQL Server (FIN)"/' ssis-same-role.toml
@@ -257,6 +271,7 @@ callboard validate ssis-same-role.toml | grep -c SSIS015
 #> 0
 #> 1
 ## A local package folder leads to the plan that moves it
+# Tier: thorough
 take scenarios/estates/ssis-same-role.toml scenarios/estates/k2
 sed -i 's/>S:/>C:/' k2/MsDtsSrvr.ini.xml
 sed -i 's/S:.Packages/S:\\Logs/' ssis-same-role.toml

@@ -1,7 +1,7 @@
-# Tier: thorough
 # What validate says of the order of the steps that configure SSIS.
 
 ## An edit waits for a restart only if SSIS runs at that moment
+# Tier: thorough
 edit="do = 'registry-edit', target = 'N1', key = 'software\microsoft\microsoft sql server\130\ssis\serviceconfigfile', data = 'S:\b.xml'"
 after() { check SSIS025 shipped:k2 "change.resource = [{ name = 'SSIS', state = 'Online' }]" "$(steps "$@" "$edit")" | head -1; }
 after
@@ -16,6 +16,7 @@ after "do = 'offline', target = 'SSIS'" "do = 'online', target = 'SQL Server Age
 #> NO ERRORS
 
 ## SSIS must be online at the end only if the steps configure it or start it
+# Tier: thorough
 # Its disk stays offline in each run, and so does SSIS.
 after() {
     check SSIS019 shipped:k2 "change.resource = [{ name = 'SSIS', state = 'Online' }]" "$(steps "$@" "do = 'offline', target = 'Disk S'")" | head -1
@@ -31,6 +32,7 @@ after "do = 'online', target = 'SQLG'"
 #> Error    SSIS019 s.toml:6: `SSIS` is Offline at the end, because no step brings it online
 
 ## An edit while SSIS is offline is lost, unless it writes what the checkpoint holds
+# Tier: thorough
 edit() { printf "do = 'registry-edit', target = 'N1', key = '%s', data = '%s'" "$(printf %s "$ENTRY" | tr A-Z a-z)" "$1"; }
 offline="do = 'offline', target = 'SSIS'" online="do = 'online', target = 'SSIS'"
 lost() { check SSIS018 shipped:k2 "change.resource = [{ name = 'SSIS', state = 'Online' }]" "$(steps "$@")" | grep 'is offline' || echo kept; }
@@ -45,6 +47,7 @@ lost "$offline" "do = 'checkpoint-remove', target = 'SSIS', key = 'SOFTWARE\Shop
 #> Error    SSIS018 s.toml:7: `SSIS` is offline, so the cluster will overwrite this registry change with its checkpoint
 
 ## A file that a script puts in place is checked like a listed one, and leaves the others alone
+# Tier: thorough
 configuration c.xml server=N1 'store=S:\Packages'
 entry n1.reg 'S:\New\MsDtsSrvr.ini.xml'
 cp n1.reg n2.reg
@@ -92,6 +95,7 @@ callboard what-if shipped:k2 checkpoint-remove SSIS "key=$ENTRY\\Old" then check
 #> t=3000 checkpoint="SOFTWARE\\Microsoft\\Microsoft SQL Server\\130\\SSIS\\ServiceConfigFile" node=N1 action=checkpoint-removed rule=wsfc:W-CHK-09
 
 ## An edit before the checkpoint is added is kept, whatever checkpoints other resources get
+# Tier: thorough
 scenario shipped:k2 "change.checkpoint = [{ resource = 'SSIS', key = '$ENTRY', remove = true }]" "$(steps \
     "do = 'offline', target = 'SSIS'" \
     "do = 'checkpoint-add', target = 'SQL Server', key = '$ENTRY'" \
@@ -107,6 +111,7 @@ check SSIS019 shipped:k2 "change.resource = [{ name = 'SSIS', possible-owners = 
 #> NO ERRORS
 
 ## An edit of another value of the key SSIS is no edit of the entry
+# Tier: thorough
 edit="do = 'registry-edit', target = 'N1', key = '$SSIS_KEY', value-name = 'Other', data = '1'"
 check SSIS018 shipped:k2 "$(steps "do = 'offline', target = 'SSIS'" "$edit" "do = 'online', target = 'SSIS'")"
 check SSIS025 shipped:k2 "$(steps "$edit")"
@@ -123,10 +128,12 @@ check SSIS025 shipped:k2 "$(steps "do = 'offline', target = 'Disk S'" "do = 'onl
 #> Try      restart the resource right after the change
 
 ## An edit on the new owner waits for a restart
+# Tier: thorough
 check SSIS025 shipped:k2 "$(steps "do = 'move', target = 'SQLG', to = 'N2'" "do = 'registry-edit', target = 'N2', key = '$ENTRY', data = 'S:\b.xml'")"
 #> Warning  SSIS025 s.toml:5: `SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS\ServiceConfigFile` changes while `SSIS` runs, and takes effect only at the next restart or failover
 #> Try      restart the resource right after the change
 
 ## A file without steps is not blamed for a missing step
+# Tier: thorough
 check SSIS019 shipped:k2 "change.resource = [{ name = 'SSIS', state = 'Offline' }]"
 #> Error    SSIS019 s.toml:3: `SSIS` is offline

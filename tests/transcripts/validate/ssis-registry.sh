@@ -1,4 +1,3 @@
-# Tier: thorough
 # What validate says of the registry entry that locates the configuration file of SSIS, and of its checkpoint.
 
 ## A configuration file on a file server is a warning; on a node's share it is an error
@@ -26,6 +25,7 @@ findings s.toml --only SSIS002,SSIS009,SSIS010,SSIS022 --show skipped
 #>   SSIS022  unknown          SSIS: the SQL Server release is not known
 
 ## A resource counts as SSIS by its checkpoint, its display name or a misspelled service name
+# Tier: thorough
 check SSIS009 shipped:k2 "change.resource = [{ name = 'SSIS', unset = ['service-name'] }]"
 #> Error    SSIS009 s.toml:3: `SSIS` has no `service-name`, so it cannot start SSIS
 #> Try      set `service-name` to `MsDtsServer130`
@@ -40,6 +40,7 @@ check SSIS009 shipped:k2 "change.resource = [{ name = 'SSIS', service-name = 'Sp
 #> Try      set `service-name` to `MsDtsServer130`
 
 ## A checkpoint key that only resembles the right one is told apart from one that Windows refuses
+# Tier: thorough
 with_key() {
     check SSIS010,SSIS011,SSIS022 shipped:k2 "change.checkpoint = [{ resource = 'SSIS', key = '$ENTRY', remove = true }," \
         "{ resource = 'SSIS', key = '$1' }]" | grep -vE '^(Fix|Try)'
@@ -61,11 +62,13 @@ with_key ''
 #> Error    SSIS010 shipped:k2: `SSIS` has no registry checkpoint for its configuration path, so each node can load a different file
 
 ## Further checkpoints beside the right one are no mistake, even with a copy that lacks the entry
+# Tier: thorough
 registry setup.reg "$SSIS_KEY\\Setup" '"Edition"="Standard"'
 check SSIS011,SSIS018 shipped:k2 "change.checkpoint = [{ resource = 'SSIS', key = '$SSIS_KEY\\Setup', copy = 'setup.reg' }]"
 #> NO ERRORS
 
 ## Where the entry is a named value, only the checkpoint of the installed release is said to miss it
+# Tier: thorough
 registry n1.reg "$SSIS_KEY" '"ServiceConfigFile"="S:\\SSIS\\MsDtsSrvr.ini.xml"'
 cp n1.reg n2.reg
 check SSIS011 shipped:k2 "$OWN_EXPORTS" \
@@ -83,6 +86,7 @@ check SSIS018 shipped:k2 "$OWN_EXPORTS" "change.checkpoint = [{ resource = 'SSIS
 #> Try      with SSIS offline, remove its checkpoint, set the entry to `S:\SSIS\MsDtsSrvr.ini.xml` on every node, add a checkpoint, and bring SSIS online
 
 ## When no node has the entry, look-alikes are pointed out in any letter case
+# Tier: thorough
 registry n1.reg 'software\wow6432node\microsoft\microsoft sql server\130\ssis\serviceconfigfile' '@="S:\\a.xml"' \
     'software\microsoft\microsoft sql server\120\ssis\serviceconfigfile' '@="S:\\b.xml"'
 registry n2.reg 'software\microsoft\microsoft sql server\130\ssis\serviceconfigfile' '"Path"="S:\\c.xml"'
@@ -94,6 +98,7 @@ labels SSIS017
 #> a value with that name, but the entry must be the key's default value
 
 ## An entry that names a listed folder is not a file, although its name has a dot
+# Tier: thorough
 entry n1.reg 'S:\SSIS.2016'
 cp n1.reg n2.reg
 check SSIS017 shipped:k2 "$OWN_EXPORTS" "change.resource = [{ name = 'Disk S', folder = [{ path = 'S:\SSIS.2016' }] }]" | head -3
@@ -102,6 +107,7 @@ check SSIS017 shipped:k2 "$OWN_EXPORTS" "change.resource = [{ name = 'Disk S', f
 #> Try      with SSIS offline, remove its checkpoint, set the entry to `S:\SSIS\MsDtsSrvr.ini.xml` on every node, add a checkpoint, and bring SSIS online
 
 ## A file is called missing only where the estate shows what the volume holds
+# Tier: thorough
 entry n1.reg 'D:\SSIS\MsDtsSrvr.ini.xml'
 entry n2.reg 'C:\ClusterStorage\Volume1\MsDtsSrvr.ini.xml'
 check SSIS017 shipped:k2 "$OWN_EXPORTS"
@@ -112,6 +118,7 @@ check SSIS017 shipped:k2 "$OWN_EXPORTS" "change.resource = [{ name = 'Witness', 
 #>
 
 ## A file on a node whose files were not read is not taken to be missing
+# Tier: thorough
 entry n1.reg 'C:\SSIS\MsDtsSrvr.ini.xml'
 scenario shipped:k2 "change.node = [{ name = 'N1', registry = 'n1.reg', unknown = ['file'] }]" "expect.validate = ['SSIS012', 'SSIS018']" \
     "expect.final = { SSIS = 'Online (wrong-file)' }"
@@ -119,6 +126,7 @@ callboard run s.toml | head -1
 #> PASS  A test: 3 of 3 expectations met
 
 ## The default path of another release in the entry is version skew
+# Tier: thorough
 entry n1.reg 'C:\Program Files\Microsoft SQL Server\120\DTS\Binn\MsDtsSrvr.ini.xml'
 entry n2.reg 'C:\Program Files\Microsoft SQL Server\130\DTS\Binn\MsDtsSrvr.ini.xml'
 check SSIS022 shipped:k2 "$OWN_EXPORTS"
@@ -126,18 +134,21 @@ check SSIS022 shipped:k2 "$OWN_EXPORTS"
 #> Try      with SSIS offline, remove its checkpoint, set the entry to `S:\SSIS\MsDtsSrvr.ini.xml` on every node, add a checkpoint, and bring SSIS online
 
 ## A profile is found in any letter case, and decides the service name
+# Tier: thorough
 check SSIS009 shipped:k2 "change.profile = 'SQL2014'"
 #> Error    SSIS009 shipped:k2: the SSIS resource has the service name `MsDtsServer130`, but the service of this version is `MsDtsServer120`
 #> Try      set `service-name` to `MsDtsServer120`; `MsDtsServer130` is the service of SQL Server 2016
 #> Note     s.toml is checked against the names and keys of profile sql2014
 
 ## An export alone is checked for an entry that is empty, quoted or a folder
+# Tier: thorough
 for path in '' '"S:\SSIS\MsDtsSrvr.ini.xml"' 'S:\SSIS'; do entry n.reg "$path" && findings n.reg | grep SSIS017; done
 #> Error    SSIS017 n.reg:3: the configuration path (default value of the key `SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS\ServiceConfigFile`) is ``: it is empty, so SSIS loads its default file (event 274)
 #> Error    SSIS017 n.reg:3: the configuration path (default value of the key `SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS\ServiceConfigFile`) is `"S:\SSIS\MsDtsSrvr.ini.xml"`: it contains quotation marks
 #> Error    SSIS017 n.reg:3: the configuration path (default value of the key `SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS\ServiceConfigFile`) is `S:\SSIS`: it names a folder, not a file
 
 ## An export alone is told when it has no entry, or has it only in the 32-bit registry
+# Tier: thorough
 wow='SOFTWARE\WOW6432Node\Microsoft\Microsoft SQL Server\130\SSIS\ServiceConfigFile'
 registry none.reg "$SSIS_KEY" '"Version"="13.0"'
 findings none.reg
@@ -183,6 +194,7 @@ END
 #> NO ERRORS
 
 ## A key that SSIS shares with a resource of another kind is reported
+# Tier: thorough
 check CLU025 shipped:k2 "change.checkpoint = [{ resource = 'SQL Server', key = '$ENTRY' }]"
 #> Warning  CLU025 s.toml:3: `SSIS` and `SQL Server` both have a checkpoint for `SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS\ServiceConfigFile`, and can overwrite each other's values
 #> Try      remove the checkpoint from one of the two resources
@@ -192,6 +204,7 @@ findings s.toml --only CLU025
 #> Try      remove the checkpoint from one of the two resources
 
 ## Removing a checkpoint in a script removes that one alone, in any letter case
+# Tier: thorough
 remove() { check SSIS010 shipped:k2 "$(steps "do = 'checkpoint-remove', target = '$1', key = '$2'")" | grep -vE '^(Fix|Try)'; }
 remove SSIS 'software\microsoft\microsoft sql server\130\ssis\serviceconfigfile'
 #> Error    SSIS010 shipped:k2: `SSIS` has no registry checkpoint for its configuration path, so each node can load a different file
@@ -201,11 +214,13 @@ remove 'SQL Server' "$ENTRY"
 #> NO ERRORS
 
 ## A key that two releases share is reported once, and a named value counts in any letter case
+# Tier: thorough
 registry n.reg 'SOFTWARE\Microsoft\Microsoft SQL Server\100\SSIS' '"serviceconfigfile"="S:\\a.xml"'
 findings n.reg | grep SSIS017
 #> Note     SSIS017 n.reg:3: the configuration path (value `serviceconfigfile` of the key `SOFTWARE\Microsoft\Microsoft SQL Server\100\SSIS`) is `S:\a.xml`
 
 ## A checkpoint that is listed twice in different letter case is reported
+# Tier: thorough
 cat > e.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }]
@@ -223,6 +238,7 @@ callboard what-if e.toml checkpoint-remove App 'key=SOFTWARE\Shop' then checkpoi
 #> action=refused
 
 ## A checkpoint key that validate accepts is restored in a run
+# Tier: thorough
 take scenarios/estates/k2/default.reg
 for key in "$ENTRY\\" " $ENTRY" 'SOFTWARE\\Microsoft\\Microsoft SQL Server\\130\\SSIS\\ServiceConfigFile'; do
     check SSIS010,SSIS011,SSIS018 shipped:k2 "change.node = [{ name = 'N2', registry = 'default.reg' }]" \

@@ -1,7 +1,7 @@
-# Tier: thorough
 # What `validate --suggest` changes in estates, configuration files and exports, and what it leaves as it is.
 
 ## A missing dependency is added in the form in which the others are written
+# Tier: thorough
 take scenarios/estates/ssis-same-role.toml scenarios/estates/k2
 with() {
     sed "s/^depends-on = \[\"SQL Server\", \"Disk S\"\]/depends-on = $1/" ssis-same-role.toml > e.toml
@@ -40,6 +40,7 @@ suggested e.toml --only CLU001
 #> +        "Logs", # second
 
 ## A missing checkpoint is added to the list, however the list is written, or starts one
+# Tier: thorough
 cat > e.toml <<'END'
 windows-server = '2019'
 sql-server = '2019'
@@ -60,6 +61,7 @@ suggested e.toml --only SSIS010
 #> +checkpoint = [{ resource = "SSIS", key = 'SOFTWARE\Microsoft\Microsoft SQL Server\150\SSIS\ServiceConfigFile' }]
 
 ## Several keys of one estate are corrected together, but only those of the chosen rules
+# Tier: thorough
 cat > e.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }, { name = 'N2' }]
@@ -97,6 +99,7 @@ tail -3 e.toml | sed -n l
 #> deadlock-timeout = 600000$
 
 ## Several values of one configuration file are corrected at once
+# Tier: thorough
 take scenarios/estates/ssis-same-role.toml scenarios/estates/k2
 configuration k2/MsDtsSrvr.ini.xml server=. 'store=..\Packages' server=N2
 suggested ssis-same-role.toml --only SSIS015,SSIS016
@@ -118,6 +121,7 @@ suggested escaped-brackets.ini.xml | grep ^+ | cut -c1-50
 #> +    <Folder xsi:type="FileSystemFolder">
 
 ## Only the export whose entry is wrong is corrected, not one that spells the right path differently
+# Tier: thorough
 take scenarios/estates/ssis-same-role.toml scenarios/estates/k2
 sed -i 's|^resource = "SSIS"|&\ncopy = "k2/n1.reg"|' ssis-same-role.toml
 entry k2/n1.reg 's:\ssis\msdtssrvr.ini.xml'
@@ -128,6 +132,7 @@ suggested ssis-same-role.toml
 #> +@="S:\\SSIS\\MsDtsSrvr.ini.xml"
 
 ## Two findings that want the same dependency, or the same key, change it once
+# Tier: thorough
 take scenarios/estates/ssis-same-role.toml scenarios/estates/k2
 sed -i -e 's/^service-name = .*/service-name = "MsDtsServer120"/' -e 's/^depends-on = \["SQL Server", "Disk S"\]/depends-on = ["Disk S"]/' ssis-same-role.toml
 suggested ssis-same-role.toml --only SSIS006,SSIS009,SSIS022
@@ -138,6 +143,7 @@ suggested ssis-same-role.toml --only SSIS006,SSIS009,SSIS022
 #> +depends-on = ["Disk S", "SQL Server Agent"]
 
 ## A value that two findings correct is replaced once, wherever the other values stand
+# Tier: thorough
 take scenarios/estates/ssis-before.toml scenarios/estates/k2
 configuration k2/shipped-default.ini.xml server=localhost 'server=(local)'
 printf '%s\n' '<!-- \<b> stays -->' >> k2/shipped-default.ini.xml
@@ -149,6 +155,7 @@ suggested ssis-before.toml
 #> +<Folder xsi:type="SqlServerFolder"><Name>F2</Name><ServerName>SQLV1</ServerName></Folder>
 
 ## One automatic fix is counted in the singular
+# Tier: thorough
 printf "windows-server = '2019'\nnode = [{ name = 'N1' }]\n[cluster]\nsame-subnet-threshold = 30\ncross-subnet-threshold = 20\n" > estate.toml
 callboard validate estate.toml --only CLU012 --suggest | grep automatic
 #> 1 of 1 finding has an automatic fix, 1 file to change

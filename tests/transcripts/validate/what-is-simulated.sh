@@ -1,4 +1,3 @@
-# Tier: thorough
 # Values of an estate that mean something else than they seem to, shown by what is simulated.
 
 ## A client reaches the name that its address belongs to, and its own computer as localhost
@@ -25,6 +24,7 @@ findings s.toml --only SYN
 #>
 
 ## A server name reaches a local instance in any letter case, and a clustered one only by its instance name
+# Tier: thorough
 answer() {
     configuration c.xml "server=$1"
     scenario shipped:k2 "change.node = [{ name = 'N1', service = [{ name = 'mssqlserver', start-type = 'Automatic' }, { name = 'mssql\$test' }] }]" \
@@ -40,6 +40,7 @@ answer 'SQLV1\TEST' unavailable
 #> PASS  A test: 2 of 2 expectations met
 
 ## A package folder on a node's own disk exists only if the estate lists it
+# Tier: thorough
 configuration c.xml server=SQLV1 'store=D:\Packages'
 scenario shipped:k2 "change.resource = [$OWN_FILE]" "expect.validate = ['SSIS016']" \
     "script = [{ at = '0s', do = 'client-list', target = 'C1', store = 'file-system' }]" \
@@ -54,6 +55,7 @@ callboard run s.toml | head -1
 #> PASS  A test: 1 of 1 expectation met
 
 ## A ResiliencyPeriod of 0 is that of the cluster
+# Tier: thorough
 scenario shipped:n3 <<'END'
 change.group = [{ name = 'A', resiliency-period = 0 }]
 change.resource = [{ name = 'a1', type = 'Virtual Machine' }]
@@ -65,12 +67,14 @@ callboard run s.toml | labelled Verdict Problem Outage
 #> Outage   A is offline for about 4 min 30 s, N1 -> N2
 
 ## An empty site is no site, so the heartbeats within a subnet apply
+# Tier: thorough
 scenario shipped:n3 "change.node = [{ name = 'N1', site = '' }, { name = 'N2', site = 'East' }, { name = 'N3', site = 'East' }]" \
     "script = [{ at = '0s', do = 'node-power-off', target = 'N1' }]" "expect.by = [{ object = 'N1', state = 'Down', at = '5.6s' }]"
 callboard run s.toml | head -1
 #> PASS  A test: 1 of 1 expectation met
 
 ## Heartbeat thresholds of 2012 R2 are assumed only while one of them is not stated
+# Tier: thorough
 assumed() {
     printf "windows-server = '2012 R2'\nnode = [{ name = 'N1' }, { name = 'N2' }, { name = 'N3' }]\ncluster = { $1 }\n" > e.toml
     callboard what-if e.toml lose N1 --show limits | grep -c kb3153887
@@ -81,10 +85,12 @@ assumed 'same-subnet-threshold = 5, cross-subnet-threshold = 5'
 #> 0
 
 ## A service that is stated on a node whose other services were not read is not listed twice
+# Tier: thorough
 check SYN shipped:k2 "change.node = [{ name = 'N1', unknown = ['service'] }]"
 #> NO ERRORS
 
 ## SQL Server runs under the account that a possible owner states for its service, not that of another node
+# Tier: thorough
 take scenarios/estates/ssis-own-role.toml scenarios/estates/k2 scenarios/estates/k2d
 without_engine ssis-own-role.toml
 sed -i 's/^packages = \["LoadSales"\]/&\npossible-owners = ["N1", "N2"]/' ssis-own-role.toml
@@ -102,6 +108,7 @@ callboard hop ssis-own-role.toml -v | grep 'are registered'
 #>   the SPNs of SQL Server on `SQLV1` are registered for `svc-engine`: MSSQLSvc/SQLV1, MSSQLSvc/SQLV1:1433
 
 ## A counterexample expects the errors that its estate has, so that only the promise fails
+# Tier: thorough
 cat > e.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }, { name = 'N2' }]

@@ -28,6 +28,7 @@ callboard run d | head -4
 #> error   d/a.toml:1: invalid literal string, expected `'` (SYN001)
 
 ## A result replaces an earlier result or other text, but no estate or scenario, whatever its name
+# Tier: thorough
 write_over() { printf '%s\n' "$2" > "$1" && callboard rules --output "$1" | grep . || echo "$1 is replaced"; }
 write_over result.json '{ "estate": "e.toml" }'
 #> Kept the earlier result.json as result.json.old.

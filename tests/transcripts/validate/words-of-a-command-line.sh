@@ -10,6 +10,7 @@ cut_between '[N1,[N2,N3,N4]]'
 #> Outage   G is offline for about 1 s, N1 -> N2
 
 ## Words are one name only if they aren't each a name already
+# Tier: thorough
 cat > e.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }]
@@ -32,6 +33,7 @@ callboard what-if shipped:m2 pause N1 then
 #> [exit 2]
 
 ## A name of both a node and a resource means the resource for `fail`
+# Tier: thorough
 cat > e.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }, { name = 'Web' }]
@@ -51,12 +53,14 @@ key_events m2w.toml patch N1 | grep ' you '
 #> 63 s you resume N1
 
 ## A key of the quorum is set on the cluster, also if a role has the cluster's name
+# Tier: thorough
 take scenarios/estates/m2w.toml
 sed -i 's/"G"/"CLU"/' m2w.toml
 key_events m2w.toml set CLU property=arbitration-delay value=20 then lose N1 | grep witness
 #> 26.6 s N2 wins the witness and keeps quorum
 
 ## A warning about a step is not listed with the errors
+# Tier: thorough
 take scenarios/estates/m2w.toml
 sed -i 's/2012 R2/2008 R2/' m2w.toml
 callboard what-if m2w.toml drain N3
@@ -73,6 +77,7 @@ ask --horizon 101years
 #> error: `--horizon 101years` is more than 100 years; use a shorter time; a few hours are usually enough
 
 ## An estate that Windows would refuse is reported before the words are read
+# Tier: thorough
 cat > e.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }, { name = 'n1' }]
@@ -82,6 +87,7 @@ callboard what-if e.toml pause N7 | grep -e ^error -e ^callboard
 #> error: fix the errors in `e.toml` first
 
 ## A mistyped node is called a node
+# Tier: thorough
 callboard what-if shipped:m3 lose N7
 callboard what-if shipped:m3 reboot N7
 callboard what-if shipped:m3 failover N7

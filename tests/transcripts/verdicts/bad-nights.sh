@@ -85,6 +85,7 @@ callboard what-if estate.toml network-cut between=Near,Far then node-start B1 ho
 #>          6 2 more steps (--show recovery)
 
 ## A length of time does not depend on when its fault begins
+# Tier: thorough
 callboard what-if shipped:replica-pair lose N2 then lose N1 lasts=45s at=3h | labelled Problem
 callboard what-if shipped:replica-pair lose N1 N2 lasts=45s then lose N1 N2 lasts=45s at=3h | labelled Problem
 callboard what-if shipped:replica-pair service-hang ClusSvc node=N1 at=3h | labelled Impact
@@ -98,6 +99,7 @@ callboard what-if estate.toml disk-path-loss Data lasts=5min at=3h | labelled Pr
 #> Problem      role Sales ("SQL Server") stays offline until the cluster brings it back after 1 h
 
 ## The failover that is still needed counts, also to a replica that is stopped or down
+# Tier: thorough
 data_loss shipped:replica-pair service-kill 'Sales AG'
 data_loss shipped:replica-pair service-kill 'Sales AG' then lose N2 at=2h
 data_loss shipped:replica-pair lose N1 then lose N2 at=2h
@@ -106,6 +108,7 @@ data_loss shipped:replica-pair lose N1 then lose N2 at=2h
 #> done: false, loss: possible, estimate_ms: 7172400,
 
 ## A small loss that has happened hides no greater one ahead
+# Tier: thorough
 night="lose Main then node-start N3 how=force-quorum $force then start N1 N2 then lose N3 at=3h"
 callboard what-if shipped:two-data-centers $night | labelled Data
 data_loss shipped:two-data-centers $night
@@ -114,14 +117,17 @@ data_loss shipped:two-data-centers $night
 #> done: true, loss: possible, estimate_ms: 10634000,
 
 ## Each failure in a risk line has its own consequence
+# Tier: thorough
 callboard what-if shipped:clustered-replica lose N1 | labelled Risk
 #> Risk         until N1 is back, the whole cluster would stop if N3 failed; Instance and Sales would stay offline if N2 did
 
 ## A node that the night has paused must be resumed
+# Tier: thorough
 callboard what-if shipped:replica-pair pause N2 then lose N2 | labelled Next
 #> Next     bring N2 back, and resume N2
 
 ## The result of a fix is that of the night that was asked
+# Tier: thorough
 take scenarios/estates/replica-pair.toml
 sed -i 's/"AUTOMATIC"/"MANUAL"/' replica-pair.toml
 callboard what-if replica-pair.toml lose N1 | labelled Fix Try
@@ -139,6 +145,7 @@ callboard what-if shipped:contoso lose SQL1 then lose SQL2 | labelled Fix Try
 #> Try      prepare another node, and make it a possible owner of every resource in Documents
 
 ## A recovery moves a role rather than let it fail again, and names what that interrupts
+# Tier: thorough
 pair
 sed -i 's/{ name = "N1" }/{ name = "N1", service = [{ name = "Feed", start-type = "Manual" }] }/' estate.toml
 add resource '{ name = "Feed", type = "Generic Service", group = "Sales", service-name = "Feed" }'
@@ -149,6 +156,7 @@ callboard what-if estate.toml lose N1 | labelled Recover Try
 #>                  Move-ClusterGroup -Name 'Sales' -Node 'N1'
 
 ## Without a domain controller or DNS, new connections can fail
+# Tier: thorough
 callboard what-if shipped:replica-pair ad-loss lasts=2h | labelled Verdict Impact
 callboard what-if shipped:replica-pair dns-loss | labelled Verdict Impact
 #> YES, BUT  the cluster survives when no domain controller answers for 2 h only if nothing else fails
@@ -191,6 +199,7 @@ callboard plan stopped.toml started.toml | labelled Verdict Table
 #>    wait until N2 is SYNCHRONIZED
 
 ## The outage of a stopped primary is no news to the gate
+# Tier: thorough
 with_stopped_primary
 sed '/^name = "SALESLSN"$/a host-record-ttl = 300' stopped.toml > desired.toml
 callboard plan stopped.toml desired.toml -o plan.json > /dev/null
@@ -198,6 +207,7 @@ callboard gate plan.json --current stopped.toml --approved "$(sed -n 's/^  "hash
 #> GO  the export matches the plan; next is step 1 of 3: Take SALESLSN offline; however, "Sales AG" of role Sales is already offline
 
 ## explain names the cause of a refused failover that what-if names
+# Tier: thorough
 for question in 'Msg 41142' 'the planned failover of Orders to N3 fails' 'unable to manually fail over' 'cannot fail over to N3'; do
     callboard explain "$question" shipped:two-data-centers | labelled Cause Fix Try
 done
@@ -226,6 +236,7 @@ callboard explain 'no automatic failover to N3' two-data-centers.toml | labelled
 #> Try          fail over to a synchronized secondary yourself; this cannot be automatic, because this release of SQL Server allows no more replicas in that mode
 
 ## explain knows that the local node is not part of quorum
+# Tier: thorough
 callboard explain 'The local node is not part of quorum and is therefore unable to process this operation.' | labelled Verdict Fix Try
 #> KNOWN  not part of quorum · SQL Server does not see its node as a member of a cluster with quorum
 #> Try      Check the Cluster service and quorum. If they are fine, disable and enable Always On on this instance, and restart the instance each time.
@@ -237,6 +248,7 @@ callboard what-if two-data-centers.toml lose N2 then lose N1 at=2h then start N2
 #> Data     a failover to N2 can lose data in Billing and Orders: it is not synchronized
 
 ## A risk that has passed is told apart from one that lasts
+# Tier: thorough
 callboard what-if shipped:replica-pair lose witness lasts=20min then service-kill MSSQLSERVER node=N2 at=2h | labelled Risk
 #> Risk     until that is repaired, Sales would stay offline if N1 failed
 #>          meanwhile, the whole cluster would stop if N2 failed

@@ -1,5 +1,5 @@
-# Tier: thorough
 ## A log is a problem from 95% if a backup will not free it, and an outage when it is full
+# Tier: thorough
 for case in '940 REPLICATION' '950 REPLICATION' '990 LOG_BACKUP' '1002 LOG_BACKUP'; do
     sales_with_log $case
     callboard report sales.toml | labelled Verdict Problem Cause Fix Try Risk
@@ -32,6 +32,7 @@ callboard explain 'the monthly job does not run after failover' sales.toml | lab
 #> Unknown      job "Load warehouse" is missing on N1; that may be the job you mean
 
 ## A quarantined node is not a server that is down, and keeps its key
+# Tier: thorough
 sales_with_log 10 LOG_BACKUP
 sed -i 's/{ name = "N3" }/{ name = "N3", state = "Down" }/' sales.toml
 echo 'import-warning = [{ source = "now.json", text = "N3 is Quarantined", kind = "quarantined", object = "N3" }]' >> sales.toml
@@ -58,6 +59,7 @@ sed -i 's/^group = ./&{ name = "Files", owner-node = "N3" }, /; s/^resource = ./
 callboard what-if sales.toml lose N3 | labelled Outage
 #> Outage   Files is offline for about 30 s, N3 -> N1
 ## A stopped instance gets no data, whatever state its replica had
+# Tier: thorough
 take tests/fixtures/way-back/two-primaries.toml
 sed -i '/name = "N2", subnet/s/"MSSQLSERVER"/&, stopped = true/; s/"Crm", owner-node = "N2"/"Crm", owner-node = "N1"/' two-primaries.toml
 callboard report two-primaries.toml -o page.html | labelled Verdict Cause
@@ -65,6 +67,7 @@ callboard report two-primaries.toml -o page.html | labelled Verdict Cause
 #> BROKEN NOW  CLU has 2 active problems
 #> Cause        SQL Server is stopped on N2
 ## A stopped primary serves nobody, and no plan takes the stop for a suspension
+# Tier: thorough
 take tests/fixtures/way-back/two-primaries.toml
 sed '/name = "N2", subnet/s/"MSSQLSERVER"/&, stopped = true/' two-primaries.toml >stopped.toml
 callboard report stopped.toml -o page.html | labelled Problem Cause
@@ -84,6 +87,7 @@ callboard report sales.toml | labelled Problem
 #> Problem      broken now: the log of Orders on N1 is nearly full and cannot be truncated (50 MB left, or about 30 min of writes, counted from 2027-01-01T06:00:00Z)
 
 ## A stopped instance is named although the state of its replica was not read
+# Tier: thorough
 take tests/fixtures/way-back/two-primaries.toml
 sed -i '/name = "N2", subnet/s/"MSSQLSERVER"/&, stopped = true/; s/"Crm", owner-node = "N2"/"Crm", owner-node = "N1"/' two-primaries.toml
 sed -i 's/replica-server-name = "N2"/&, unknown = ["synchronization-state"]/' two-primaries.toml
@@ -142,6 +146,7 @@ callboard plan two-primaries.toml --change patch | labelled Verdict Rollback
 #>              step 6 cannot be rolled back
 
 ## A replica on a node that is down does not lag
+# Tier: thorough
 take scenarios/estates/replica-pair.toml
 sed '/^replica-server-name = "N2"$/a synchronization-state = "SYNCHRONIZING"' replica-pair.toml > up.toml
 sed 's/^owner-node = "N2"/owner-node = "N1"/; /^name = "N2"$/a state = "Down"' up.toml > down.toml
@@ -152,6 +157,7 @@ for file in up.toml down.toml; do callboard report "$file" | labelled Verdict Pr
 #> Problem      broken now: server N2 is down (CLU042)
 
 ## While the only replica of the other site is down, the loss of the main site puts data at risk
+# Tier: thorough
 take scenarios/estates/two-data-centers.toml
 sed '/^name = "N3"$/a state = "Down"' two-data-centers.toml > down.toml
 callboard report down.toml | grep -e '^Data' -e '^site Main'
@@ -162,6 +168,7 @@ callboard sweep down.toml | labelled Data
 #>          if network "Main network" fails, Orders is down until manual recovery; no data is at risk
 
 ## The loss of a site with all replicas puts their data at risk
+# Tier: thorough
 take scenarios/estates/two-data-centers.toml
 head -n -7 two-data-centers.toml > one-site.toml
 callboard report one-site.toml | grep -e '^Data' -e '^site Main' -e '^network'
@@ -170,6 +177,7 @@ callboard report one-site.toml | grep -e '^Data' -e '^site Main' -e '^network'
 #> network "Main network" fails                  manual                                       until you act     none
 
 ## An instance that is offline is not known to start on its owner
+# Tier: thorough
 take scenarios/estates/second-node.toml
 sed '/^missing-folders/d; /^type = "SQL Server"$/a state = "Failed"' second-node.toml | sed '0,/"Manual"/s//"Disabled"/' > failed.toml
 callboard report failed.toml | labelled 'Not checked'

@@ -1,5 +1,5 @@
-# Tier: thorough
 ## A job that the DR replica lacks is not the cause of lost quorum, or of a refused failover
+# Tier: thorough
 take tests/fixtures/job-missing-in-dr.toml
 callboard what-if job-missing-in-dr.toml lose N1 N2 | labelled Cause Fix Try Warning
 #> Cause    the cluster has no quorum
@@ -10,6 +10,7 @@ callboard what-if job-missing-in-dr.toml failover Shop to=DR1 | labelled Problem
 #> Warning  another problem: Shop would be Online on DR1, but not working fully, because job "Nightly purge" is missing
 
 ## A lost backup disk does not hide the restart of SQL Server, and does not come back by itself
+# Tier: thorough
 take tests/fixtures/backup-disk.toml
 callboard what-if backup-disk.toml lose Backups | labelled Problem Outage
 #> Problem      Backups in ERP stays offline until you act

@@ -1,7 +1,7 @@
-# Tier: thorough
 # In Azure and AWS, a role can be Online where its clients do not reach it.
 
 ## A listener in one subnet works after a failover only behind a load balancer, which AWS lacks
+# Tier: thorough
 take scenarios/estates/replica-pair.toml
 for platform in on-premises azure aws; do
     for address in 'probe-port = 0' 'probe-port = 59999' 'unknown = ["probe-port"]'; do
@@ -60,6 +60,7 @@ callboard what-if dnn.toml move SQL to=N3 | grep -i -e ^Outage -e clients
 #> Note         clients reach SQL only by its distributed network name, with MultiSubnetFailover=True
 
 ## Patch day is refused while the listener works on one node only, and planned once it has a probe port
+# Tier: thorough
 take scenarios/estates/replica-pair.toml
 sed -i '1i platform = "azure"' replica-pair.toml
 callboard plan replica-pair.toml --change patch | labelled Verdict Problem

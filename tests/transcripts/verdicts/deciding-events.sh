@@ -1,5 +1,5 @@
-# Tier: thorough
 ## A hang that ends in a bugcheck says so, also on a node without a role
+# Tier: thorough
 pair
 sed -i 's/^windows-server = .*/windows-server = "2016"/' estate.toml
 callboard what-if estate.toml service-hang ClusSvc node=N1 | without_basis
@@ -26,6 +26,7 @@ verdict estate.toml service-hang ClusSvc node=N2
 #> Risk     while N2 is unavailable, the whole cluster would stop if N1 or the witness failed
 
 ## The end of a Resource Hosting Subsystem is named
+# Tier: thorough
 pair
 verdict estate.toml dll-hang IP
 #> YES  the cluster survives if the resource DLL of IP hangs
@@ -34,6 +35,7 @@ verdict estate.toml dll-hang IP
 #> Risk     no new single point of failure
 
 ## A node that does not rejoin has its reason
+# Tier: thorough
 pair
 sed -i 's/{ name = "N2" }/{ name = "N2", service = [{ name = "ClusSvc", start-type = "Manual" }] }/' estate.toml
 callboard what-if estate.toml patch N2 | without_basis
@@ -55,6 +57,7 @@ key_events estate.toml patch N2
 #> 64 s `resume` is refused
 
 ## So have nodes behind a broken link
+# Tier: thorough
 two_sites
 verdict estate.toml network-cut between=Near,Far
 #> YES, BUT  the cluster survives when the network from A1, A2 and A3 to B1 and B2 fails only if nothing else fails
@@ -63,6 +66,7 @@ verdict estate.toml network-cut between=Near,Far
 #> Risk     until B1 and B2 are back, the whole cluster would stop if A1, A2 or A3 failed
 
 ## So has a replica whose instance does not start at boot
+# Tier: thorough
 replica_with_startup Manual
 callboard what-if estate.toml reboot N2 | without_basis
 callboard validate estate.toml | without_next | grep -A 2 CLU048
@@ -87,6 +91,7 @@ key_events estate.toml reboot N2
 #> 61.9 s N2 is back in the cluster, without its replica
 
 ## An instance that starts at boot needs no word
+# Tier: thorough
 replica_with_startup Automatic
 verdict estate.toml reboot N2 | grep -ci replica
 callboard validate estate.toml | grep -c CLU048
@@ -94,6 +99,7 @@ callboard validate estate.toml | grep -c CLU048
 #> 0
 
 ## A witness that is reachable again waits for its retry
+# Tier: thorough
 pair
 callboard what-if estate.toml witness-loss lasts=1m | without_basis
 #> YES, BUT  the cluster survives when the witness fails for 60 s only if nothing else fails
@@ -111,6 +117,7 @@ key_events estate.toml witness-loss lasts=1m
 #> 15 min the cluster retries the witness
 
 ## A damaged witness says so
+# Tier: thorough
 verdict shipped:k2 disk-corrupt Witness
 #> YES, BUT  the cluster survives when Witness is damaged only if nothing else fails
 #> Outage   no role is interrupted
@@ -118,6 +125,7 @@ verdict shipped:k2 disk-corrupt Witness
 #> Risk     until that is repaired, the whole cluster would stop if N1 or N2 failed
 
 ## A role that fails on its next node is not said to be taken over
+# Tier: thorough
 pair
 key_events estate.toml lose Data
 #> 0 s all nodes lose "Data"
@@ -149,6 +157,7 @@ callboard explain state estate.toml West | grep -c 'probably normal'
 #> 0
 
 ## An unknown fact of one node says to run the collector there
+# Tier: thorough
 pair
 add resource '{ name = "Sync", type = "Generic Service", group = "Sales", service-name = "Sync" }'
 sed -i 's/{ name = "N1" }/{ name = "N1", service = [{ name = "Sync", start-type = "Manual" }] }/; s/{ name = "N2" }/{ name = "N2", unknown = ["service", "node-weight"] }/' estate.toml

@@ -1,4 +1,3 @@
-# Tier: thorough
 ## An instance that lands on the node of another replica makes the verdict unknown
 take scenarios/estates/clustered-replica.toml
 sed '/^possible-owners/d; /^name = "Instance"/a preferred-owners = ["N1", "N2"]' clustered-replica.toml > estate.toml
@@ -17,6 +16,7 @@ callboard plan clustered-replica.toml estate.toml | labelled Verdict Problem
 #> Problem  The plan introduces the warning CLU047: N3 is a possible owner for both replicas `SQLV1` and `N3` of `Sales AG` (19405).
 
 ## So does a random choice that can take it there, in a report too
+# Tier: thorough
 take scenarios/estates/clustered-replica.toml
 sed '/^possible-owners/d' clustered-replica.toml > estate.toml
 callboard what-if estate.toml lose N1 | labelled Verdict Unknown Caution Problem Outage Next
@@ -38,6 +38,7 @@ callboard report estate.toml -o report.html | labelled Verdict Unknown Problem T
 #> any other component fails                                    automatic  up to about 55 s  none
 
 ## Another account matters only on the replica that has it
+# Tier: thorough
 take scenarios/estates/two-data-centers.toml
 sed "/^replica-server-name = \"N[12]\"/a account = 'CONTOSO\\\\sql'
 /^replica-server-name = \"N3\"/a account = 'CONTOSO\\\\dr'" two-data-centers.toml > estate.toml
@@ -64,6 +65,7 @@ verdict estate.toml move Sales | head -1
 #> YES  you can move role Sales
 
 ## Neither may a mounted volume that does not wait for its root disk
+# Tier: thorough
 pair
 add resource '{ name = "Log", type = "Physical Disk", group = "Sales", volumes = ["E:/Log"] }'
 sed -i 's|E:/Log|E:\\\\Log|; s/"SQLV1", "Data"/&, "Log"/' estate.toml
@@ -74,6 +76,7 @@ callboard what-if estate.toml move Sales | labelled Verdict Unknown Caution Prob
 #> Next         first make the mounted disk depend on the disk that holds its folder
 
 ## A recommendation changes no verdict
+# Tier: thorough
 pair
 add resource '{ name = "Backup", type = "Physical Disk", group = "Sales", volumes = ["K:"] }'
 callboard validate estate.toml | grep -o '^Warning  *CLU036'
@@ -106,6 +109,7 @@ callboard what-if estate.toml offline Own | grep transactions
 #> Impact   while Own is offline, distributed transactions of "SQL Server" may fail (8501)
 
 ## An unread configuration does not pass for the intended one
+# Tier: thorough
 take scenarios/estates/ssis-same-role.toml scenarios/estates/k2
 sed -i '/^registry = /d' ssis-same-role.toml
 expect() { printf 'title = "t"\nestate = "ssis-same-role.toml"\nscript = [{ at = "0s", do = "move", target = "SQLG", to = "N2" }]\n[expect]\n%s\n' "$1" > s.toml; callboard run s.toml | head -1; }

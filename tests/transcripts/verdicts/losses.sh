@@ -1,5 +1,5 @@
-# Tier: thorough
 ## The loss of the witness lasts, whatever it is called
+# Tier: thorough
 pair
 verdict estate.toml lose Quorum then lose N2 | labelled Verdict Caution Problem Outage
 verdict estate.toml lose witness
@@ -14,6 +14,7 @@ verdict estate.toml lose '\\FS1\wit' | labelled Verdict Caution Problem Outage
 #> Outage   no role is interrupted
 
 ## So does that of a disk or a network
+# Tier: thorough
 pair
 verdict estate.toml lose Data | labelled Verdict Caution Problem Outage
 verdict estate.toml lose LAN | labelled Verdict Caution Problem Outage
@@ -26,6 +27,7 @@ verdict estate.toml lose Data lasts=1s | labelled Verdict Caution Problem Outage
 #> Outage   Data in Sales is offline for about 1 s, back on N1
 
 ## Losses of several kinds happen together
+# Tier: thorough
 pair
 callboard what-if estate.toml lose N1 Quorum --show timeline | grep '^NO\|^Problem\|^ *0 s'
 #> NO  the cluster does not survive if N1 loses power and the witness fails
@@ -43,6 +45,7 @@ callboard what-if estate.toml lose N1 Quorum --show timeline | grep '^NO\|^Probl
 #>        0 s  N1   Cluster Group failed over N2 -> N1: the witness failed, so another node tries to bring it online
 
 ## Other resources restart, and the answer says so
+# Tier: thorough
 pair
 verdict estate.toml lose "SQL Server"
 #> YES  the cluster survives if "SQL Server" fails

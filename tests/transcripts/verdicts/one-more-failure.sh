@@ -1,4 +1,3 @@
-# Tier: thorough
 ## While a node of the larger site is away, the other site and the link to it must not fail
 two_sites
 verdict estate.toml patch A3
@@ -10,6 +9,7 @@ callboard what-if estate.toml shutdown A3 --show risks | grep '^risk'
 #> risk  network-cut between=A1+A2+A3,B1+B2; without A3; offline: Mail
 
 ## A node of the smaller site changes nothing
+# Tier: thorough
 two_sites
 verdict estate.toml patch B1
 #> YES  you can patch B1
@@ -25,6 +25,7 @@ verdict estate.toml patch A3
 #> Risk     while A3 is unavailable, the whole cluster would stop if site Far failed
 
 ## Without sites, the link between two subnets is tried
+# Tier: thorough
 two_sites
 sed -i 's|site = "Near"|subnet = "192.0.2.0/24"|; s|site = "Far"|subnet = "198.51.100.0/24"|' estate.toml
 verdict estate.toml shutdown A3
@@ -33,6 +34,7 @@ verdict estate.toml shutdown A3
 #> Risk     until A3 is back, the whole cluster would stop if the link to the subnet of B1 and B2 failed
 
 ## A plan warns of the site as well
+# Tier: thorough
 two_sites
 callboard plan estate.toml --change patch | labelled Risk
 #> Risk     While A2 is paused or down, the whole cluster could stop if site Far or the link between the sites or subnets fails. Likewise for A3 and A1 in place of A2.
@@ -44,6 +46,7 @@ callboard plan estate.toml desired.toml | grep 'loss of site'
 #> Risk     Afterwards the loss of site Far leaves Mail Service offline.
 
 ## Without roles, quorum is what one more failure can cost
+# Tier: thorough
 pair
 sed -i '/"Sales"/d' estate.toml
 verdict estate.toml patch N2
@@ -77,6 +80,7 @@ verdict estate.toml service-kill MSSQLSERVER node=N3 | grep ' if .* failed'
 #> Risk     afterwards, authentication through Sales could break if N1 failed
 
 ## A plan with many warnings shows the risk to data before a promise that is broken today as well
+# Tier: thorough
 callboard plan shipped:contoso --change patch | labelled Risk Warning Data Note
 #> Risk     While SQL1 is paused or down, Documents, Finance and Orders could stop working if SQL2 fails, and a forced failover could lose data. Likewise for SQL2 in place of SQL1.
 #> Warning  From step 1 to step 14, Orders availability group has no automatic failover.

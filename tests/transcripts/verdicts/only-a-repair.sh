@@ -15,6 +15,7 @@ callboard report sales.toml | labelled Verdict
 #> BROKEN NOW  CLU1 has 1 active problem
 
 ## A database that was not read has not gone
+# Tier: thorough
 sales_with_log 10 LOG_BACKUP
 sed 's/, databases = .* }]$/ }]/' sales.toml > unread.toml
 callboard diff sales.toml unread.toml | grep -c 'is gone'

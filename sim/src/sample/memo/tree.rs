@@ -227,7 +227,7 @@ impl OutcomeTree {
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
 
     /// One branch too few would panic, and one too many would waste memory at every node.

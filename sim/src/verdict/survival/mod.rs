@@ -209,7 +209,7 @@ fn replay_worst_faults<T>(
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
 
     const OUTAGE: Option<Harm> = Some(Harm::Outage);

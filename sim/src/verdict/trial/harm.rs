@@ -45,7 +45,7 @@ impl Harm {
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
     use crate::decisions::ssis::EffectiveConfig;
     use crate::model::ids::{Id, ResourceId};

@@ -86,7 +86,7 @@ impl fmt::Display for EscapedExcerpt<'_> {
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
     use crate::source::Sources;
 

@@ -2,7 +2,7 @@
 
 mod data;
 #[cfg(test)]
-mod tests;
+mod thorough_tests;
 
 use std::ops::Range;
 

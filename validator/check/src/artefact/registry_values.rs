@@ -144,7 +144,7 @@ pub fn data_as_text(data: &ExportedData) -> Option<String> {
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
     use crate::artefact::registry_export::read;
     use crate::source::Sources;

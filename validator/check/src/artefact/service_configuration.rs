@@ -8,7 +8,7 @@ mod folder;
 mod nearest;
 mod parser;
 #[cfg(test)]
-mod tests;
+mod thorough_tests;
 
 use super::Problem;
 use super::xml::XmlReader;

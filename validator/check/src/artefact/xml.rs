@@ -9,7 +9,7 @@ mod markup;
 mod namespaces;
 mod tag;
 #[cfg(test)]
-mod tests;
+mod thorough_tests;
 
 use std::borrow::Cow;
 use std::ops::Range;

@@ -119,7 +119,7 @@ impl Tokens<'_> {
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::mask;
 
     #[test]

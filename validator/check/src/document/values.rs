@@ -404,7 +404,7 @@ impl JsonSchema for Dependencies {
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
 
     #[test]

@@ -158,7 +158,7 @@ fn truncate_message(text: &mut String) {
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
     use crate::finding::codes;
     use crate::source::{Place, Sources};

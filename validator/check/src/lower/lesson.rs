@@ -239,7 +239,7 @@ impl LessonReader<'_> {
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
 
     fn error_messages(text: &str) -> Vec<String> {

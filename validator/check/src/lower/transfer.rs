@@ -84,7 +84,7 @@ fn parse_number_with_unit(text: &str, units: &[(&str, u64)]) -> Option<u64> {
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
 
     #[test]

@@ -346,7 +346,7 @@ fn format_exact_duration(milliseconds: u64) -> String {
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
 
     #[test]

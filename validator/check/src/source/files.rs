@@ -139,7 +139,7 @@ impl Files for FilesWithOverlay<'_> {
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::resolve;
 
     #[test]

@@ -250,7 +250,7 @@ fn explain_utf16(bytes: &[u8], stated: &'static encoding_rs::Encoding, mark_len:
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
     use proptest::prelude::*;
 

@@ -141,7 +141,7 @@ pub(crate) fn collapse_backslashes(key: &str) -> String {
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
 
     const CONFIGURATION_KEY: &str = r"SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS\ServiceConfigFile";

@@ -100,7 +100,7 @@ pub fn file_name(path: &str) -> &str {
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
 
     #[test]

@@ -128,7 +128,7 @@ pub fn server_name_matches(server_name: &str, name: &str, instance: &str) -> boo
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
 
     #[test]

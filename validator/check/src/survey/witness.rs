@@ -29,7 +29,7 @@ pub(crate) fn unc_server_name(path: &str) -> Option<String> {
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
 
     #[test]

@@ -464,7 +464,7 @@ impl<'de, D: Deserializer<'de, Error = DecodeError>> MapAccess<'de> for LocatedF
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
     use crate::source::Sources;
     use crate::syntax::field::{Entries, Field};

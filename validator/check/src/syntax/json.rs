@@ -191,7 +191,7 @@ fn message_without_position(error: &serde_json::Error) -> String {
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use proptest::prelude::*;
 
     use super::*;

@@ -83,7 +83,7 @@ fn join_names_dyn(names: &mut dyn Iterator<Item = &str>) -> String {
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
 
     #[test]

@@ -125,7 +125,7 @@ fn remove_unset_directive(mut tree: Tree) -> Tree {
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
     use crate::source::Sources;
     use crate::syntax::tree::parse;

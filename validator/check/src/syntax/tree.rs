@@ -242,7 +242,7 @@ impl NodeFactory {
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
     use crate::source::Sources;
 

@@ -176,7 +176,7 @@ pub fn acl_entry_covers_account(entry: &str, account: &str) -> bool {
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::same_account;
 
     #[test]

@@ -113,7 +113,7 @@ fn truncate_for_message(text: &str) -> String {
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
 
     fn parse_parts(text: &str) -> Result<Vec<Vec<String>>, String> {

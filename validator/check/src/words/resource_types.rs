@@ -218,7 +218,7 @@ pub fn display_name(written: &str) -> Option<&'static str> {
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
 
     #[test]

@@ -68,7 +68,7 @@ pub(crate) fn parse_prefix_length(mask: &str) -> Option<u32> {
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
 
     #[test]

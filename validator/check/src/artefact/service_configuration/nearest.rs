@@ -17,7 +17,7 @@ pub(super) fn find_similar_name<'a>(word: &str, known: &[&'a str]) -> Option<&'a
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
 
     #[test]

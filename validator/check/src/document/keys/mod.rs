@@ -107,7 +107,7 @@ impl TableKind {
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use std::collections::BTreeSet;
 
     use serde_json::Value;

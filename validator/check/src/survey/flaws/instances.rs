@@ -311,7 +311,7 @@ impl<'a> FlawSearch<'a> {
 }
 
 #[cfg(test)]
-mod tests {
+mod thorough_tests {
     use super::*;
 
     #[test]

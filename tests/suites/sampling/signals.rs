@@ -1,6 +1,4 @@
-//! Tests that need the program as a separate process, such as signal handling.
-
-#![allow(clippy::unwrap_used, reason = "a test may panic")]
+//! A long command that gets a signal prints what it has so far.
 
 use std::process::{Child, Command, Output, Stdio};
 use std::thread;
@@ -11,9 +9,8 @@ const MIN_CPU_TIME: u64 = 30;
 const MAX_CPU_TIME: u64 = 3_000;
 
 fn start(arguments: &[&str]) -> Child {
-    let root = concat!(env!("CARGO_MANIFEST_DIR"), "/..");
-    let mut program = Command::new(env!("CARGO_BIN_EXE_callboard"));
-    program.args(arguments).current_dir(root).stdin(Stdio::null());
+    let mut program = Command::new(callboard_tests::program());
+    program.args(arguments).current_dir(callboard_tests::workspace()).stdin(Stdio::null());
     program.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().unwrap()
 }
 
@@ -57,7 +54,7 @@ fn ended_before_first_run(output: &Output) -> bool {
     String::from_utf8_lossy(&output.stderr).contains("stopped before the first run")
 }
 
-#[test]
+#[test(thorough)]
 #[cfg_attr(not(target_os = "linux"), ignore = "it needs signals and /proc")]
 fn long_commands_print_partial_results_when_interrupted() {
     let pair = "tests/oracle/two_node_coverage.toml";
@@ -78,7 +75,7 @@ fn long_commands_print_partial_results_when_interrupted() {
     }
 }
 
-#[test]
+#[test(thorough)]
 #[cfg_attr(not(target_os = "linux"), ignore = "it needs signals and /proc")]
 fn a_very_long_run_can_be_interrupted_and_its_trace_is_truncated() {
     let estate = tempfile::NamedTempFile::new().unwrap();
