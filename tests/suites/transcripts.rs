@@ -103,12 +103,12 @@ pub(crate) fn add_to(harness: &mut Harness) {
         if has_quick_cases && !runs_all && cases(&lines).any(is_thorough) {
             let path = path.clone();
             harness.add(format!("{name}::thorough"), true, ignored_because, move || {
-                assert_cases_hold(&path, true)
+                assert_cases_hold(&path, true);
             });
         }
         let has_thorough_cases = runs_all || !has_quick_cases;
         harness.add(name, !has_quick_cases, ignored_because, move || {
-            assert_cases_hold(&path, has_thorough_cases)
+            assert_cases_hold(&path, has_thorough_cases);
         });
     }
 }
